@@ -5,19 +5,24 @@ raftarium_library(raft_protocol
     commit.cpp
     compaction.cpp
     configuration.cpp
+    configuration_history.cpp
     election.cpp
     entry.cpp
+    leader.cpp
     leases.cpp
     log.cpp
     membership.cpp
+    membership_change.cpp
     message.cpp
     node.cpp
     prevote.cpp
     progress.cpp
+    read_queue.cpp
     reads.cpp
     ready.cpp
     replication.cpp
     safety.cpp
+    snapshot_transfer.cpp
     state_machine.cpp
     timers.cpp
     trace.cpp

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "raft/protocol/node.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
 
@@ -40,20 +41,25 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
 
     // Not in Figure 2: drop a request that no correct leader sends.
     const auto invalid = JudgeInvalidAppend(message, request);
-    if (invalid.has_value()) return EmitAppend(message, request, *invalid);
+    if (invalid.has_value()) {
+        Emit(trace::Append(*this, message, request, *invalid));
+        return;
+    }
 
     // The sender is the current leader, whether or not the logs match (§5.2).
     RecognizeLeader(message.from);
 
     // Not in Figure 2: the logs are known to match up to commitIndex, which may be compacted.
     if (request.prev_log.index < commit_index_) {
-        EmitAppend(message, request, AppendVerdict::kBelowCommit);
+        Emit(trace::Append(*this, message, request, AppendVerdict::kBelowCommit));
         return ReplyTrue(message, request, commit_index_);
     }
 
     // 2. Reject unless the entry at prevLogIndex exists and has term prevLogTerm (§5.3).
     if (!log_.Matches(request.prev_log)) {
-        if (SkipsConsistencyCheck(request)) return AcceptUnchecked(message, request);
+        if (HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty()) {
+            return AcceptUnchecked(message, request);
+        }
         const bool too_short = request.prev_log.index > log_.last_index();
         return ReplyFalse(message, request,
                           too_short ? AppendVerdict::kTooShort : AppendVerdict::kConflict);
@@ -63,7 +69,7 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
     //    Without a conflict nothing is deleted: this may be a delayed, shorter request.
     std::optional<Index> conflict = FindConflict(log_, request);
     if (HasBug(Bug::kAlwaysTruncate)) conflict = FirstIndexAfter(request.prev_log);
-    EmitAppend(message, request, AppendVerdict::kAccepted, conflict);
+    Emit(trace::Append(*this, message, request, AppendVerdict::kAccepted, conflict));
     if (conflict.has_value() && HasBug(Bug::kKeepAfterConflict)) {
         OverwriteInPlace(request, *conflict);
     } else if (conflict.has_value()) {
@@ -76,10 +82,9 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
     // 5. Advance commitIndex to leaderCommit, but not past the last entry of this request.
     //    Entries beyond that index may still differ from the leader's.
     const Index last_new = request.prev_log.index + request.entries.size();
-    const Index limit = HasBug(Bug::kCommitOwnLog) ? log_.last_index() : last_new;
-    const Index commit = std::min(request.leader_commit, limit);
-    const auto reason = commit <= last_new ? CommitReason::kLeaderCommit : CommitReason::kOwnLog;
-    if (commit > commit_index_) AdvanceCommit(commit, reason);
+    if (HasBug(Bug::kCommitOwnLog)) CommitBeyond(last_new, request.leader_commit);
+    const Index commit = std::min(request.leader_commit, last_new);
+    if (commit > commit_index_) AdvanceCommit(commit, CommitReason::kLeaderCommit);
     EmitIfCommitUnmatched(message, request);
 
     ReplyTrue(message, request, last_new);
@@ -92,17 +97,18 @@ std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
     // Under the bug forget-term, terms along a log do decrease.
     const bool in_order = TermsInOrder(message, request) || HasBug(Bug::kForgetTerm);
     if (!in_order) return AppendVerdict::kInvalidRequest;
+    if (HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty()) return std::nullopt;
     // A rejection would make the sender back off and overwrite a committed entry.
     const bool committed =
         request.prev_log.index == commit_index_ && !log_.Matches(request.prev_log);
-    if (committed && !SkipsConsistencyCheck(request)) return AppendVerdict::kCommitted;
+    if (committed) return AppendVerdict::kCommitted;
     return std::nullopt;
 }
 
 void Node::DeleteEntriesFrom(Index first) {
     const Index last = log_.last_index();
     TruncateLog(first - 1);
-    EmitLogDeletion(first, last);
+    Emit(trace::LogDeletion(*this, first, last));
 }
 
 // Appends the entries of `request` that lie beyond the end of the log.
@@ -113,11 +119,11 @@ void Node::AppendNewEntries(const AppendEntries& request) {
     for (std::size_t i = present; i < request.entries.size(); ++i) AppendToLog(request.entries[i]);
     slice_first_ = request.prev_log.index + 1;  // The next write can share the request's entries.
     slice_ = request.entries;
-    EmitLogChange(LogReason::kReplicated, first, log_.last_index());
+    Emit(trace::LogChange(log_, LogReason::kReplicated, first, log_.last_index()));
 }
 
 void Node::ReplyFalse(const Message& message, const AppendEntries& request, AppendVerdict verdict) {
-    EmitAppend(message, request, verdict);
+    Emit(trace::Append(*this, message, request, verdict));
     AppendEntriesReply reply{.success = false, .last_log_index = log_.last_index()};
     // The reply to a stale leader echoes nothing from the request. If that server has since been
     // elected in the current term, it must not mistake this for a failed consistency check.
@@ -138,7 +144,7 @@ void Node::ReplyFalse(const Message& message, const AppendEntries& request, Appe
 
 // Acknowledges that the logs match up to `match`, and accepts any lease that `request` grants.
 void Node::ReplyTrue(const Message& message, const AppendEntries& request, Index match) {
-    if (request.lease > 0) AcceptLease(request);
+    if (request.lease > 0) follower_lease_.Accept(request, options_.lease, clock_, outbox());
     Acknowledge(message.from, AppendEntriesReply{.success = true,
                                                  .match_index = match,
                                                  .prev_log_index = request.prev_log.index,

@@ -1,6 +1,9 @@
 // The bodies of the injectable bugs that do not fit on their guard line (bugs.h lists all bugs).
 // Everything here is deliberately wrong, and a correct server depends on none of it.
+#include <algorithm>
+
 #include "raft/protocol/node.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
 
@@ -12,14 +15,17 @@ std::vector<Bug> BugSet::List() const {
     return bugs;
 }
 
-// heartbeat-without-check: skips step 2 of AppendEntries if the request has no entries. The leader
-// then counts this log as a replica up to prevLogIndex.
-bool Node::SkipsConsistencyCheck(const AppendEntries& request) const {
-    return HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty();
+// count-old-answers: a reply from an earlier term is processed as if it belonged to this one.
+void Node::AcceptStaleReply(const Message& message) {
+    Emit(MessageIgnored{message.from, TypeOf(message), message.term, IgnoreReason::kNotIgnored,
+                        current_term_});
+    Dispatch(message);
 }
 
+// heartbeat-without-check: skips step 2 of AppendEntries if the request has no entries. The leader
+// then counts this log as a replica up to prevLogIndex.
 void Node::AcceptUnchecked(const Message& message, const AppendEntries& request) {
-    EmitAppend(message, request, AppendVerdict::kUnchecked);
+    Emit(trace::Append(*this, message, request, AppendVerdict::kUnchecked));
     ReplyTrue(message, request, request.prev_log.index);
 }
 
@@ -37,16 +43,22 @@ void Node::OverwriteInPlace(const AppendEntries& request, Index conflict) {
     if (last_new >= log_.last_index()) return DeleteEntriesFrom(conflict);
     const Entries tail = log_.Slice(last_new + 1, log_.last_index() - last_new);
     TruncateLog(conflict - 1);
-    EmitLogDeletion(conflict, last_new);
+    Emit(trace::LogDeletion(*this, conflict, last_new));
     AppendNewEntries(request);
     for (const Entry& entry : tail) AppendToLog(entry);
-    EmitLogChange(LogReason::kKept, last_new + 1, log_.last_index());
+    Emit(trace::LogChange(log_, LogReason::kKept, last_new + 1, log_.last_index()));
+}
+
+// commit-own-log: step 5 limits leaderCommit by the end of this log instead of by `last_new`.
+void Node::CommitBeyond(Index last_new, Index leader_commit) {
+    const Index commit = std::min(leader_commit, log_.last_index());
+    if (commit > std::max(last_new, commit_index_)) AdvanceCommit(commit, CommitReason::kOwnLog);
 }
 
 // read-own-state: the leader serves a read without checking that it has not been deposed.
 void Node::ReadWithoutConfirming(std::uint64_t read, NodeId from) {
-    EmitLeaderRead({read, from, last_applied_}, ReadReason::kOwnState);
-    FinishRead(read, from, last_applied_);
+    Emit(PendingRead{read, from, last_applied_}.Event(id_, ReadReason::kOwnState));
+    outbox().FinishRead(read, from, last_applied_);
 }
 
 }  // namespace raft

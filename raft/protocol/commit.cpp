@@ -13,13 +13,23 @@ void Node::MaybeCommit() {
 
     // The leader's own matchIndex is what it has on disk (dissertation §10.2.1).
     const Index replicated = MajorityValue(&Progress::match_index, saved_index_);
-    const Index n = LimitCommitByLeases(replicated);  // Extension; without leases, n == replicated.
+    // Not in Figure 2: follower leases can hold a commit back. Without them, n == replicated.
+    Leader& leader = leader_state();
+    const Index n =
+        leader.lease_barrier.LimitCommit(replicated, commit_index_, leader.progress, clock_);
+
     const CommitJudgement judged =
         JudgeCommit(log_, current_term_, commit_index_, n, options_.bugs);
-    if (judged.verdict != CommitVerdict::kAdvanced) return EmitCommitHeldBack(judged, replicated);
-
-    if (judged.entry_term != current_term_) return AdvanceCommit(n, CommitReason::kAnyTerm);
+    if (judged.verdict != CommitVerdict::kAdvanced) {
+        EmitIfCommitHeldBack(judged, replicated);
+        return;
+    }
+    if (HasBug(Bug::kCountOldTerms) && judged.entry_term != current_term_) {
+        return AdvanceCommit(n, CommitReason::kAnyTerm);
+    }
     AdvanceCommit(n, CommitReason::kMajority);
+
+    // Not in Figure 2: reads and membership changes that were waiting for this commit continue.
     StartDeferredReads();
     AfterConfigurationCommit();
 }

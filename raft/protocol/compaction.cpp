@@ -1,30 +1,13 @@
 // Log compaction: taking a snapshot, and both sides of InstallSnapshot (§7, Figure 13; dissertation
-// §5.1, Figure 5.3).
+// §5.1, Figure 5.3). snapshot_transfer.h splits and reassembles the chunks.
 #include <algorithm>
 #include <utility>
 
 #include "raft/base/check.h"
 #include "raft/protocol/node.h"
-#include "raft/protocol/state_machine.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
-
-namespace {
-
-ProgressReason JudgeChunkReply(const Progress& progress, const InstallSnapshotReply& reply) {
-    const bool current = progress.state == ProgressState::kSnapshot &&
-                         reply.round >= progress.reset_round &&
-                         progress.sending->last_included.index == reply.last_included_index &&
-                         reply.stored <= progress.sending->data->size();
-    if (!current) return ProgressReason::kChunkOutOfDate;
-    if (reply.done) return ProgressReason::kInstalled;
-    if (reply.stored > progress.stored) return ProgressReason::kChunkStored;
-    // A follower that restarted has lost its partial snapshot, so the offset can also move back.
-    if (!reply.success && reply.stored < progress.stored) return ProgressReason::kChunkStored;
-    return ProgressReason::kChunkKnown;
-}
-
-}  // namespace
 
 // ---- The receiver ----
 
@@ -35,32 +18,31 @@ void Node::HandleInstallSnapshot(const Message& message, const InstallSnapshot& 
 
     // 1. Reject a request from an earlier term. As in ReplyFalse, the reply echoes nothing.
     if (message.term < current_term_) {
-        EmitChunk(message, request, kStaleTerm, 0);
+        Emit(trace::Chunk(*this, message, request, kStaleTerm));
         return SendAfterPersist(message.from, InstallSnapshotReply{});
     }
 
     // Not in Figure 13: drop an invalid request, and skip a chunk that is not the next one needed.
     const SnapshotVerdict verdict = JudgeChunk(message, request);
     if (verdict == kFromOwnTerm || verdict == kInvalidRequest) {
-        return EmitChunk(message, request, verdict, 0);
+        Emit(trace::Chunk(*this, message, request, verdict));
+        return;
     }
     RecognizeLeader(message.from);
     if (verdict != kStored) return ReplyToChunk(message, request, verdict);
 
     // 2. Start a new snapshot if this is the first chunk. It replaces any older partial one.
-    if (!ContinuesSnapshot(message, last)) incoming_ = PartialSnapshot{message.from, last, {}};
-
     // 3. Write the data at its offset, which JudgeChunk has checked to be the end.
-    if (request.data != nullptr) incoming_->data += *request.data;
+    snapshot_receiver_.Store(message.from, request);
 
     // 4. Unless this is the last chunk, acknowledge it and stop here.
     if (!request.done) return ReplyToChunk(message, request, kStored);
 
     // 5. Complete the snapshot, and check it before discarding anything. SetSnapshot saves it.
-    const std::shared_ptr<const Snapshot> snapshot = CompleteSnapshot(request);
+    const std::shared_ptr<const Snapshot> snapshot = snapshot_receiver_.Complete(request);
     const std::uint64_t size = snapshot->data->size();
-    const bool readable = StateMachine::Restored(*snapshot->data, last.index).has_value();
-    EmitChunk(message, request, readable ? kInstalled : kUnreadable, size);
+    const bool readable = can_restore_ == nullptr || can_restore_(*snapshot);
+    Emit(trace::Chunk(*this, message, request, readable ? kInstalled : kUnreadable, size));
     if (!readable) return;
 
     if (log_.Matches(last)) {
@@ -96,17 +78,7 @@ SnapshotVerdict Node::JudgeChunk(const Message& message, const InstallSnapshot& 
     if (request.config == nullptr || request.config->voters.empty()) {
         return SnapshotVerdict::kInvalidRequest;
     }
-    const bool superseded = incoming_.has_value() && incoming_->leader == message.from &&
-                            last.index < incoming_->last_included.index;
-    if (superseded) return SnapshotVerdict::kOlder;
-    const std::uint64_t stored = ContinuesSnapshot(message, last) ? incoming_->data.size() : 0;
-    return request.offset == stored ? SnapshotVerdict::kStored : SnapshotVerdict::kWrongOffset;
-}
-
-// Whether a chunk belongs to the partial snapshot in incoming_.
-bool Node::ContinuesSnapshot(const Message& message, EntryId last_included) const {
-    return incoming_.has_value() && incoming_->leader == message.from &&
-           incoming_->last_included == last_included;
+    return snapshot_receiver_.JudgeOrder(message.from, request);
 }
 
 // Replies to a chunk that did not complete a snapshot.
@@ -116,19 +88,11 @@ void Node::ReplyToChunk(const Message& message, const InstallSnapshot& request,
     InstallSnapshotReply reply;
     reply.success = verdict != kWrongOffset && verdict != kOlder;
     reply.last_included_index = request.last_included.index;
-    reply.stored = ContinuesSnapshot(message, request.last_included) ? incoming_->data.size() : 0;
+    reply.stored = snapshot_receiver_.StoredOf(message.from, request);
     reply.done = verdict == kNotNeeded;
     reply.round = request.round;
-    EmitChunk(message, request, verdict, reply.stored);
+    Emit(trace::Chunk(*this, message, request, verdict, reply.stored));
     Acknowledge(message.from, reply);
-}
-
-// Turns incoming_ into a Snapshot. `request` is its last chunk.
-std::shared_ptr<const Snapshot> Node::CompleteSnapshot(const InstallSnapshot& request) {
-    auto data = std::make_shared<const std::string>(std::move(incoming_->data));
-    incoming_.reset();
-    return std::make_shared<const Snapshot>(Snapshot{request.last_included, request.config,
-                                                     request.last_included.index, std::move(data)});
 }
 
 // Asks the caller to load snapshot_, all of whose entries are committed.
@@ -141,25 +105,21 @@ void Node::ResetStateMachine() {
     ready_.restore = true;
 }
 
-std::optional<std::uint64_t> Node::stored_chunks() const {
-    if (!incoming_.has_value()) return std::nullopt;
-    return incoming_->data.size();
-}
-
 // ---- Replacing the log with a snapshot (Figure 12) ----
 
 bool Node::CanCompact(Index index) const {
     if (index <= log_.base().index || index > std::min(commit_index_, last_applied_)) return false;
     // A snapshot includes the configuration as of its last entry (§7). The initial configuration is
     // in no log entry, so a server that joined later does not know it.
-    return !ConfigurationAsOf(index).configuration->voters.empty();
+    return !configurations_.AsOf(index).configuration->voters.empty();
 }
 
 void Node::Compact(Index index, std::shared_ptr<const std::string> data) {
     RAFT_CHECK(CanCompact(index) && data != nullptr);
-    ApplyConfiguration();  // A variant: the snapshot must not overtake a configuration that is due.
+    // The snapshot must not overtake a configuration that is due.
+    if (HasVariant(config_when_applied())) ApplyConfiguration();
     const EntryId last{*log_.TermAt(index), index};
-    const IndexedConfiguration& config = ConfigurationAsOf(index);
+    const IndexedConfiguration& config = configurations_.AsOf(index);
     Emit(SnapshotTaken{last, data->size()});
     DiscardLogThrough(index);
     SetSnapshot(std::make_shared<const Snapshot>(
@@ -174,7 +134,7 @@ void Node::DiscardLogThrough(Index last) {
         first_unsaved_.reset();
         if (!log_.empty()) first_unsaved_ = log_.first_index();
     }
-    EmitLogChange(LogReason::kCompacted, first, last);
+    Emit(trace::LogChange(log_, LogReason::kCompacted, first, last));
 }
 
 void Node::DiscardEntireLog(EntryId base) {
@@ -183,7 +143,7 @@ void Node::DiscardEntireLog(EntryId base) {
     log_.ResetTo(base);
     first_unsaved_.reset();
     saved_index_ = 0;
-    EmitLogChange(LogReason::kInstalled, first, last);
+    Emit(trace::LogChange(log_, LogReason::kInstalled, first, last));
 }
 
 // Saves `snapshot` and loads its configuration. Call after discarding the log that it replaces.
@@ -192,12 +152,8 @@ void Node::SetSnapshot(std::shared_ptr<const Snapshot> snapshot) {
     snapshot_ = std::move(snapshot);
     snapshot_unsaved_ = true;
 
-    const IndexedConfiguration before = InEffect();
-    std::erase_if(configurations_, [&](const IndexedConfiguration& config) {
-        return config.index < log_.first_index() || config.index > log_.last_index();
-    });
-    configurations_.insert(configurations_.begin(),
-                           {snapshot_->configuration_index, snapshot_->configuration});
+    const IndexedConfiguration before = configurations_.InEffect();
+    configurations_.Compact(*snapshot_, log_);
     // A discarded entry can have held a different configuration at the same index.
     if (configuration_index() != before.index || configuration() != *before.configuration)
         AfterConfigurationChange(ConfigurationReason::kSnapshot);
@@ -209,56 +165,42 @@ void Node::SendSnapshot(Progress& progress) {
     if (progress.state == ProgressState::kSnapshot) return;
     RAFT_CHECK(snapshot_ != nullptr);
     progress.BeginSnapshot(snapshot_);
-    EmitSnapshotProgress(progress, ProgressReason::kNeedsSnapshot, snapshot_->last_included.index,
-                         snapshot_->data->size());
-    SendChunk(progress);
+    SendChunk(progress, ProgressReason::kNeedsSnapshot);
 }
 
-// Sends the chunk that starts at progress.stored.
-void Node::SendChunk(Progress& progress) {
-    const Snapshot& snapshot = *progress.sending;
-    const std::uint64_t left = snapshot.data->size() - progress.stored;
-    const std::uint64_t size =
-        options_.chunk == 0 ? left : std::min<std::uint64_t>(left, options_.chunk);
-    InstallSnapshot request;
-    request.last_included = snapshot.last_included;
-    request.offset = progress.stored;
-    request.data =
-        size == snapshot.data->size()
-            ? snapshot.data
-            : std::make_shared<const std::string>(snapshot.data->substr(progress.stored, size));
-    request.done = size == left;
-    request.config = snapshot.configuration;
-    request.round = leader_state().round;
-    progress.chunk_sent = true;
-    Send(progress.id, std::move(request));
+void Node::SendChunk(Progress& progress, ProgressReason reason) {
+    SnapshotSender& sender = *progress.sending;
+    Emit(trace::SnapshotProgress(progress, reason, sender.last_included_index(), sender.size()));
+    Send(progress.id, sender.NextChunk(options_.chunk, leader_state().round));
 }
 
-// Sends a heartbeat, or resends the current chunk if it has gone a whole round without a reply.
 void Node::HeartbeatDuringSnapshot(Progress& progress) {
-    if (!progress.chunk_sent) {
-        EmitSnapshotProgress(progress, ProgressReason::kChunkResent,
-                             progress.sending->last_included.index, progress.sending->data->size());
-        return SendChunk(progress);
-    }
-    progress.chunk_sent = false;
+    const bool resend = progress.sending->OnHeartbeat();
+    if (resend) return SendChunk(progress, ProgressReason::kChunkResent);
     // prevLogIndex is 0, where the consistency check cannot fail.
     Send(progress.id, AppendEntries{.round = leader_state().round});
 }
 
 void Node::HandleInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply) {
     if (leading() == nullptr) return Ignore(message, IgnoreReason::kNotLeader);
-    Progress* const progress = ProgressOf(message.from);
+    Progress* const progress = leader_state().Of(message.from);
     if (progress == nullptr) return Ignore(message, IgnoreReason::kUnknownPeer);
-    RecordReply(*progress, reply.round);
+    leader_state().RecordReply(*progress, reply.round, clock_);
 
-    const ProgressReason reason = JudgeChunkReply(*progress, reply);
-    const std::uint64_t total = progress->sending == nullptr ? 0 : progress->sending->data->size();
-    if (reason == ProgressReason::kChunkStored) progress->stored = reply.stored;
-    if (reason == ProgressReason::kInstalled) progress->OnAccepted(reply.last_included_index);
-    EmitSnapshotProgress(*progress, reason, reply.last_included_index, total);
-    if (reason == ProgressReason::kChunkStored) SendChunk(*progress);
-    if (reason == ProgressReason::kInstalled) AfterMatch(*progress);
+    std::optional<SnapshotSender>& sender = progress->sending;
+    const bool current = sender.has_value() && reply.round >= progress->reset_round;
+    const auto reason = current ? sender->JudgeReply(reply) : ProgressReason::kChunkOutOfDate;
+    const std::uint64_t total = current ? sender->size() : 0;
+    if (reason == ProgressReason::kChunkStored) {
+        sender->OnStored(reply);
+        SendChunk(*progress, reason);
+    } else if (reason == ProgressReason::kInstalled) {
+        progress->OnAccepted(reply.last_included_index);
+        Emit(trace::SnapshotProgress(*progress, reason, reply.last_included_index, total));
+        AfterMatch(*progress);
+    } else {
+        Emit(trace::SnapshotProgress(*progress, reason, reply.last_included_index, total));
+    }
     ConfirmReads();
 }
 

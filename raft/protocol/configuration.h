@@ -83,25 +83,16 @@ template <typename ValueOf>
 [[nodiscard]] auto QuorumOf(const std::vector<NodeId>& voters, const ValueOf& value_of)
     -> decltype(value_of(NodeId{})) {
     using Value = decltype(value_of(NodeId{}));
-    constexpr std::size_t kOnStack = 50;
     if (voters.empty()) return Value{};
-    std::array<Value, kOnStack> on_stack;  // NOLINT(cppcoreguidelines-pro-type-member-init)
-    std::vector<Value> on_heap;
-    const std::size_t needed = MajorityOf(voters.size());
-    if (needed > kOnStack) on_heap.resize(needed);
-    Value* const largest = needed > kOnStack ? on_heap.data() : on_stack.data();
-    // Insertion sort, keeping only the `needed` largest values in descending order.
-    std::size_t kept = 0;
-    for (const NodeId id : voters) {
-        const Value value = value_of(id);
-        std::size_t position = kept;
-        for (; position > 0 && largest[position - 1] < value; --position) {
-            if (position < needed) largest[position] = largest[position - 1];
-        }
-        if (position < needed) largest[position] = value;
-        kept = std::min(kept + 1, needed);
-    }
-    return largest[needed - 1];
+    // This runs for every acknowledgement, so only a huge cluster allocates.
+    std::array<Value, 100> on_stack;  // NOLINT(cppcoreguidelines-pro-type-member-init)
+    std::vector<Value> on_heap(voters.size() > on_stack.size() ? voters.size() : 0);
+    Value* const begin = on_heap.empty() ? on_stack.data() : on_heap.data();
+    Value* const end = std::transform(voters.begin(), voters.end(), begin, value_of);
+    // In ascending order, this value and those after it are a majority.
+    Value* const quorum = end - MajorityOf(voters.size());
+    std::nth_element(begin, quorum, end);
+    return *quorum;
 }
 
 // Returns the highest value (an index, a round or a time) that a majority of the voters has

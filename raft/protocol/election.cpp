@@ -2,6 +2,7 @@
 // dissertation §3.4).
 #include "raft/base/check.h"
 #include "raft/protocol/node.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
 
@@ -9,7 +10,9 @@ void Node::Campaign(RoleReason reason) {
     if (!election_timer_runs()) return;
     // There is no higher term. Resetting the timer keeps it from being due forever.
     if (current_term_ >= kNumberMax) return ResetElectionTimer(TimerReason::kLastTerm);
-    if (AwaitsConfiguration(commit_index_)) return ResetElectionTimer(TimerReason::kUnapplied);
+    if (HasVariant(config_when_applied()) && configurations_.Awaits(commit_index_)) {
+        return ResetElectionTimer(TimerReason::kUnapplied);
+    }
     // A transfer skips the pre-vote, which would fail because the old leader is still active.
     const bool pre_vote = options_.prevote != PreVote::kOff && reason != RoleReason::kTransfer;
     if (pre_vote) return BecomePreCandidate(reason);
@@ -43,10 +46,11 @@ void Node::BecomeCandidate(RoleReason reason) {
 void Node::CountVote(NodeId voter, bool granted) {
     auto* const state = std::get_if<Candidate>(&state_);
     if (state == nullptr) {
-        return EmitVoteCount(voter, granted, CountVerdict::kNotCandidate, /*pre=*/false);
+        Emit(trace::VoteCount(*this, voter, granted, CountVerdict::kNotCandidate));
+        return;
     }
     const CountVerdict verdict = RecordVote(state->votes, voter, granted);
-    EmitVoteCount(voter, granted, verdict, /*pre=*/false);
+    Emit(trace::VoteCount(*this, voter, granted, verdict));
     if (state->votes.TallyIn(configuration()) == Tally::kWon) BecomeLeader();
 }
 
@@ -62,15 +66,16 @@ CountVerdict Node::RecordVote(VoteReplies& votes, NodeId voter, bool granted) co
 void Node::BecomeLeader() {
     RAFT_CHECK(role() == Role::kCandidate);
     InitLeaderState();
-    EmitElectionWon();
+    Emit(trace::ElectionWon(*this));
     SetLeader(id_);
     if (!options_.noop || HasBug(Bug::kNoopAsHeartbeat)) return Heartbeat();
 
     // Entries from earlier terms are committed only along with one from this term (§5.4.2). A no-op
     // provides that entry without waiting for a client (§8; dissertation §6.4).
     AppendAndSend({current_term_, nullptr}, LogReason::kNoop);
-    AppendExtraNoops();
-    if (PersistsBeforeSending()) Heartbeat();  // The no-op was not sent; announce the leadership.
+    if (HasVariant(options_.start_entries > 1)) AppendExtraNoops();
+    // The no-op then waits for the disk, so a heartbeat announces the leadership.
+    if (HasVariant(options_.leader_disk == LeaderDisk::kFirst)) Heartbeat();
 }
 
 }  // namespace raft

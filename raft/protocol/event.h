@@ -9,7 +9,6 @@
 
 #include "raft/protocol/commit.h"
 #include "raft/protocol/message.h"
-#include "raft/protocol/progress.h"
 #include "raft/protocol/types.h"
 #include "raft/protocol/vote.h"
 
@@ -184,6 +183,13 @@ struct LogChanged {
     Index first_index = 1;  // This and the next two describe the log afterwards.
     Index last_index = 0;
     Term last_term = 0;
+};
+
+// How the leader replicates to one follower (progress.h).
+enum class ProgressState : std::uint8_t {
+    kProbe,      // Searching for the last matching entry, one request at a time (§5.3).
+    kReplicate,  // The logs match, and requests may be pipelined (dissertation §10.2.2).
+    kSnapshot,   // The follower needs entries that are compacted, and is sent a snapshot (§7).
 };
 
 enum class ProgressReason : std::uint8_t {

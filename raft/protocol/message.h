@@ -43,7 +43,7 @@ struct AppendEntries {
     Index leader_commit = 0;
     std::uint64_t round = 0;  // Leader::round, echoed in the reply.
     // Grants a follower lease of length `lease` (0 for none), starting at `lease_since`, which is
-    // the `clock` of an earlier reply from this follower. See leases.cpp.
+    // the `clock` of an earlier reply from this follower. See leases.h.
     Micros lease = 0;
     Micros lease_since = 0;
 };

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/base/check.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
 
@@ -59,10 +60,12 @@ bool ReceiverChecksTerm(const Message& message) {
 // ---- Starting ----
 
 Node::Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
-           std::uint64_t seed)
-    : id_(id), initial_(std::move(initial)), options_(options), random_(seed) {
-    RAFT_CHECK(initial_ != nullptr);
-    configurations_.push_back({0, initial_});
+           std::uint64_t seed, SnapshotCheck can_restore)
+    : id_(id),
+      options_(options),
+      can_restore_(can_restore),
+      random_(seed),
+      configurations_(std::move(initial)) {
     EnsureCapacity(ready_.events);
     EnsureCapacity(ready_.messages_after_persist);
     EnsureCapacity(pending_writes_);
@@ -82,8 +85,8 @@ void Node::Restart(const DiskState& disk) {
     last_applying_ = commit_index_;
     state_ = Follower{};
     leader_.reset();
-    incoming_.reset();
-    forwarded_.clear();
+    snapshot_receiver_.Discard();
+    forwarded_reads_ = {};
     saved_index_ = log_.last_index();
     pending_writes_.clear();
     slice_ = {};
@@ -92,16 +95,16 @@ void Node::Restart(const DiskState& disk) {
     snapshot_unsaved_ = false;
     ready_.Clear();
 
-    // Advancing the clock puts all timestamps sent before the crash below started_at_, so that
-    // AcceptLease can recognize them.
+    // Advancing the clock puts all timestamps sent before the crash in the past, so that the
+    // lease can recognize them.
     clock_ += 1;
-    started_at_ = clock_;
-    lease_until_ = 0;
+    follower_lease_ = FollowerLease(clock_);
     leader_heard_at_ = kDistantPast;
     // A server in term 0 has never replied to a leader, so no lease depends on it.
     restarted_at_ = current_term_ > 0 ? clock_ : kDistantPast;
 
-    RebuildConfigurations(disk.hard.configuration_index);
+    configurations_.Load(snapshot_.get(), log_, disk.hard.configuration_index);
+    if (configuration_index() != 0) AfterConfigurationChange(ConfigurationReason::kStarted);
     Emit(RoleChanged{before, Role::kFollower, current_term_, RoleReason::kStarted});
     ResetElectionTimer(TimerReason::kStarted);
 }
@@ -111,7 +114,8 @@ void Node::Become(const GivenState& given) {
     Restart(given.disk);
     restarted_at_ = kDistantPast;
     ready_.Clear();
-    if (!log_.empty()) EmitLogChange(LogReason::kGiven, log_.first_index(), log_.last_index());
+    if (!log_.empty())
+        Emit(trace::LogChange(log_, LogReason::kGiven, log_.first_index(), log_.last_index()));
     if (given.role == Role::kCandidate) state_ = Candidate{{{id_}, {}}};
     if (given.role == Role::kPreCandidate) state_ = PreCandidate{{{id_}, {}}};
     if (given.role == Role::kLeader) {
@@ -123,7 +127,7 @@ void Node::Become(const GivenState& given) {
     if (given.commit > commit_index_) AdvanceCommit(given.commit, CommitReason::kGiven);
     last_applied_ = commit_index_;
     last_applying_ = commit_index_;
-    UseCommittedConfiguration(commit_index_);
+    if (HasVariant(config_when_applied())) UseCommittedConfiguration(commit_index_);
     hard_state_unsaved_ = false;
 }
 
@@ -137,12 +141,12 @@ void Node::SetOptions(const NodeOptions& options) {
     }
     if (leading() == nullptr) return;
     const bool timing = options.election_timeout_min != before.election_timeout_min ||
-                        options.quorum_timeout != before.quorum_timeout ||
-                        options.trust != before.trust ||
-                        options.check_quorum != before.check_quorum;
+                        options.check_quorum != before.check_quorum ||
+                        HasVariant(options.quorum_timeout != before.quorum_timeout) ||
+                        HasVariant(options.trust != before.trust);
     if (!timing) return;
     // The followers' earlier replies were given under the old timing.
-    RevokeLeaderLease();
+    leader_state().RevokeLease();
     for (Progress& progress : leader_state().progress) progress.heard_at = clock_;
     leader_state().quorum_due = clock_ + options.QuorumTimeout();
 }
@@ -159,7 +163,10 @@ void Node::Step(const Message& message) {
     if (const auto* request = std::get_if<RequestVote>(&message.body)) {
         if (request->pre) return HandlePreVote(message, *request);
         const auto disruptive = JudgeDisruption(message, *request);
-        if (disruptive.has_value()) return EmitVote(message, *request, *disruptive);
+        if (disruptive.has_value()) {
+            Emit(trace::Vote(*this, message, *request, *disruptive));
+            return;
+        }
     }
     if (const auto* reply = std::get_if<RequestVoteReply>(&message.body)) {
         if (reply->pre) return HandlePreVoteReply(message, *reply);
@@ -171,9 +178,10 @@ void Node::Step(const Message& message) {
     // A stale RPC is rejected, which tells its sender the newer term. Other stale messages are
     // dropped (§5.1).
     if (message.term < current_term_ && !ReceiverChecksTerm(message)) {
-        const bool counts = HasBug(Bug::kCountOldAnswers) && IsReply(TypeOf(message));
-        Ignore(message, counts ? IgnoreReason::kNotIgnored : IgnoreReason::kStaleTerm);
-        if (!counts) return;
+        if (HasBug(Bug::kCountOldAnswers) && IsReply(TypeOf(message))) {
+            return AcceptStaleReply(message);
+        }
+        return Ignore(message, IgnoreReason::kStaleTerm);
     }
     Dispatch(message);
 }
@@ -182,7 +190,9 @@ void Node::Dispatch(const Message& message) {
     const auto handler = Handler{
         [&](const RequestVote& body) { HandleRequestVote(message, body); },
         [&](const RequestVoteReply& body) {
-            if (options_.ignore_empty_votes) return CountVoteUnlessEmpty(message.from, body);
+            if (HasVariant(options_.ignore_empty_votes)) {
+                return CountVoteUnlessEmpty(message.from, body);
+            }
             CountVote(message.from, body.vote_granted);
         },
         [&](const AppendEntries& body) { HandleAppendEntries(message, body); },
@@ -191,7 +201,9 @@ void Node::Dispatch(const Message& message) {
         [&](const InstallSnapshotReply& body) { HandleInstallSnapshotReply(message, body); },
         [&](const TimeoutNow&) { HandleTimeoutNow(message); },
         [&](const ReadIndex& body) { HandleReadIndex(message, body); },
-        [&](const ReadIndexReply& body) { HandleReadIndexReply(message, body); },
+        [&](const ReadIndexReply& body) {
+            forwarded_reads_.HandleReply(message, body, leader_, outbox());
+        },
     };
     std::visit(handler, message.body);
 }
@@ -201,7 +213,10 @@ void Node::Dispatch(const Message& message) {
 void Node::AdoptTerm(Term term, NodeId source, bool pre) {
     Emit(TermChanged{current_term_, term, source, pre});
     EnterTerm(term, std::nullopt);
-    ResetTimerOnHigherTerm();  // A variant.
+    // As in etcd's becomeFollower. A leader's timer is reset anyway when it steps down.
+    if (HasVariant(options_.term_resets_timer) && leading() == nullptr) {
+        ResetElectionTimer(TimerReason::kHigherTerm);
+    }
     BecomeFollower(RoleReason::kHigherTerm);
 }
 
@@ -212,15 +227,15 @@ void Node::EnterTerm(Term term, std::optional<NodeId> voted_for) {
     voted_for_ = voted_for;
     hard_state_unsaved_ = true;
     // A partial snapshot and a follower lease are tied to the previous term's leader.
-    incoming_.reset();
-    lease_until_ = 0;
+    snapshot_receiver_.Discard();
+    follower_lease_.Drop();
     SetLeader(std::nullopt);
 }
 
 void Node::BecomeFollower(RoleReason reason) {
     const Role before = role();
     if (before == Role::kFollower) return;
-    if (before == Role::kLeader) FailPendingReads();
+    if (before == Role::kLeader) leader_state().reads.FailOwn(leader_, outbox());
     state_ = Follower{};
     Emit(RoleChanged{before, Role::kFollower, current_term_, reason});
     if (before == Role::kLeader) ResetElectionTimer(TimerReason::kSteppedDown);
@@ -245,7 +260,7 @@ void Node::SetLeader(std::optional<NodeId> leader) {
     if (leader_ == leader) return;
     leader_ = leader;
     Emit(LeaderChanged{leader_, current_term_});
-    FailForwardedReads();
+    forwarded_reads_.FailAll(leader_, outbox());
 }
 
 Role Node::role() const {
@@ -259,18 +274,17 @@ Role Node::role() const {
 
 void Node::AdvanceCommit(Index index, CommitReason reason) {
     RAFT_CHECK(index > commit_index_ && index <= log_.last_index());
-    EmitCommit(index, reason);
+    Emit(trace::Commit(*this, index, reason));
     commit_index_ = index;
 }
 
 void Node::AppendToLog(Entry entry) {
     const Index index = log_.last_index() + 1;
-    const Configuration* const configuration = entry.configuration();
-    if (configuration != nullptr)
-        configurations_.push_back({index, {entry.payload, configuration}});
+    const bool is_configuration = entry.configuration() != nullptr;
+    if (is_configuration) configurations_.Append(index, entry);
     log_.Append(std::move(entry));
     MarkUnsaved(index);
-    if (configuration != nullptr) AfterConfigurationAppend();
+    if (is_configuration) AfterConfigurationAppend();
 }
 
 // Deletes all entries after `last`.
@@ -281,9 +295,7 @@ void Node::TruncateLog(Index last) {
     saved_index_ = std::min(saved_index_, last);
     MarkUnsaved(last + 1);
     const Index before = configuration_index();
-    // The server falls back to the previous configuration (dissertation §4.1).
-    while (latest_configuration_index() > last) configurations_.pop_back();
-    if (config_when_applied()) applied_configuration_ = configuration_index();
+    configurations_.TruncateAfter(last);
     if (before > last) AfterConfigurationChange(ConfigurationReason::kReturned);
 }
 
@@ -325,10 +337,10 @@ void Node::DiscardReady() {
 // Figure 2, "Persistent state": currentTerm, votedFor and the log go to stable storage.
 void Node::RequestWrite(Ready& ready) {
     ready.write_number = ++last_write_number_;
-    // A variant: with config_when_applied, every write records a newly committed configuration.
-    const bool awaited = AwaitsConfiguration(commit_index_);
+    // Every write records a configuration that is committed but not yet in effect.
+    const bool awaited = HasVariant(config_when_applied()) && configurations_.Awaits(commit_index_);
     if (hard_state_unsaved_ || awaited) {
-        const std::optional<Index> committed = awaited ? commit_index_ : applied_configuration_;
+        const std::optional<Index> committed = awaited ? commit_index_ : configurations_.applied();
         ready.hard_state = HardState{current_term_, voted_for_, committed};
         if (HasBug(Bug::kForgetVote)) ready.hard_state->vote.reset();
         if (HasBug(Bug::kForgetTerm)) ready.hard_state = {0, std::nullopt, committed};
@@ -359,7 +371,7 @@ void Node::Saved(std::uint64_t write_number) {
     // (dissertation §3.8, §10.2.1).
     if (self_vote_term == current_term_ && candidate() != nullptr) CountVote(id_, true);
     if (leading() == nullptr) return;
-    if (PersistsBeforeSending()) {
+    if (HasVariant(options_.leader_disk == LeaderDisk::kFirst)) {
         for (Progress& progress : leader_state().progress) SendPending(progress);
     }
     MaybeCommit();

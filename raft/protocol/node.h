@@ -4,6 +4,10 @@
 // input (Step, Tick, Propose ...), carries out the resulting Ready (TakeReady), and reports
 // completion (Saved, Applied). A copy of a Node is an independent server in the same state.
 //
+// Node holds the state of Figure 2. The extensions keep theirs in components, which are plain
+// values that know nothing of Node: read_queue.h, leases.h, snapshot_transfer.h,
+// configuration_history.h and membership_change.h.
+//
 // README.md maps every line of Figure 2 to a function. Throughout the protocol, a bare "§5.2" or
 // "Figure 2" refers to the extended Raft paper; the dissertation is always named.
 #pragma once
@@ -19,14 +23,21 @@
 
 #include "raft/base/random.h"
 #include "raft/protocol/configuration.h"
+#include "raft/protocol/configuration_history.h"
 #include "raft/protocol/event.h"
+#include "raft/protocol/leader.h"
+#include "raft/protocol/leases.h"
 #include "raft/protocol/log.h"
+#include "raft/protocol/membership_change.h"
 #include "raft/protocol/message.h"
 #include "raft/protocol/node_options.h"
+#include "raft/protocol/outbox.h"
 #include "raft/protocol/progress.h"
+#include "raft/protocol/read_queue.h"
 #include "raft/protocol/ready.h"
 #include "raft/protocol/roles.h"
 #include "raft/protocol/snapshot.h"
+#include "raft/protocol/snapshot_transfer.h"
 #include "raft/protocol/types.h"
 
 namespace raft {
@@ -62,9 +73,10 @@ class Node {
   public:
     // Creates a follower with empty storage. `initial` (not null) is the configuration in effect
     // until the log contains one; it is empty for a server that will join an existing cluster.
-    // `seed` determines all election timeouts.
+    // `seed` determines all election timeouts. A received snapshot is dropped unless `can_restore`
+    // accepts it; null accepts any data.
     Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
-         std::uint64_t seed);
+         std::uint64_t seed, SnapshotCheck can_restore = nullptr);
 
     // Recovers from a crash: loads `disk`, discards all volatile state, and becomes a follower
     // (Figure 2, "State"; dissertation §3.8).
@@ -154,21 +166,30 @@ class Node {
     [[nodiscard]] std::optional<NodeId> voted_for() const { return voted_for_; }
     [[nodiscard]] const Log& log() const { return log_; }
     [[nodiscard]] Index commit_index() const { return commit_index_; }
+    // Whether the entry at commit_index() is from the current term.
+    [[nodiscard]] bool CommittedOwnTerm() const;
     // At most commit_index(), except with the bug apply-when-appended.
     [[nodiscard]] Index last_applied() const { return last_applied_; }
     [[nodiscard]] Role role() const;
+    [[nodiscard]] Ballot ballot() const { return {current_term_, voted_for_, log_.last()}; }
     // The leader of the current term, if this server knows it.
     [[nodiscard]] std::optional<NodeId> leader() const { return leader_; }
     // The configuration in effect: the latest one in the log, committed or not (§6), unless
     // config_when_applied().
-    [[nodiscard]] const Configuration& configuration() const { return *InEffect().configuration; }
+    [[nodiscard]] const Configuration& configuration() const {
+        return *configurations_.InEffect().configuration;
+    }
     // Whether NodeOptions::config_when_applied was set when a configuration was last appended.
-    [[nodiscard]] bool config_when_applied() const { return applied_configuration_.has_value(); }
-    [[nodiscard]] const Configuration& initial_configuration() const { return *initial_; }
+    [[nodiscard]] bool config_when_applied() const { return configurations_.applied().has_value(); }
+    [[nodiscard]] const Configuration& initial_configuration() const {
+        return configurations_.initial();
+    }
     // The log index of configuration(); 0 for the initial one.
-    [[nodiscard]] Index configuration_index() const { return InEffect().index; }
+    [[nodiscard]] Index configuration_index() const { return configurations_.InEffect().index; }
     // The log index of the latest configuration, whether or not it is in effect.
-    [[nodiscard]] Index latest_configuration_index() const { return configurations_.back().index; }
+    [[nodiscard]] Index latest_configuration_index() const {
+        return configurations_.latest().index;
+    }
     // Whether the latest configuration in the log is uncommitted, or not yet in effect.
     [[nodiscard]] bool configuration_pending() const {
         return latest_configuration_index() > std::min(commit_index_, configuration_index());
@@ -176,16 +197,18 @@ class Node {
     // Whether an applied configuration is waiting for ApplyConfiguration. Call after Applied.
     [[nodiscard]] bool configuration_due() const {
         return configuration_pending() &&
-               AwaitsConfiguration(std::min(last_applied_, commit_index_));
+               configurations_.Awaits(std::min(last_applied_, commit_index_));
     }
     // The latest configuration at or below commit_index().
     [[nodiscard]] const Configuration& committed_configuration() const {
-        return *ConfigurationAsOf(commit_index_).configuration;
+        return *configurations_.AsOf(commit_index_).configuration;
     }
     // The latest snapshot taken or installed, or null.
     [[nodiscard]] const std::shared_ptr<const Snapshot>& snapshot() const { return snapshot_; }
     // The number of bytes received of an incomplete snapshot, or nullopt if there is none.
-    [[nodiscard]] std::optional<std::uint64_t> stored_chunks() const;
+    [[nodiscard]] std::optional<std::uint64_t> stored_chunks() const {
+        return snapshot_receiver_.stored();
+    }
     // The highest log index known to be durable on this server.
     [[nodiscard]] Index saved_index() const { return saved_index_; }
 
@@ -207,6 +230,10 @@ class Node {
     [[nodiscard]] bool election_timer_runs() const;
     // The local clock. It starts at 0 and does not advance while the server is down.
     [[nodiscard]] Micros clock() const { return clock_; }
+    // The latest leader contact since starting, or kDistantPast.
+    [[nodiscard]] Micros leader_heard_at() const { return leader_heard_at_; }
+    // The latest restart in a term above 0, or kDistantPast.
+    [[nodiscard]] Micros restarted_at() const { return restarted_at_; }
     // The time remaining (> 0) on this server's leader or follower lease, or nullopt.
     [[nodiscard]] std::optional<Micros> LeaseLeft() const;
     // Leader stickiness (§6; dissertation §4.2.3): returns why this server believes that a leader
@@ -222,18 +249,6 @@ class Node {
   private:
     friend class Fingerprint;  // The model checker hashes the private state.
 
-    struct IndexedConfiguration {
-        Index index = 0;  // Of its log entry.
-        std::shared_ptr<const Configuration> configuration{};
-    };
-
-    // A snapshot of which only some chunks have arrived.
-    struct PartialSnapshot {
-        NodeId leader{};
-        EntryId last_included{};
-        std::string data{};
-    };
-
     // A write that TakeReady has requested and Saved has not confirmed.
     struct PendingWrite {
         std::uint64_t number = 0;
@@ -241,21 +256,9 @@ class Node {
         Term self_vote_term = 0;  // The term of the vote for itself that it contains, or 0.
     };
 
-    // How far follower leases allow the leader to commit, and which lease sets that limit.
-    struct LeaseLimit {
-        Index index = 0;
-        HoldBackReason reason = HoldBackReason::kLeaseHolder;
-        NodeId holder{};
-        Micros remaining = 0;
-    };
-
     // Whether `bug` is injected into this server.
     [[nodiscard]] bool HasBug(Bug bug) const { return options_.bugs.Has(bug); }
     [[nodiscard]] bool IsVoter(NodeId id) const { return configuration().IsVoter(id); }
-    [[nodiscard]] const IndexedConfiguration& InEffect() const {
-        return applied_configuration_.has_value() ? ConfigurationAsOf(*applied_configuration_)
-                                                  : configurations_.back();
-    }
     [[nodiscard]] bool MustSave() const {
         return hard_state_unsaved_ || first_unsaved_.has_value() || snapshot_unsaved_;
     }
@@ -279,19 +282,20 @@ class Node {
         });
     }
 
+    // The output functions of Outbox, and shorthands for the frequent ones.
+    [[nodiscard]] Outbox outbox() { return {id_, current_term_, ready_}; }
     template <typename OneEvent>
     void Emit(const OneEvent& event) {
-        ready_.events.emplace_back(event);
+        outbox().Emit(event);
     }
-    // Sends a message that does not depend on this server's stable storage.
+    void Ignore(const Message& message, IgnoreReason reason) { outbox().Ignore(message, reason); }
     template <typename Body>
     void Send(NodeId to, Body body) {
-        ready_.messages.push_back({id_, to, current_term_, std::move(body)});
+        outbox().Send(to, std::move(body));
     }
-    // Sends a message once all earlier writes are durable (Figure 2, "Persistent state").
     template <typename Body>
     void SendAfterPersist(NodeId to, Body body) {
-        ready_.messages_after_persist.push_back({id_, to, current_term_, std::move(body)});
+        outbox().SendAfterPersist(to, std::move(body));
     }
     // Sends a reply that the leader will count as a durable replica.
     template <typename Body>
@@ -321,6 +325,7 @@ class Node {
 
     // timers.cpp
     void TickLeader(Micros elapsed);
+    bool CheckQuorum();  // Steps down and returns false if no majority has replied in time.
     void ResetElectionTimer(TimerReason reason);
 
     // election.cpp: rules for candidates.
@@ -334,7 +339,7 @@ class Node {
     // Returns why leader stickiness disregards the request, or nullopt if it does not.
     [[nodiscard]] std::optional<VoteVerdict> JudgeDisruption(const Message& message,
                                                              const RequestVote& request) const;
-    [[nodiscard]] Ballot ballot() const { return {current_term_, voted_for_, log_.last()}; }
+    [[nodiscard]] std::optional<VoteVerdict> StickinessAgainst(NodeId candidate) const;
 
     // prevote.cpp
     void BecomePreCandidate(RoleReason reason);
@@ -358,39 +363,28 @@ class Node {
 
     // replication.cpp: rules for leaders.
     void InitLeaderState();  // Switches the role to leader, without an event.
+    void SendHeartbeat(Progress& progress);
     void AppendAndSend(Entry entry, LogReason reason);
     void SendPending(Progress& progress);  // Sends unsent entries, as flow control allows.
     // A `count` of 0 is a heartbeat. Calls SendSnapshot instead if prevLogTerm was compacted away.
     void SendAppendEntries(Progress& progress, std::size_t count);
     [[nodiscard]] std::size_t BatchSize(const Progress& progress, Index last) const;
     void HandleAppendEntriesReply(const Message& message, const AppendEntriesReply& reply);
-    [[nodiscard]] ProgressReason JudgeSuccess(const Progress& progress,
-                                              const AppendEntriesReply& reply) const;
     void HandleAppendSuccess(Progress& progress, const AppendEntriesReply& reply);
     // Commits, and continues catch-up, replication and transfer. May invalidate `progress`.
     void AfterMatch(Progress& progress);
-    [[nodiscard]] ProgressReason JudgeRejection(const Progress& progress,
-                                                const AppendEntriesReply& reply) const;
     void HandleAppendRejection(Progress& progress, const AppendEntriesReply& reply);
     [[nodiscard]] Index NextIndexAfter(const AppendEntriesReply& rejection) const;
-    // Records the follower's contact for CheckQuorum, reads and the leader lease.
-    void RecordReply(Progress& progress, std::uint64_t round);
-    bool CheckQuorum();  // Steps down and returns false if no majority has replied in time.
-    [[nodiscard]] Progress* ProgressOf(NodeId id);
 
     // commit.cpp: the commit rule.
     void MaybeCommit();  // May also start deferred reads, append a configuration or step down.
-    [[nodiscard]] bool CommittedOwnTerm() const;
 
     // compaction.cpp: snapshots, and both sides of InstallSnapshot.
     void HandleInstallSnapshot(const Message& message, const InstallSnapshot& request);
     [[nodiscard]] SnapshotVerdict JudgeChunk(const Message& message,
                                              const InstallSnapshot& request) const;
-    [[nodiscard]] bool ContinuesSnapshot(const Message& message, EntryId last_included) const;
     void ReplyToChunk(const Message& message, const InstallSnapshot& request,
                       SnapshotVerdict verdict);
-    // Consumes `incoming_`.
-    [[nodiscard]] std::shared_ptr<const Snapshot> CompleteSnapshot(const InstallSnapshot& request);
     void DiscardLogThrough(Index last);
     void DiscardEntireLog(EntryId base);
     // Also loads the snapshot's configuration, and marks the snapshot unsaved.
@@ -398,18 +392,17 @@ class Node {
     // Sets Ready::restore; commitIndex and lastApplied move to the snapshot.
     void ResetStateMachine();
     void SendSnapshot(Progress& progress);  // Sends the first chunk. No-op in kSnapshot.
-    void SendChunk(Progress& progress);
+    void SendChunk(Progress& progress, ProgressReason reason);
     // Resends the current chunk instead if none was sent since the last heartbeat.
     void HeartbeatDuringSnapshot(Progress& progress);
     void HandleInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply);
 
     // membership.cpp
-    void StartChange(const MembershipChange& change);
-    void BeginVoterChange(const Configuration& target, bool joint);
+    // Appends C_old,new if `joint`, and otherwise `target` itself.
+    void MoveToConfiguration(const Configuration& target, bool joint);
     // Also sends the entry, and confirms the reads that the new majority allows.
     void AppendConfiguration(Configuration configuration);
-    // First adds `servers` as learners.
-    void BeginCatchUp(const Configuration& target, bool joint, const std::vector<NodeId>& servers);
+    void BeginCatchUp(const ChangePlan& plan);  // First adds the newcomers as learners.
     // May abort the change, or begin the voter change once all new servers have caught up.
     void AdvanceCatchUp(NodeId server, Index match);
     // Returns the last index for the leader itself, and 0 for a server that is not a member yet.
@@ -418,10 +411,8 @@ class Node {
     // Once the configuration is committed: appends C_new, continues a catch-up, or steps down.
     void AfterConfigurationCommit();
     void AfterConfigurationAppend();
+    // On a leader, invalidates all pointers into Leader::progress.
     void AfterConfigurationChange(ConfigurationReason reason);
-    void SyncProgress();  // Rebuilds Leader::progress for the current members.
-    void RebuildConfigurations(std::optional<Index> applied);  // HardState::configuration_index.
-    [[nodiscard]] const IndexedConfiguration& ConfigurationAsOf(Index index) const;
 
     // transfer.cpp
     void MaybeSendTimeoutNow(const Progress& progress);
@@ -429,87 +420,41 @@ class Node {
     void HandleTimeoutNow(const Message& message);
 
     // reads.cpp
+    void HandleReadIndex(const Message& message, const ReadIndex& request);
     void ReadAsLeader(ReadMode mode, std::uint64_t read, NodeId from);
     // Queues the read for the next heartbeat round, which starts now unless reads await another.
-    void WaitForRound(PendingRead read);
+    void WaitForRound(const PendingRead& read);
     void ConfirmReads();        // Finishes the reads that a majority confirmed; may start a round.
     void StartDeferredReads();  // Those that waited for the first commit of this term.
-    // Reports the readIndex: in the Ready, or by a ReadIndexReply if `from` is another server.
-    void FinishRead(std::uint64_t read, NodeId from, Index index);
-    void FailRead(std::uint64_t read, ReadReason reason);
-    void RedirectRead(std::uint64_t read);  // Fails it, naming the leader if known.
-    void FailPendingReads();                // Only the leader's own; forwarded reads get no reply.
-    void FailForwardedReads();
-    void HandleReadIndex(const Message& message, const ReadIndex& request);
-    void HandleReadIndexReply(const Message& message, const ReadIndexReply& reply);
-
-    // leases.cpp
     // At most 0 if expired; nullopt if leases are disabled or a transfer rules them out.
     [[nodiscard]] std::optional<Micros> LeaderLeaseLeft() const;
-    void RevokeLeaderLease();
-    void MaybeGrantLease(Progress& progress, AppendEntries& append);
-    void AcceptLease(const AppendEntries& request);
-    // The lease length multiplied by the clock drift bound.
-    [[nodiscard]] static Micros MaxFollowerLease(const NodeOptions& options);
-    [[nodiscard]] LeaseLimit FindLeaseLimit() const;
-    // Also sets or clears the timer that retries a commit blocked by a lease.
-    [[nodiscard]] Index LimitCommitByLeases(Index replicated);
+    void MaybeGrantLease(Progress& progress, AppendEntries& request);
 
-    // variants.cpp: options that imitate real systems.
-    [[nodiscard]] Micros AdjustElectionTimeout(Micros random, TimerReason reason) const;
+    // variants.cpp: the variants that need more than their HasVariant line.
     [[nodiscard]] bool ContinuesTimer(TimerReason reason) const;
-    [[nodiscard]] bool TrustsLeaderUntilTimeout() const;
-    void ResetTimerOnHigherTerm();
-    [[nodiscard]] RequestVoteReply VoteReplyOf(bool granted) const;
+    void ContinueTimer(Micros random);
+    [[nodiscard]] Micros SuspicionDelay(TimerReason reason) const;
     void CountVoteUnlessEmpty(NodeId voter, const RequestVoteReply& reply);
-    // Whether the log has a configuration at or below `index` that is not yet in effect.
-    [[nodiscard]] bool AwaitsConfiguration(Index index) const;
-    // Puts the latest configuration at or below `index`, which is committed, into effect.
+    void SwitchConfigurationRule();
     void UseCommittedConfiguration(Index index);
-    // The highest index that the configurations in the log prove to be committed.
-    [[nodiscard]] Index ProvenConfigurationIndex() const;
-    [[nodiscard]] std::optional<VoteVerdict> StickinessAgainst(NodeId candidate) const;
-    [[nodiscard]] Micros NextQuorumCheck(Micros deadline) const;
     void AppendExtraNoops();
-    [[nodiscard]] bool PersistsBeforeSending() const;
-    [[nodiscard]] bool DiskBlocksSending() const;
 
-    // bugs.cpp: the injectable bugs that need more than their guard line.
-    [[nodiscard]] bool SkipsConsistencyCheck(const AppendEntries& request) const;
+    // bugs.cpp: the injectable bugs that need more than their HasBug line.
+    void AcceptStaleReply(const Message& message);
     void AcceptUnchecked(const Message& message, const AppendEntries& request);
     [[nodiscard]] std::optional<Index> FirstIndexAfter(EntryId prev) const;
     void OverwriteInPlace(const AppendEntries& request, Index conflict);
+    void CommitBeyond(Index last_new, Index leader_commit);
     void ReadWithoutConfirming(std::uint64_t read, NodeId from);
 
-    // trace.cpp: builds the events that take more than one line.
-    void Ignore(const Message& message, IgnoreReason reason);  // Only emits MessageIgnored.
-    void EmitElectionWon();
-    void EmitVote(const Message& message, const RequestVote& request, VoteVerdict verdict);
-    void EmitVoteCount(NodeId voter, bool granted, CountVerdict verdict, bool pre);
-    void EmitAppend(const Message& message, const AppendEntries& request, AppendVerdict verdict,
-                    std::optional<Index> conflict = std::nullopt);
-    void EmitLogChange(LogReason reason, Index first, Index last);
-    void EmitLogDeletion(Index first, Index last);
-    void EmitCommit(Index index, CommitReason reason);
+    // trace.cpp: events that explain why commitIndex did not advance.
     void EmitIfCommitUnmatched(const Message& message, const AppendEntries& request);
-    // Emits nothing if `replicated` is committed, or if the last such event had the same index.
-    void EmitCommitHeldBack(const CommitJudgement& judged, Index replicated);
-    void EmitProgress(const Progress& progress, ProgressReason reason);
-    void EmitRejection(const Progress& progress, ProgressReason reason,
-                       const AppendEntriesReply& reply);
-    void EmitSnapshotProgress(const Progress& progress, ProgressReason reason, Index snapshot_index,
-                              std::uint64_t total);
-    void EmitChunk(const Message& message, const InstallSnapshot& request, SnapshotVerdict verdict,
-                   std::uint64_t stored);
-    void EmitChange(const MembershipChange& change, ChangeVerdict verdict);
-    void EmitCatchUp(const CatchUp& newcomer, CatchUpReason reason, Micros lasted);
-    void EmitConfiguration(ConfigurationReason reason);
-    void EmitLeaderRead(const PendingRead& read, ReadReason reason, Micros lease_left = 0);
+    void EmitIfCommitHeldBack(const CommitJudgement& judged, Index replicated);
 
     // Identity and settings.
     NodeId id_;
-    std::shared_ptr<const Configuration> initial_;
     NodeOptions options_;
+    SnapshotCheck can_restore_ = nullptr;
 
     // Figure 2, persistent state on all servers.
     Term current_term_ = 0;
@@ -532,21 +477,15 @@ class Node {
 
     // The local clock, and times on it.
     Micros clock_ = 0;
-    Micros started_at_ = 0;               // The latest start or restart.
-    Micros restarted_at_ = kDistantPast;  // The latest restart in a term above 0, or kDistantPast.
-    Micros leader_heard_at_ =
-        kDistantPast;         // The latest leader contact since starting, or kDistantPast.
-    Micros lease_until_ = 0;  // Expiry of this server's follower lease, or 0.
+    Micros restarted_at_ = kDistantPast;
+    Micros leader_heard_at_ = kDistantPast;
     Micros shortened_leases_until_ = 0;  // Expiry of leases granted before SetOptions lowered them.
 
-    // The configuration at log_.base(), then those in the log, by index. Never empty.
-    std::vector<IndexedConfiguration> configurations_{};
-    // The index of the one in effect, which is committed; nullopt if the latest one is in effect
-    // because it was appended, as in the paper. Persistent.
-    std::optional<Index> applied_configuration_{};
-
-    std::optional<PartialSnapshot> incoming_{};  // Always from the current term.
-    std::vector<std::uint64_t> forwarded_{};     // Reads waiting for the leader's ReadIndexReply.
+    // Extensions. Those that only a leader needs are in Leader.
+    ConfigurationHistory configurations_;
+    SnapshotReceiver snapshot_receiver_{};  // Holds chunks only from the current term.
+    ForwardedReads forwarded_reads_{};
+    FollowerLease follower_lease_{};
 
     // Durability.
     std::uint64_t last_write_number_ = 0;

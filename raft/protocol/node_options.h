@@ -64,7 +64,7 @@ struct NodeOptions {
     PartsPerMillion clock_drift_bound = 1'250'000;
     BugSet bugs{};  // The injected bugs.
 
-    // Variants that imitate real systems (variants.cpp). The defaults follow the dissertation.
+    // Variants that imitate real systems (see HasVariant). The defaults follow the dissertation.
     Trust trust = Trust::kMinimum;
     LeaderDisk leader_disk = LeaderDisk::kParallel;
     // Leader contact does not reset the election timer. When the timer expires, the follower starts
@@ -98,5 +98,11 @@ struct NodeOptions {
     [[nodiscard]] bool HasLeases() const { return check_quorum && trust != Trust::kNever; }
     bool operator==(const NodeOptions&) const = default;
 };
+
+// Marks a test for a variant, and returns its result, which is false with the default options. Like
+// Node::HasBug, it tells a reader that the code that it guards is not part of Raft.
+[[nodiscard]] constexpr bool HasVariant(bool enabled) {
+    return enabled;
+}
 
 }  // namespace raft

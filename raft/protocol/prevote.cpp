@@ -4,6 +4,7 @@
 // A pre-vote is not binding, so its messages do not wait for the disk. They are the
 // only messages that may carry a term other than the sender's currentTerm.
 #include "raft/protocol/node.h"
+#include "raft/protocol/trace.h"
 #include "raft/protocol/vote.h"
 
 namespace raft {
@@ -25,7 +26,7 @@ void Node::BecomePreCandidate(RoleReason reason) {
 void Node::HandlePreVote(const Message& message, const RequestVote& request) {
     if (ProvesLeaderStale(message)) AdoptTerm(message.term - 1, message.from, /*pre=*/true);
     const VoteVerdict verdict = JudgePreVoteRequest(message, request);
-    EmitVote(message, request, verdict);
+    Emit(trace::Vote(*this, message, request, verdict));
     // A grant echoes the proposed term. A rejection carries currentTerm, so that a sender that is
     // behind learns it.
     const bool granted = verdict == VoteVerdict::kGranted;
@@ -47,7 +48,7 @@ VoteVerdict Node::JudgePreVoteRequest(const Message& message, const RequestVote&
         if (const auto sticky = StickinessAgainst(message.from)) return *sticky;
     }
     const Candidacy candidacy{message.from, message.term, request.last_log};
-    return JudgePreVote(ballot(), candidacy, options_.bugs, options_.vote_needs_both);
+    return JudgePreVote(ballot(), candidacy, options_);
 }
 
 void Node::HandlePreVoteReply(const Message& message, const RequestVoteReply& reply) {
@@ -61,7 +62,7 @@ void Node::HandlePreVoteReply(const Message& message, const RequestVoteReply& re
 void Node::CountPreVote(NodeId voter, bool granted) {
     VoteReplies& votes = std::get<PreCandidate>(state_).votes;
     const CountVerdict verdict = RecordVote(votes, voter, granted);
-    EmitVoteCount(voter, granted, verdict, /*pre=*/true);
+    Emit(trace::VoteCount(*this, voter, granted, verdict, /*pre=*/true));
     const Tally tally = votes.TallyIn(configuration());
     if (tally == Tally::kWon) BecomeCandidate(RoleReason::kPreVoteWon);
     if (tally == Tally::kLost) BecomeFollower(RoleReason::kPreVoteLost);

@@ -1,4 +1,4 @@
-// The transitions of Progress. Each preserves match_index < next_index.
+// What a reply means for a Progress, and its transitions. Each preserves match_index < next_index.
 #include "raft/protocol/progress.h"
 
 #include <algorithm>
@@ -21,6 +21,35 @@ bool Progress::MaySend(std::size_t window) const {
     return false;
 }
 
+ProgressReason Progress::JudgeSuccess(const AppendEntriesReply& reply, Index last_index) const {
+    if (reply.round < reset_round) return ProgressReason::kBeforeLoss;
+    if (reply.match_index > last_index) return ProgressReason::kImplausible;
+    // A probe ends on any success, even one that does not raise matchIndex.
+    const bool probing = state == ProgressState::kProbe;
+    if (!probing && reply.match_index <= match_index) return ProgressReason::kAlreadyKnown;
+    return ProgressReason::kAccepted;
+}
+
+// Figure 2 pairs each reply with its request. Here replies can be delayed, duplicated and
+// reordered, so the leader first works out which request was rejected.
+ProgressReason Progress::JudgeRejection(const AppendEntriesReply& reply,
+                                        std::uint64_t round) const {
+    // The check cannot fail at index 0, so this rejects a request from an earlier term.
+    if (reply.prev_log_index == 0) return ProgressReason::kOldTermRejection;
+    if (reply.prev_log_index <= match_index) {
+        // Usually a delayed reply. But if the request was sent after the acknowledgement arrived,
+        // the follower has lost entries from its disk.
+        const bool later = reply.round > match_round && reply.round <= round;
+        return later ? ProgressReason::kLost : ProgressReason::kAcknowledgedSince;
+    }
+    if (reply.prev_log_index + 1 == next_index) return ProgressReason::kBackedOff;
+    // A pipelined request was lost or overtaken. Unless matchIndex rises first, the next heartbeat
+    // resends it.
+    const bool pipelining = state == ProgressState::kReplicate;
+    return pipelining && reply.prev_log_index < next_index ? ProgressReason::kRejectedInFlight
+                                                           : ProgressReason::kOutdatedRejection;
+}
+
 void Progress::OnSent(Index last) {
     if (state == ProgressState::kProbe) {
         probe_sent = true;
@@ -39,10 +68,7 @@ void Progress::OnAccepted(Index index) {
     auto first_unacked = inflight.begin();
     while (first_unacked != inflight.end() && *first_unacked <= match_index) ++first_unacked;
     inflight.erase(inflight.begin(), first_unacked);
-    if (state == ProgressState::kSnapshot && sending != nullptr &&
-        match_index >= sending->last_included.index) {
-        EndSnapshot();
-    }
+    if (sending.has_value() && match_index >= sending->last_included_index()) EndSnapshot();
     if (state == ProgressState::kProbe) {
         // The logs match, so requests can be pipelined from here on.
         state = ProgressState::kReplicate;
@@ -84,9 +110,7 @@ void Progress::Reset(Index hint, std::uint64_t next_round) {
 
 void Progress::BeginSnapshot(std::shared_ptr<const Snapshot> snapshot) {
     state = ProgressState::kSnapshot;
-    sending = std::move(snapshot);
-    stored = 0;
-    chunk_sent = false;
+    sending.emplace(std::move(snapshot));
     probe_sent = false;
     needs_resend = false;
     awaited_index = 0;
@@ -96,10 +120,8 @@ void Progress::BeginSnapshot(std::shared_ptr<const Snapshot> snapshot) {
 void Progress::EndSnapshot() {
     RAFT_CHECK(state == ProgressState::kSnapshot);
     state = ProgressState::kProbe;
-    next_index = std::max(match_index, sending->last_included.index) + 1;
+    next_index = std::max(match_index, sending->last_included_index()) + 1;
     sending.reset();
-    stored = 0;
-    chunk_sent = false;
     probe_sent = false;
 }
 

@@ -5,27 +5,26 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
+#include "raft/protocol/event.h"
+#include "raft/protocol/leases.h"
+#include "raft/protocol/message.h"
 #include "raft/protocol/snapshot.h"
+#include "raft/protocol/snapshot_transfer.h"
 #include "raft/protocol/types.h"
 
 namespace raft {
-
-enum class ProgressState : std::uint8_t {
-    kProbe,      // Searching for the last matching entry, one request at a time (§5.3).
-    kReplicate,  // The logs match, and requests may be pipelined (dissertation §10.2.2).
-    kSnapshot,   // The follower needs entries that are compacted, and is sent a snapshot (§7).
-};
 
 // Invariants:
 // - match_index < next_index.
 // - match_index never decreases, except in Reset.
 // - `inflight` is increasing, lies between the two indexes, and is empty outside kReplicate.
 // - awaited_index is 0 or at least next_index. If it is not 0, `inflight` is empty.
-// - `sending` is non-null exactly in kSnapshot, and then stored <= sending->data->size().
+// - `sending` is set exactly in kSnapshot.
 //
-// Times are on the leader's clock, except for lease_since. For rounds, see Leader::round.
+// Times are on the leader's clock. For rounds, see Leader::round.
 struct Progress {
     NodeId id{};
     ProgressState state = ProgressState::kProbe;
@@ -47,21 +46,21 @@ struct Progress {
     // kReplicate: an in-flight request was rejected, and match_index has not risen since.
     bool needs_resend = false;
 
-    std::shared_ptr<const Snapshot> sending{};  // The snapshot being sent.
-    std::uint64_t stored = 0;                   // How many of its bytes the follower has.
-    bool chunk_sent = false;                    // A chunk was sent since the last heartbeat.
+    std::optional<SnapshotSender> sending{};  // The snapshot being sent.
 
     Micros heard_at = 0;                // The latest reply; initially, when tracking began.
     std::uint64_t acked_round = 0;      // The latest round that the follower has replied to.
     Micros acked_since = kDistantPast;  // The start of the latest such round that supports a lease.
-
-    // The follower's clock in its latest reply; 0 if it has not replied since the last grant.
-    Micros lease_since = 0;
-    // When its follower lease has certainly expired; 0 if it never had one.
-    Micros lease_until = 0;
+    LeaseGrant lease{};                 // Its follower lease.
 
     // Whether entries may be sent now. `window` limits the requests in flight; 0 is unlimited.
     [[nodiscard]] bool MaySend(std::size_t window) const;
+    // Return what a reply means: kAccepted or kBackedOff in the cases of Figure 2. `last_index` and
+    // `round` are the leader's.
+    [[nodiscard]] ProgressReason JudgeSuccess(const AppendEntriesReply& reply,
+                                              Index last_index) const;
+    [[nodiscard]] ProgressReason JudgeRejection(const AppendEntriesReply& reply,
+                                                std::uint64_t round) const;
 
     // Records that the entries from next_index through `last` were sent, with pipelining.
     void OnSent(Index last);

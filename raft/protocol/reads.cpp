@@ -1,28 +1,29 @@
-// Linearizable reads that bypass the log: ReadIndex and lease reads (§8; dissertation §6.4).
+// Linearizable reads that bypass the log: ReadIndex and lease reads (§8; dissertation §6.4). The
+// waiting reads are in read_queue.h, and the leases in leases.h.
 #include <algorithm>
-#include <utility>
 
 #include "raft/protocol/node.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
 
 void Node::Read(ReadMode mode, std::uint64_t read) {
     if (leading() != nullptr) return ReadAsLeader(mode, read, id_);
     if (mode == ReadMode::kFollowerLease) {
-        const Micros left = (lease_until_ == 0 ? kDistantPast : lease_until_) - clock_;
-        if (left <= 0) {
-            Emit(ReadJudged{.read = read, .reason = ReadReason::kNoLease, .left = left});
-            return RedirectRead(read);
+        const Micros left = follower_lease_.Left(clock_);
+        if (left > 0) {
+            // During the lease, every committed entry is in this log (LeaseBarrier).
+            const Index index = log_.last_index();
+            Emit(ReadJudged{read, ReadReason::kFollowerLeaseValid, index, 0, {}, left});
+            return outbox().FinishRead(read, id_, index);
         }
-        // During the lease, every committed entry is in this log (LimitCommitByLeases).
-        const Index index = log_.last_index();
-        Emit(ReadJudged{read, ReadReason::kFollowerLeaseValid, index, 0, {}, left});
-        return FinishRead(read, id_, index);
+        Emit(ReadJudged{.read = read, .reason = ReadReason::kNoLease, .left = left});
     }
-    if (!leader_.has_value() || mode == ReadMode::kLease) return RedirectRead(read);
-    forwarded_.push_back(read);
-    Emit(ReadJudged{.read = read, .reason = ReadReason::kForwarded, .other = *leader_});
-    Send(*leader_, ReadIndex{read});
+    if (!leader_.has_value()) return outbox().FailRead(read, ReadReason::kNoLeader, std::nullopt);
+    if (mode == ReadMode::kLease || mode == ReadMode::kFollowerLease) {
+        return outbox().FailRead(read, ReadReason::kNotLeader, leader_);
+    }
+    forwarded_reads_.Forward(read, *leader_, outbox());
 }
 
 // A follower-lease read waits for uncommitted entries too. If a later leader deletes them, the log
@@ -32,6 +33,13 @@ Index IndexToAwait(ReadMode mode, Index index, Index last_index) {
     return mode == ReadMode::kFollowerLease ? std::min(index, last_index) : index;
 }
 
+void Node::HandleReadIndex(const Message& message, const ReadIndex& request) {
+    if (leading() == nullptr) return Ignore(message, IgnoreReason::kNotLeader);
+    ReadAsLeader(ReadMode::kReadIndex, request.read, message.from);
+}
+
+// ---- ReadIndex ----
+
 // The steps of dissertation §6.4. `from` is this server or the follower that forwarded the read.
 // The caller does steps 4 and 5: it waits until readIndex is applied, then runs the query.
 void Node::ReadAsLeader(ReadMode mode, std::uint64_t read, NodeId from) {
@@ -40,112 +48,78 @@ void Node::ReadAsLeader(ReadMode mode, std::uint64_t read, NodeId from) {
 
     // 1. Wait for an entry of this term to commit. Until then commitIndex may be out of date.
     if (!CommittedOwnTerm()) {
-        const bool wait = !HasBug(Bug::kReadBeforeCommit);
-        EmitLeaderRead(pending, wait ? ReadReason::kWaitsForOwnTerm : ReadReason::kTooEarly);
-        if (wait) return leader_state().reads.push_back(pending);
+        if (!HasBug(Bug::kReadBeforeCommit)) return leader_state().reads.Defer(pending, outbox());
+        Emit(pending.Event(id_, ReadReason::kTooEarly));
     }
 
     // 2. readIndex is commitIndex. A valid lease replaces step 3 (dissertation §6.4.1).
     if (mode == ReadMode::kLease || mode == ReadMode::kFollowerLease) {
-        const auto lease = LeaderLeaseLeft();
-        const Micros left = lease.value_or(0);
-        const ReadReason reason = left > 0               ? ReadReason::kLeaderLeaseValid
-                                  : lease.has_value()    ? ReadReason::kNoLease
-                                  : options_.HasLeases() ? ReadReason::kLeaseRevoked
-                                                         : ReadReason::kNoLeases;
-        EmitLeaderRead(pending, reason, left);
-        if (left > 0) return FinishRead(read, from, commit_index_);
+        const std::optional<Micros> left = LeaderLeaseLeft();
+        Emit(trace::LeaseRead(*this, pending, left));
+        if (left.value_or(0) > 0) return outbox().FinishRead(read, from, commit_index_);
     }
 
     // 3. Confirm leadership with a round of heartbeats.
     WaitForRound(pending);
 }
 
-// Only a round that starts after the read counts. While a round for earlier reads is outstanding,
-// new reads are batched into the next one.
-void Node::WaitForRound(PendingRead read) {
+void Node::WaitForRound(const PendingRead& read) {
     Leader& leader = leader_state();
-    const bool busy = std::any_of(leader.reads.begin(), leader.reads.end(), [&](const auto& other) {
-        return other.round != 0 && other.round <= leader.round;
-    });
-    read.round = leader.round + 1;
-    EmitLeaderRead(read, busy ? ReadReason::kJoinedRound : ReadReason::kRoundBegun);
-    leader.reads.push_back(read);
-    if (busy) return;
-    Heartbeat();
-    ConfirmReads();
-}
-
-// Finishes the reads whose round a majority has replied to, and starts the next batch's round.
-void Node::ConfirmReads() {
-    Leader* const leader = std::get_if<Leader>(&state_);
-    if (leader == nullptr || leader->reads.empty()) return;
-    const std::uint64_t acked = MajorityValue(&Progress::acked_round, leader->round);
-    std::vector<PendingRead> confirmed;
-    bool next_round = false;
-    std::erase_if(leader->reads, [&](const PendingRead& read) {
-        const bool done = read.round != 0 && read.round <= acked;
-        if (done) confirmed.push_back(read);
-        next_round = next_round || read.round > leader->round;
-        return done;
-    });
-    for (const PendingRead& read : confirmed) {
-        EmitLeaderRead(read, ReadReason::kConfirmed);
-        FinishRead(read.read, read.from, read.index);
-    }
-    if (confirmed.empty() || !next_round) return;
+    const bool start_round = leader.reads.Add(read, leader.round, outbox());
+    if (!start_round) return;
     Heartbeat();
     ConfirmReads();  // A single voter needs no replies.
 }
 
+// Finishes the reads whose round a majority has replied to, and starts the next batch's round.
+void Node::ConfirmReads() {
+    if (leading() == nullptr || leading()->reads.empty()) return;
+    Leader& leader = leader_state();
+    const std::uint64_t acked_round = MajorityValue(&Progress::acked_round, leader.round);
+    const bool start_round = leader.reads.Confirm(acked_round, leader.round, outbox());
+    if (!start_round) return;
+    Heartbeat();
+    ConfirmReads();
+}
+
 // Resumes the reads that waited in step 1. REQUIRES: CommittedOwnTerm().
 void Node::StartDeferredReads() {
-    std::vector<PendingRead> deferred;
-    std::erase_if(leader_state().reads, [&](const PendingRead& read) {
-        if (read.round == 0) deferred.push_back(read);
-        return read.round == 0;
-    });
-    for (const PendingRead& read : deferred) WaitForRound({read.read, read.from, commit_index_, 0});
-}
-
-void Node::FinishRead(std::uint64_t read, NodeId from, Index index) {
-    if (from != id_) return Send(from, ReadIndexReply{read, index});
-    ready_.reads.push_back({.read = read, .index = index});
-}
-
-void Node::FailRead(std::uint64_t read, ReadReason reason) {
-    Emit(ReadJudged{.read = read, .reason = reason, .other = leader_.value_or(NodeId{})});
-    ready_.reads.push_back({.read = read, .failed = true, .leader = leader_});
-}
-
-void Node::RedirectRead(std::uint64_t read) {
-    FailRead(read, leader_.has_value() ? ReadReason::kNotLeader : ReadReason::kNoLeader);
-}
-
-// A follower fails the reads that it forwarded by itself, when its leader changes.
-void Node::FailPendingReads() {
-    for (const PendingRead& read : leader_state().reads) {
-        if (read.from == id_) FailRead(read.read, ReadReason::kSteppedDown);
+    for (PendingRead& read : leader_state().reads.TakeDeferred()) {
+        read.index = commit_index_;
+        WaitForRound(read);
     }
 }
 
-void Node::FailForwardedReads() {
-    const std::vector<std::uint64_t> failed = std::exchange(forwarded_, {});
-    for (const std::uint64_t read : failed) FailRead(read, ReadReason::kLeaderLost);
+// ---- Leases ----
+
+std::optional<Micros> Node::LeaseLeft() const {
+    const Micros left =
+        leading() != nullptr ? LeaderLeaseLeft().value_or(0) : follower_lease_.Left(clock_);
+    if (left <= 0) return std::nullopt;
+    return left;
 }
 
-void Node::HandleReadIndex(const Message& message, const ReadIndex& request) {
-    if (leading() == nullptr) return Ignore(message, IgnoreReason::kNotLeader);
-    ReadAsLeader(ReadMode::kReadIndex, request.read, message.from);
+// Returns the time remaining (<= 0 if expired), or nullopt if this leader cannot have a lease.
+std::optional<Micros> Node::LeaderLeaseLeft() const {
+    const Leader& leader = leader_state();
+    // The lease relies on leader stickiness, which a transfer overrides.
+    if (!options_.HasLeases() || leader.transfer.has_value() || leader.lease.forfeited()) {
+        return std::nullopt;
+    }
+    const Micros start = MajorityValue(&Progress::acked_since, clock_, kDistantPast);
+    return start + LeaderLease::Length(options_) - clock_;
 }
 
-void Node::HandleReadIndexReply(const Message& message, const ReadIndexReply& reply) {
-    const auto found = std::find(forwarded_.begin(), forwarded_.end(), reply.read);
-    if (found == forwarded_.end()) return Ignore(message, IgnoreReason::kUnknownRead);
-    if (leader_ != message.from) return Ignore(message, IgnoreReason::kNotMyLeader);
-    forwarded_.erase(found);
-    Emit(ReadJudged{reply.read, ReadReason::kIndexLearned, reply.index, 0, message.from});
-    FinishRead(reply.read, id_, reply.index);
+// Adds a follower lease to the heartbeat `request` if the follower qualifies and is due for one.
+void Node::MaybeGrantLease(Progress& progress, AppendEntries& request) {
+    const Leader& leader = leader_state();
+    const bool up_to_date = progress.match_index >= commit_index_ && CommittedOwnTerm();
+    if (!up_to_date || LeaderLeaseLeft().value_or(0) <= 0) return;
+    const auto position = static_cast<std::size_t>(&progress - leader.progress.data());
+    const bool expired = progress.lease.until() <= clock_;
+    if (expired || IsRenewalTurn(position, leader.progress.size(), leader.round, options_)) {
+        progress.lease.Grant(request, options_, clock_);
+    }
 }
 
 }  // namespace raft

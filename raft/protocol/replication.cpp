@@ -1,34 +1,26 @@
-// Figure 2, "Leaders": heartbeats, replication and log repair (§5.3; dissertation §3.5), and
-// CheckQuorum (dissertation §6.2). The commit rule is in commit.cpp.
+// Figure 2, "Leaders": heartbeats, replication and log repair (§5.3; dissertation §3.5). The commit
+// rule is in commit.cpp.
 #include <algorithm>
 #include <utility>
 
 #include "raft/protocol/node.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
 
 // Figure 2, "Volatile state on leaders": nextIndex = last log index + 1, matchIndex = 0.
 void Node::InitLeaderState() {
     Leader leader;
-    // A leader created by Become had no election.
+    leader.Track(configuration(), id_, /*next_index=*/log_.last_index() + 1, clock_);
+
+    // Not in Figure 2. A leader created by Become had no election.
     leader.votes = candidate() != nullptr ? candidate()->granted : std::vector{id_};
-    const std::vector<NodeId> members = configuration().Members();
-    leader.progress.reserve(members.size());
-    for (const NodeId id : members) {
-        if (id == id_) continue;
-        leader.progress.push_back(
-            {.id = id, .next_index = log_.last_index() + 1, .heard_at = clock_});
-    }
     leader.StartRound(clock_);
     leader.quorum_due = clock_ + options_.QuorumTimeout();
     // An earlier leader may have granted follower leases at any time up to this election.
-    leader.older_leases_until =
-        std::max(shortened_leases_until_, clock_ + MaxFollowerLease(options_));
+    leader.lease_barrier =
+        LeaseBarrier(std::max(shortened_leases_until_, clock_ + MaxFollowerLease(options_)));
     state_ = std::move(leader);
-}
-
-Progress* Node::ProgressOf(NodeId id) {
-    return const_cast<Progress*>(leader_state().Of(id));
 }
 
 // ---- Sending ----
@@ -40,23 +32,29 @@ void Node::Heartbeat() {
     leader.since_heartbeat = 0;
     leader.StartRound(clock_);
     AbortSlowCatchUp();
-    for (Progress& progress : leader.progress) {
-        const bool resend = progress.needs_resend;
-        if (resend) {
-            progress.BecomeProbe();
-            EmitProgress(progress, ProgressReason::kResent);
-        }
-        if (progress.state == ProgressState::kSnapshot) {
-            HeartbeatDuringSnapshot(progress);
-            continue;
-        }
-        // Without pipelining, the heartbeat retries a request that has had no reply (§5.3).
-        const bool retry = progress.awaited_index != 0;
-        SendAppendEntries(progress, retry ? BatchSize(progress, progress.awaited_index) : 0);
-        if (resend) SendPending(progress);
-        // TimeoutNow has no reply and may have been lost.
-        if (leader.transfer.has_value() && leader.transfer->told) MaybeSendTimeoutNow(progress);
+    for (Progress& progress : leader.progress) SendHeartbeat(progress);
+}
+
+// A heartbeat also repeats whatever may have been lost on the way to this follower.
+void Node::SendHeartbeat(Progress& progress) {
+    if (progress.state == ProgressState::kSnapshot) return HeartbeatDuringSnapshot(progress);
+
+    if (progress.needs_resend) {
+        // A pipelined request was lost: start again after matchIndex.
+        progress.BecomeProbe();
+        Emit(trace::ProgressUpdate(progress, ProgressReason::kResent));
+        SendAppendEntries(progress, 0);
+        SendPending(progress);
+    } else if (progress.awaited_index != 0) {
+        // Without pipelining, the heartbeat retries the request that has had no reply (§5.3).
+        SendAppendEntries(progress, BatchSize(progress, progress.awaited_index));
+    } else {
+        SendAppendEntries(progress, 0);
     }
+
+    // TimeoutNow has no reply and may have been lost (dissertation §3.10).
+    const std::optional<Transfer>& transfer = leader_state().transfer;
+    if (transfer.has_value() && transfer->told) MaybeSendTimeoutNow(progress);
 }
 
 // Figure 2, Leaders: append a client's command to the local log (§5.3). The caller responds to the
@@ -79,13 +77,14 @@ ProposeResult Node::Propose(std::shared_ptr<const Payload> payload) {
 
 void Node::AppendAndSend(Entry entry, LogReason reason) {
     AppendToLog(std::move(entry));
-    EmitLogChange(reason, log_.last_index(), log_.last_index());
+    Emit(trace::LogChange(log_, reason, log_.last_index(), log_.last_index()));
     for (Progress& progress : leader_state().progress) SendPending(progress);
 }
 
 // Figure 2, Leaders: if last log index >= nextIndex, send the entries starting at nextIndex.
 void Node::SendPending(Progress& progress) {
-    const Index last = PersistsBeforeSending() ? saved_index_ : log_.last_index();
+    Index last = log_.last_index();
+    if (HasVariant(options_.leader_disk == LeaderDisk::kFirst)) last = saved_index_;
     while (last >= progress.next_index && progress.MaySend(options_.inflight)) {
         SendAppendEntries(progress, BatchSize(progress, last));
         if (progress.state != ProgressState::kReplicate) return;  // Only then can it pipeline.
@@ -98,26 +97,36 @@ std::size_t Node::BatchSize(const Progress& progress, Index last) const {
     return options_.max_entries != 0 ? std::min<std::size_t>(count, options_.max_entries) : count;
 }
 
-// Sends `count` entries starting at nextIndex; 0 sends a heartbeat. The leader writes to its own
-// disk in parallel, so the request does not wait for that write (dissertation §10.2.1).
+// Sends `count` entries starting at nextIndex; 0 sends a heartbeat.
 void Node::SendAppendEntries(Progress& progress, std::size_t count) {
+    // 1. Find the entry that precedes the new ones. If it is compacted, send the snapshot (§7).
     const Index prev_index = progress.next_index - 1;
     const std::optional<Term> prev_term = log_.TermAt(prev_index);
-    if (!prev_term.has_value()) return SendSnapshot(progress);  // Already compacted (§7).
+    if (!prev_term.has_value()) return SendSnapshot(progress);
 
+    // 2. Fill in the arguments of Figure 2.
     AppendEntries request{.prev_log = {*prev_term, prev_index},
                           .entries = Slice(progress.next_index, count),
                           .leader_commit = commit_index_,
                           .round = leader_state().round};
-    // A retry takes the place of a heartbeat. Under load, there may be no empty request at all.
+
+    // Not in Figure 2: follower leases travel with heartbeats, and with the retries that take their
+    // place. Under load, there may be no empty request at all.
     const bool retry = progress.awaited_index != 0;
     if ((count == 0 || retry) && options_.lease != 0) MaybeGrantLease(progress, request);
+
+    // 3. Record what is in flight. In Figure 2 nextIndex waits for the reply; with pipelining it
+    //    advances now (dissertation §10.2.2).
     if (count > 0 && options_.Pipelines() && !retry) {
         progress.OnSent(prev_index + count);
     } else if (count > 0) {
-        progress.awaited_index = prev_index + count;  // Figure 2: nextIndex waits for the reply.
+        progress.awaited_index = prev_index + count;
     }
-    if (DiskBlocksSending()) return SendAfterPersist(progress.id, std::move(request));
+
+    // 4. Send, in parallel with the leader's own disk write (dissertation §10.2.1).
+    if (HasVariant(options_.leader_disk == LeaderDisk::kBlocks) && !pending_writes_.empty()) {
+        return SendAfterPersist(progress.id, std::move(request));
+    }
     Send(progress.id, std::move(request));
 }
 
@@ -125,37 +134,35 @@ void Node::SendAppendEntries(Progress& progress, std::size_t count) {
 
 void Node::HandleAppendEntriesReply(const Message& message, const AppendEntriesReply& reply) {
     if (leading() == nullptr) return Ignore(message, IgnoreReason::kNotLeader);
-    Progress* const progress = ProgressOf(message.from);
-    if (progress == nullptr)
-        return Emit(ProgressJudged{message.from, ProgressReason::kUnknownPeer});
-    RecordReply(*progress, reply.round);
-    // Replies can be reordered.
-    progress->lease_since = std::max(progress->lease_since, reply.clock);
+    Progress* const progress = leader_state().Of(message.from);
+    if (progress == nullptr) {
+        Emit(ProgressJudged{message.from, ProgressReason::kUnknownPeer});
+        return;
+    }
+
+    // Not in Figure 2: any reply, even a rejection, shows that the follower accepts this leader.
+    // CheckQuorum, leases and reads depend on that.
+    leader_state().RecordReply(*progress, reply.round, clock_);
+    progress->lease.OnReply(reply.clock);
 
     if (reply.success) {
         HandleAppendSuccess(*progress, reply);
     } else {
         HandleAppendRejection(*progress, reply);
     }
-    ConfirmReads();  // A rejection also shows that the follower accepts this leader.
+    ConfirmReads();
 }
 
 // Figure 2, Leaders: on success, update nextIndex and matchIndex (§5.3).
 void Node::HandleAppendSuccess(Progress& progress, const AppendEntriesReply& reply) {
-    const ProgressReason reason = JudgeSuccess(progress, reply);
-    if (reason != ProgressReason::kAccepted) return EmitProgress(progress, reason);
+    const ProgressReason reason = progress.JudgeSuccess(reply, log_.last_index());
+    if (reason != ProgressReason::kAccepted) {
+        Emit(trace::ProgressUpdate(progress, reason));
+        return;
+    }
     progress.OnAccepted(reply.match_index);
-    EmitProgress(progress, reason);
+    Emit(trace::ProgressUpdate(progress, reason));
     AfterMatch(progress);
-}
-
-ProgressReason Node::JudgeSuccess(const Progress& progress, const AppendEntriesReply& reply) const {
-    if (reply.round < progress.reset_round) return ProgressReason::kBeforeLoss;
-    if (reply.match_index > log_.last_index()) return ProgressReason::kImplausible;
-    // A probe ends on any success, even one that does not raise matchIndex.
-    const bool probing = progress.state == ProgressState::kProbe;
-    if (!probing && reply.match_index <= progress.match_index) return ProgressReason::kAlreadyKnown;
-    return ProgressReason::kAccepted;
 }
 
 // Runs everything that waits for a follower's matchIndex. May invalidate `progress`.
@@ -167,7 +174,7 @@ void Node::AfterMatch(Progress& progress) {
     if (leading() == nullptr) return;  // It committed its own removal (§6).
     AdvanceCatchUp(follower, match);
     // Either call may have appended a configuration, which rebuilds Leader::progress.
-    Progress* const current = ProgressOf(follower);
+    Progress* const current = leader_state().Of(follower);
     if (current == nullptr) return;
     SendPending(*current);
     MaybeSendTimeoutNow(*current);
@@ -175,36 +182,21 @@ void Node::AfterMatch(Progress& progress) {
 
 // Figure 2, Leaders: after a failed consistency check, decrement nextIndex and retry (§5.3).
 void Node::HandleAppendRejection(Progress& progress, const AppendEntriesReply& reply) {
-    const ProgressReason reason = JudgeRejection(progress, reply);
-    if (reason == ProgressReason::kBackedOff) progress.OnRejected(NextIndexAfter(reply));
+    const std::uint64_t round = leader_state().round;
+    const ProgressReason reason = progress.JudgeRejection(reply, round);
+    if (reason == ProgressReason::kBackedOff) {
+        progress.OnRejected(NextIndexAfter(reply));
+        Emit(trace::Rejection(progress, reason, reply, options_.backoff));
+        return SendPending(progress);
+    }
+
+    // Not in Figure 2: the next heartbeat repairs a lost request or a lost disk. Any other
+    // rejection is out of date.
     if (reason == ProgressReason::kRejectedInFlight) progress.needs_resend = true;
     if (reason == ProgressReason::kLost) {
-        progress.Reset(std::min(NextIndexAfter(reply), reply.prev_log_index),
-                       leader_state().round + 1);
+        progress.Reset(std::min(NextIndexAfter(reply), reply.prev_log_index), round + 1);
     }
-    EmitRejection(progress, reason, reply);
-    if (reason == ProgressReason::kBackedOff) SendPending(progress);
-}
-
-// Figure 2 pairs each reply with its request. Here replies can be delayed, duplicated and
-// reordered, so the leader first works out which request was rejected.
-ProgressReason Node::JudgeRejection(const Progress& progress,
-                                    const AppendEntriesReply& reply) const {
-    // The check cannot fail at index 0, so this rejects a request from an earlier term.
-    if (reply.prev_log_index == 0) return ProgressReason::kOldTermRejection;
-    if (reply.prev_log_index <= progress.match_index) {
-        // Usually a delayed reply. But if the request was sent after the acknowledgement arrived,
-        // the follower has lost entries from its disk.
-        const bool later = reply.round > progress.match_round && reply.round <= leading()->round;
-        return later ? ProgressReason::kLost : ProgressReason::kAcknowledgedSince;
-    }
-    if (reply.prev_log_index + 1 == progress.next_index) return ProgressReason::kBackedOff;
-    // A pipelined request was lost or overtaken. Unless matchIndex rises first, the next heartbeat
-    // resends it.
-    const bool pipelining = progress.state == ProgressState::kReplicate;
-    return pipelining && reply.prev_log_index < progress.next_index
-               ? ProgressReason::kRejectedInFlight
-               : ProgressReason::kOutdatedRejection;
+    Emit(trace::Rejection(progress, reason, reply, options_.backoff));
 }
 
 // Returns the nextIndex to try: one entry back, or with fast backoff one term back (end of §5.3).
@@ -215,34 +207,6 @@ Index Node::NextIndexAfter(const AppendEntriesReply& rejection) const {
     if (rejection.conflict_term == 0) return rejection.conflict_index;  // Its log is too short.
     const auto own = log_.LastIndexOfTerm(rejection.conflict_term);
     return own.has_value() ? *own + 1 : rejection.conflict_index;
-}
-
-// ---- Confirming leadership ----
-
-// Records a reply for CheckQuorum, ReadIndex and the leader lease. `round` is 0 if it echoes none.
-void Node::RecordReply(Progress& progress, std::uint64_t round) {
-    const Leader& leader = leader_state();
-    progress.heard_at = clock_;
-    if (round <= progress.acked_round || round > leader.round) return;
-    progress.acked_round = round;
-    const bool known = leader.round - round < Leader::kRoundsKept;
-    if (known && round >= leader.lease_from_round) {
-        progress.acked_since = leader.round_start.at(round % Leader::kRoundsKept);
-    }
-}
-
-Micros Node::HeardMajorityAt() const {
-    return MajorityValue(&Progress::heard_at, clock_);
-}
-
-// A leader that cannot reach a majority steps down, so that its clients try another server
-// (dissertation §6.2). Returns false if it stepped down.
-bool Node::CheckQuorum() {
-    const Micros deadline = HeardMajorityAt() + options_.QuorumTimeout();
-    leader_state().quorum_due = NextQuorumCheck(deadline);
-    if (deadline > clock_) return true;
-    StepDown(options_.quorum_timeout == 0 ? RoleReason::kNoQuorum : RoleReason::kQuorumTimeout);
-    return false;
 }
 
 }  // namespace raft

@@ -17,8 +17,11 @@ struct Snapshot {
     // for the initial one). If it was received in InstallSnapshot, the index is lastIncludedIndex.
     std::shared_ptr<const Configuration> configuration{};
     Index configuration_index = 0;
-    // The output of StateMachine::Save, including client sessions. Never null.
+    // The serialized state machine, which the protocol does not interpret. Never null.
     std::shared_ptr<const std::string> data{};
 };
+
+// Returns whether the caller's state machine can load the data of a received snapshot.
+using SnapshotCheck = bool (*)(const Snapshot& snapshot);
 
 }  // namespace raft

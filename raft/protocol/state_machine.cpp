@@ -203,4 +203,8 @@ std::optional<StateMachine> StateMachine::Restored(const std::string& text, Inde
     return machine;
 }
 
+bool StateMachine::CanRestore(const Snapshot& snapshot) {
+    return Restored(*snapshot.data, snapshot.last_included.index).has_value();
+}
+
 }  // namespace raft

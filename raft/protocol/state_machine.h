@@ -10,6 +10,7 @@
 #include <string>
 
 #include "raft/protocol/entry.h"
+#include "raft/protocol/snapshot.h"
 #include "raft/protocol/types.h"
 
 namespace raft {
@@ -40,6 +41,8 @@ class StateMachine {
     // Parses the output of Save and sets last_applied() to `last`. Returns nullopt if `text` is
     // malformed. Empty text yields an empty store.
     [[nodiscard]] static std::optional<StateMachine> Restored(const std::string& text, Index last);
+    // Whether Restored accepts the data of `snapshot`. This is the SnapshotCheck for a Node.
+    [[nodiscard]] static bool CanRestore(const Snapshot& snapshot);
 
     [[nodiscard]] Index last_applied() const { return last_applied_; }
     [[nodiscard]] const std::map<std::string, std::string>& values() const { return values_; }

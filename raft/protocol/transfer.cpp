@@ -22,7 +22,7 @@ TransferReason Node::TransferLeadership(NodeId target) {
     }
     // From here on Propose rejects commands, and LeaderLeaseLeft reports no lease.
     leader_state().transfer = Transfer{target, clock_ + options_.election_timeout_min};
-    Progress& progress = *ProgressOf(target);
+    Progress& progress = *leader_state().Of(target);
     Emit(TransferEvent{target, reason, progress.match_index, log_.last_index()});
     SendPending(progress);
     MaybeSendTimeoutNow(progress);
@@ -35,7 +35,7 @@ void Node::MaybeSendTimeoutNow(const Progress& progress) {
     if (!leader.transfer.has_value() || leader.transfer->target != progress.id) return;
     if (progress.match_index != log_.last_index()) return;
     leader.transfer->told = true;
-    leader.sent_timeout_now = true;
+    leader.lease.Forfeit();
     Emit(TransferEvent{progress.id, TransferReason::kTimeoutNowSent, progress.match_index,
                        log_.last_index()});
     Send(progress.id, TimeoutNow{});
@@ -45,7 +45,7 @@ void Node::AbortTransfer() {
     Leader& leader = leader_state();
     const NodeId target = leader.transfer->target;
     leader.transfer.reset();
-    const Progress* const progress = ProgressOf(target);
+    const Progress* const progress = leader.Of(target);
     const Index match = progress == nullptr ? 0 : progress->match_index;
     Emit(TransferEvent{target, TransferReason::kAborted, match, log_.last_index()});
 }

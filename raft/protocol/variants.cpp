@@ -1,40 +1,38 @@
-// Options that imitate real systems. With the default NodeOptions none of these has any effect.
+// The bodies of the variants that do not fit on their HasVariant line. They imitate real systems,
+// and with the default NodeOptions none of them runs.
 #include <algorithm>
 
 #include "raft/protocol/node.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
 
-// ---- The election timer: timer_runs_on, suspect_after, term_resets_timer ----
-
-// Returns the length of the election timer, given the `random` timeout that the paper would use.
-Micros Node::AdjustElectionTimeout(Micros random, TimerReason reason) const {
-    if (ContinuesTimer(reason)) {
-        // If the timer expires while this contact is still recent, another period follows. That is
-        // already known, so both periods are modeled as one timer.
-        const Micros left = std::max<Micros>(0, election_timeout_ - election_elapsed_);
-        const bool recent = left < options_.election_timeout_min + options_.suspect_after;
-        return recent ? std::max(left, options_.suspect_after) + random : left;
-    }
-    const bool expects_leader = reason == TimerReason::kLeaderHeard ||
-                                (reason == TimerReason::kStarted && current_term_ > 0);
-    return expects_leader ? options_.suspect_after + random : random;
-}
+// ---- The election timer: timer_runs_on, suspect_after ----
 
 // Whether the election timer keeps running instead of being reset for `reason`.
 bool Node::ContinuesTimer(TimerReason reason) const {
-    return options_.timer_runs_on && reason == TimerReason::kLeaderHeard &&
-           !fixed_timeout_.has_value();
+    return reason == TimerReason::kLeaderHeard && !fixed_timeout_.has_value();
+}
+
+// If the timer expires while this leader contact is still recent, another period of length `random`
+// follows. That is already known, so both periods are modeled as one timer.
+void Node::ContinueTimer(Micros random) {
+    const Micros left = std::max<Micros>(0, election_timeout_ - election_elapsed_);
+    const bool recent = left < options_.election_timeout_min + options_.suspect_after;
+    election_timeout_ = recent ? std::max(left, options_.suspect_after) + random : left;
+    election_elapsed_ = 0;
+    Emit(TimerRestarted{election_timeout_, TimerReason::kRunsOn});
+}
+
+// Returns how much longer a timer runs that is reset for `reason`.
+Micros Node::SuspicionDelay(TimerReason reason) const {
+    const bool expects_leader = reason == TimerReason::kLeaderHeard ||
+                                (reason == TimerReason::kStarted && current_term_ > 0);
+    return expects_leader ? options_.suspect_after : 0;
 }
 
 void Node::LeaderGone(NodeId server) {
     if (leader_ == server && leading() == nullptr) ResetElectionTimer(TimerReason::kLeaderGone);
-}
-
-// As in etcd's becomeFollower. A leader's timer is reset anyway when it steps down.
-void Node::ResetTimerOnHigherTerm() {
-    if (options_.term_resets_timer && leading() == nullptr)
-        ResetElectionTimer(TimerReason::kHigherTerm);
 }
 
 // ---- Votes from servers that may have lost their data: ignore_empty_votes ----
@@ -42,11 +40,6 @@ void Node::ResetTimerOnHigherTerm() {
 // A server with an empty log may have acknowledged entries that it no longer has, so its vote says
 // nothing about the candidate's log. If all voters agree, however, no better log exists. As in
 // runAsCandidate of nats-server 2.12 and later.
-
-RequestVoteReply Node::VoteReplyOf(bool granted) const {
-    return {.vote_granted = granted,
-            .empty_log = options_.ignore_empty_votes && granted && log_.last_index() == 0};
-}
 
 void Node::CountVoteUnlessEmpty(NodeId voter, const RequestVoteReply& reply) {
     auto* const state = std::get_if<Candidate>(&state_);
@@ -63,7 +56,7 @@ void Node::CountVoteUnlessEmpty(NodeId voter, const RequestVoteReply& reply) {
     }
     if (unanimous || !reply.empty_log) return CountVote(voter, true);
     state->empty_votes.push_back(voter);
-    EmitVoteCount(voter, true, CountVerdict::kEmptyLog, /*pre=*/false);
+    Emit(trace::VoteCount(*this, voter, true, CountVerdict::kEmptyLog));
 }
 
 // ---- Configurations that take effect when applied: config_when_applied ----
@@ -83,17 +76,16 @@ void Node::CountVoteUnlessEmpty(NodeId voter, const RequestVoteReply& reply) {
 // A change of the option waits for the next configuration entry (AfterConfigurationAppend), so a
 // membership change in progress continues under the rule with which the server appended it.
 
-bool Node::AwaitsConfiguration(Index index) const {
-    return config_when_applied() && ConfigurationAsOf(index).index > configuration_index();
+// Switching is safe here, because the entry just appended proves the previous one to be committed.
+void Node::SwitchConfigurationRule() {
+    configurations_.SetWhenApplied(options_.config_when_applied);
+    hard_state_unsaved_ = true;
 }
 
-Index Node::ProvenConfigurationIndex() const {
-    return configurations_[std::max<std::size_t>(configurations_.size(), 2) - 2].index;
-}
-
+// Puts the latest configuration at or below `index`, which is committed, into effect.
 void Node::UseCommittedConfiguration(Index index) {
-    if (!AwaitsConfiguration(index)) return;
-    applied_configuration_ = ConfigurationAsOf(index).index;
+    if (!configurations_.Awaits(index)) return;
+    configurations_.Apply(index);
     hard_state_unsaved_ = true;
     AfterConfigurationChange(ConfigurationReason::kCommitted);
 }
@@ -110,39 +102,12 @@ void Node::ApplyConfiguration() {
     if (leading() != nullptr) AfterConfigurationCommit();
 }
 
-// ---- Leader stickiness: trust ----
-
-bool Node::TrustsLeaderUntilTimeout() const {
-    return options_.trust == Trust::kOwnTimer && leader_.has_value() && election_timer_runs();
-}
-
-// LeaderStickiness, if it applies to this candidate.
-std::optional<VoteVerdict> Node::StickinessAgainst(NodeId candidate) const {
-    if (options_.trust == Trust::kNever && IsVoter(candidate)) return std::nullopt;
-    return LeaderStickiness();
-}
-
-// ---- The leader: quorum_periodic, start_entries, leader_disk ----
-
-// Returns when CheckQuorum runs next. `deadline` is the earliest time at which it could fail.
-Micros Node::NextQuorumCheck(Micros deadline) const {
-    return options_.quorum_periodic ? clock_ + options_.QuorumTimeout() : deadline;
-}
+// ---- More than one no-op: start_entries ----
 
 void Node::AppendExtraNoops() {
     for (std::uint32_t i = 1; i < options_.start_entries; ++i) {
         AppendAndSend(Entry{.term = current_term_}, LogReason::kNoop);
     }
-}
-
-// Whether the leader replicates only entries that are already on its own disk.
-bool Node::PersistsBeforeSending() const {
-    return options_.leader_disk == LeaderDisk::kFirst;
-}
-
-// Whether AppendEntries, heartbeats included, must wait for a write that is in progress.
-bool Node::DiskBlocksSending() const {
-    return options_.leader_disk == LeaderDisk::kBlocks && !pending_writes_.empty();
 }
 
 }  // namespace raft

@@ -3,13 +3,15 @@
 
 #include "raft/base/check.h"
 #include "raft/protocol/node.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
 
 // Figure 2, RequestVote RPC, receiver implementation.
-VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy, const BugSet& bugs,
-                      bool needs_both) {
+VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy,
+                      const NodeOptions& options) {
     RAFT_CHECK(candidacy.term <= ballot.current_term);
+    const BugSet& bugs = options.bugs;
 
     // 1. Reject a request from an earlier term than currentTerm (§5.1).
     if (candidacy.term < ballot.current_term) return VoteVerdict::kStaleTerm;
@@ -25,17 +27,16 @@ VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy, const Bu
     if (bugs.Has(Bug::kLongerLogWins)) behind = shorter;
     if (behind && !bugs.Has(Bug::kVoteWithoutLogCheck)) return VoteVerdict::kLogBehind;
 
-    // Not in Figure 2: this variant is safe, but two servers can reject each other forever.
-    if (needs_both && shorter && !behind) return VoteVerdict::kLogShorter;
+    // This is safe, but two servers can reject each other forever.
+    if (HasVariant(options.vote_needs_both) && shorter && !behind) return VoteVerdict::kLogShorter;
 
     return VoteVerdict::kGranted;
 }
 
 void Node::HandleRequestVote(const Message& message, const RequestVote& request) {
     const Candidacy candidacy{message.from, message.term, request.last_log};
-    const VoteVerdict verdict =
-        JudgeVote(ballot(), candidacy, options_.bugs, options_.vote_needs_both);
-    EmitVote(message, request, verdict);
+    const VoteVerdict verdict = JudgeVote(ballot(), candidacy, options_);
+    Emit(trace::Vote(*this, message, request, verdict));
 
     const bool granted = verdict == VoteVerdict::kGranted;
     if (granted && voted_for_ != message.from) {
@@ -46,16 +47,19 @@ void Node::HandleRequestVote(const Message& message, const RequestVote& request)
     if (granted) ResetElectionTimer(TimerReason::kVoteGranted);
     if (!granted && HasBug(Bug::kRefusalRestartsTimer))
         ResetElectionTimer(TimerReason::kVoteRejected);
-    SendAfterPersist(message.from, VoteReplyOf(granted));
+
+    RequestVoteReply reply{.vote_granted = granted};
+    if (HasVariant(options_.ignore_empty_votes)) {
+        reply.empty_log = granted && log_.last_index() == 0;
+    }
+    SendAfterPersist(message.from, reply);
 }
 
-VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy, const BugSet& bugs,
-                         bool needs_both) {
-    if (candidacy.term <= ballot.current_term) {
-        return JudgeVote(ballot, candidacy, bugs, needs_both);
-    }
+VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy,
+                         const NodeOptions& options) {
+    if (candidacy.term <= ballot.current_term) return JudgeVote(ballot, candidacy, options);
     const Ballot in_new_term{candidacy.term, std::nullopt, ballot.last_log};
-    return JudgeVote(in_new_term, candidacy, bugs, needs_both);
+    return JudgeVote(in_new_term, candidacy, options);
 }
 
 // ---- Leader stickiness (§6; dissertation §4.2.3) ----
@@ -68,6 +72,12 @@ std::optional<VoteVerdict> Node::JudgeDisruption(const Message& message,
     return StickinessAgainst(message.from);
 }
 
+// LeaderStickiness, if it applies to this candidate.
+std::optional<VoteVerdict> Node::StickinessAgainst(NodeId candidate) const {
+    if (HasVariant(options_.trust == Trust::kNever) && IsVoter(candidate)) return std::nullopt;
+    return LeaderStickiness();
+}
+
 std::optional<VoteVerdict> Node::LeaderStickiness() const {
     if (leading() != nullptr) return VoteVerdict::kLeads;
     const auto recent = [&](Micros time) { return clock_ - time < options_.election_timeout_min; };
@@ -76,7 +86,10 @@ std::optional<VoteVerdict> Node::LeaderStickiness() const {
     if (counts && recent(leader_heard_at_)) return VoteVerdict::kLeaderHeard;
     // The same holds if it replied to a leader just before it crashed (dissertation §6.4.1).
     if (options_.check_quorum && recent(restarted_at_)) return VoteVerdict::kRestarted;
-    if (TrustsLeaderUntilTimeout()) return VoteVerdict::kLeaderNamed;
+    if (HasVariant(options_.trust == Trust::kOwnTimer) && leader_.has_value() &&
+        election_timer_runs()) {
+        return VoteVerdict::kLeaderNamed;
+    }
     return std::nullopt;
 }
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "raft/protocol/bugs.h"
+#include "raft/protocol/node_options.h"
 #include "raft/protocol/types.h"
 
 namespace raft {
@@ -38,14 +38,14 @@ enum class VoteVerdict : std::uint8_t {
     kRestarted,    // The voter restarted within that timeout, and a lease may depend on it.
 };
 
-// Decides a vote, disregarding leader stickiness. `needs_both` is NodeOptions::vote_needs_both.
+// Decides a vote, disregarding leader stickiness. `options` matter only for bugs and variants.
 // REQUIRES: candidacy.term <= ballot.current_term, because a higher term is adopted first.
 [[nodiscard]] VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy,
-                                    const BugSet& bugs = {}, bool needs_both = false);
+                                    const NodeOptions& options = {});
 
 // Decides a pre-vote: the verdict that JudgeVote would return after adopting candidacy.term, which
 // may be any term (dissertation §9.6).
 [[nodiscard]] VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy,
-                                       const BugSet& bugs = {}, bool needs_both = false);
+                                       const NodeOptions& options = {});
 
 }  // namespace raft

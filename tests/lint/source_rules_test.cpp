@@ -147,6 +147,12 @@ int CountErrors(const std::string& path) {
     return errors;
 }
 
+std::string TextOf(const std::filesystem::path& path) {
+    std::string text;
+    std::getline(std::ifstream(path), text, '\0');
+    return text;
+}
+
 // Files that a text names with their folders, but that do not exist.
 int MissingFiles(const std::string& path) {
     static const std::regex kName(
@@ -224,17 +230,12 @@ TEST_CASE("lint: file names are unique") {
 }
 
 TEST_CASE("lint: the model checker's fingerprint covers every field of a node, or says why not") {
-    const auto text_of = [](const char* path) {
-        std::string text;
-        std::getline(std::ifstream(path), text, '\0');
-        return text;
-    };
-    const std::string print = text_of("raft/verify/model_check/fingerprint.cpp");
+    const std::string print = TextOf("raft/verify/model_check/fingerprint.cpp");
     const std::regex field(R"(\n    \w[^(\n=/]* (\w+)(\{\}| = [^;(]+)?;)");
     for (const auto& [path, begin] : {std::pair{"raft/protocol/node.h", "  private:"},
-                                      {"raft/protocol/roles.h", "struct Leader {"},
+                                      {"raft/protocol/leader.h", "struct Leader {"},
                                       {"raft/protocol/progress.h", "struct Progress {"}}) {
-        std::string text = text_of(path);
+        std::string text = TextOf(path);
         text.erase(0, text.find(begin));
         int fields = 0;
         for (std::sregex_iterator one(text.begin(), text.end(), field), end; one != end; ++one) {
@@ -244,5 +245,43 @@ TEST_CASE("lint: the model checker's fingerprint covers every field of a node, o
             CHECK_MESSAGE(std::regex_search(print, std::regex("\\b" + name + "\\b")), missing);
         }
         CHECK(fields > 10);
+    }
+    // The components of a node are the other classes that let the fingerprint see their fields.
+    const std::regex private_field(R"(\n    \w.* (\w+_)(\{\}| = [^;(]+)?;)");
+    for (const auto& file : std::filesystem::directory_iterator("raft/protocol")) {
+        if (file.path().extension() != ".h" || file.path().stem() == "safety") continue;
+        std::string text = TextOf(file.path());
+        text.erase(0, text.find("friend class Fingerprint;"));
+        for (std::sregex_iterator match(text.begin(), text.end(), private_field), end; match != end;
+             ++match) {
+            const std::string name = (*match)[1];
+            const std::string missing = name + " is not in fingerprint.cpp";
+            CHECK_MESSAGE(std::regex_search(print, std::regex("\\b" + name + "\\b")), missing);
+        }
+    }
+}
+
+TEST_CASE("lint: the protocol follows the reading rules of its README") {
+    std::string options = TextOf("raft/protocol/node_options.h");
+    options.erase(0, options.find("// Variants that imitate"));
+    const std::regex field(R"(\n    \w+(?:::\w+)? (\w+) = )");
+    std::string variants;
+    for (std::sregex_iterator match(options.begin(), options.end(), field), end; match != end;
+         ++match) {
+        variants += (variants.empty() ? "" : "|") + (*match)[1].str();
+    }
+    REQUIRE(variants.find("leader_disk") != std::string::npos);
+    const std::regex reads_variant(R"(options_?\.()" + variants + R"()\b)");
+    const std::regex returns_emit(R"(return (outbox(\(\))?\.)?Emit)");
+
+    for (const auto& file : std::filesystem::directory_iterator("raft/protocol")) {
+        if (file.path().extension() != ".cpp") continue;
+        std::ifstream source(file.path());
+        for (std::string line; std::getline(source, line);) {
+            CHECK_MESSAGE(!std::regex_search(line, returns_emit), line);
+            if (file.path().stem() == "variants" || !std::regex_search(line, reads_variant))
+                continue;
+            CHECK_MESSAGE(line.find("HasVariant(") != std::string::npos, line);
+        }
     }
 }

@@ -75,7 +75,7 @@ TEST_CASE("§4.2.1: catch-up ends with a round shorter than an election timeout"
         }
         network.Deliver(message);
         const auto& change = network[S1].node.leading()->change;
-        if (change.has_value()) rounds = change->newcomers[0].round;
+        if (change.has_value()) rounds = change->newcomers()[0].round;
     }
     network.Heartbeat(S1);
 

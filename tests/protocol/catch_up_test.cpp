@@ -46,7 +46,7 @@ TEST_CASE("catch up: a new server starts as a learner; round 1 covers the whole 
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kRoundBegun});
     CHECK(server.Events<CatchUpEvent>()[0].round == 1);
     CHECK(server.Events<CatchUpEvent>()[0].target == 2);
-    CHECK(server.node.leading()->change->target == *VotersUpTo(2));
+    CHECK(server.node.leading()->change->target() == *VotersUpTo(2));
 }
 
 TEST_CASE("catch up: a round shorter than an election timeout is enough") {
@@ -101,7 +101,7 @@ TEST_CASE("catch up: the change is aborted after ten slow rounds") {
     server.Change({ChangeKind::kAdd, S2, {}});
     for (int round = 1; round <= 10; ++round) {
         REQUIRE(server.node.leading()->change.has_value());
-        const Index target = server.node.leading()->change->newcomers.at(0).target;
+        const Index target = server.node.leading()->change->newcomers().at(0).target;
         server.Propose(Put("x", "1"));
         server.Tick(100);
         server.Step(Accept({S2, S1, 1}, target));

@@ -83,7 +83,7 @@ TEST_CASE("grant: is sent with a heartbeat, once the follower has reported its c
     REQUIRE(sent.size() == 1);
     CHECK(sent[0].lease == 400);
     CHECK(sent[0].lease_since == 7777);
-    CHECK(server.ProgressOf(S2).lease_until == server.node.clock() + 500);
+    CHECK(server.ProgressOf(S2).lease.until() == server.node.clock() + 500);
     CHECK(GrantedTo(server, S3) == 0);
 }
 
@@ -92,7 +92,7 @@ TEST_CASE("grant: a reordered reply does not move the follower's timestamp back"
     Confirms(server, S2, 7777);
     Confirms(server, S2, 7000);
 
-    CHECK(server.ProgressOf(S2).lease_since == 7777);
+    CHECK(server.ProgressOf(S2).lease.follower_clock() == 7777);
 }
 
 TEST_CASE("grant: is not sent with entries, or when leases are disabled") {
@@ -161,7 +161,7 @@ TEST_CASE("grant: only while the leader's own lease holds") {
 
     server.Heartbeat();
     CHECK(GrantedTo(server, S2) == 0);
-    CHECK(server.ProgressOf(S2).lease_until == 0);
+    CHECK(server.ProgressOf(S2).lease.until() == 0);
 
     Confirms(server, S2, 7999);
     server.Heartbeat();
@@ -173,14 +173,14 @@ TEST_CASE("grant: is not renewed without a reply since the last grant") {
     Confirms(server, S2, 7777);
     server.Heartbeat();
     REQUIRE(GrantedTo(server, S2) == 400);
-    const Micros until = server.ProgressOf(S2).lease_until;
+    const Micros until = server.ProgressOf(S2).lease.until();
 
     for (int i = 0; i < 4; ++i) {
         server.Heartbeat();
         CHECK(GrantedTo(server, S2) == 0);
     }
 
-    CHECK(server.ProgressOf(S2).lease_until == until);
+    CHECK(server.ProgressOf(S2).lease.until() == until);
 }
 
 TEST_CASE("grant: renewals are staggered, so that leases do not all expire together") {

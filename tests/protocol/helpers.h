@@ -39,7 +39,8 @@ struct ServerSetup {
 class Server {
   public:
     explicit Server(const ServerSetup& setting)
-        : node(setting.id, ConfigurationOf(setting), setting.options, Number(setting.id)) {
+        : node(setting.id, ConfigurationOf(setting), setting.options, Number(setting.id),
+               StateMachine::CanRestore) {
         GivenState given;
         given.disk.log = LogOf(setting.log);
         given.disk.hard = {std::max(setting.term, given.disk.log.last().term), setting.vote};
@@ -48,7 +49,7 @@ class Server {
         Become(given);
     }
     Server(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options)
-        : node(id, std::move(initial), options, Number(id)) {
+        : node(id, std::move(initial), options, Number(id), StateMachine::CanRestore) {
         Take();
     }
 

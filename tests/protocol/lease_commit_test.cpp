@@ -38,8 +38,8 @@ Server LeaderWithHolder() {
     Confirms(server, S2, 1);
     server.Tick(401);
     server.Heartbeat();
-    REQUIRE(server.ProgressOf(S2).lease_until == server.node.clock() + 500);
-    REQUIRE(server.ProgressOf(S3).lease_until == 0);
+    REQUIRE(server.ProgressOf(S2).lease.until() == server.node.clock() + 500);
+    REQUIRE(server.ProgressOf(S3).lease.until() == 0);
     return server;
 }
 

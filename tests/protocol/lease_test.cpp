@@ -118,7 +118,7 @@ TEST_CASE("lease: a round whose start time is no longer stored grants no lease")
 
         server.Step(AcceptRound({S2, S1, 1}, {.match = 1, .round = round}));
 
-        const bool remembered = since < static_cast<int>(Leader::kRoundsKept);
+        const bool remembered = since < static_cast<int>(LeaderLease::kRoundsKept);
         CHECK(server.node.LeaseLeft().has_value() == remembered);
         if (remembered) CHECK(server.node.LeaseLeft() == Micros{800 - since});
     }

@@ -149,7 +149,7 @@ TEST_CASE("chunks: duplicate, stale and out-of-range replies are ignored") {
         const bool possible = stored <= 5;
         CHECK(LastReason(server) ==
               (possible ? ProgressReason::kChunkKnown : ProgressReason::kChunkOutOfDate));
-        CHECK(server.ProgressOf(S2).stored == 5);
+        CHECK(server.ProgressOf(S2).sending->stored() == 5);
         CHECK(server.out.empty());
     }
 }
@@ -174,7 +174,7 @@ TEST_CASE("chunks: a reply about another snapshot is ignored") {
     for (const Index index : {0U, 2U, 4U}) {
         server.Step(AnswerChunk({.stored = 5, .done = true, .snapshot_index = index}));
         CHECK(LastReason(server) == ProgressReason::kChunkOutOfDate);
-        CHECK(server.ProgressOf(S2).stored == 0);
+        CHECK(server.ProgressOf(S2).sending->stored() == 0);
         CHECK(server.ProgressOf(S2).match_index == 0);
     }
 }
@@ -218,7 +218,7 @@ TEST_CASE("snapshot: the transfer stops if the follower acknowledges the entries
 
     server.Step(AnswerChunk({.stored = 5}));
     server.Step(Accept({S2, S1, 1}, 2));
-    CHECK(server.ProgressOf(S2).stored == 5);
+    CHECK(server.ProgressOf(S2).sending->stored() == 5);
     server.Step(Accept({S2, S1, 1}, 3));
 
     CHECK(server.ProgressOf(S2).state == ProgressState::kReplicate);

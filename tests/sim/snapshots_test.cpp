@@ -191,6 +191,18 @@ TEST_CASE("snapshot-every: a server that was away catches up by a snapshot, and 
     CHECK(cluster.violations().empty());
 }
 
+TEST_CASE("snapshot: data that the state machine cannot load is dropped") {
+    for (const bool reseeded : {false, true}) {  // A new seed creates the nodes again.
+        Cluster cluster = ManualCluster(3);
+        if (reseeded) Do(cluster, {"seed 7"});
+        Do(cluster, {"inject InstallSnapshot S3 -> S1 term=2 snapshot_index=5 snapshot_term=1 "
+                     "data=nonsense config={S1 S2 S3}",
+                     "deliver all"});
+        CHECK(cluster.server(kS1).node().leader() == kS3);
+        CHECK(cluster.server(kS1).node().snapshot() == nullptr);
+    }
+}
+
 TEST_CASE("given: the first entries can be a snapshot, with the configuration among them") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"given S1 term 4 log [1:x=1 2:config{S1 S2} 3:n+=5 4:x=2] snapshot 3",

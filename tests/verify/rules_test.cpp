@@ -418,7 +418,7 @@ std::optional<bool> AgreesOnExtension(const RuleStep& step, const Handled& in) {
                    passed == after.LeaseLeft().has_value() &&
                    (!passed || Shows(step, DurationText(*after.LeaseLeft())));
         case kAwaitLeaseHolders:
-            return leader != nullptr && leader->commit_again_at != 0;
+            return leader != nullptr && leader->lease_barrier.retry_at() != 0;
         case kCatchUp:
             return in.before.role() == Role::kLeader;
         case kAppendJoint:

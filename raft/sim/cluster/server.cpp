@@ -188,7 +188,7 @@ void LocalClock::SetManual(Micros now, bool standing) {
 
 Server::Server(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
                std::uint64_t seed)
-    : node_(id, std::move(initial), options, seed) {}
+    : node_(id, std::move(initial), options, seed, StateMachine::CanRestore) {}
 
 std::optional<Stage> Server::stage() const {
     if (busy_) return next_stage_;

@@ -95,7 +95,7 @@ void Servers::ReseedNodes(Simulation& sim) {
         const NodeOptions options = EffectiveNodeOptions(sim.options, id);
         server.node_ =
             Node(id, members->IsMember(id) ? members : InitialConfiguration(sim.shape, id), options,
-                 SeedOf(sim.seed, RngStream::kServers, Number(id)));
+                 SeedOf(sim.seed, RngStream::kServers, Number(id)), StateMachine::CanRestore);
         server.node_.DiscardReady();  // Its start event was already emitted.
         if (server.fixed_timer_.has_value()) server.node_.FixElectionTimeout(server.fixed_timer_);
         server.timer_at_.reset();

@@ -481,10 +481,11 @@ bool StallDetector::Lag::Advance(const Progress& progress, Index gap) {
         least_gap = std::min(least_gap, gap);
         return closer;
     }
-    const Index sending = progress.sending->last_included.index;
+    const Index sending = progress.sending->last_included_index();
     const bool another = std::exchange(snapshot, sending) != sending;
     if (another) snapshots += 1;
-    const bool grew = std::exchange(stored, progress.stored) < progress.stored;
+    const bool grew =
+        std::exchange(stored, progress.sending->stored()) < progress.sending->stored();
     // The first snapshot can be outdated when it arrives; needing more than two is a loop.
     return (another || grew) && snapshots <= 2;
 }

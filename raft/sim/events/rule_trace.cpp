@@ -1106,7 +1106,8 @@ class BugWitness {
         const bool granted = event.verdict == VoteVerdict::kGranted;
         if (granted && !event.pre) server_->voted_in = event.candidacy.term;
         const auto grants = [&](const BugSet& bugs) {
-            return JudgePreVote(event.ballot, event.candidacy, bugs) == VoteVerdict::kGranted;
+            return JudgePreVote(event.ballot, event.candidacy, {.bugs = bugs}) ==
+                   VoteVerdict::kGranted;
         };
         // A bug has decided if the verdict needs it, or if it would have sufficed alone.
         for (const Bug bug : {kVoteForAll, kVoteWithoutLogCheck, kLongerLogWins}) {

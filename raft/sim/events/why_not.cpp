@@ -475,15 +475,18 @@ class WhyNotAnalyzer {
 
     // ---- Elections ----
 
+    // The options that decide a vote, without the hidden bug that an explanation must not reveal.
+    [[nodiscard]] NodeOptions VoteOptions(NodeId voter) const {
+        return {.bugs = options_.BugsOn(voter), .vote_needs_both = options_.node.vote_needs_both};
+    }
+
     // By term, vote and log alone: the timers of a server that is not running mean nothing.
     [[nodiscard]] VoteJudged ByBallot(NodeId voter, NodeId candidate, Term term) const {
         const Node& node = NodeOf(voter);
         Ballot ballot{node.current_term(), node.voted_for(), node.log().last()};
         if (term > ballot.current_term) ballot = {term, std::nullopt, ballot.last_log};
         const Candidacy candidacy{candidate, term, NodeOf(candidate).log().last()};
-        return {candidacy,
-                JudgeVote(ballot, candidacy, options_.BugsOn(voter), options_.node.vote_needs_both),
-                ballot};
+        return {candidacy, JudgeVote(ballot, candidacy, VoteOptions(voter)), ballot};
     }
 
     // Sends the RequestVote to a copy of the voter and returns its decision.
@@ -533,8 +536,8 @@ class WhyNotAnalyzer {
 
     [[nodiscard]] bool LogSuffices(NodeId voter, NodeId candidate) const {
         return JudgePreVote({.last_log = NodeOf(voter).log().last()},
-                            {candidate, 1, NodeOf(candidate).log().last()}, options_.BugsOn(voter),
-                            options_.node.vote_needs_both) == VoteVerdict::kGranted;
+                            {candidate, 1, NodeOf(candidate).log().last()},
+                            VoteOptions(voter)) == VoteVerdict::kGranted;
     }
 
     // Returns the server most likely to win the next election.
@@ -1086,27 +1089,27 @@ class WhyNotAnalyzer {
     void ReportSnapshot(NodeId leader, const Progress& progress) {
         const NodeId id = progress.id;
         const Index compacted = NodeOf(leader).log().base().index;
-        const Snapshot* const sending = progress.sending.get();
-        if (sending == nullptr) {
+        const std::optional<SnapshotSender>& sending = progress.sending;
+        if (!sending.has_value()) {
             AddObstacle({kSnapshot, id, leader, compacted},
                         _("{a} needs a snapshot, because {b} has compacted its log up to index "
                           "{index}."),
                         {A(id), B(leader), {"index", compacted}});
         } else {
-            AddObstacle({kSnapshot, id, leader, sending->last_included.index},
+            AddObstacle({kSnapshot, id, leader, sending->last_included_index()},
                         _("{b} is sending {a} a snapshot up to index {index}; {n} of {total} bytes "
                           "are acknowledged."),
                         {A(id),
                          B(leader),
-                         {"index", sending->last_included.index},
-                         {"n", progress.stored},
-                         {"total", sending->data->size()}});
+                         {"index", sending->last_included_index()},
+                         {"n", sending->stored()},
+                         {"total", sending->size()}});
         }
         std::vector<Command> repairs;
         if (options_.node.chunk != 0) repairs.emplace_back(SetOption{OptionName::kChunk});
         if (options_.snapshot_every != 0)
             repairs.emplace_back(SetOption{OptionName::kSnapshotEvery});
-        const bool outdated = sending != nullptr && compacted > sending->last_included.index;
+        const bool outdated = sending.has_value() && compacted > sending->last_included_index();
         const std::uint32_t count = cluster_.simulation().stalls.SnapshotsInARow(id);
         if (count > 2 || (count == 2 && outdated)) {
             AddObstacle({kSnapshotLoop, id, leader, compacted},
@@ -1207,7 +1210,7 @@ class WhyNotAnalyzer {
                 Behind(id, leader, index, !enough && AreConnected(leader, id));
         }
         if (old) OwnEntry(leader);
-        if (const Micros until = node.leading()->commit_again_at; until != 0) {
+        if (const Micros until = node.leading()->lease_barrier.retry_at(); until != 0) {
             AddPrecondition(_("Every follower that holds a lease must have the entry."), {});
             AddObstacle({kTime, leader}, _("{a} is waiting up to {time} for leases to expire."),
                         {A(leader), Time("time", until - node.clock())});
@@ -1430,7 +1433,7 @@ class WhyNotAnalyzer {
         const bool appended =  // With config-when-applied.
             latest > node.configuration_index() &&
             node.log().At(latest).configuration()->IsVoter(id);
-        const bool asked = appended || (change && change->target.IsVoter(id));
+        const bool asked = appended || (change && change->target().IsVoter(id));
         const ChangeVerdict verdict = node.JudgeChange({ChangeKind::kAdd, id});
         AddPrecondition(_("{b} must accept a membership change that adds {a}."), {A(id), B(leader)},
                         kNeedsChange);
@@ -1449,7 +1452,7 @@ class WhyNotAnalyzer {
             ? ExplainReplicaCount(leader, node.latest_configuration_index())
             : RequireQuorumContact(leader, kNeedsChange);
         for (const CatchUp& newcomer :
-             change ? change->newcomers : std::vector{CatchUp{id, 1, node.log().last_index()}}) {
+             change ? change->newcomers() : std::vector{CatchUp{id, 1, node.log().last_index()}}) {
             AddPrecondition(_("{a} must catch up."), {A(newcomer.server)}, kNeedsCatchUp);
             if (newcomer.caught_up || !cluster_.Has(newcomer.server)) continue;
             CheckLink(leader, newcomer.server);

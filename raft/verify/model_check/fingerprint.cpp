@@ -88,22 +88,24 @@ void Fingerprint::Put(const Message& message) {
 // Omitted because the election timer may fire at any time: election_timeout_, election_elapsed_,
 // fixed_timeout_, random_. Empty between inputs: ready_, hard_state_unsaved_, first_unsaved_,
 // snapshot_unsaved_. Without effect on behavior: last_write_number_, slice_, slice_first_.
+// The same on every server: can_restore_.
 void Fingerprint::Put(const Node& node) {
+    const ConfigurationHistory& history = node.configurations_;
+    const std::vector<std::uint64_t>& forwarded = node.forwarded_reads_.reads_;
     Add(node.id_, node.current_term_, node.voted_for_, node.log_, node.commit_index_,
         node.last_applied_, node.last_applying_, node.saved_index_, node.pending_writes_.size(),
-        node.state_.index(), node.leader_, node.snapshot_, node.configurations_.size(),
-        node.forwarded_.size());
+        node.state_.index(), node.leader_, node.snapshot_, history.known_.size(), forwarded.size());
     // It never changes, but it keeps a server that joined later from being symmetric to the others.
-    Put(*node.initial_);
-    for (const auto& one : node.configurations_) Add(one.index, *one.configuration);
-    // The value of applied_configuration_ matters only through the configuration that it selects.
+    Put(*history.initial_);
+    for (const auto& config : history.known_) Add(config.index, *config.configuration);
+    // The value of applied_ matters only through the configuration that it selects.
     if (node.config_when_applied() && node.latest_configuration_index() != 0)
         Put(node.configuration_index());
     if (const auto* state = std::get_if<Candidate>(&node.state_);
         state != nullptr && !state->empty_votes.empty())
         Put(state->empty_votes);
-    for (const std::uint64_t read : node.forwarded_) Put(read);
-    if (const auto& chunks = node.incoming_)
+    for (const std::uint64_t read : forwarded) Put(read);
+    if (const auto& chunks = node.snapshot_receiver_.partial_)
         Add(chunks->leader, chunks->last_included, chunks->data);
     for (const VoteReplies* votes : {node.candidate(), node.precandidate()}) {
         if (votes != nullptr) Add(votes->granted, votes->rejected);
@@ -111,12 +113,12 @@ void Fingerprint::Put(const Node& node) {
     if (DependsOnClocks(node.options_))
         Add(AgeOn(node, node.leader_heard_at_), AgeOn(node, node.restarted_at_));
     // A follower lease starts at a timestamp that is carried in messages.
-    if (node.options_.lease != 0) Add(node.clock_, node.started_at_);
-    Add(LeftOn(node, node.lease_until_), LeftOn(node, node.shortened_leases_until_));
+    if (node.options_.lease != 0) Add(node.clock_, node.follower_lease_.started_at_);
+    Add(LeftOn(node, node.follower_lease_.until_), LeftOn(node, node.shortened_leases_until_));
     if (const Leader* leader = node.leading()) PutLeader(node, *leader);
 }
 
-// Omitted because only events and views use them: votes, held_back, removed_lease_holder.
+// Omitted because only events and views use them: votes, held_back, removed_holder_.
 void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     std::uint64_t others = 0;
     for (const Progress& progress : leader.progress) {
@@ -125,31 +127,35 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
         others += one.value();
     }
     if (const auto& change = leader.change) {
-        Add(change->target, change->joint);
-        for (const CatchUp& one : change->newcomers) {
+        Add(change->target_, change->joint_);
+        for (const CatchUp& one : change->newcomers_) {
             others +=
                 Fingerprint(names_)
                     .Add(one.server, one.round, one.target, one.caught_up, node.clock() - one.began)
                     .value();
         }
     }
-    Add(others, leader.round, leader.since_heartbeat, leader.sent_timeout_now,
-        LeftOn(node, leader.older_leases_until), LeftOn(node, leader.commit_again_at));
+    Add(others, leader.round, leader.since_heartbeat, leader.lease.forfeited_,
+        LeftOn(node, leader.lease_barrier.untracked_until_),
+        LeftOn(node, leader.lease_barrier.retry_at_));
     if (const auto& transfer = leader.transfer)
         Add(transfer->target, transfer->told, LeftOn(node, transfer->until));
-    for (const PendingRead& read : leader.reads) Add(read.read, read.from, read.index, read.round);
+    for (const PendingRead& read : leader.reads.reads_)
+        Add(read.read, read.from, read.index, read.round);
     if (!node.options().check_quorum) return;
-    Add(LeftOn(node, leader.quorum_due), leader.lease_from_round);
-    for (std::uint64_t back = 0; back < leader.round && back < Leader::kRoundsKept; ++back) {
-        Put(AgeOn(node, leader.round_start.at((leader.round - back) % Leader::kRoundsKept)));
+    Add(LeftOn(node, leader.quorum_due), leader.lease.first_round_);
+    for (std::uint64_t back = 0; back < leader.round && back < LeaderLease::kRoundsKept; ++back) {
+        Put(AgeOn(node,
+                  leader.lease.round_start_.at((leader.round - back) % LeaderLease::kRoundsKept)));
     }
 }
 
 void Fingerprint::PutProgress(const Node& node, const Progress& progress) {
     Add(progress.id, static_cast<int>(progress.state), progress.next_index, progress.match_index,
         progress.probe_sent, progress.match_round, progress.reset_round, progress.needs_resend,
-        progress.awaited_index, LeftOn(node, progress.lease_until));
-    if (progress.sending != nullptr) Add(progress.sending, progress.stored, progress.chunk_sent);
+        progress.awaited_index, LeftOn(node, progress.lease.until_));
+    if (const auto& sender = progress.sending)
+        Add(sender->snapshot_, sender->stored_, sender->chunk_sent_);
     const NodeOptions& options = node.options();
     if (options.inflight != 0) {
         for (const Index last : progress.inflight) Put(last);
@@ -158,7 +164,7 @@ void Fingerprint::PutProgress(const Node& node, const Progress& progress) {
     if (options.check_quorum || !node.leading()->reads.empty()) Put(progress.acked_round);
     if (options.check_quorum)
         Add(AgeOn(node, progress.heard_at), AgeOn(node, progress.acked_since));
-    if (options.lease != 0) Put(progress.lease_since);
+    if (options.lease != 0) Put(progress.lease.follower_clock_);
 }
 
 void Fingerprint::Put(const SafetyMonitor& monitor) {

@@ -267,16 +267,16 @@ std::string ProgressText(const raft::Leader& leader, const Translator& translato
         if (!next || progress.state != raft::ProgressState::kSnapshot || !progress.sending)
             continue;
         text += translator.Say(_(" snapshot {stored}/{size}"),
-                               {{"stored", Digits(progress.stored)},
-                                {"size", Digits(progress.sending->data->size())}});
+                               {{"stored", Digits(progress.sending->stored())},
+                                {"size", Digits(progress.sending->size())}});
     }
     return text;
 }
 
 std::string ChangeText(const raft::PendingChange& change, const Translator& translator) {
     std::string text =
-        translator.Say(_("to ")) + translator.Relabel(raft::PrintConfiguration(change.target));
-    for (const raft::CatchUp& newcomer : change.newcomers) {
+        translator.Say(_("to ")) + translator.Relabel(raft::PrintConfiguration(change.target()));
+    for (const raft::CatchUp& newcomer : change.newcomers()) {
         text += translator.Say(
             newcomer.caught_up ? _(", {server} caught up")
                                : _(", {server} in catch-up round {round}"),

@@ -431,7 +431,7 @@ class Notes {
         for (const NodeId id : holder_.configuration().learners) {
             const raft::CatchUp* round = nullptr;
             if (leader->change) {
-                for (const raft::CatchUp& one : leader->change->newcomers) {
+                for (const raft::CatchUp& one : leader->change->newcomers()) {
                     if (one.server == id) round = &one;
                 }
             }

@@ -1,0 +1,71 @@
+// ConfigurationHistory mirrors the configuration entries of a server's log, and knows which one is
+// in effect (§6; dissertation §4.1).
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "raft/protocol/configuration.h"
+#include "raft/protocol/entry.h"
+#include "raft/protocol/log.h"
+#include "raft/protocol/snapshot.h"
+#include "raft/protocol/types.h"
+
+namespace raft {
+
+struct IndexedConfiguration {
+    Index index = 0;  // Of its log entry; 0 for the initial configuration.
+    std::shared_ptr<const Configuration> configuration{};
+};
+
+// References that the accessors return are valid until the next change.
+class ConfigurationHistory {
+  public:
+    // `initial` is in effect until the log contains a configuration. REQUIRES: it is not null.
+    explicit ConfigurationHistory(std::shared_ptr<const Configuration> initial);
+
+    // The latest configuration, committed or not (§6), unless the variant below is in use.
+    [[nodiscard]] const IndexedConfiguration& InEffect() const {
+        return applied_.has_value() ? AsOf(*applied_) : latest();
+    }
+    // The latest configuration at or below `index`, or the earliest known one.
+    [[nodiscard]] const IndexedConfiguration& AsOf(Index index) const;
+    [[nodiscard]] const IndexedConfiguration& latest() const { return known_.back(); }
+    // The configuration before latest(), or latest() if no earlier one is known.
+    [[nodiscard]] const IndexedConfiguration& previous() const;
+    [[nodiscard]] const Configuration& initial() const { return *initial_; }
+
+    // ---- Following the log ----
+
+    // Starts over after a restart. `snapshot` may be null; `applied` is from the HardState.
+    void Load(const Snapshot* snapshot, const Log& log, std::optional<Index> applied);
+    // REQUIRES: `entry` holds a configuration, and index > latest().index.
+    void Append(Index index, const Entry& entry);
+    // Forgets the configurations after `last`, so that an earlier one is the latest again.
+    void TruncateAfter(Index last);
+    // Puts the configuration of `snapshot` in place of those that are no longer in `log`.
+    void Compact(const Snapshot& snapshot, const Log& log);
+
+    // ---- The variant NodeOptions::config_when_applied, which variants.cpp explains ----
+
+    // The index of the configuration in effect, which is committed; nullopt if the latest one is in
+    // effect because it was appended, as in the paper. Persistent.
+    [[nodiscard]] std::optional<Index> applied() const { return applied_; }
+    // Chooses the rule. Call right after Append, which proves that previous() is committed.
+    void SetWhenApplied(bool when_applied);
+    // Whether there is a configuration at or below `index` that is not yet in effect.
+    [[nodiscard]] bool Awaits(Index index) const { return AsOf(index).index > InEffect().index; }
+    // Puts the latest configuration at or below `index` into effect. REQUIRES: Awaits(index).
+    void Apply(Index index) { applied_ = AsOf(index).index; }
+
+  private:
+    friend class Fingerprint;
+
+    std::shared_ptr<const Configuration> initial_;
+    // The configuration at the base of the log, then those in the log, by index. Never empty.
+    std::vector<IndexedConfiguration> known_{};
+    std::optional<Index> applied_{};
+};
+
+}  // namespace raft

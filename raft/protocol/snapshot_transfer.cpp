@@ -1,0 +1,79 @@
+// Splitting a snapshot into chunks, and reassembling it (§7, Figure 13).
+#include "raft/protocol/snapshot_transfer.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raft {
+
+// ---- SnapshotSender ----
+
+InstallSnapshot SnapshotSender::NextChunk(std::uint64_t max_bytes, std::uint64_t round) {
+    const std::uint64_t left = size() - stored_;
+    const std::uint64_t bytes = max_bytes == 0 ? left : std::min(left, max_bytes);
+    InstallSnapshot chunk;
+    chunk.last_included = snapshot_->last_included;
+    chunk.offset = stored_;
+    chunk.data = bytes == size()
+                     ? snapshot_->data
+                     : std::make_shared<const std::string>(snapshot_->data->substr(stored_, bytes));
+    chunk.done = bytes == left;
+    chunk.config = snapshot_->configuration;
+    chunk.round = round;
+    chunk_sent_ = true;
+    return chunk;
+}
+
+bool SnapshotSender::OnHeartbeat() {
+    return !std::exchange(chunk_sent_, false);
+}
+
+ProgressReason SnapshotSender::JudgeReply(const InstallSnapshotReply& reply) const {
+    if (reply.last_included_index != last_included_index() || reply.stored > size()) {
+        return ProgressReason::kChunkOutOfDate;
+    }
+    if (reply.done) return ProgressReason::kInstalled;
+    if (reply.stored > stored_) return ProgressReason::kChunkStored;
+    // A follower that restarted has lost its partial snapshot, so the offset can also move back.
+    if (!reply.success && reply.stored < stored_) return ProgressReason::kChunkStored;
+    return ProgressReason::kChunkKnown;
+}
+
+// ---- SnapshotReceiver ----
+
+SnapshotVerdict SnapshotReceiver::JudgeOrder(NodeId leader, const InstallSnapshot& chunk) const {
+    const bool superseded = partial_.has_value() && partial_->leader == leader &&
+                            chunk.last_included.index < partial_->last_included.index;
+    if (superseded) return SnapshotVerdict::kOlder;
+    if (chunk.offset != StoredOf(leader, chunk)) return SnapshotVerdict::kWrongOffset;
+    return SnapshotVerdict::kStored;
+}
+
+void SnapshotReceiver::Store(NodeId leader, const InstallSnapshot& chunk) {
+    if (!Continues(leader, chunk)) partial_ = PartialSnapshot{leader, chunk.last_included, {}};
+    if (chunk.data != nullptr) partial_->data += *chunk.data;
+}
+
+std::shared_ptr<const Snapshot> SnapshotReceiver::Complete(const InstallSnapshot& last_chunk) {
+    auto data = std::make_shared<const std::string>(std::move(partial_->data));
+    partial_.reset();
+    const EntryId last = last_chunk.last_included;
+    return std::make_shared<const Snapshot>(
+        Snapshot{last, last_chunk.config, last.index, std::move(data)});
+}
+
+std::uint64_t SnapshotReceiver::StoredOf(NodeId leader, const InstallSnapshot& chunk) const {
+    return Continues(leader, chunk) ? partial_->data.size() : 0;
+}
+
+std::optional<std::uint64_t> SnapshotReceiver::stored() const {
+    if (!partial_.has_value()) return std::nullopt;
+    return partial_->data.size();
+}
+
+bool SnapshotReceiver::Continues(NodeId leader, const InstallSnapshot& chunk) const {
+    return partial_.has_value() && partial_->leader == leader &&
+           partial_->last_included == chunk.last_included;
+}
+
+}  // namespace raft
