@@ -203,7 +203,7 @@ TEST_CASE("lease: is void during a transfer, and permanently once TimeoutNow was
     revoked.Heartbeat();
     AnswerRound(revoked, {S2, S3});
     revoked.Transfer(S2);
-    REQUIRE(revoked.node.leading()->sent_timeout_now);
+    REQUIRE(revoked.node.leading()->lease.forfeited());
     CHECK_FALSE(revoked.node.LeaseLeft().has_value());
     revoked.Tick(500);
     AnswerRound(revoked, {S3});

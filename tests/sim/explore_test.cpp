@@ -85,7 +85,7 @@ std::string AbstractStateOf(const Cluster& cluster, const std::string& names) {
         if (node.snapshot() != nullptr) look += "[" + std::to_string(node.log().base().index) + "]";
         if (const Leader* leader = node.leading(); leader != nullptr && leader->transfer)
             look += {'>', names[Number(leader->transfer->target) - 1]};
-        if (node.leading() != nullptr && node.leading()->sent_timeout_now) look += "!";
+        if (node.leading() != nullptr && node.leading()->lease.forfeited()) look += "!";
         for (Index i = node.log().first_index(); i <= node.log().last_index(); ++i)
             look += std::to_string(node.log().At(i).term);
         look += "/" + std::to_string(node.leading() != nullptr ? node.commit_index() : 0) + " ";
