@@ -113,14 +113,14 @@ class TurnJudge {
         return MakeReferenceNode(turn_.server, test_run_.plan().servers, before_, 0);
     }
 
-    template <class Judged>
-    Judged StepOf(raft::Node& reference) const {
+    template <class Decision>
+    Decision StepOf(raft::Node& reference) const {
         reference.Step(*message_);
         raft::Ready ready;
         reference.TakeReady(ready);
-        return std::get<Judged>(*std::ranges::find_if(
+        return std::get<Decision>(*std::ranges::find_if(
             ready.events,
-            [](const raft::NodeEvent& event) { return std::holds_alternative<Judged>(event); }));
+            [](const raft::NodeEvent& event) { return std::holds_alternative<Decision>(event); }));
     }
 
     [[nodiscard]] Verdict Terms() const {
@@ -139,9 +139,10 @@ class TurnJudge {
         // Ignoring a message entirely is as safe as losing it.
         const auto* const vote = Replied<raft::RequestVoteReply>();
         const auto* const append = Replied<raft::AppendEntriesReply>();
-        const bool acts = after_.term != before_.term || (vote != nullptr && vote->vote_granted) ||
-                          (append != nullptr && append->success);
-        if (!acts && MayDisregardVoteRequest()) return {};
+        const bool had_effect = after_.term != before_.term ||
+                                (vote != nullptr && vote->vote_granted) ||
+                                (append != nullptr && append->success);
+        if (!had_effect && MayDisregardVoteRequest()) return {};
         return Deviation{
             "§5.1",
             _("A server that sees a higher term in a request or reply adopts it and becomes a "
@@ -149,7 +150,7 @@ class TurnJudge {
             FormatText(_("Your server saw term {term}, but did not become a follower in it."),
                        {{"term", message_->term}}),
             {},
-            acts};
+            had_effect};
     }
 
     [[nodiscard]] Verdict Vote() const {
@@ -165,20 +166,20 @@ class TurnJudge {
             reply != nullptr ? reply->vote_granted : has_vote(after_) && !has_vote(before_);
         if (granted ? repeats : MayDisregardVoteRequest() || HadUnpersistedEntries()) return {};
         raft::Node reference = ReferenceNode();
-        const auto judged = StepOf<raft::VoteJudged>(reference);
-        if (granted == (judged.verdict == raft::VoteVerdict::kGranted)) return {};
+        const auto decision = StepOf<raft::VoteJudged>(reference);
+        if (granted == (decision.verdict == raft::VoteVerdict::kGranted)) return {};
         if (!granted)
             return Deviation{"§5.2", kRuleOfOneVote, _("Your server did not grant its vote."),
-                             judged, false};
+                             decision, false};
         const MsgId observed = _("Your server granted its vote.");
-        if (judged.verdict == raft::VoteVerdict::kStaleTerm)
-            return Deviation{"§5.1", kRuleOfStaleTerms, observed, judged};
-        if (judged.verdict == raft::VoteVerdict::kAlreadyVoted)
-            return Deviation{"§5.2", kRuleOfOneVote, observed, judged};
+        if (decision.verdict == raft::VoteVerdict::kStaleTerm)
+            return Deviation{"§5.1", kRuleOfStaleTerms, observed, decision};
+        if (decision.verdict == raft::VoteVerdict::kAlreadyVoted)
+            return Deviation{"§5.2", kRuleOfOneVote, observed, decision};
         return Deviation{"§5.4.1",
                          _("A server votes only for a log that is at least as up-to-date as its "
                            "own: it compares the last terms first, then the lengths."),
-                         observed, judged};
+                         observed, decision};
     }
 
     [[nodiscard]] Verdict Election() const {
@@ -209,19 +210,19 @@ class TurnJudge {
         const bool success = reply != nullptr && reply->success;
         const bool unchanged = after_.log.last() == before_.log.last();
         raft::Node reference = ReferenceNode();
-        const auto judged = StepOf<raft::AppendJudged>(reference);
+        const auto decision = StepOf<raft::AppendJudged>(reference);
         const MsgId observed = success ? _("Your server replied with success.")
                                        : _("Your server did not reply with success.");
-        if (judged.verdict == kStaleTerm && (success || !unchanged)) {
+        if (decision.verdict == kStaleTerm && (success || !unchanged)) {
             return Deviation{"§5.1", kRuleOfStaleTerms,
-                             success ? LocalizedText(observed) : LogChange(), judged};
+                             success ? LocalizedText(observed) : LogChange(), decision};
         }
-        if ((judged.verdict == kTooShort || judged.verdict == kConflict) && success)
-            return Deviation{"§5.3", kRuleOfPrev, observed, judged};
-        if (judged.verdict != kAccepted) return {};
+        if ((decision.verdict == kTooShort || decision.verdict == kConflict) && success)
+            return Deviation{"§5.3", kRuleOfPrev, observed, decision};
+        if (decision.verdict != kAccepted) return {};
         if (!success && unchanged) {
-            if (judged.prev_log.index < before_.log.base().index) return {};  // It cannot check.
-            return Deviation{"§5.3", kRuleOfPrev, observed, judged, false};
+            if (decision.prev_log.index < before_.log.base().index) return {};  // It cannot check.
+            return Deviation{"§5.3", kRuleOfPrev, observed, decision, false};
         }
         if (after_.role != Role::kFollower) {
             return Deviation{
@@ -232,10 +233,10 @@ class TurnJudge {
                 false};
         }
         // Like etcd, it may reply with just its commitIndex to a request that starts below it.
-        if (unchanged && judged.prev_log.index < before_.applied &&
+        if (unchanged && decision.prev_log.index < before_.applied &&
             reply->match_index <= before_.applied)
             return {};
-        return Accepted(reference, judged,
+        return Accepted(reference, decision,
                         success ? std::optional(reply->match_index) : std::nullopt);
     }
 
@@ -249,9 +250,9 @@ class TurnJudge {
     }
 
     // `match` is the reply's matchIndex, or nullopt without a success reply.
-    [[nodiscard]] Verdict Accepted(const raft::Node& reference, const raft::AppendJudged& judged,
+    [[nodiscard]] Verdict Accepted(const raft::Node& reference, const raft::AppendJudged& decision,
                                    std::optional<Index> match) const {
-        const Index agreed = judged.prev_log.index + judged.entries;
+        const Index agreed = decision.prev_log.index + decision.entries;
         // A success reply without a matchIndex acknowledges the whole request.
         const Index acknowledged = match == Index{0} ? agreed : std::min(match.value_or(0), agreed);
         if (after_.log.base() == before_.log.base() &&

@@ -24,26 +24,27 @@ namespace {
 class FaultDirector {
   public:
     FaultDirector(TestRun& test_run, std::uint64_t seed) : run_(test_run), rng_(seed) {
-        rng_.Shuffle(all_);
+        rng_.Shuffle(servers_);
     }
 
     void HardCase() {
         using Case = void (FaultDirector::*)();
         std::vector<Case> cases = {&FaultDirector::RivalCandidates, &FaultDirector::LateVotes,
                                    &FaultDirector::Rounds};
-        if (Has(TestLevel::kLog)) {
+        if (IncludesLevel(TestLevel::kLog)) {
             cases.insert(cases.end(), {&FaultDirector::Figure8, &FaultDirector::Figure8,
                                        &FaultDirector::LeaderReturns, &FaultDirector::LeaderReturns,
                                        &FaultDirector::DivergentFollower,
                                        &FaultDirector::DeposedLeader, &FaultDirector::Rounds});
         }
-        if (Has(TestLevel::kSnapshots)) {
+        if (IncludesLevel(TestLevel::kSnapshots)) {
             cases.insert(cases.end(), 2, &FaultDirector::DivergentFollower);
             cases.insert(cases.end(), 2, &FaultDirector::LateSnapshot);
         }
         ChooseCrashes();
-        if (all_.size() > 1) (this->*rng_.Pick(cases))();
-        if (Has(TestLevel::kLog) && run_.FirstDeviation() != nullptr) return TakeOver();
+        if (servers_.size() > 1) (this->*rng_.Pick(cases))();
+        if (IncludesLevel(TestLevel::kLog) && run_.FirstDeviation() != nullptr)
+            return ElectOutdatedServer();
         if (rng_.Percent(50)) Round();
     }
 
@@ -52,28 +53,29 @@ class FaultDirector {
         const NodeId id = turn.server;
         const Term term = turn.after.term;
         const bool in_election = turn.after.vote != turn.before.vote ||
-                                 turn.after.votes != turn.before.votes || !Has(TestLevel::kLog);
+                                 turn.after.votes != turn.before.votes ||
+                                 !IncludesLevel(TestLevel::kLog);
         old_messages_percent_ = 0;
         snapshot_percent_ = 0;
         // First let the deviation have its effect, on as few servers as possible.
         if (rng_.Percent(75)) FinishPending();
-        if (Has(TestLevel::kPersistence) && rng_.Percent(50)) run_.Do({kCrash, id});
+        if (IncludesLevel(TestLevel::kPersistence) && rng_.Percent(50)) run_.Do({kCrash, id});
         if (rng_.Percent(in_election ? 60 : 10) && CampaignInTerm(term)) return;
         if (rng_.Percent(30)) ResumeDeposedLeaders();
         if (rng_.Percent(25)) Round();
-        TakeOver();
+        ElectOutdatedServer();
     }
 
   private:
     using enum TestStep::Kind;
     using Group = std::vector<NodeId>;
 
-    // ---- The hard cases. `all_` is in random order, so its positions serve as parts. ----
+    // ---- The hard cases. `servers_` is in random order, so its positions serve as parts. ----
 
     // An entry reaches a majority only in a later term, and can still be overwritten (§5.4.2).
     void Figure8() {
-        const NodeId first = all_.front();
-        const NodeId second = all_.back();
+        const NodeId first = servers_.front();
+        const NodeId second = servers_.back();
         ReplicateToMinority(first);
         if (Elect(second, MajoritySide(second))) Submit(second, 1);
         if (!Elect(first, Except({first, second}))) return;
@@ -89,8 +91,8 @@ class FaultDirector {
     // A leader loses its entries and is elected again. Its earlier matchIndex values and the
     // replies from its earlier term now refer to other entries.
     void LeaderReturns() {
-        const NodeId first = all_.front();
-        const NodeId second = all_.back();
+        const NodeId first = servers_.front();
+        const NodeId second = servers_.back();
         ReplicateToMinority(first);
         if (!Elect(second, MajoritySide(second))) return;
         Submit(second, 1);
@@ -112,7 +114,7 @@ class FaultDirector {
     // A deposed leader has a tail of uncommitted entries after committed ones, and is repaired by a
     // leader that has committed, and perhaps compacted, other entries in their place.
     void DivergentFollower() {
-        const NodeId first = all_.front();
+        const NodeId first = servers_.front();
         if (Elect(first, Except({first}))) Lead(first, Subset(Except({first}), majority_ - 1));
         Submit(first, static_cast<int>(rng_.In(2, 5)));
         Group behind = rng_.Percent(80) ? Minority() : Group{};
@@ -123,7 +125,7 @@ class FaultDirector {
             std::erase(others, second);
             if (!Elect(second, others)) continue;
             Lead(second, others);
-            if (Has(TestLevel::kSnapshots) && rng_.Percent(70)) Do({kSnapshot, second});
+            if (IncludesLevel(TestLevel::kSnapshots) && rng_.Percent(70)) Do({kSnapshot, second});
             if (rng_.Percent(30)) Lead(second, others);
             if (rng_.Percent(25)) Round();
             return Replicate(second, first, AnyPace());
@@ -133,23 +135,23 @@ class FaultDirector {
     // A leader that does not know of its successor goes on sending to the successor's followers,
     // which may have restarted since they acknowledged a newer entry.
     void DeposedLeader() {
-        const NodeId first = all_.front();
-        const NodeId second = all_.back();
+        const NodeId first = servers_.front();
+        const NodeId second = servers_.back();
         ReplicateToMinority(first);
         if (!Elect(second, MajoritySide(second))) return;
         Group followers = Except({first, second});  // Those that have not voted come first.
         followers.resize(std::min(followers.size(), majority_ - 1));
         Lead(second, followers);
         for (const NodeId id : followers) {
-            if (Has(TestLevel::kPersistence) && rng_.Percent(70)) run_.Do({kCrash, id});
+            if (IncludesLevel(TestLevel::kPersistence) && rng_.Percent(70)) run_.Do({kCrash, id});
         }
         ResumeDeposedLeaders();
     }
 
     // A follower receives a snapshot after it has acknowledged entries that go beyond it.
     void LateSnapshot() {
-        const NodeId leader = all_.front();
-        const NodeId follower = all_.back();
+        const NodeId leader = servers_.front();
+        const NodeId follower = servers_.back();
         snapshot_percent_ = 0;
         if (!Elect(leader, Except({leader}))) return;
         const std::size_t first = run_.posted().size();
@@ -173,22 +175,22 @@ class FaultDirector {
     // Two candidates ask the same voters in the same term. In between, the voters may hear from the
     // winner or crash.
     void RivalCandidates() {
-        const NodeId first = all_.front();
-        const NodeId second = all_.back();
+        const NodeId first = servers_.front();
+        const NodeId second = servers_.back();
         const std::size_t requests = run_.posted().size();
         Wait(second);
         const Group voters = Except({first, second});
         Campaign(first, voters);
         for (const NodeId id : Except({second})) {
             if (id != first && Leads(first) && rng_.Percent(50)) Replicate(first, id, Pace::kFull);
-            if (Has(TestLevel::kPersistence) && rng_.Percent(40)) run_.Do({kCrash, id});
+            if (IncludesLevel(TestLevel::kPersistence) && rng_.Percent(40)) run_.Do({kCrash, id});
         }
         CollectVotes(second, Shuffled(Except({second})), requests);
     }
 
     // A candidate times out repeatedly, with too few votes each time, and some arrive a term late.
     void LateVotes() {
-        const NodeId candidate = all_.front();
+        const NodeId candidate = servers_.front();
         old_messages_percent_ = 100;
         for (int election = 0; election < 3 && !Leads(candidate); ++election) {
             const std::size_t requests = run_.posted().size();
@@ -218,21 +220,21 @@ class FaultDirector {
     // A random server campaigns among random voters, or leads on if it still believes that it does.
     // It then replicates to a random number of followers.
     void Round() {
-        const NodeId id = rng_.Pick(all_);
+        const NodeId id = rng_.Pick(servers_);
         const Group others = Except({id});
-        const std::size_t voters = rng_.Percent(20) ? rng_.Below(all_.size()) : majority_ - 1;
+        const std::size_t voters = rng_.Percent(20) ? rng_.Below(servers_.size()) : majority_ - 1;
         if (!Leads(id) || rng_.Percent(50)) Elect(id, Subset(others, voters));
         if (!Leads(id)) return;
         Submit(id, static_cast<int>(rng_.In(0, 2)));
-        for (const NodeId follower : Subset(others, rng_.Below(all_.size())))
+        for (const NodeId follower : Subset(others, rng_.Below(servers_.size())))
             Replicate(id, follower, AnyPace());
     }
 
     // Has each leader of an outdated term send a new entry to everyone. Only servers that would
     // not depose it get to reply.
     void ResumeDeposedLeaders() {
-        for (const NodeId id : all_) {
-            if (!Leads(id) || TermOf(Newest(all_)) == TermOf(id)) continue;
+        for (const NodeId id : servers_) {
+            if (!Leads(id) || TermOf(Newest(servers_)) == TermOf(id)) continue;
             const std::size_t first = run_.posted().size();
             Submit(id, 1);
             if (run_.posted().size() == first) Wait(id);
@@ -244,9 +246,9 @@ class FaultDirector {
     }
 
     // Tries to elect each server that lacks the last committed entry.
-    void TakeOver() {
+    void ElectOutdatedServer() {
         const raft::EntryId committed = run_.committed().last();
-        for (const NodeId id : Shuffled(all_)) {
+        for (const NodeId id : Shuffled(servers_)) {
             const raft::Log& log = run_.state(id).log;
             if (log.base().index >= committed.index || log.Matches(committed)) continue;
             if (Elect(id, Except({id}))) return Lead(id, Except({id}));
@@ -307,7 +309,7 @@ class FaultDirector {
 
     // Has a server from an earlier term campaign in `term`. Returns false if there is none.
     bool CampaignInTerm(Term term) {
-        for (const NodeId id : Shuffled(all_)) {
+        for (const NodeId id : Shuffled(servers_)) {
             if (Leads(id) || TermOf(id) >= term) continue;
             for (int tries = 0; tries < 6 && TermOf(id) + 1 < term; ++tries) Wait(id);
             Campaign(id, Shuffled(Except({id})));
@@ -370,7 +372,7 @@ class FaultDirector {
     }
 
     void Submit(NodeId id, int commands) {
-        for (; commands > 0 && Has(TestLevel::kLog) && Leads(id) && commands_left_ > 0;
+        for (; commands > 0 && IncludesLevel(TestLevel::kLog) && Leads(id) && commands_left_ > 0;
              --commands) {
             commands_left_ -= 1;
             Do({kCommand, id});
@@ -512,7 +514,7 @@ class FaultDirector {
                          turn.after.vote != turn.before.vote ||
                          turn.after.log.last() != turn.before.log.last() ||
                          turn.after.log.base() != turn.before.log.base();
-        if (Has(TestLevel::kSnapshots) && turn.after.applied > turn.before.applied &&
+        if (IncludesLevel(TestLevel::kSnapshots) && turn.after.applied > turn.before.applied &&
             rng_.Percent(snapshot_percent_)) {
             run_.Do({kSnapshot, id});
             persisted = true;
@@ -531,14 +533,14 @@ class FaultDirector {
     // A run crashes either followers after every persist, or any server after one chosen persist.
     // Crashing leaders and candidates every time would prevent all progress.
     void ChooseCrashes() {
-        if (!Has(TestLevel::kPersistence)) return;
+        if (!IncludesLevel(TestLevel::kPersistence)) return;
         crash_followers_ = rng_.Percent(35);
         if (rng_.Percent(60)) crash_at_persist_ = rng_.In(1, 25);
     }
 
     // ---- Servers ----
 
-    [[nodiscard]] bool Has(TestLevel stage) const { return run_.plan().stage >= stage; }
+    [[nodiscard]] bool IncludesLevel(TestLevel stage) const { return run_.plan().stage >= stage; }
     [[nodiscard]] bool Leads(NodeId id) const { return run_.state(id).role == Role::kLeader; }
     [[nodiscard]] Term TermOf(NodeId id) const { return run_.state(id).term; }
 
@@ -548,21 +550,21 @@ class FaultDirector {
     }
 
     [[nodiscard]] Group Except(const Group& excluded) const {
-        Group rest = all_;
+        Group rest = servers_;
         std::erase_if(rest, [&](NodeId id) { return std::ranges::count(excluded, id) > 0; });
         return rest;
     }
 
-    // The followers that, with `all_.front()`, leave just a majority of other servers.
+    // The followers that, with `servers_.front()`, leave just a majority of other servers.
     [[nodiscard]] Group Minority() const {
-        const auto size = std::max<std::size_t>(all_.size() - majority_, 1);
-        return {all_.begin() + 1, all_.begin() + static_cast<std::ptrdiff_t>(size)};
+        const auto size = std::max<std::size_t>(servers_.size() - majority_, 1);
+        return {servers_.begin() + 1, servers_.begin() + static_cast<std::ptrdiff_t>(size)};
     }
 
     // That majority, without `id`.
     [[nodiscard]] Group MajoritySide(NodeId id) const {
         Group excluded = Minority();
-        excluded.insert(excluded.end(), {all_.front(), id});
+        excluded.insert(excluded.end(), {servers_.front(), id});
         return Except(excluded);
     }
 
@@ -572,15 +574,15 @@ class FaultDirector {
     }
 
     Group Subset(const Group& group, std::size_t size) {
-        Group some = Shuffled(group);
-        some.resize(std::min(some.size(), size));
-        return some;
+        Group subset = Shuffled(group);
+        subset.resize(std::min(subset.size(), size));
+        return subset;
     }
 
     TestRun& run_;
     raft::Rng rng_;
-    Group all_ = run_.ids();
-    std::size_t majority_ = raft::MajorityOf(all_.size());
+    Group servers_ = run_.ids();
+    std::size_t majority_ = raft::MajorityOf(servers_.size());
     std::size_t first_step_ = run_.plan().steps.size();
     int old_messages_percent_ = rng_.Pick(std::array{0, 15, 50});
     int snapshot_percent_ = rng_.Pick(std::array{30, 60, 100});

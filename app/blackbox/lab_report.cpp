@@ -238,7 +238,7 @@ std::string SayLabSentence(const Json& sentence, Language language) {
     const auto number = [&](const char* name) {
         return raft::FormatArg(name, sentence.value(name, std::int64_t{0}));
     };
-    const auto words = [&](const char* name) {
+    const auto text_argument = [&](const char* name) {
         std::string text = sentence.value(name, "");
         std::ranges::replace_if(
             text, [](unsigned char c) { return c < ' '; }, ' ');
@@ -246,7 +246,7 @@ std::string SayLabSentence(const Json& sentence, Language language) {
     };
     return FormatText(row->text,
                       {number("server"), number("other"), number("term"), number("index"),
-                       number("count"), words("text"), words("other_text")})
+                       number("count"), text_argument("text"), text_argument("other_text")})
         .In(language);
 }
 
@@ -281,8 +281,8 @@ class LabReporter {
     [[nodiscard]] std::string Say(const Json& sentence) const {
         return SayLabSentence(sentence, language_);
     }
-    [[nodiscard]] std::string LineOf(const MsgId& words, raft::FormatArgs args = {}) const {
-        return FormatText(words, args).In(language_) + "\n";
+    [[nodiscard]] std::string LineOf(const MsgId& pattern, raft::FormatArgs args = {}) const {
+        return FormatText(pattern, args).In(language_) + "\n";
     }
     [[nodiscard]] raft::FormatArg Clause(const char* name, const Json& sentence) const {
         return {name, LocalizedText(Say(sentence))};

@@ -20,13 +20,13 @@ namespace {
 Json ParseShallow(std::string_view line) {
     constexpr int kDeepest = 200;
     bool too_deep = false;
-    Json::parser_callback_t watch;
+    Json::parser_callback_t depth_check;
     if (line.size() > 10 * kDeepest) {
-        watch = [&](int depth, Json::parse_event_t, Json&) {
+        depth_check = [&](int depth, Json::parse_event_t, Json&) {
             return !(too_deep |= depth > kDeepest);
         };
     }
-    Json json = Json::parse(line, watch, false);
+    Json json = Json::parse(line, depth_check, false);
     if (too_deep || json.is_discarded()) return nullptr;
     return json;
 }
@@ -73,10 +73,10 @@ class OutputReader {
     }
 
   private:
-    void Reject(const Json& object, const char* key, const MsgId& wanted) {
+    void Reject(const Json& object, const char* key, const MsgId& expected) {
         if (!problem_.empty()) return;
         problem_ = FormatText(_("\"{key}\" must be {wanted} in {object}"),
-                              {{"key", key}, {"wanted", wanted}, {"object", Line(object)}});
+                              {{"key", key}, {"wanted", expected}, {"object", Line(object)}});
     }
 
     std::uint64_t Integer(const Json& object, const char* key) {

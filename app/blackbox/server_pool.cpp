@@ -138,12 +138,14 @@ class ServerProcesses {
 
 Result<ServerPool> ProcessPool(const std::vector<std::string>& program,
                                std::function<bool()> canceled, StartFailed start_failed) {
-    const auto all =
+    const auto processes =
         std::make_shared<ServerProcesses>(program, std::move(canceled), std::move(start_failed));
-    if (LocalizedText problem = all->Start(1); !problem.empty()) return Error{std::move(problem)};
-    return ServerPool{
-        [all](NodeId id, const std::string& input) { return all->Ask(Number(id), input); },
-        [all](NodeId id) { all->End(Number(id)); }};
+    if (LocalizedText problem = processes->Start(1); !problem.empty())
+        return Error{std::move(problem)};
+    return ServerPool{[processes](NodeId id, const std::string& input) {
+                          return processes->Ask(Number(id), input);
+                      },
+                      [processes](NodeId id) { processes->End(Number(id)); }};
 }
 
 }  // namespace app::blackbox

@@ -24,9 +24,9 @@ namespace {
 // Prefixes each line of `text` with `prefix`.
 std::string PrefixLines(const std::string& prefix, const std::string& text) {
     std::istringstream lines(text);
-    std::string all;
-    for (std::string line; std::getline(lines, line);) all += prefix + line + "\n";
-    return all;
+    std::string prefixed;
+    for (std::string line; std::getline(lines, line);) prefixed += prefix + line + "\n";
+    return prefixed;
 }
 
 // Returns the indices of all turns except ticks and initial starts that had no effect.
@@ -45,16 +45,16 @@ LocalizedText ArrivalSentence(const TestRun& test_run, const ServerTurn& turn) {
     const PostedMessage& posted = test_run.posted()[*turn.message];
     const bool first =
         &*std::ranges::find(test_run.turns(), turn.message, &ServerTurn::message) == &turn;
-    const MsgId words =
+    const MsgId pattern =
         turn.recovery_ms ? _("{server} receives {type} from {sender}: {fields}.")
         : first ? _("{server} receives {type} from {sender}, sent in step {step}: {fields}.")
                 : _("{server} receives a duplicate {type} from {sender}, sent in step {step}: "
                     "{fields}.");
-    return FormatText(words, {{"server", PrintServer(turn.server)},
-                              {"type", posted.message.type},
-                              {"sender", PrintServer(posted.message.from)},
-                              {"step", posted.step},
-                              {"fields", LocalizedText(FieldsText(posted.message))}});
+    return FormatText(pattern, {{"server", PrintServer(turn.server)},
+                                {"type", posted.message.type},
+                                {"sender", PrintServer(posted.message.from)},
+                                {"step", posted.step},
+                                {"fields", LocalizedText(FieldsText(posted.message))}});
 }
 
 LocalizedText InputSentence(const TestRun& test_run, const ServerTurn& turn) {
@@ -118,20 +118,20 @@ std::string OutputSentences(const ServerTurn& turn, Language language) {
     std::vector<LocalizedText> sentences;
     const InferredState& after = turn.after;
     if (after.role != turn.before.role || after.term != turn.before.term) {
-        const MsgId is = after.role == Role::kLeader ? _("It is now the leader of term {term}.")
-                         : after.role == Role::kCandidate
-                             ? _("It is now a candidate in term {term}.")
-                             : _("It is now a follower in term {term}.");
-        sentences.push_back(FormatText(is, {{"term", after.term}}));
+        const MsgId new_role =
+            after.role == Role::kLeader      ? _("It is now the leader of term {term}.")
+            : after.role == Role::kCandidate ? _("It is now a candidate in term {term}.")
+                                             : _("It is now a follower in term {term}.");
+        sentences.push_back(FormatText(new_role, {{"term", after.term}}));
     }
     if (!after.log.SameAs(turn.before.log))
         sentences.push_back(
             FormatText(_("Its log is now {log}."), {{"log", LocalizedText(LogText(after.log))}}));
     for (const AppliedItem& item : turn.output->apply) {
-        const MsgId does = item.restores ? _("It applies a snapshot up to index {index}.")
-                                         : _("It applies {command} at index {index}.");
+        const MsgId pattern = item.restores ? _("It applies a snapshot up to index {index}.")
+                                            : _("It applies {command} at index {index}.");
         sentences.push_back(FormatText(
-            does, {{"index", item.index}, {"command", item.text.empty() ? "noop" : item.text}}));
+            pattern, {{"index", item.index}, {"command", item.text.empty() ? "noop" : item.text}}));
     }
     AddSendSentences(turn.output->send, sentences);
     std::string text;
@@ -252,13 +252,13 @@ class TestReplayBuilder {
 
     // Includes the entries compacted into a snapshot, because traces have no snapshots.
     [[nodiscard]] std::vector<raft::Entry> WholeLog(const raft::Log& log) const {
-        std::vector<raft::Entry> all;
+        std::vector<raft::Entry> entries;
         for (Index index = 1; index <= log.last_index(); ++index) {
             const raft::Log& holder = index < log.first_index() ? test_run_.committed() : log;
             if (index < holder.first_index() || index > holder.last_index()) break;
-            all.push_back(holder.At(index));
+            entries.push_back(holder.At(index));
         }
-        return all;
+        return entries;
     }
 
     [[nodiscard]] Observation ChangesOf(const ServerTurn& turn) const {

@@ -43,10 +43,10 @@ bool GrantsVote(const SentMessage& sent, Term term) {
 
 raft::Node MakeReferenceNode(NodeId id, std::uint32_t servers, const InferredState& state,
                              Index commit) {
-    auto all = std::make_shared<raft::Configuration>();
+    auto configuration = std::make_shared<raft::Configuration>();
     for (std::uint32_t number = 1; number <= servers; ++number)
-        all->voters.push_back(NodeId{number});
-    raft::Node node(id, all, {}, 0);
+        configuration->voters.push_back(NodeId{number});
+    raft::Node node(id, configuration, {}, 0);
     node.Become({{{state.term, state.vote}, state.log},
                  std::min(commit, state.log.last_index()),
                  state.role});
@@ -163,7 +163,8 @@ bool TestRun::TcpAllows(std::size_t message) const {
 }
 
 void TestRun::Crash(NodeId id) {
-    if (crashes_ == CrashMode::kKill || (crashes_ == CrashMode::kKillFirst && kills_++ < kKillsMax))
+    if (crashes_ == CrashMode::kKill ||
+        (crashes_ == CrashMode::kKillFirst && kill_count_++ < kKillsMax))
         pool_->end(id);
     servers_[Number(id) - 1].tcp_next.fill(posted_.size());
     for (ServerUnderTest& peer : servers_) peer.tcp_next[Number(id)] = posted_.size();
@@ -435,26 +436,26 @@ void TestRun::TakeApplied(ServerTurn& turn) {
     for (const AppliedItem& item : turn.output->apply) {
         // The same response may both apply an entry and compact it into a snapshot.
         const raft::Log& log = item.index < state.log.first_index() ? committed() : state.log;
-        MsgId wrong;
+        MsgId error;
         if (item.restores) {
             CheckSnapshot(turn.server, item.index, item.text);
             if (item.index < state.applied)
-                wrong =
+                error =
                     _("{server} had applied index {last}, but went back to a snapshot up to index "
                       "{index} (§7)");
         } else if (item.index != state.applied + 1) {
-            wrong =
+            error =
                 _("{server} applies index {index} after index {last}; entries, including no-ops, "
                   "must be applied one by one in order (§5.3)");
         } else if (item.index < log.first_index() || item.index > log.last_index() ||
                    CommandIn(log.At(item.index)) != item.text) {
-            wrong =
+            error =
                 _("the entry that {server} applies at index {index} is not in its persisted log; "
                   "include \"log\" in \"keep\" whenever it changes");
         }
-        if (!wrong.empty()) {
+        if (!error.empty()) {
             Fail(TestFailure::Kind::kSafety, kAppliedWrongly,
-                 FormatText(wrong, {{"server", PrintServer(turn.server)},
+                 FormatText(error, {{"server", PrintServer(turn.server)},
                                     {"index", item.index},
                                     {"last", state.applied}}));
         }

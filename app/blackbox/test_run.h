@@ -196,7 +196,7 @@ class TestRun {
     std::optional<TestFailure> failure_{};
     std::optional<int> recovery_ms_{};
     bool possible_over_tcp_ = true;
-    int kills_ = 0;
+    int kill_count_ = 0;
     std::uint32_t commands_ = 0;    // The number of commands submitted.
     std::size_t answer_bytes_ = 0;  // Total size of all responses; too many bytes fail the run.
 };

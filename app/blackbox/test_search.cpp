@@ -25,7 +25,7 @@ class TestFaultGenerator {
     TestFaultGenerator(TestRun& test_run, std::uint64_t seed) : test_run_(test_run), rng_(seed) {
         const auto last = static_cast<std::uint32_t>(test_run.plan().steps.size());
         for (const PostedMessage& posted : test_run.posted())
-            seen_ += posted.step + 3 < last ? 1 : 0;
+            posted_seen_ += posted.step + 3 < last ? 1 : 0;
         Partition(std::nullopt);
         if (rng_.Percent(50)) minority_.clear();
     }
@@ -54,7 +54,9 @@ class TestFaultGenerator {
 
     NodeId AnyServer() { return rng_.Pick(test_run_.ids()); }
     [[nodiscard]] bool InMinority(NodeId id) const { return std::ranges::count(minority_, id) > 0; }
-    [[nodiscard]] bool Has(TestLevel stage) const { return test_run_.plan().stage >= stage; }
+    [[nodiscard]] bool IncludesLevel(TestLevel stage) const {
+        return test_run_.plan().stage >= stage;
+    }
 
     // Returns a leader on the majority side of the partition, if there is one.
     [[nodiscard]] std::optional<NodeId> Leader() const {
@@ -72,22 +74,22 @@ class TestFaultGenerator {
     }
 
     void Command(NodeId id) {
-        if (Has(TestLevel::kLog) && commands_left_-- > 0) test_run_.Do({kCommand, id});
+        if (IncludesLevel(TestLevel::kLog) && commands_left_-- > 0) test_run_.Do({kCommand, id});
     }
 
     // Delivers an old message to `id`. Chooses the type first, so that rare types are equally
     // likely.
     void RedeliverOld(NodeId id) {
         std::map<std::string, std::vector<std::size_t>> by_type;
-        for (std::size_t i = 0; i < seen_; ++i) {
+        for (std::size_t i = 0; i < posted_seen_; ++i) {
             const SentMessage& sent = test_run_.posted()[i].message;
             if (sent.to == id && test_run_.CanDeliver(i)) by_type[sent.type].push_back(i);
         }
         if (by_type.empty()) return;
-        const auto& some =
+        const auto& of_one_type =
             std::next(by_type.begin(), static_cast<std::ptrdiff_t>(rng_.Below(by_type.size())))
                 ->second;
-        test_run_.Do(test_run_.DeliveryOf(rng_.Pick(some)));
+        test_run_.Do(test_run_.DeliveryOf(rng_.Pick(of_one_type)));
     }
 
     // Targets the server of the last turn, before the others learn what it has done.
@@ -100,13 +102,13 @@ class TestFaultGenerator {
         const bool wrote = turn.after.log.last() != turn.before.log.last();
         const bool voted = turn.after.vote != turn.before.vote;
         if (won && rng_.Percent(50)) Command(id);
-        if (leads && (won || applied || wrote) && rng_.Percent(partitions_)) Partition(id);
-        if (Has(TestLevel::kSnapshots) && applied && rng_.Percent(snapshots_))
+        if (leads && (won || applied || wrote) && rng_.Percent(partition_percent_)) Partition(id);
+        if (IncludesLevel(TestLevel::kSnapshots) && applied && rng_.Percent(snapshot_percent_))
             test_run_.Do({kSnapshot, id});
-        if (Has(TestLevel::kPersistence) &&
-            rng_.Percent(voted || wrote || applied ? crashes_ : 1) && crashes_left_-- > 0)
+        if (IncludesLevel(TestLevel::kPersistence) &&
+            rng_.Percent(voted || wrote || applied ? crash_percent_ : 1) && crashes_left_-- > 0)
             test_run_.Do({kCrash, id});
-        if ((won || applied || wrote || voted) && rng_.Percent(3 * late_)) RedeliverOld(id);
+        if ((won || applied || wrote || voted) && rng_.Percent(3 * late_percent_)) RedeliverOld(id);
         if (rng_.Percent(3)) Partition(std::nullopt);
         if (rng_.Percent(2)) minority_.clear();
     }
@@ -114,7 +116,7 @@ class TestFaultGenerator {
     // Removes the next message to arrive from `in_flight_`, and returns it.
     std::size_t TakeInFlight() {
         auto next = in_flight_.begin();
-        if (rng_.Percent(reordering_))
+        if (rng_.Percent(reorder_percent_))
             next += static_cast<std::ptrdiff_t>(rng_.Below(in_flight_.size()));
         if (test_run_.plan().network == TestNetwork::kTcp) {  // The first on that connection.
             const SentMessage& chosen = test_run_.posted()[*next].message;
@@ -130,24 +132,24 @@ class TestFaultGenerator {
 
     void Advance() {
         const auto& posted = test_run_.posted();
-        for (; seen_ < posted.size(); ++seen_) in_flight_.push_back(seen_);
-        if (!posted.empty() && rng_.Percent(late_)) {  // A late or duplicated message.
+        for (; posted_seen_ < posted.size(); ++posted_seen_) in_flight_.push_back(posted_seen_);
+        if (!posted.empty() && rng_.Percent(late_percent_)) {  // A late or duplicated message.
             const std::size_t ago = rng_.Below(
                 std::min(posted.size(), rng_.Pick(std::array<std::size_t, 3>{6, 15, 60})));
             const std::size_t message = posted.size() - 1 - ago;
             if (test_run_.CanDeliver(message)) return test_run_.Do(test_run_.DeliveryOf(message));
         }
-        if (rng_.Percent(early_timeouts_)) return test_run_.Do({kWait, AnyServer()});
+        if (rng_.Percent(early_timeout_percent_)) return test_run_.Do({kWait, AnyServer()});
         if (rng_.Percent(5)) Command(AnyServer());
         while (!in_flight_.empty()) {
             const std::size_t message = TakeInFlight();
             const SentMessage& sent = posted[message].message;
             if (InMinority(sent.from) == InMinority(sent.to) && test_run_.CanDeliver(message) &&
-                !rng_.Percent(loss_))
+                !rng_.Percent(loss_percent_))
                 return test_run_.Do(test_run_.DeliveryOf(message));
         }
         const auto leader = Leader();
-        if (leader && Has(TestLevel::kLog) && rng_.Percent(40)) return Command(*leader);
+        if (leader && IncludesLevel(TestLevel::kLog) && rng_.Percent(40)) return Command(*leader);
         NodeId id = leader && rng_.Percent(85) ? *leader : AnyServer();
         while (InMinority(id)) id = AnyServer();
         test_run_.Do({kWait, id});
@@ -155,31 +157,32 @@ class TestFaultGenerator {
 
     TestRun& test_run_;
     raft::Rng rng_;
-    int loss_ = rng_.Pick(std::array{0, 0, 5, 20});
-    int late_ = rng_.Pick(std::array{0, 3, 10, 25});
-    int reordering_ = rng_.Pick(std::array{0, 20, 100});
-    int early_timeouts_ =
+    int loss_percent_ = rng_.Pick(std::array{0, 0, 5, 20});
+    int late_percent_ = rng_.Pick(std::array{0, 3, 10, 25});
+    int reorder_percent_ = rng_.Pick(std::array{0, 20, 100});
+    int early_timeout_percent_ =
         rng_.Pick(std::array{0, 2, 5, 15});  // A timer fires ahead of pending messages.
-    int partitions_ = rng_.Pick(std::array{0, 15, 35, 60});
+    int partition_percent_ = rng_.Pick(std::array{0, 15, 35, 60});
     int crashes_ = rng_.Pick(std::array{2, 6, 20});
-    int snapshots_ = rng_.Pick(std::array{25, 60, 100});
+    int snapshot_percent_ = rng_.Pick(std::array{25, 60, 100});
     int crashes_left_ = 3;
     int commands_left_ = 20;
     std::vector<NodeId> minority_{};        // The minority of a partition.
     std::vector<std::size_t> in_flight_{};  // Messages in flight: indices into `TestRun::posted()`.
-    std::size_t seen_ = 0;                  // How many of `posted()` have been processed.
+    std::size_t posted_seen_ = 0;           // How many of `posted()` have been processed.
 };
 
-// Removes server `gone` and its steps, and renumbers the servers above it.
-TestPlan WithoutServer(TestPlan plan, NodeId gone) {
+// Removes server `removed` and its steps, and renumbers the servers above it.
+TestPlan WithoutServer(TestPlan plan, NodeId removed) {
     const auto renumber = [&](NodeId& id) {
-        if (id > gone) id = NodeId{Number(id) - 1};
+        if (id > removed) id = NodeId{Number(id) - 1};
     };
     plan.servers -= 1;
-    std::erase_if(plan.steps,
-                  [&](const TestStep& step) { return step.server == gone || step.from == gone; });
+    std::erase_if(plan.steps, [&](const TestStep& step) {
+        return step.server == removed || step.from == removed;
+    });
     for (TestStep& step : plan.steps) {
-        std::erase(step.isolated, gone);
+        std::erase(step.isolated, removed);
         // The recovery phase needs a majority.
         step.isolated.resize(std::min<std::size_t>(step.isolated.size(), (plan.servers - 1) / 2));
         renumber(step.server);
@@ -276,7 +279,7 @@ TestPlan WithRecoveryAsSteps(const ServerPool& pool, const TestRun& failed) {
 
 // Tries other continuations from the deviations of `passed`. Returns the first that fails.
 std::optional<TestRun> ContinueFromDeviations(const ServerPool& pool, const TestRun& passed,
-                                              raft::Rng& random) {
+                                              raft::Rng& rng) {
     constexpr int kContinuations = 10;
     std::vector<std::uint32_t> steps;
     for (const ServerTurn& turn : passed.turns()) {
@@ -288,12 +291,12 @@ std::optional<TestRun> ContinueFromDeviations(const ServerPool& pool, const Test
         // The second starts after all faults, since the recovery may have restored a lost entry.
         prefix.steps.resize(i == 0   ? steps.front()
                             : i == 1 ? prefix.steps.size() - 1
-                                     : random.Pick(steps));
+                                     : rng.Pick(steps));
         TestRun other(pool, prefix, CrashMode::kOnlyStartLine);
         if (i % 3 == 2) {
-            TestFaultGenerator(other, random.Next()).GenerateSteps(40);
+            TestFaultGenerator(other, rng.Next()).GenerateSteps(40);
         } else {
-            ExploitDeviation(other, random.Next());
+            ExploitDeviation(other, rng.Next());
         }
         if (other.failure()) return other;
     }
@@ -303,19 +306,19 @@ std::optional<TestRun> ContinueFromDeviations(const ServerPool& pool, const Test
 // Generates and runs the steps for `empty`, a plan that has none yet.
 TestRun RunFaultsOfSeed(const ServerPool& pool, const TestPlan& empty) {
     const TestLevel stage = empty.stage;
-    raft::Rng random(empty.seed * kTestLevelNames.size() + static_cast<std::uint64_t>(stage));
+    raft::Rng rng(empty.seed * kTestLevelNames.size() + static_cast<std::uint64_t>(stage));
     TestRun test_run(pool, empty, CrashMode::kKillFirst);
-    const bool directed = random.Percent(55);
-    if (directed) RunHardCase(test_run, random.Next());
-    TestFaultGenerator generator(test_run, random.Next());
+    const bool directed = rng.Percent(55);
+    if (directed) RunHardCase(test_run, rng.Next());
+    TestFaultGenerator generator(test_run, rng.Next());
     // Some runs have no steps: only servers that start together expose non-random timeouts.
     if (!directed) {
         generator.GenerateSteps(
-            static_cast<int>(random.In(-10, stage == TestLevel::kElections ? 80 : 200)));
+            static_cast<int>(rng.In(-10, stage == TestLevel::kElections ? 80 : 200)));
     }
     generator.RunRecovery();
     if (test_run.failure()) return test_run;
-    if (auto failed = ContinueFromDeviations(pool, test_run, random)) return std::move(*failed);
+    if (auto failed = ContinueFromDeviations(pool, test_run, rng)) return std::move(*failed);
     return test_run;
 }
 
@@ -358,24 +361,25 @@ TestFinding CheckRepeatable(const ServerPool& pool, TestRun failed) {
 }
 
 TestFinding ShrinkFailure(const ServerPool& pool, TestRun failed) {
-    TestFinding whole = CheckRepeatable(pool, std::move(failed));
-    const ServerTurn& last = whole.test_run.turns().back();
-    if (!whole.unrepeatable.empty() || last.answer.hung) return whole;
-    if (last.recovery_ms && whole.test_run.failure()->kind != TestFailure::Kind::kLiveness) {
-        TestRun stepwise(pool, WithRecoveryAsSteps(pool, whole.test_run), CrashMode::kKill);
-        if (stepwise.failure()) whole.test_run = std::move(stepwise);
-        whole.original_steps = whole.test_run.plan().steps.size();
+    TestFinding original = CheckRepeatable(pool, std::move(failed));
+    const ServerTurn& last = original.test_run.turns().back();
+    if (!original.unrepeatable.empty() || last.answer.hung) return original;
+    if (last.recovery_ms && original.test_run.failure()->kind != TestFailure::Kind::kLiveness) {
+        TestRun stepwise(pool, WithRecoveryAsSteps(pool, original.test_run), CrashMode::kKill);
+        if (stepwise.failure()) original.test_run = std::move(stepwise);
+        original.original_steps = original.test_run.plan().steps.size();
     }
     for (const CrashMode crashes : {CrashMode::kOnlyStartLine, CrashMode::kKill}) {
-        TestRun shrunk = InNewProcesses(pool, TestShrinker(pool, whole.test_run, crashes).Shrink());
-        const bool gained =
-            shrunk.plan().steps.size() < whole.original_steps || crashes == CrashMode::kKill;
-        if (!shrunk.failure() || !gained) continue;
+        TestRun shrunk =
+            InNewProcesses(pool, TestShrinker(pool, original.test_run, crashes).Shrink());
+        const bool improved =
+            shrunk.plan().steps.size() < original.original_steps || crashes == CrashMode::kKill;
+        if (!shrunk.failure() || !improved) continue;
         TestFinding finding = CheckRepeatable(pool, std::move(shrunk));
-        finding.original_steps = whole.original_steps;
+        finding.original_steps = original.original_steps;
         return finding;
     }
-    return whole;
+    return original;
 }
 
 }  // namespace app::blackbox

@@ -102,8 +102,8 @@ struct Explained {
 
 // Keeps only the elections of `terms` and the incidents around them. Returns false if there are
 // none.
-bool NarrowToTerms(Explained& one, session::NumberRange terms) {
-    logs::LogAnalysis& analysis = one.analysis;
+bool NarrowToTerms(Explained& group, session::NumberRange terms) {
+    logs::LogAnalysis& analysis = group.analysis;
     for (const auto& change : analysis.changes) {
         if (change.to.leader != kNobody && change.to.term < terms.first)
             analysis.before = change.to;
@@ -112,13 +112,13 @@ bool NarrowToTerms(Explained& one, session::NumberRange terms) {
         return change.to.term < terms.first || change.to.term > terms.last;
     });
     if (analysis.changes.empty()) return false;
-    const raft::Micros around = 8 * one.trace.election_timeout;
+    const raft::Micros around = 8 * group.trace.election_timeout;
     const logs::LeaderChange& first = analysis.changes.front();
-    one.from = first.to.at - first.leaderless.value_or(0) - around;
-    if (analysis.before) one.from = std::max(one.from, analysis.before->at);
-    one.until = analysis.changes.back().to.at + around;
+    group.from = first.to.at - first.leaderless.value_or(0) - around;
+    if (analysis.before) group.from = std::max(group.from, analysis.before->at);
+    group.until = analysis.changes.back().to.at + around;
     std::erase_if(analysis.incidents, [&](const auto& incident) {
-        return incident.until.value_or(one.from) < one.from || incident.from > one.until;
+        return incident.until.value_or(group.from) < group.from || incident.from > group.until;
     });
     return true;
 }
@@ -133,13 +133,13 @@ Json EvidenceJson(const logs::ClusterTrace& trace, const logs::Evidence& evidenc
 // Appends the results for one Raft group to the lists of the JSON output.
 class JsonExplanation {
   public:
-    JsonExplanation(const Explained& one, Language language, Json& all)
-        : one_(one),
-          trace_(one.trace),
-          words_(trace_),
-          report_(trace_, one.analysis, one.outcome),
+    JsonExplanation(const Explained& group, Language language, Json& output)
+        : group_(group),
+          trace_(group.trace),
+          reporter_(trace_),
+          report_(trace_, group.analysis, group.outcome),
           language_(language),
-          all_(all) {}
+          output_(output) {}
 
     void Append() {
         AppendSummary();
@@ -153,7 +153,7 @@ class JsonExplanation {
                             {"clock_ahead", Seconds(server.clock.ahead)},
                             {"clock_doubt", known ? Seconds(server.clock.uncertainty) : Json()}});
         }
-        for (const logs::TraceViolation& found : one_.trace_violations) {
+        for (const logs::TraceViolation& found : group_.trace_violations) {
             Add("violations", {{"property", raft::NameOf(found.violation.property)},
                                {"evidence", EvidenceJson(trace_, {found.line})}});
         }
@@ -163,9 +163,9 @@ class JsonExplanation {
     void AppendSummary() {
         constexpr const char* kStates[] = {"leader", "no-leader", "unknown"};
         const logs::Summary summary = report_.Summarize();
-        const logs::LeaderTerm last = one_.analysis.last.value_or(logs::LeaderTerm{});
+        const logs::LeaderTerm last = group_.analysis.last.value_or(logs::LeaderTerm{});
         Json leaderless = Json::array();
-        for (const logs::LeaderlessServer& server : one_.outcome.leaderless) {
+        for (const logs::LeaderlessServer& server : group_.outcome.leaderless) {
             const logs::Campaign& campaign = server.campaign;
             leaderless.push_back(
                 {{"server", Name(campaign.server)},
@@ -176,7 +176,7 @@ class JsonExplanation {
                  {"evidence", EvidenceJson(trace_, campaign.obstacles)}});
         }
         Add("summaries", {{"at", Time(trace_.ends_at)},
-                          {"state", kStates[static_cast<std::size_t>(one_.outcome.state)]},
+                          {"state", kStates[static_cast<std::size_t>(group_.outcome.state)]},
                           {"last_leader", Name(last.leader)},
                           {"last_term", Positive(last.last_term)},
                           {"sentence", Text(summary.state)},
@@ -186,8 +186,8 @@ class JsonExplanation {
     }
 
     void AppendChanges() {
-        for (const logs::LeaderChange& change : one_.analysis.changes) {
-            const logs::CauseNames names = NamesOfCause(change.reason);
+        for (const logs::LeaderChange& change : group_.analysis.changes) {
+            const logs::CauseNames names = NamesOfCause(change.diagnosis);
             const logs::LeaderTerm& to = change.to;
             const bool late = to.timing == logs::ElectionTiming::kLate;
             const bool elected = to.leader != kNobody;
@@ -201,11 +201,11 @@ class JsonExplanation {
                          {"leaderless", elected && change.leaderless && trace_.has_timestamps
                                             ? Seconds(*change.leaderless)
                                             : Json()},
-                         {"sentence", Text(words_.Describe(change))},
-                         {"evidence", EvidenceJson(trace_, change.reason.evidence)}};
+                         {"sentence", Text(reporter_.Describe(change))},
+                         {"evidence", EvidenceJson(trace_, change.diagnosis.evidence)}};
             // An election is identified by its term or by its time.
             const bool identified = elected && (to.term != 0 || !late);
-            if (!elected && late) item["until"] = Time(*change.reason.until);
+            if (!elected && late) item["until"] = Time(*change.diagnosis.until);
             if (!identified) item["kind"] = elected ? "leader-seen" : "leader-lost";
             Add(identified ? "changes" : "incidents", std::move(item));
         }
@@ -219,7 +219,7 @@ class JsonExplanation {
             "error"};
         static_assert(std::size(kKinds) ==
                       static_cast<std::size_t>(logs::Incident::Kind::kError) + 1);
-        for (const logs::Incident& incident : one_.analysis.incidents) {
+        for (const logs::Incident& incident : group_.analysis.incidents) {
             Add("incidents", {{"at", Time(incident.from)},
                               {"until", incident.until ? Time(*incident.until) : Json()},
                               {"kind", kKinds[static_cast<std::size_t>(incident.kind)]},
@@ -232,10 +232,10 @@ class JsonExplanation {
     void Add(const char* list, Json item) {
         item["system"] = trace_.product;
         if (!trace_.group.empty()) item["group"] = trace_.group;
-        all_[list].push_back(std::move(item));
+        output_[list].push_back(std::move(item));
     }
     [[nodiscard]] Json Name(raft::NodeId id) const {
-        return id == kNobody ? Json() : Json(words_.Name(id));
+        return id == kNobody ? Json() : Json(reporter_.Name(id));
     }
     [[nodiscard]] Json Text(const raft::LocalizedText& text) const {
         return text.empty() ? Json() : Json(text.In(language_));
@@ -247,12 +247,12 @@ class JsonExplanation {
     static Json Positive(std::uint64_t number) { return number == 0 ? Json() : Json(number); }
     static Json Seconds(raft::Micros length) { return static_cast<double>(length) / raft::kSecond; }
 
-    const Explained& one_;
+    const Explained& group_;
     const logs::ClusterTrace& trace_;
-    const logs::AnalysisReporter words_;
+    const logs::AnalysisReporter reporter_;
     const logs::TextReport report_;
     const Language language_;
-    Json& all_;
+    Json& output_;
 };
 
 // Quiet servers write their last lines at somewhat different times.
@@ -264,34 +264,34 @@ bool HasLogToTheEnd(const logs::ClusterTrace& trace, raft::NodeId server) {
 }
 
 // Returns the failures of all runs in the input, other than those of the run `except`.
-std::vector<raft::LocalizedText> FailuresOf(const logs::LogImport& reading,
+std::vector<raft::LocalizedText> FailuresOf(const logs::LogImport& imported,
                                             const logs::ClusterTrace* except) {
     std::vector<raft::LocalizedText> failures;
-    for (const logs::ClusterTrace& trace : reading.traces) {
+    for (const logs::ClusterTrace& trace : imported.traces) {
         if (!trace.run || &trace == except) continue;
-        for (const logs::JsonlFailure& one : trace.run->failures) {
-            if (one.source >= logs::JsonlFailure::Source::kVerdict)
-                failures.push_back(DescribeTestFailure(one, trace.files[one.line.file]));
+        for (const logs::JsonlFailure& failure : trace.run->failures) {
+            if (failure.source >= logs::JsonlFailure::Source::kVerdict)
+                failures.push_back(DescribeTestFailure(failure, trace.files[failure.line.file]));
         }
     }
-    failures.insert(failures.end(), reading.failures.begin(), reading.failures.end());
+    failures.insert(failures.end(), imported.failures.begin(), imported.failures.end());
     return failures;
 }
 
 // Lists the result of every test in the input, and the failures that the report on `shown` lacks.
-std::string TestResultsText(const logs::LogImport& reading, const logs::ClusterTrace& shown,
+std::string TestResultsText(const logs::LogImport& imported, const logs::ClusterTrace& shown,
                             Language language) {
     std::string text;
     const auto add = [&](const raft::LocalizedText& line) { text += line.In(language) + "\n"; };
-    for (const raft::LocalizedText& failure : FailuresOf(reading, &shown)) add(failure);
+    for (const raft::LocalizedText& failure : FailuresOf(imported, &shown)) add(failure);
     const auto runs =
-        std::ranges::count_if(reading.traces, [](const auto& one) { return one.run != nullptr; });
+        std::ranges::count_if(imported.traces, [](const auto& one) { return one.run != nullptr; });
     if (runs > 1) {
         add(raft::FormatText(_("This input holds {n} runs. To see another, use --group NAME."),
                              {{"n", runs}}));
         // The failed runs come first, and are listed last so that they stay on the screen.
         for (const bool failed : {false, true}) {
-            for (const logs::ClusterTrace& trace : reading.traces) {
+            for (const logs::ClusterTrace& trace : imported.traces) {
                 if (trace.run && trace.run->failures.empty() != failed)
                     text += "  " + trace.group + ": " + JsonlConclusion(trace).In(language) + "\n";
             }
@@ -300,57 +300,58 @@ std::string TestResultsText(const logs::LogImport& reading, const logs::ClusterT
     return text.empty() ? text : "\n" + text;
 }
 
-std::string ExplanationAsJson(const logs::LogImport& reading, const std::vector<Explained>& groups,
+std::string ExplanationAsJson(const logs::LogImport& imported, const std::vector<Explained>& groups,
                               Language language) {
-    Json all = Json::object();
+    Json output = Json::object();
     for (const char* const list : {"summaries", "changes", "incidents", "servers", "violations"})
-        all[list] = Json::array();
-    for (const Explained& one : groups) JsonExplanation(one, language, all).Append();
-    all["failures"] = Json::array();
-    for (const raft::LocalizedText& failure : FailuresOf(reading, nullptr))
-        all["failures"].push_back(failure.In(language));
+        output[list] = Json::array();
+    for (const Explained& group : groups) JsonExplanation(group, language, output).Append();
+    output["failures"] = Json::array();
+    for (const raft::LocalizedText& failure : FailuresOf(imported, nullptr))
+        output["failures"].push_back(failure.In(language));
     if (groups.size() == 1) {
-        const Explained& one = groups[0];
-        if (one.outcome.state == logs::Outcome::State::kNoLeader) all["now"] = Json();
-        if (one.outcome.state == logs::Outcome::State::kLeader &&
-            HasLogToTheEnd(one.trace, one.analysis.last->leader))
-            all["now"] = one.trace[one.analysis.last->leader].name;
+        const Explained& group = groups[0];
+        if (group.outcome.state == logs::Outcome::State::kNoLeader) output["now"] = Json();
+        if (group.outcome.state == logs::Outcome::State::kLeader &&
+            HasLogToTheEnd(group.trace, group.analysis.last->leader))
+            output["now"] = group.trace[group.analysis.last->leader].name;
     }
-    return Line(all) + "\n";
+    return Line(output) + "\n";
 }
 
 // Returns whether two groups of the same servers had the same leaders for the same reasons, as the
 // queues of a broker usually do.
-bool HaveSameHistory(const Explained& one, const Explained& other) {
+bool HaveSameHistory(const Explained& group, const Explained& other) {
     constexpr raft::Micros kSameTime = 10 * raft::kSecond;
-    const logs::AnalysisReporter words(one.trace);
-    const logs::AnalysisReporter other_words(other.trace);
+    const logs::AnalysisReporter reporter(group.trace);
+    const logs::AnalysisReporter other_reporter(other.trace);
     const auto last = [](const Explained& it) {
         return it.analysis.last ? it.analysis.last->leader : kNobody;
     };
-    return one.trace.system == other.trace.system && one.outcome.state == other.outcome.state &&
-           one.trace_violations.empty() && other.trace_violations.empty() && last(one) != kNobody &&
-           words.Name(last(one)) == other_words.Name(last(other)) &&
+    return group.trace.system == other.trace.system && group.outcome.state == other.outcome.state &&
+           group.trace_violations.empty() && other.trace_violations.empty() &&
+           last(group) != kNobody &&
+           reporter.Name(last(group)) == other_reporter.Name(last(other)) &&
            std::ranges::equal(
-               one.analysis.changes, other.analysis.changes, [&](const auto& a, const auto& b) {
-                   return words.Name(a.to.leader) == other_words.Name(b.to.leader) &&
-                          a.reason.cause == b.reason.cause &&
+               group.analysis.changes, other.analysis.changes, [&](const auto& a, const auto& b) {
+                   return reporter.Name(a.to.leader) == other_reporter.Name(b.to.leader) &&
+                          a.diagnosis.cause == b.diagnosis.cause &&
                           std::abs(a.to.at - b.to.at) <= kSameTime &&
-                          std::abs(a.reason.length - b.reason.length) <= 2 * raft::kSecond;
+                          std::abs(a.diagnosis.length - b.diagnosis.length) <= 2 * raft::kSecond;
                });
 }
 
 std::string ExplanationAsText(const std::vector<Explained>& groups, Language language) {
     constexpr std::size_t kReportsMax = 20;
     std::vector<std::pair<const Explained*, std::vector<std::string>>> reports;
-    for (const Explained& one : groups) {
-        if (one.trace.run && &one != groups.data()) continue;  // See `TestResultsText`.
+    for (const Explained& group : groups) {
+        if (group.trace.run && &group != groups.data()) continue;  // See `TestResultsText`.
         const auto same = std::ranges::find_if(
-            reports, [&](const auto& report) { return HaveSameHistory(*report.first, one); });
+            reports, [&](const auto& report) { return HaveSameHistory(*report.first, group); });
         if (same == reports.end()) {
-            reports.push_back({&one, {}});
+            reports.push_back({&group, {}});
         } else {
-            same->second.push_back(one.trace.group);
+            same->second.push_back(group.trace.group);
         }
     }
     std::string text;
@@ -365,28 +366,29 @@ std::string ExplanationAsText(const std::vector<Explained>& groups, Language lan
                "\n";
         reports.resize(std::min(reports.size(), kReportsMax));
     }
-    for (const auto& [one, alike] : reports) {
-        const logs::TextReport report(one->trace, one->analysis, one->outcome);
-        text += (text.empty() ? "" : "\n") + report.Text(language, alike) +
-                report.Verdict(one->trace_violations, language);
+    for (const auto& [group, similar_groups] : reports) {
+        const logs::TextReport report(group->trace, group->analysis, group->outcome);
+        text += (text.empty() ? "" : "\n") + report.Text(language, similar_groups) +
+                report.Verdict(group->trace_violations, language);
     }
     return text;
 }
 
 Result<int> RunExplain(const ExplainOptions& options) {
     const Language language = options.language;
-    auto reading = ReadLogs(options);
-    if (!reading.ok()) return Error{reading.error()};
-    for (const raft::LocalizedText& caveat : reading.value().caveats) ReportError(caveat, language);
+    auto imported = ReadLogs(options);
+    if (!imported.ok()) return Error{imported.error()};
+    for (const raft::LocalizedText& caveat : imported.value().caveats)
+        ReportError(caveat, language);
     std::vector<Explained> groups;
-    for (const logs::ClusterTrace& trace : reading.value().traces) {
+    for (const logs::ClusterTrace& trace : imported.value().traces) {
         if (trace.group.find(options.group) == std::string::npos) continue;
         groups.push_back({trace, AnalyzeTrace(trace), FindTraceViolations(trace)});
         groups.back().outcome = FindOutcome(trace, groups.back().analysis);
         if (options.terms && !NarrowToTerms(groups.back(), *options.terms)) groups.pop_back();
     }
     // A test's failure is never hidden, whatever is selected and wherever the output goes.
-    const auto failures = FailuresOf(reading.value(), nullptr);
+    const auto failures = FailuresOf(imported.value(), nullptr);
     if (groups.empty() || IsStandardOutput(options.out) ||
         (options.as_script && options.out.empty())) {
         for (const raft::LocalizedText& failure : failures) ReportError(failure, language);
@@ -398,9 +400,11 @@ Result<int> RunExplain(const ExplainOptions& options) {
         return ReportError(
             _("no leader was elected in these terms; omit --terms to list all elections"),
             language);
-    const auto has_violation = [](const Explained& one) { return !one.trace_violations.empty(); };
+    const auto has_violation = [](const Explained& group) {
+        return !group.trace_violations.empty();
+    };
     const bool failed = !failures.empty() || std::ranges::any_of(groups, has_violation);
-    const int status = failed ? 1 : reading.value().unchecked ? 2 : 0;
+    const int status = failed ? 1 : imported.value().unchecked ? 2 : 0;
     const Explained& first = groups[0];
     if (options.as_script || !options.out.empty()) {
         const std::string script =
@@ -409,9 +413,9 @@ Result<int> RunExplain(const ExplainOptions& options) {
         auto written = WriteOutput(options.out, script, options.files, "night.raft", status);
         if (!written.ok() || options.out.empty() || IsStandardOutput(options.out)) return written;
     }
-    Print(options.json ? ExplanationAsJson(reading.value(), groups, language)
+    Print(options.json ? ExplanationAsJson(imported.value(), groups, language)
                        : ExplanationAsText(groups, language) +
-                             TestResultsText(reading.value(), first.trace, language));
+                             TestResultsText(imported.value(), first.trace, language));
     if (!options.json) {
         Print("\n" +
               raft::FormatText(

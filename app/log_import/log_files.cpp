@@ -115,15 +115,15 @@ raft::LocalizedText LogFiles::ProgressText() const {
 
 Result<raft::log_analysis::LogImport> LogFiles::TakeResult() {
     if (!error_.empty()) return Error{error_};
-    raft::log_analysis::LogImport reading = reader_.Finish();
-    reading.caveats.insert(reading.caveats.begin(), caveats_.begin(), caveats_.end());
-    if (!reading.traces.empty()) return reading;
-    if (!reading.failures.empty()) {
+    raft::log_analysis::LogImport imported = reader_.Finish();
+    imported.caveats.insert(imported.caveats.begin(), caveats_.begin(), caveats_.end());
+    if (!imported.traces.empty()) return imported;
+    if (!imported.failures.empty()) {
         return Error{raft::FormatText(_("this input has no trace and no Raft log. {sentence}"),
-                                      {{"sentence", reading.failures[0]}})};
+                                      {{"sentence", imported.failures[0]}})};
     }
-    if (!reading.refusal.empty()) return Error{reading.refusal};
-    if (reading.caveats.size() < paths_.size()) {
+    if (!imported.refusal.empty()) return Error{imported.refusal};
+    if (imported.caveats.size() < paths_.size()) {
         return Error{
             _("these logs show no election, and no fault that Raftarium recognizes; for earlier "
               "events, use older logs")};
@@ -131,7 +131,7 @@ Result<raft::log_analysis::LogImport> LogFiles::TakeResult() {
     return Error{raft::FormatText(
         _("{sentence}; provide info-level logs of etcd, Vault, Nomad, Consul, OVSDB, MongoDB, "
           "RabbitMQ or NATS, or JSON lines as described in raftarium explain --help"),
-        {{"sentence", reading.caveats[0]}})};
+        {{"sentence", imported.caveats[0]}})};
 }
 
 bool LooksLikeLog(const std::string& path) {

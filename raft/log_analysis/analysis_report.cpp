@@ -60,7 +60,7 @@ constexpr MsgId kCauseClauses[] = {
 };
 static_assert(std::size(kCauseClauses) == kChangeCauseCount);
 
-MsgId WordsOfError(EventDetail detail) {
+MsgId TextOfError(EventDetail detail) {
     switch (detail) {
         case EventDetail::kDiskFull:
             return _("{server} logged that a disk was full");
@@ -76,7 +76,7 @@ MsgId WordsOfError(EventDetail detail) {
     }
 }
 
-MsgId WordsOfIncident(const Incident& incident) {
+MsgId TextOfIncident(const Incident& incident) {
     using Kind = Incident::Kind;
     switch (incident.kind) {
         case Kind::kDown:
@@ -126,7 +126,7 @@ MsgId WordsOfIncident(const Incident& incident) {
                        ? _("{server} waited {length} for its disk")
                        : _("{server} waited for its disk {n} times, for up to {length}");
         case Kind::kError:
-            return WordsOfError(incident.evidence[0]->detail);
+            return TextOfError(incident.evidence[0]->detail);
     }
     RAFT_CHECK(false);
 }
@@ -210,61 +210,63 @@ LocalizedText AnalysisReporter::Length(Micros length) const {
 LocalizedText AnalysisReporter::Sentence(LocalizedText clause, const Evidence& evidence) const {
     if (evidence.empty() || trace_.files[evidence[0]->file].empty())
         return FormatText(_("{what}."), {{"what", std::move(clause)}});
-    std::string lines;
+    std::string citations;
     for (const LogEvent* line : evidence) {
-        lines += (lines.empty() ? "" : ", ") + trace_.files[line->file] + ":" +
-                 std::to_string(line->line);
+        citations += (citations.empty() ? "" : ", ") + trace_.files[line->file] + ":" +
+                     std::to_string(line->line);
     }
     return FormatText(_("{what} ({lines})."),
-                      {{"what", std::move(clause)}, {"lines", LocalizedText(lines)}});
+                      {{"what", std::move(clause)}, {"lines", LocalizedText(citations)}});
 }
 
 LocalizedText AnalysisReporter::DescribeCause(const LeaderChange& change) const {
-    const Diagnosis& reason = change.reason;
-    const bool measured = trace_.has_timestamps && reason.since && reason.until;
+    const Diagnosis& diagnosis = change.diagnosis;
+    const bool measured = trace_.has_timestamps && diagnosis.since && diagnosis.until;
     const Micros length =
-        reason.length == 0 && measured ? *reason.until - *reason.since : reason.length;
+        diagnosis.length == 0 && measured ? *diagnosis.until - *diagnosis.since : diagnosis.length;
     const LocalizedText old =
         change.from == kNobody ? _("the previous leader") : LocalizedText(Name(change.from));
-    const MsgId clause = reason.cause == ChangeCause::kLogMissing && reason.other != kNobody
+    const MsgId clause = diagnosis.cause == ChangeCause::kLogMissing && diagnosis.other != kNobody
                              ? _("{other} could not reach the previous leader, {old}, around that "
                                  "time, and the log of {old} is missing")
-                             : kCauseClauses[static_cast<std::size_t>(reason.cause)];
-    LocalizedText why = FormatText(clause, {{"old", old},
-                                            {"server", Name(change.to.leader)},
-                                            {"other", NameOrDescribe(reason.other)},
-                                            {"term", reason.term},
-                                            {"length", Length(length)}});
-    if (!reason.then_ended) return why;
+                             : kCauseClauses[static_cast<std::size_t>(diagnosis.cause)];
+    LocalizedText cause = FormatText(clause, {{"old", old},
+                                              {"server", Name(change.to.leader)},
+                                              {"other", NameOrDescribe(diagnosis.other)},
+                                              {"term", diagnosis.term},
+                                              {"length", Length(length)}});
+    if (!diagnosis.then_ended) return cause;
     return FormatText(_("{why}, and then {old}'s process ended"),
-                      {{"why", why}, {"old", Name(change.from)}});
+                      {{"why", cause}, {"old", Name(change.from)}});
 }
 
 LocalizedText AnalysisReporter::Describe(const LeaderChange& change, bool cite) const {
-    const Diagnosis& reason = change.reason;
+    const Diagnosis& diagnosis = change.diagnosis;
     const LeaderTerm& to = change.to;
     const bool elected = to.leader != kNobody;
     const bool again = to.leader == change.from;
-    LocalizedText who =
+    LocalizedText subject =
         FormatText(!elected       ? _("{old} no longer leads")
                    : to.term == 0 ? (again ? _("{server} leads again") : _("{server} leads"))
                    : again        ? _("{server} leads again, in term {term}")
                                   : _("{server} leads term {term}"),
                    {{"server", Name(to.leader)}, {"old", Name(change.from)}, {"term", to.term}});
     if (elected && to.timing == ElectionTiming::kLate && trace_.has_timestamps)
-        who = FormatText(_("{who} (the time of its election is not logged)"), {{"who", who}});
+        subject =
+            FormatText(_("{who} (the time of its election is not logged)"), {{"who", subject}});
     if (!elected && to.timing == ElectionTiming::kLate)
-        who = FormatText(_("{old} stopped leading between this time and {until}"),
-                         {{"old", Name(change.from)}, {"until", Time(*reason.until)}});
+        subject = FormatText(_("{old} stopped leading between this time and {until}"),
+                             {{"old", Name(change.from)}, {"until", Time(*diagnosis.until)}});
     LocalizedText text =
-        Sentence(FormatText(!reason.known() ? _("{who}; the cause is unknown: {why}")
-                            : again && reason.cause != ChangeCause::kFirstLeader
+        Sentence(FormatText(!diagnosis.known() ? _("{who}; the cause is unknown: {why}")
+                            : again && diagnosis.cause != ChangeCause::kFirstLeader
                                 ? _("{who}; it had lost its leadership because {why}")
                                 : _("{who}, because {why}"),
-                            {{"who", who}, {"why", DescribeCause(change)}}),
-                 cite ? reason.evidence : Evidence());
-    const Micros grain = elected && to.proof->whole_seconds ? kSecond : kMillisecond;
-    if (!elected || !trace_.has_timestamps || change.leaderless.value_or(0) < grain) return text;
+                            {{"who", subject}, {"why", DescribeCause(change)}}),
+                 cite ? diagnosis.evidence : Evidence());
+    const Micros resolution = elected && to.proof->whole_seconds ? kSecond : kMillisecond;
+    if (!elected || !trace_.has_timestamps || change.leaderless.value_or(0) < resolution)
+        return text;
     return FollowedBy(text, FormatText(_("There was no leader for at least {length}."),
                                        {{"length", Length(*change.leaderless)}}));
 }
@@ -272,24 +274,24 @@ LocalizedText AnalysisReporter::Describe(const LeaderChange& change, bool cite) 
 LocalizedText AnalysisReporter::Describe(const Incident& incident) const {
     const bool reported = incident.kind == Incident::Kind::kSlowDisk ||
                           (incident.kind == Incident::Kind::kStall && incident.longest > 0);
-    const Micros lasted =
+    const Micros duration =
         trace_.has_timestamps ? incident.until.value_or(incident.from) - incident.from : 0;
-    return Sentence(FormatText(WordsOfIncident(incident),
+    return Sentence(FormatText(TextOfIncident(incident),
                                {{"server", Name(incident.server)},
                                 {"writer", Name(incident.evidence[0]->server)},
-                                {"length", Length(reported ? incident.longest : lasted)},
+                                {"length", Length(reported ? incident.longest : duration)},
                                 {"n", incident.count}}),
                     incident.evidence);
 }
 
 LocalizedText AnalysisReporter::Describe(const LogEvent& log_event) const {
-    for (const auto& [event_kind, words] : kLogEventTexts) {
+    for (const auto& [event_kind, wording] : kLogEventTexts) {
         if (event_kind != log_event.event_kind) continue;
-        return Sentence(FormatText(words, {{"server", Name(log_event.server)},
-                                           {"peer", NameOrDescribe(log_event.peer)},
-                                           {"term", log_event.term},
-                                           {"index", log_event.index},
-                                           {"length", Length(log_event.length)}}),
+        return Sentence(FormatText(wording, {{"server", Name(log_event.server)},
+                                             {"peer", NameOrDescribe(log_event.peer)},
+                                             {"term", log_event.term},
+                                             {"index", log_event.index},
+                                             {"length", Length(log_event.length)}}),
                         {&log_event});
     }
     return {};

@@ -46,12 +46,12 @@ class JsonlAnalyzer {
                 analysis.last->term == next.term)
                 continue;
             analysis.changes.push_back(analysis.last ? Change(*analysis.last, next) : First(next));
-            analysis.changes.back().reason.evidence.push_back(next.proof);
+            analysis.changes.back().diagnosis.evidence.push_back(next.proof);
             analysis.last = next;
         }
         if (const LogEvent* const end = analysis.last ? EndOf(*leaders_.back().proof) : nullptr)
             analysis.changes.push_back(Change(leaders_.back(), {.at = end->at}));
-        for (LeaderChange& change : analysis.changes) CiteOnce(change.reason.evidence);
+        for (LeaderChange& change : analysis.changes) CiteOnce(change.diagnosis.evidence);
         for (Incident& incident : analysis.incidents) CiteOnce(incident.evidence);
         return analysis;
     }
@@ -69,22 +69,23 @@ class JsonlAnalyzer {
 
     // Returns the next change of the server's role or term after `event`, or null.
     [[nodiscard]] const LogEvent* EndOf(const LogEvent& event) const {
-        const Evidence& own = roles_[Number(event.server)];
-        const auto next = std::ranges::upper_bound(own, &event);
-        return next == own.end() ? nullptr : *next;
+        const Evidence& role_changes = roles_[Number(event.server)];
+        const auto next = std::ranges::upper_bound(role_changes, &event);
+        return next == role_changes.end() ? nullptr : *next;
     }
 
     // Returns the server's last change of role up to `at`, or null.
     [[nodiscard]] const LogEvent* RoleAt(NodeId server, Micros at) const {
-        const Evidence& own = roles_[Number(server)];
-        const auto next = std::ranges::upper_bound(own, at, {}, &LogEvent::at);
-        return next == own.begin() ? nullptr : next[-1];
+        const Evidence& role_changes = roles_[Number(server)];
+        const auto next = std::ranges::upper_bound(role_changes, at, {}, &LogEvent::at);
+        return next == role_changes.begin() ? nullptr : next[-1];
     }
 
     // Returns null if all servers have been connected up to `at`.
     [[nodiscard]] const JsonlTopology* TopologyAt(Micros at) const {
         const auto next = std::ranges::upper_bound(
-            run_.topologies, at, {}, [](const JsonlTopology& one) { return one.line.at; });
+            run_.topologies, at, {},
+            [](const JsonlTopology& topology) { return topology.line.at; });
         return next == run_.topologies.begin() ? nullptr : &next[-1];
     }
 
@@ -116,39 +117,39 @@ class JsonlAnalyzer {
         LeaderChange change{old.leader, next};
         if (end != nullptr) change.leaderless = next.at - end->at;
         if (next.term == old.term) return change;
-        const Micros over = end != nullptr ? end->at : next.at;
+        const Micros ended_at = end != nullptr ? end->at : next.at;
         const bool stopped = end != nullptr && end->Is(LogEventKind::kStops);
         const auto campaign =
             campaigns_.find(end != nullptr && end->term > old.term ? end->term : next.term);
         const LogEvent* const rival = campaign == campaigns_.end() ? nullptr : campaign->second;
         // A tester may disconnect a server in order to crash it.
-        auto reason = InMinority(old, stopped ? over - trace_.election_timeout : over);
-        if (reason && stopped) {
-            reason->then_ended = true;
+        auto diagnosis = InMinority(old, stopped ? ended_at - trace_.election_timeout : ended_at);
+        if (diagnosis && stopped) {
+            diagnosis->then_ended = true;
         } else if (stopped) {
             const bool killed = end->detail != EventDetail::kNone;
-            reason = {.cause = killed ? ChangeCause::kProcessEnded : ChangeCause::kStopped,
-                      .since = over};
+            diagnosis = {.cause = killed ? ChangeCause::kProcessEnded : ChangeCause::kStopped,
+                         .since = ended_at};
         }
-        if (!reason && rival != nullptr) reason = InMinority(old, rival->at);
-        if (!reason && rival != nullptr && rival->server != old.leader)
-            reason = Challenged(old, *rival, over, end != nullptr);
-        change.reason = reason.value_or(Diagnosis{});
-        change.reason.evidence.push_back(end);
+        if (!diagnosis && rival != nullptr) diagnosis = InMinority(old, rival->at);
+        if (!diagnosis && rival != nullptr && rival->server != old.leader)
+            diagnosis = Challenged(old, *rival, ended_at, end != nullptr);
+        change.diagnosis = diagnosis.value_or(Diagnosis{});
+        change.diagnosis.evidence.push_back(end);
         return change;
     }
 
     // Returns a diagnosis if the old leader was partitioned from the majority at `at`.
     [[nodiscard]] std::optional<Diagnosis> InMinority(const LeaderTerm& old, Micros at) const {
-        const JsonlTopology* const cut =
-            HeldSince(at, [&](const JsonlTopology& one) { return one.IsInMinority(old.leader); });
+        const JsonlTopology* const cut = HeldSince(
+            at, [&](const JsonlTopology& topology) { return topology.IsInMinority(old.leader); });
         if (cut == nullptr || at < old.at) return std::nullopt;
         const std::vector<std::uint32_t>& sides = TopologyAt(at)->sides;
         std::size_t running = 0;
         for (const NodeId id : trace_.ids()) {
             const LogEvent* const role = RoleAt(id, at);
-            const bool apart = sides[Number(id) - 1] != sides[Number(old.leader) - 1];
-            running += apart && role != nullptr && !role->Is(LogEventKind::kStops) ? 1U : 0U;
+            const bool separated = sides[Number(id) - 1] != sides[Number(old.leader) - 1];
+            running += separated && role != nullptr && !role->Is(LogEventKind::kStops) ? 1U : 0U;
         }
         return Diagnosis{
             .cause = 2 * running > sides.size() ? ChangeCause::kCutOff : ChangeCause::kInMinority,
@@ -156,15 +157,15 @@ class JsonlAnalyzer {
             .since = cut->line.at};
     }
 
-    // Explains the campaign `rival`, whose term ended the old leadership at `over`. `deposed` says
-    // whether the old leader stepped down before the next one was elected.
+    // Explains the campaign `rival`, whose term ended the old leadership at `ended_at`. `deposed`
+    // says whether the old leader stepped down before the next one was elected.
     [[nodiscard]] std::optional<Diagnosis> Challenged(const LeaderTerm& old, const LogEvent& rival,
-                                                      Micros over, bool deposed) const {
+                                                      Micros ended_at, bool deposed) const {
         const NodeId other = rival.server;
-        const JsonlTopology* const cut = HeldSince(rival.at, [&](const JsonlTopology& one) {
-            return one.sides[Number(other) - 1] != one.sides[Number(old.leader) - 1];
+        const JsonlTopology* const cut = HeldSince(rival.at, [&](const JsonlTopology& topology) {
+            return topology.sides[Number(other) - 1] != topology.sides[Number(old.leader) - 1];
         });
-        if (cut != nullptr && deposed && rival.at <= over)
+        if (cut != nullptr && deposed && rival.at <= ended_at)
             return Diagnosis{ChangeCause::kDisrupted, {&cut->line, &rival}, other};
         if (&rival < old.proof)
             return Diagnosis{.cause = ChangeCause::kRivalCandidate,
@@ -196,38 +197,39 @@ class JsonlAnalyzer {
             .length = rival.at - heard_at};
     }
 
-    void AddDowntime(std::vector<Incident>& all) const {
+    void AddDowntime(std::vector<Incident>& incidents) const {
         for (const LogEvent& event : trace_.log_events) {
             if (!event.Is(LogEventKind::kStops)) continue;
             const LogEvent* const start = EndOf(event);
-            all.push_back({Incident::Kind::kDown,
-                           event.server,
-                           event.at,
-                           start != nullptr ? std::optional(start->at) : std::nullopt,
-                           {&event, start}});
+            incidents.push_back({Incident::Kind::kDown,
+                                 event.server,
+                                 event.at,
+                                 start != nullptr ? std::optional(start->at) : std::nullopt,
+                                 {&event, start}});
             if (start == nullptr || start->at - event.at >= kMillisecond) continue;
             // Too short to state its length.
-            all.back().until = event.at;
-            all.back().count = event.detail == EventDetail::kReplaced ? 0 : 1;
+            incidents.back().until = event.at;
+            incidents.back().count = event.detail == EventDetail::kReplaced ? 0 : 1;
         }
     }
 
     // Adds the periods in which a server is in a minority, unless they only set up the cluster.
-    void AddPartitions(std::vector<Incident>& all) const {
+    void AddPartitions(std::vector<Incident>& incidents) const {
         const Micros begins = campaigns_.empty() ? kDistantPast : campaigns_.begin()->second->at;
         for (const NodeId id : trace_.ids()) {
             const LogEvent* cut = nullptr;
             for (const JsonlTopology& topology : run_.topologies) {
                 if (topology.IsInMinority(id) == (cut != nullptr)) continue;
-                if (cut != nullptr && topology.line.at > begins && all.size() < kIncidentsMax)
-                    all.push_back({Incident::Kind::kCutOff,
-                                   id,
-                                   cut->at,
-                                   topology.line.at,
-                                   {cut, &topology.line}});
+                if (cut != nullptr && topology.line.at > begins && incidents.size() < kIncidentsMax)
+                    incidents.push_back({Incident::Kind::kCutOff,
+                                         id,
+                                         cut->at,
+                                         topology.line.at,
+                                         {cut, &topology.line}});
                 cut = cut == nullptr ? &topology.line : nullptr;
             }
-            if (cut != nullptr) all.push_back({Incident::Kind::kCutOff, id, cut->at, {}, {cut}});
+            if (cut != nullptr)
+                incidents.push_back({Incident::Kind::kCutOff, id, cut->at, {}, {cut}});
         }
     }
 

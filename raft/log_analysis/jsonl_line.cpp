@@ -92,14 +92,14 @@ bool ReadJsonlLog(const JsonValue& value, std::vector<Entry>& entries) {
     return true;
 }
 
-// Returns the position of the value among `words`, ignoring case.
+// Returns the position of the value among `keywords`, ignoring case.
 std::optional<std::size_t> PositionAmong(const JsonValue& value,
-                                         std::initializer_list<std::string_view> words) {
+                                         std::initializer_list<std::string_view> keywords) {
     const std::string text = PlainValue(value);
     const auto* const found = std::ranges::find_if(
-        words, [&](std::string_view word) { return EqualsIgnoreCase(text, word); });
-    if (found == words.end()) return std::nullopt;
-    return static_cast<std::size_t>(found - words.begin());
+        keywords, [&](std::string_view word) { return EqualsIgnoreCase(text, word); });
+    if (found == keywords.end()) return std::nullopt;
+    return static_cast<std::size_t>(found - keywords.begin());
 }
 
 // Returns the first value of the enumeration, among `count`, whose name is `value`.
@@ -236,10 +236,11 @@ LocalizedText ParseJsonlLine(std::string_view text, JsonlLine& line) {
         return _("this is not a complete, valid JSON object; print each with one call");
     if (NestsDeeperThan(object, kJsonlDepthMax)) return _("this JSON object is nested too deeply");
     for (const auto& [key, value] : object.get_ref<const JsonValue::object_t&>()) {
-        MsgId wanted = ReadStateKey(key, value, line);
-        if (wanted.empty()) wanted = ReadRunKey(key, value, line);
-        if (!wanted.empty())
-            return FormatText(_("\"{key}\" must be {wanted}"), {{"key", key}, {"wanted", wanted}});
+        MsgId expected = ReadStateKey(key, value, line);
+        if (expected.empty()) expected = ReadRunKey(key, value, line);
+        if (!expected.empty())
+            return FormatText(_("\"{key}\" must be {wanted}"),
+                              {{"key", key}, {"wanted", expected}});
     }
     if (line.fault == JsonlFault::kPartition && !line.groups)
         return _("a partition needs \"groups\", like [[0], [1, 2]]");
@@ -257,9 +258,11 @@ LocalizedText ParseJsonlLine(std::string_view text, JsonlLine& line) {
 std::string PrintableLine(std::string_view text, std::size_t size) {
     std::string line;
     while (!text.empty() && line.size() < size) {
-        const Utf8Char one = FirstUtf8Char(text);
-        line += one.code == 0xFFFD ? "?" : IsControlChar(one.code) ? " " : one.bytes;
-        text.remove_prefix(one.bytes.size());
+        const Utf8Char character = FirstUtf8Char(text);
+        line += character.code == 0xFFFD        ? "?"
+                : IsControlChar(character.code) ? " "
+                                                : character.bytes;
+        text.remove_prefix(character.bytes.size());
     }
     return std::string(Trim(line)) + (text.empty() ? "" : "...");
 }

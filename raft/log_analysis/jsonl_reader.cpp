@@ -30,8 +30,9 @@ bool ReportsFailure(std::string_view line) {
         " panicked at ",      "test result: FAILED", "[  FAILED  ]",
         "Sanitizer: ",        "Segmentation fault",  "\"verdict\":\"fail",
         "\"verdict\": \"fail"};
-    return std::ranges::any_of(kBeginnings, [&](auto one) { return line.starts_with(one); }) ||
-           std::ranges::any_of(kParts, [&](auto one) { return HasPart(line, one); });
+    return std::ranges::any_of(kBeginnings,
+                               [&](auto marker) { return line.starts_with(marker); }) ||
+           std::ranges::any_of(kParts, [&](auto marker) { return HasPart(line, marker); });
 }
 
 // Returns whether `go test` sums up a failure in this line. It is the only sign of a `log.Fatal`.
@@ -120,7 +121,8 @@ bool JsonlReader::TranslateRole(JsonlLine& line) {
         const JsonlRunBuilder::Server* const known = run_.builder.Find(line.server);
         const JsonlRunBuilder::Server& server = known != nullptr ? *known : unseen;
         const auto taken = [&](LogEventKind role) {
-            return std::ranges::any_of(roles_, [&](const auto& one) { return one.second == role; });
+            return std::ranges::any_of(roles_,
+                                       [&](const auto& entry) { return entry.second == role; });
         };
         const Term term = line.term.value_or(server.term);
         const bool own_vote = line.vote == line.server;
@@ -190,8 +192,9 @@ void JsonlReader::AddFailure(std::uint64_t number, const std::string& text) {
 }
 
 void JsonlReader::AddToLastFailure(std::string_view text) {
-    LocalizedText& all = run_.builder.run().failures.back().text;
-    all = LocalizedText(all.english() + "\n" + PrintableLine(text, kOutputLineMax));
+    LocalizedText& failure_text = run_.builder.run().failures.back().text;
+    failure_text =
+        LocalizedText(failure_text.english() + "\n" + PrintableLine(text, kOutputLineMax));
     details_wanted_ -= 1;
 }
 
@@ -234,8 +237,10 @@ void JsonlReader::ReadTestOutput(std::string_view text, std::uint64_t number) {
 }
 
 void JsonlReader::IgnoreTestOutput() {
-    const auto here = [&](const JsonlFailure& one) { return one.line.file + 1 == files_.size(); };
-    std::erase_if(run_.builder.run().failures, here);
+    const auto in_this_file = [&](const JsonlFailure& failure) {
+        return failure.line.file + 1 == files_.size();
+    };
+    std::erase_if(run_.builder.run().failures, in_this_file);
     file_failed_ = false;
     details_wanted_ = 0;
 }
@@ -268,8 +273,9 @@ void JsonlReader::EndRun() {
             if (result_.caveats.size() < kCaveatsMax) result_.caveats.push_back(caveat);
         }
     };
-    const auto note_unchecked = [&](const JsonlRun& one) {
-        result_.unchecked |= !one.complete || one.ignored_lines > 0 || one.unfinished;
+    const auto note_unchecked = [&](const JsonlRun& ended_run) {
+        result_.unchecked |=
+            !ended_run.complete || ended_run.ignored_lines > 0 || ended_run.unfinished;
     };
     if (run.builder.empty()) note_unchecked(run.builder.run());
     if (run.builder.empty()) keep_caveats(run.builder.IgnoredLines(files_));
@@ -294,7 +300,7 @@ void JsonlReader::Finish(LogImport& result) {
     std::vector<ClusterTrace>& traces = result_.traces;
     if (runs_ > 1 && traces[0].group.empty()) traces[0].group = "#1";
     std::stable_partition(traces.begin(), traces.end(),
-                          [](const auto& one) { return !one.run->failures.empty(); });
+                          [](const auto& trace) { return !trace.run->failures.empty(); });
     std::ranges::move(traces, std::back_inserter(result.traces));
     std::ranges::move(result_.caveats, std::back_inserter(result.caveats));
     result.failures = std::move(result_.failures);

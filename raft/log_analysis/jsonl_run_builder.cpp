@@ -246,9 +246,9 @@ void JsonlRunBuilder::AddLog(const JsonlLine& line, const LogEvent& where) {
     std::vector<Entry>& log = server.log;
     const Index snapshot = line.snapshot.value_or(line.from ? server.snapshot : 0);
     const Index compacted = std::exchange(server.snapshot, snapshot);
-    const Index gone = snapshot < compacted ? log.size() : snapshot - compacted;
+    const Index dropped = snapshot < compacted ? log.size() : snapshot - compacted;
     log.erase(log.begin(),
-              log.begin() + static_cast<std::ptrdiff_t>(std::min<Index>(gone, log.size())));
+              log.begin() + static_cast<std::ptrdiff_t>(std::min<Index>(dropped, log.size())));
     if (!line.log) {
         if (snapshot != compacted) Emit(where, LogEventKind::kChangesLog).snapshot = snapshot;
         return;
@@ -319,16 +319,17 @@ void JsonlRunBuilder::AddMessageEnd(MessageEnd end) {
 // A server called S2 is the second, if there are that many; the others fill the remaining places.
 // So S0 comes last, and the name of one server is never the simulator's name for another.
 void JsonlRunBuilder::NumberServers(ClusterTrace& trace) {
-    std::vector<const Server*> places(servers_.size());
+    std::vector<const Server*> by_number(servers_.size());
     std::vector<const Server*> others;
-    for (const auto& [name, id] : ids_) places[Number(id) - 1] = Find(PrintServer(id));
+    for (const auto& [name, id] : ids_) by_number[Number(id) - 1] = Find(PrintServer(id));
     for (const Server& server : servers_) {
-        if (std::ranges::count(places, &server) == 0) others.push_back(&server);
+        if (std::ranges::count(by_number, &server) == 0) others.push_back(&server);
     }
-    std::ranges::sort(others, std::greater(),
-                      [](const Server* one) { return std::pair(one->name.size(), one->name); });
+    std::ranges::sort(others, std::greater(), [](const Server* unnumbered) {
+        return std::pair(unnumbered->name.size(), unnumbered->name);
+    });
     final_ids_.resize(servers_.size() + 1);
-    for (const Server* server : places) {
+    for (const Server* server : by_number) {
         if (server == nullptr) {
             server = others.back();
             others.pop_back();
@@ -339,7 +340,7 @@ void JsonlRunBuilder::NumberServers(ClusterTrace& trace) {
     }
 }
 
-void JsonlRunBuilder::Place(LogEvent& log_event) const {
+void JsonlRunBuilder::FinalizeIdsAndTime(LogEvent& log_event) const {
     log_event.server = final_ids_[Number(log_event.server)];
     log_event.peer = final_ids_[Number(log_event.peer)];
     log_event.at = first_at_ ? std::max(log_event.at, *first_at_)
@@ -390,9 +391,9 @@ void JsonlRunBuilder::ResolveSnapshots() {
 
 void JsonlRunBuilder::ResolveTopologies() {
     constexpr std::uint32_t kAlone = 1000;  // Plus its slot: the side of an isolated server.
-    for (NetworkFault& fault : network_faults_) Place(fault.line);
+    for (NetworkFault& fault : network_faults_) FinalizeIdsAndTime(fault.line);
     std::ranges::stable_sort(network_faults_, {},
-                             [](const auto& one) { return OrderOf(one.line); });
+                             [](const auto& network_fault) { return OrderOf(network_fault.line); });
     std::vector<std::uint32_t> groups(servers_.size());
     std::vector<std::uint32_t> sides = groups;
     for (const auto& [line, fault, members] : network_faults_) {
@@ -414,32 +415,33 @@ void JsonlRunBuilder::ResolveTopologies() {
 }
 
 void JsonlRunBuilder::ResolveMessages() {
-    std::vector<JsonlMessage>& all = run_.messages;
-    const auto order = [](const JsonlMessage& one) { return OrderOf(one.sent); };
+    std::vector<JsonlMessage>& messages = run_.messages;
+    const auto order = [](const JsonlMessage& sent_message) { return OrderOf(sent_message.sent); };
     for (JsonlMessage& message : messages_) {
-        Place(message.sent);
-        if (message.sent.at > run_.messages_from) all.push_back(std::move(message));
+        FinalizeIdsAndTime(message.sent);
+        if (message.sent.at > run_.messages_from) messages.push_back(std::move(message));
     }
-    std::ranges::stable_sort(all, {}, order);
+    std::ranges::stable_sort(messages, {}, order);
     // If an id is used again, it means the last message that was sent with it.
     std::map<std::pair<std::uint64_t, Micros>, std::size_t> by_id;
-    for (std::size_t i = 0; i < all.size(); ++i) by_id[{all[i].id, all[i].sent.at}] = i;
+    for (std::size_t i = 0; i < messages.size(); ++i)
+        by_id[{messages[i].id, messages[i].sent.at}] = i;
     for (auto& [id, line, lost] : message_ends_) {
-        Place(line);
+        FinalizeIdsAndTime(line);
         auto found = by_id.upper_bound({id, line.at});
         if (found != by_id.begin() && std::prev(found)->first.first == id) --found;
         if (found == by_id.end() || found->first.first != id) continue;
         std::size_t position = found->second;
-        if (all[position].ends_at) {
-            sent_entries_ += all[position].sent.entries.size();
+        if (messages[position].ends_at) {
+            sent_entries_ += messages[position].sent.entries.size();
             if (sent_entries_ > 2 * kSentEntriesMax) continue;
-            all.push_back(JsonlMessage(all[position]));
-            position = all.size() - 1;
+            messages.push_back(JsonlMessage(messages[position]));
+            position = messages.size() - 1;
         }
-        all[position].ends_at = std::max(line.at, all[position].sent.at);
-        all[position].lost = lost;
+        messages[position].ends_at = std::max(line.at, messages[position].sent.at);
+        messages[position].lost = lost;
     }
-    std::ranges::stable_sort(all, {}, order);
+    std::ranges::stable_sort(messages, {}, order);
 }
 
 void JsonlRunBuilder::AddCaveats(const ClusterTrace& trace) {
@@ -473,12 +475,13 @@ ClusterTrace JsonlRunBuilder::Finish(const std::vector<std::string>& files) {
     constexpr Micros kOneDayInMicros = 86'400 * kSecond;
     if (first_at_ > kOneDayInMicros) trace.zone = -*first_at_;
     NumberServers(trace);
-    for (Event& event : events_) Place(event.log_event);
-    for (JsonlNote& note : run_.notes) Place(note.line);
-    for (JsonlFailure& failure : run_.failures) Place(failure.line);
-    if (run_.term_decrease) Place(*run_.term_decrease);
-    std::ranges::stable_sort(events_, {}, [](const Event& one) { return OrderOf(one.log_event); });
-    std::ranges::stable_sort(run_.notes, {}, [](const auto& one) { return OrderOf(one.line); });
+    for (Event& event : events_) FinalizeIdsAndTime(event.log_event);
+    for (JsonlNote& note : run_.notes) FinalizeIdsAndTime(note.line);
+    for (JsonlFailure& failure : run_.failures) FinalizeIdsAndTime(failure.line);
+    if (run_.term_decrease) FinalizeIdsAndTime(*run_.term_decrease);
+    std::ranges::stable_sort(events_, {},
+                             [](const Event& item) { return OrderOf(item.log_event); });
+    std::ranges::stable_sort(run_.notes, {}, [](const auto& item) { return OrderOf(item.line); });
     if (run_.has_logs && !logs_dropped_at_) ResolveSnapshots();
     ResolveTopologies();
     ResolveMessages();

@@ -95,7 +95,7 @@ class JsonlRunBuilder {
     void DropLogs(const LogEvent& where, LocalizedText why);
 
     void NumberServers(ClusterTrace& trace);
-    void Place(LogEvent& log_event) const;  // Gives it its final servers and time.
+    void FinalizeIdsAndTime(LogEvent& log_event) const;  // Gives it its final servers and time.
     void ResolveSnapshots();
     void ResolveTopologies();
     void ResolveMessages();

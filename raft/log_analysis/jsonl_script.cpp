@@ -67,13 +67,15 @@ std::optional<JsonlFailure> FindDifferentApplies(const ClusterTrace& trace) {
     return std::nullopt;
 }
 
-Message MessageOfJsonl(const JsonlMessage& one) {
-    Message message{one.sent.server, one.sent.peer, one.sent.term, EmptyBody(one.type)};
+Message MessageOfJsonl(const JsonlMessage& recorded) {
+    Message message{recorded.sent.server, recorded.sent.peer, recorded.sent.term,
+                    EmptyBody(recorded.type)};
     MessageBody& body = message.body;
-    if (auto* append = std::get_if<AppendEntries>(&body)) append->entries = one.sent.entries;
-    if (auto* vote = std::get_if<RequestVoteReply>(&body)) vote->vote_granted = one.ok;
-    if (auto* appended = std::get_if<AppendEntriesReply>(&body)) appended->success = one.ok;
-    if (auto* installed = std::get_if<InstallSnapshotReply>(&body)) installed->success = one.ok;
+    if (auto* append = std::get_if<AppendEntries>(&body)) append->entries = recorded.sent.entries;
+    if (auto* vote = std::get_if<RequestVoteReply>(&body)) vote->vote_granted = recorded.ok;
+    if (auto* appended = std::get_if<AppendEntriesReply>(&body)) appended->success = recorded.ok;
+    if (auto* installed = std::get_if<InstallSnapshotReply>(&body))
+        installed->success = recorded.ok;
     return message;
 }
 
@@ -89,7 +91,7 @@ class JsonlReplayBuilder {
         : trace_(trace),
           run_(*trace.run),
           names_(NamesOfServers(trace)),
-          words_(trace, /*numbered=*/sim::TraceInfo{.names = names_}.ShortNames() == nullptr),
+          reporter_(trace, /*numbered=*/sim::TraceInfo{.names = names_}.ShortNames() == nullptr),
           now_(-trace.zone),
           until_(std::min({until, trace.ends_at, now_ + sim::kScriptTimeMax / 2})),
           network_{.sides = std::vector<std::uint32_t>(trace.servers.size())} {
@@ -101,7 +103,7 @@ class JsonlReplayBuilder {
         for (const Step& step : Steps()) {
             if (step.line->at > until_) break;
             now_ = std::max(now_, step.line->at);
-            std::visit([&](const auto* one) { Record(*one); }, step.what);
+            std::visit([&](const auto* item) { Record(*item); }, step.what);
         }
         now_ = std::max(now_, until_);
         replay_.ends_at = now_ + trace_.zone;
@@ -127,19 +129,19 @@ class JsonlReplayBuilder {
         // A trace that omits most arrivals would otherwise fill the network.
         std::size_t unknown_left = 200;
         std::vector<Step> steps;
-        for (const JsonlTopology& one : run_.topologies) steps.push_back({&one.line, &one});
-        for (const LogEvent& one : trace_.log_events) steps.push_back({&one, &one});
-        for (auto one = run_.messages.rbegin(); one != run_.messages.rend(); ++one) {
-            if (FlightTimeOf(*one) > sim::kDurationMax || (!one->ends_at && unknown_left == 0))
+        for (const JsonlTopology& item : run_.topologies) steps.push_back({&item.line, &item});
+        for (const LogEvent& item : trace_.log_events) steps.push_back({&item, &item});
+        for (auto item = run_.messages.rbegin(); item != run_.messages.rend(); ++item) {
+            if (FlightTimeOf(*item) > sim::kDurationMax || (!item->ends_at && unknown_left == 0))
                 continue;
-            unknown_left -= one->ends_at ? 0U : 1U;
-            steps.push_back({&one->sent, &*one});
-            if (one->ends_at > one->sent.at && !one->lost)
-                deliveries_.insert({one->sent.peer, *one->ends_at});
+            unknown_left -= item->ends_at ? 0U : 1U;
+            steps.push_back({&item->sent, &*item});
+            if (item->ends_at > item->sent.at && !item->lost)
+                deliveries_.insert({item->sent.peer, *item->ends_at});
         }
-        for (const JsonlNote& one : run_.notes) steps.push_back({&one.line, &one});
-        for (const JsonlFailure& one : run_.failures) {
-            if (one.source == JsonlFailure::Source::kApplied) steps.push_back({&one.line, &one});
+        for (const JsonlNote& item : run_.notes) steps.push_back({&item.line, &item});
+        for (const JsonlFailure& item : run_.failures) {
+            if (item.source == JsonlFailure::Source::kApplied) steps.push_back({&item.line, &item});
         }
         std::ranges::stable_sort(steps, {}, [](const Step& step) { return OrderOf(*step.line); });
         return steps;
@@ -176,18 +178,19 @@ class JsonlReplayBuilder {
         if (run_.messages_from != kDistantPast)
             intro = FollowedBy(intro, _("Only its last messages are shown."));
         for (const LocalizedText& caveat : run_.caveats)
-            intro = FollowedBy(intro, words_.Sentence(caveat, {}));
+            intro = FollowedBy(intro, reporter_.Sentence(caveat, {}));
         Say(intro);
     }
 
     void RecordResult() {
         LocalizedText result = JsonlConclusion(trace_);
-        bool told = false;
+        bool reported = false;
         for (const JsonlFailure& failure : run_.failures) {
             if (failure.source < JsonlFailure::Source::kVerdict) continue;
             const LocalizedText text(PrintableLine(failure.text.english(), 2 * kJsonlTextMax));
-            RecordFailure(failure, text, !failure.property && !told);
-            if (!std::exchange(told, true)) result = FollowedBy(result, words_.Sentence(text, {}));
+            RecordFailure(failure, text, !failure.property && !reported);
+            if (!std::exchange(reported, true))
+                result = FollowedBy(result, reporter_.Sentence(text, {}));
         }
         Say(result);
     }
@@ -224,16 +227,16 @@ class JsonlReplayBuilder {
             if (peers == network_.PeersOf(id)) continue;
             std::string names;
             for (const NodeId peer : peers)
-                names += (names.empty() ? "" : ", ") + words_.Name(peer);
-            const MsgId words = peers.empty() ? _("{server} was disconnected from all others")
-                                : cut         ? _("{server} could now reach only {peers}")
-                                              : _("{server} was connected to {peers} again");
+                names += (names.empty() ? "" : ", ") + reporter_.Name(peer);
+            const MsgId wording = peers.empty() ? _("{server} was disconnected from all others")
+                                  : cut         ? _("{server} could now reach only {peers}")
+                                                : _("{server} was connected to {peers} again");
             RecordObservation(
                 {.server = id,
                  .state = cut ? sim::ObservedServerState::kCut : sim::ObservedServerState::kHealed,
                  .reaches = peers,
-                 .text = words_.Sentence(
-                     FormatText(words, {{"server", words_.Name(id)}, {"peers", names}}),
+                 .text = reporter_.Sentence(
+                     FormatText(wording, {{"server", reporter_.Name(id)}, {"peers", names}}),
                      {&topology.line})});
         }
         network_ = topology;
@@ -243,37 +246,38 @@ class JsonlReplayBuilder {
         if (event.Is(LogEventKind::kBootstraps)) return;
         sim::Observation seen = ObservationOfJsonl(run_, event);
         const auto change = changes_.find(&event);
-        seen.text = change != changes_.end() ? words_.Describe(*change->second) : Describe(event);
+        seen.text =
+            change != changes_.end() ? reporter_.Describe(*change->second) : Describe(event);
         const bool after_campaign = event.Is(LogEventKind::kWins) && run_.messages.empty();
         const StepNumber number =
             RecordObservation(std::move(seen), after_campaign ? campaigns_[event.server] : 0);
         if (event.Is(LogEventKind::kCampaigns)) campaigns_[event.server] = number;
         if (change == changes_.end()) return;
-        const LocalizedText sentence = InEveryLanguage(words_.Describe(*change->second, false));
+        const LocalizedText sentence = InEveryLanguage(reporter_.Describe(*change->second, false));
         replay_.Add(now_ + trace_.zone,
                     sim::Footnote{event.server, event.at + trace_.zone, sentence});
     }
 
     [[nodiscard]] LocalizedText Describe(const LogEvent& event) const {
         using enum LogEventKind;
-        MsgId words;
-        if (event.Is(kFollows)) words = _("{server} was a follower in term {term}");
-        if (event.Is(kStarts)) words = _("{server} restarted in term {term}");
-        if (event.detail == EventDetail::kKilled) words = _("{server} crashed");
+        MsgId wording;
+        if (event.Is(kFollows)) wording = _("{server} was a follower in term {term}");
+        if (event.Is(kStarts)) wording = _("{server} restarted in term {term}");
+        if (event.detail == EventDetail::kKilled) wording = _("{server} crashed");
         if (event.detail == EventDetail::kReplaced)
-            words = _("{server} had stopped; no line shows when");
+            wording = _("{server} had stopped; no line shows when");
         if (event.Is(kVotes) && event.peer == kNobody)
-            words = _("{server} no longer had a vote in term {term}");
-        if (event.Is(kRestores)) words = _("{server} applied a snapshot up to index {index}");
+            wording = _("{server} no longer had a vote in term {term}");
+        if (event.Is(kRestores)) wording = _("{server} applied a snapshot up to index {index}");
         const bool has_command = event.Is(kApplies) && !event.entries.empty();
-        if (event.Is(kApplies)) words = _("{server} applied entry {index}");
-        if (has_command) words = _("{server} applied {command} at index {index}");
-        if (words.empty()) return words_.Describe(event);
-        return words_.Sentence(
-            FormatText(words, {{"server", words_.Name(event.server)},
-                               {"term", event.term},
-                               {"index", event.index},
-                               {"command", has_command ? AppliedCommandOf(event) : ""}}),
+        if (event.Is(kApplies)) wording = _("{server} applied entry {index}");
+        if (has_command) wording = _("{server} applied {command} at index {index}");
+        if (wording.empty()) return reporter_.Describe(event);
+        return reporter_.Sentence(
+            FormatText(wording, {{"server", reporter_.Name(event.server)},
+                                 {"term", event.term},
+                                 {"index", event.index},
+                                 {"command", has_command ? AppliedCommandOf(event) : ""}}),
             {&event});
     }
 
@@ -299,7 +303,7 @@ class JsonlReplayBuilder {
     const ClusterTrace& trace_;
     const JsonlRun& run_;
     const std::vector<std::string> names_;
-    const AnalysisReporter words_;
+    const AnalysisReporter reporter_;
     Micros now_;  // On the trace's clock; adding `trace_.zone` gives the replay's time.
     Micros until_;
     std::map<const LogEvent*, const LeaderChange*> changes_{};  // By the winner's event.
@@ -333,7 +337,8 @@ std::vector<JsonlFailure> CheckJsonlRun(const ClusterTrace& trace) {
     }
     const auto applied = FindDifferentApplies(trace);
     if (applied && !broken.contains(Property::kStateMachineSafety)) failures.push_back(*applied);
-    std::ranges::stable_sort(failures, {}, [](const auto& one) { return OrderOf(one.line); });
+    std::ranges::stable_sort(failures, {},
+                             [](const auto& failure) { return OrderOf(failure.line); });
     return failures;
 }
 
@@ -346,10 +351,10 @@ ConvertedTrace ScriptOfJsonTrace(std::string_view text) {
     LogReader reader(0);
     reader.BeginFile("");
     reader.Feed(text);
-    LogImport reading = reader.Finish();
-    ConvertedTrace converted{.problems = std::move(reading.caveats)};
-    if (reading.traces.empty()) return converted;
-    const ClusterTrace& trace = reading.traces[0];
+    LogImport imported = reader.Finish();
+    ConvertedTrace converted{.problems = std::move(imported.caveats)};
+    if (imported.traces.empty()) return converted;
+    const ClusterTrace& trace = imported.traces[0];
     converted.script = ReplayScript(trace, AnalyzeTrace(trace), kDistantPast, trace.ends_at);
     return converted;
 }

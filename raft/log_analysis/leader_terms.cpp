@@ -13,7 +13,7 @@ namespace {
 
 // Returns whether the request for `vote` may have waited in a connection until after the
 // election: the voter had been out of contact, and not because a process had ended.
-bool MayAnswerOldRequest(const LogEventIndex& lines, const LogEvent& vote,
+bool MayAnswerOldRequest(const LogEventIndex& events, const LogEvent& vote,
                          Micros election_timeout) {
     using enum LogEventKind;
     int timeouts = 0;
@@ -22,8 +22,8 @@ bool MayAnswerOldRequest(const LogEventIndex& lines, const LogEvent& vote,
     Micros alone_since = kDistantPast;
     // A refused connection explains the timeouts of a follower, but not the isolation of a leader.
     bool refused = false;
-    const LogEvent* line = lines.Before(vote);
-    for (int left = 100; line != nullptr && left > 0; line = lines.Before(*line), --left) {
+    const LogEvent* line = events.Before(vote);
+    for (int left = 100; line != nullptr && left > 0; line = events.Before(*line), --left) {
         if (line->Is(kStarts, kTransfersLeadership, kTransfersToCompact) ||
             (line->Is(kConnectionRefused) && line->peer == vote.peer && line->at >= alone_since))
             return false;
@@ -41,17 +41,17 @@ bool MayAnswerOldRequest(const LogEventIndex& lines, const LogEvent& vote,
 }
 
 // Returns how closely a line in which a server names its leader follows the election.
-ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
+ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& events,
                         const LogEvent& sighting) {
     using enum LogEventKind;
     if (sighting.Is(kLostLeader)) return ElectionTiming::kLate;
     int timeouts = 0;
     bool had_leader = false;
-    const LogEvent* line = lines.Before(sighting);
-    for (int left = 100; line != nullptr && left > 0; line = lines.Before(*line), --left) {
+    const LogEvent* line = events.Before(sighting);
+    for (int left = 100; line != nullptr && left > 0; line = events.Before(*line), --left) {
         if (line->Is(kVotes) && line->term == sighting.term &&
             sighting.at - line->at <= trace.election_timeout + kSecond)
-            return MayAnswerOldRequest(lines, *line, trace.election_timeout)
+            return MayAnswerOldRequest(events, *line, trace.election_timeout)
                        ? ElectionTiming::kLate
                        : ElectionTiming::kExact;
         // A repeated announcement says nothing about the time of the election.
@@ -60,7 +60,7 @@ ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
             break;
         // It may have found the same leader again, unless it has just voted for it.
         if (line->Is(kLostLeader) && line->peer == sighting.peer) {
-            const LogEvent* const vote = lines.Before(*line);
+            const LogEvent* const vote = events.Before(*line);
             if (vote != nullptr && vote->Is(kVotes) && vote->term == sighting.term) continue;
             break;
         }
@@ -82,65 +82,69 @@ ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
 
 // Returns the leaders whose term is logged, in term order, and then inserts by time the wins that
 // have no term.
-std::vector<LeaderTerm> FindWinners(const ClusterTrace& trace, const LogEventIndex& lines) {
+std::vector<LeaderTerm> FindWinners(const ClusterTrace& trace, const LogEventIndex& events) {
     using enum LogEventKind;
     std::multimap<Term, LeaderTerm> found;
     std::map<Term, Micros> votes;  // The last voting activity in each term.
-    for (const LogEvent& one : trace.log_events) {
-        if (one.Is(kCampaigns, kVotes, kRejectsVote)) votes[one.term] = one.at;
-        if (!one.Is(kWins) || one.server == kNobody) continue;
-        const auto same = found.find(one.term);
-        if (one.term == 0 || same == found.end() || same->second.leader != one.server)
-            found.insert({one.term, {one.server, one.term, &one, one.at}});
+    for (const LogEvent& event : trace.log_events) {
+        if (event.Is(kCampaigns, kVotes, kRejectsVote)) votes[event.term] = event.at;
+        if (!event.Is(kWins) || event.server == kNobody) continue;
+        const auto same = found.find(event.term);
+        if (event.term == 0 || same == found.end() || same->second.leader != event.server)
+            found.insert({event.term, {event.server, event.term, &event, event.at}});
     }
-    for (const LogEvent& one : trace.log_events) {
-        if (!one.Is(kSeesLeader, kLostLeader) || one.peer == kNobody || one.term == 0) continue;
-        const auto same = found.find(one.term);
+    for (const LogEvent& event : trace.log_events) {
+        if (!event.Is(kSeesLeader, kLostLeader) || event.peer == kNobody || event.term == 0)
+            continue;
+        const auto same = found.find(event.term);
         if (same != found.end() && same->second.timing == ElectionTiming::kExact) continue;
-        LeaderTerm seen{one.peer, one.term, &one, one.at, TimingOf(trace, lines, one)};
-        if (one.Is(kLostLeader) && votes.contains(one.term))
-            seen.at = std::min(votes[one.term], one.at);
+        LeaderTerm seen{event.peer, event.term, &event, event.at, TimingOf(trace, events, event)};
+        if (event.Is(kLostLeader) && votes.contains(event.term))
+            seen.at = std::min(votes[event.term], event.at);
         if (same == found.end()) {
-            found.insert({one.term, seen});
+            found.insert({event.term, seen});
         } else if (seen.timing < same->second.timing) {
             same->second = seen;
         }
     }
-    std::vector<LeaderTerm> numbered;
-    std::vector<LeaderTerm> unnumbered;
-    for (const auto& [term, one] : found) (term == 0 ? unnumbered : numbered).push_back(one);
-    std::vector<LeaderTerm> all;
-    auto next = unnumbered.begin();
-    for (const LeaderTerm& one : numbered) {
-        for (; next != unnumbered.end() && next->at < one.at; ++next) all.push_back(*next);
-        all.push_back(one);
+    std::vector<LeaderTerm> with_term;
+    std::vector<LeaderTerm> without_term;
+    for (const auto& [term, event] : found) (term == 0 ? without_term : with_term).push_back(event);
+    std::vector<LeaderTerm> leader_terms;
+    auto next = without_term.begin();
+    for (const LeaderTerm& leader_term : with_term) {
+        for (; next != without_term.end() && next->at < leader_term.at; ++next)
+            leader_terms.push_back(*next);
+        leader_terms.push_back(leader_term);
     }
-    all.insert(all.end(), next, unnumbered.end());
-    return all;
+    leader_terms.insert(leader_terms.end(), next, without_term.end());
+    return leader_terms;
 }
 
 // Merges lines that name a leader without a term into the list of winners. Such a line can be late
 // or repeated, so it adds a leader only if no known one explains it.
 class SightingMerger {
   public:
-    SightingMerger(const ClusterTrace& trace, const LogEventIndex& lines)
-        : trace_(trace), lines_(lines), winners_(FindWinners(trace, lines)) {
+    SightingMerger(const ClusterTrace& trace, const LogEventIndex& events)
+        : trace_(trace), events_(events), winners_(FindWinners(trace, events)) {
         for (const TraceServer& server : trace.servers)
             slack_ = std::max(slack_, 2 * kSecond + server.clock.uncertainty);
     }
 
     std::vector<LeaderTerm> Merge() {
         using enum LogEventKind;
-        for (const LogEvent& one : trace_.log_events) {
-            if (!one.Is(kSeesLeader, kFollows) || one.peer == kNobody || one.term != 0) continue;
+        for (const LogEvent& event : trace_.log_events) {
+            if (!event.Is(kSeesLeader, kFollows) || event.peer == kNobody || event.term != 0)
+                continue;
             while (next_ < winners_.size() &&
-                   winners_[next_].at <= one.at + SlackBetween(one, winners_[next_]))
+                   winners_[next_].at <= event.at + SlackBetween(event, winners_[next_]))
                 AddNextWinner();
-            if (IsNews(one))
-                all_.push_back({one.peer, 0, &one, one.at, TimingOf(trace_, lines_, one)});
+            if (NamesNewLeader(event))
+                leader_terms_.push_back(
+                    {event.peer, 0, &event, event.at, TimingOf(trace_, events_, event)});
         }
         while (next_ < winners_.size()) AddNextWinner();
-        return std::move(all_);
+        return std::move(leader_terms_);
     }
 
   private:
@@ -156,28 +160,28 @@ class SightingMerger {
     [[nodiscard]] bool MayBeSame(NodeId sighted, NodeId other) const {
         if (sighted == other) return true;
         const TraceServer& server = trace_[sighted];
-        const bool bare = server.other_names.empty() && !trace_[other].other_names.empty();
+        const bool has_one_name = server.other_names.empty() && !trace_[other].other_names.empty();
         // Consul announces a leader by its node name, and Raft loses it by its address.
         const bool by_address =
             trace_.system == &kHashiCorp && !trace_.HasLog(other) && server.other_names.empty() &&
             trace_[other].name.find_first_not_of("0123456789.") == std::string::npos;
-        return server.files.empty() && (trace_[other].anonymous || bare || by_address);
+        return server.files.empty() && (trace_[other].anonymous || has_one_name || by_address);
     }
 
     void AddNextWinner() {
         const LeaderTerm& winner = winners_[next_++];
-        const bool continues = !all_.empty() && all_.back().term == 0 &&
+        const bool continues = !leader_terms_.empty() && leader_terms_.back().term == 0 &&
                                winner.proof->Is(LogEventKind::kLostLeader) &&
-                               MayBeSame(all_.back().leader, winner.leader);
-        if (!continues) return all_.push_back(winner);
+                               MayBeSame(leader_terms_.back().leader, winner.leader);
+        if (!continues) return leader_terms_.push_back(winner);
         // It may have been elected again meanwhile, so the term is not certainly the sighted one.
-        all_.back().leader = winner.leader;
-        all_.back().last_term = winner.term;
+        leader_terms_.back().leader = winner.leader;
+        leader_terms_.back().last_term = winner.term;
     }
 
-    [[nodiscard]] bool IsNews(const LogEvent& sighting) const {
-        if (all_.empty()) return true;
-        const LeaderTerm& current = all_.back();
+    [[nodiscard]] bool NamesNewLeader(const LogEvent& sighting) const {
+        if (leader_terms_.empty()) return true;
+        const LeaderTerm& current = leader_terms_.back();
         if (current.leader == sighting.peer) return false;
         if (WinsWouldShow(sighting.peer, current.at, sighting)) return false;
         const bool other_writer = current.proof->server != sighting.server;
@@ -185,7 +189,8 @@ class SightingMerger {
         if (since <= slack_ && (other_writer || current.proof->Is(LogEventKind::kWins)) &&
             MayBeSame(sighting.peer, current.leader))
             return false;
-        const bool was_before = all_.size() > 1 && all_.end()[-2].leader == sighting.peer;
+        const bool was_before =
+            leader_terms_.size() > 1 && leader_terms_.end()[-2].leader == sighting.peer;
         if (was_before && other_writer && since <= slack_ + trace_.election_timeout) return false;
         // A deposed leader that has not noticed yet still calls itself the leader, and Consul's
         // gossip delivers an announcement late.
@@ -201,56 +206,56 @@ class SightingMerger {
     }
 
     const ClusterTrace& trace_;
-    const LogEventIndex& lines_;
+    const LogEventIndex& events_;
     const std::vector<LeaderTerm> winners_;
-    std::size_t next_ = 0;  // The first winner that is not yet in `all_`.
+    std::size_t next_ = 0;  // The first winner that is not yet in `leader_terms_`.
     Micros slack_ = 0;      // By how much a sighting may seem to precede the win.
-    std::vector<LeaderTerm> all_{};
+    std::vector<LeaderTerm> leader_terms_{};
 };
 
 // Returns a leader from before `first` that is known only by the way its leadership ends, or by
 // what it does as a leader.
 std::optional<LeaderTerm> FindUnseenLeader(const ClusterTrace& trace, const LeaderTerm* first) {
     using enum LogEventKind;
-    for (const LogEvent& one : trace.log_events) {
-        if (first != nullptr && &one >= first->proof) break;
+    for (const LogEvent& event : trace.log_events) {
+        if (first != nullptr && &event >= first->proof) break;
         // A higher-term line without a term number is logged only by a leader that steps down.
-        const bool leads = one.Is(kNoQuorum, kTransfersLeadership, kTransfersToCompact) ||
-                           (one.Is(kHigherTerm) && one.term == 0);
-        const bool acts = one.detail == EventDetail::kByLeader;
-        const bool stale = one.Is(kRejectsStaleTerm) && one.earlier_term != 0;
-        const NodeId leader = stale || one.Is(kLostLeader, kToldToCampaign) ? one.peer
-                              : leads || acts                               ? one.server
-                                                                            : kNobody;
+        const bool leads = event.Is(kNoQuorum, kTransfersLeadership, kTransfersToCompact) ||
+                           (event.Is(kHigherTerm) && event.term == 0);
+        const bool acts_as_leader = event.detail == EventDetail::kByLeader;
+        const bool stale = event.Is(kRejectsStaleTerm) && event.earlier_term != 0;
+        const NodeId leader = stale || event.Is(kLostLeader, kToldToCampaign) ? event.peer
+                              : leads || acts_as_leader                       ? event.server
+                                                                              : kNobody;
         if (leader == kNobody) continue;
         if (first != nullptr &&
-            (acts ? first->leader == leader : stale && first->term <= one.earlier_term))
+            (acts_as_leader ? first->leader == leader : stale && first->term <= event.earlier_term))
             break;
         // With a wrong clock, the end of the first leadership may seem to precede it.
-        if (first != nullptr && first->leader == leader && one.server != first->proof->server &&
-            one.server != kNobody && first->proof->server != kNobody &&
-            first->proof->at - one.at <=
-                trace[one.server].clock.uncertainty + trace[first->proof->server].clock.uncertainty)
+        if (first != nullptr && first->leader == leader && event.server != first->proof->server &&
+            event.server != kNobody && first->proof->server != kNobody &&
+            first->proof->at - event.at <= trace[event.server].clock.uncertainty +
+                                               trace[first->proof->server].clock.uncertainty)
             break;
         // A follower loses a leader shortly after that has stepped down.
         if (first != nullptr && first->timing == ElectionTiming::kLate && first->leader == leader &&
-            (one.Is(kLostLeader) || (first->proof->Is(kLostLeader) &&
-                                     first->proof->at - one.at <= 4 * trace.election_timeout)))
+            (event.Is(kLostLeader) || (first->proof->Is(kLostLeader) &&
+                                       first->proof->at - event.at <= 4 * trace.election_timeout)))
             break;
-        return LeaderTerm{leader, one.earlier_term, &one, one.at, ElectionTiming::kLate};
+        return LeaderTerm{leader, event.earlier_term, &event, event.at, ElectionTiming::kLate};
     }
     return std::nullopt;
 }
 
 // Returns the earliest time from which the first leader can have led without interruption.
-Micros EarliestStartOf(const ClusterTrace& trace, const LogEventIndex& lines,
+Micros EarliestStartOf(const ClusterTrace& trace, const LogEventIndex& events,
                        const LeaderTerm& first) {
     using enum LogEventKind;
     Micros start = trace.log_events[0].at;
     const Micros limit = first.proof->server == first.leader
                              ? first.proof->at - 1
                              : first.proof->at - 4 * trace.election_timeout;
-    for (const LogEvent* line : lines.Of(first.leader, start, limit)) {
+    for (const LogEvent* line : events.Of(first.leader, start, limit)) {
         if (line->Is(kStarts, kTimesOut, kAsksPreVote, kCampaigns) &&
             line->line != first.proof->line)
             start = line->at + 1;
@@ -260,17 +265,19 @@ Micros EarliestStartOf(const ClusterTrace& trace, const LogEventIndex& lines,
 
 }  // namespace
 
-std::vector<LeaderTerm> FindLeaderTerms(const ClusterTrace& trace, const LogEventIndex& lines) {
-    std::vector<LeaderTerm> all = SightingMerger(trace, lines).Merge();
-    if (const auto unseen = FindUnseenLeader(trace, all.empty() ? nullptr : all.data()))
-        all.insert(all.begin(), *unseen);
-    if (!all.empty() && all[0].timing == ElectionTiming::kLate &&
-        !all[0].proof->Is(LogEventKind::kSeesLeader, LogEventKind::kFollows,
-                          LogEventKind::kRejectsStaleTerm) &&
-        all[0].at == all[0].proof->at)
-        all[0].at = EarliestStartOf(trace, lines, all[0]);
-    for (LeaderTerm& one : all) one.last_term = std::max(one.last_term, one.term);
-    return all;
+std::vector<LeaderTerm> FindLeaderTerms(const ClusterTrace& trace, const LogEventIndex& events) {
+    std::vector<LeaderTerm> leader_terms = SightingMerger(trace, events).Merge();
+    if (const auto unseen =
+            FindUnseenLeader(trace, leader_terms.empty() ? nullptr : leader_terms.data()))
+        leader_terms.insert(leader_terms.begin(), *unseen);
+    if (!leader_terms.empty() && leader_terms[0].timing == ElectionTiming::kLate &&
+        !leader_terms[0].proof->Is(LogEventKind::kSeesLeader, LogEventKind::kFollows,
+                                   LogEventKind::kRejectsStaleTerm) &&
+        leader_terms[0].at == leader_terms[0].proof->at)
+        leader_terms[0].at = EarliestStartOf(trace, events, leader_terms[0]);
+    for (LeaderTerm& leader_term : leader_terms)
+        leader_term.last_term = std::max(leader_term.last_term, leader_term.term);
+    return leader_terms;
 }
 
 }  // namespace raft::log_analysis

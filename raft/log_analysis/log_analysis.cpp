@@ -12,16 +12,16 @@ namespace raft::log_analysis {
 
 namespace {
 
-LogEventIndex::Span LinesWithin(LogEventIndex::Span all, Micros from, Micros to) {
-    constexpr std::ptrdiff_t kMost = 300;
-    const auto end = std::ranges::upper_bound(all, to, {}, &LogEvent::at);
-    const auto begin = std::ranges::lower_bound(all.begin(), end, from, {}, &LogEvent::at);
-    return {end - std::min(end - begin, kMost), end};
+LogEventIndex::Span EventsWithin(LogEventIndex::Span indexed, Micros from, Micros to) {
+    constexpr std::ptrdiff_t kEventsMax = 300;
+    const auto end = std::ranges::upper_bound(indexed, to, {}, &LogEvent::at);
+    const auto begin = std::ranges::lower_bound(indexed.begin(), end, from, {}, &LogEvent::at);
+    return {end - std::min(end - begin, kEventsMax), end};
 }
 
 // Returns a line showing that the cluster was being bootstrapped when this leader was elected, or
 // null. Vault elects a leader to initialize itself, and the same one again when it is unsealed.
-const LogEvent* FindBootstrap(const ClusterTrace& trace, const LogEventIndex& lines,
+const LogEvent* FindBootstrap(const ClusterTrace& trace, const LogEventIndex& events,
                               const LeaderTerm* old, const LeaderTerm& leader_term) {
     // A new etcd cluster starts in term 1, without a leader.
     const Term first_term = trace.system == &kEtcd && trace.known_program ? 2 : 1;
@@ -30,73 +30,75 @@ const LogEvent* FindBootstrap(const ClusterTrace& trace, const LogEventIndex& li
     if (old != nullptr && (trace.system != &kHashiCorp || old->leader != leader_term.leader ||
                            leader_term.term > 3 || leader_term.term == 0))
         return nullptr;
-    const LogEvent* founding = nullptr;
-    std::set<NodeId> founders;
+    const LogEvent* bootstrap = nullptr;
+    std::set<NodeId> bootstrapped;
     for (const LogEvent& log_event : trace.log_events) {
         if (log_event.Is(LogEventKind::kToldToCampaign) && log_event.at <= leader_term.at)
             return nullptr;
         if (log_event.at > leader_term.at + (old == nullptr ? 5 * kSecond : 0)) break;
         if (!log_event.Is(LogEventKind::kBootstraps)) continue;
-        founders.insert(log_event.server);
+        bootstrapped.insert(log_event.server);
         // Any other server may be a new member of an old cluster.
-        const bool its = log_event.server == leader_term.leader || leader_term.last_term == 2;
-        if (its && (old == nullptr || &log_event > old->proof)) founding = &log_event;
+        const bool matches = log_event.server == leader_term.leader || leader_term.last_term == 2;
+        if (matches && (old == nullptr || &log_event > old->proof)) bootstrap = &log_event;
     }
-    if (founding == nullptr || old != nullptr || leader_term.last_term == 2) return founding;
+    if (bootstrap == nullptr || old != nullptr || leader_term.last_term == 2) return bootstrap;
     // With a later term or none, an earlier leader may be missing from the logs.
-    const bool soon = leader_term.timing != ElectionTiming::kLate &&
-                      leader_term.at - founding->at <= 3 * trace.election_timeout + 2 * kSecond;
+    const bool elected_soon =
+        leader_term.timing != ElectionTiming::kLate &&
+        leader_term.at - bootstrap->at <= 3 * trace.election_timeout + 2 * kSecond;
     // An empty server that has followed nobody wins only among empty ones. NATS would log a leader.
-    const bool still_empty = trace.system == &kNats && trace.logs_step_down &&
-                             trace.Covers(leader_term.leader, founding->at, leader_term.at);
-    if (!still_empty && (!soon || leader_term.term != 0)) return soon ? founding : nullptr;
-    const auto own = lines.Of(leader_term.leader, founding->at, leader_term.at - 1);
-    if (LogEventIndex::First(own, LogEventKind::kSeesLeader) != nullptr) return nullptr;
-    return founders.size() > 1 || still_empty ? founding : nullptr;
+    const bool log_is_empty = trace.system == &kNats && trace.logs_step_down &&
+                              trace.Covers(leader_term.leader, bootstrap->at, leader_term.at);
+    if (!log_is_empty && (!elected_soon || leader_term.term != 0))
+        return elected_soon ? bootstrap : nullptr;
+    const auto own_events = events.Of(leader_term.leader, bootstrap->at, leader_term.at - 1);
+    if (LogEventIndex::First(own_events, LogEventKind::kSeesLeader) != nullptr) return nullptr;
+    return bootstrapped.size() > 1 || log_is_empty ? bootstrap : nullptr;
 }
 
 // Describes the election of the first leader in the logs.
-LeaderChange FirstChange(const ClusterTrace& trace, const LogEventIndex& lines,
+LeaderChange FirstChange(const ClusterTrace& trace, const LogEventIndex& events,
                          const LeaderTerm& first) {
     constexpr Micros kLongestStart = 300 * kSecond;
-    if (const LogEvent* const told = FindTransferTo(trace, lines, first, 0))
-        return {kNobody, first, {ChangeCause::kTransferred, {told}}};
+    if (const LogEvent* const told_to_campaign = FindTransferTo(trace, events, first, 0))
+        return {kNobody, first, {ChangeCause::kTransferred, {told_to_campaign}}};
     LeaderChange change{kNobody, first, {ChangeCause::kNothingBefore}};
-    for (const LogEvent* line : lines.Of(first.leader, first.at - kLongestStart, first.at)) {
+    for (const LogEvent* line : events.Of(first.leader, first.at - kLongestStart, first.at)) {
         if (!line->Is(LogEventKind::kStarts) || !trace.has_timestamps) continue;
-        change.reason = {.cause = ChangeCause::kAfterStart,
-                         .evidence = {line},
-                         .length = std::max<Micros>(first.at - line->at, 1)};
+        change.diagnosis = {.cause = ChangeCause::kAfterStart,
+                            .evidence = {line},
+                            .length = std::max<Micros>(first.at - line->at, 1)};
     }
     return change;
 }
 
 // Appends the change from `old` to `next`. If another leader may have come between them, the end of
 // `old` and the election of `next` are two changes.
-void AddChange(const ClusterTrace& trace, const LogEventIndex& lines, const LeaderTerm& old,
+void AddChange(const ClusterTrace& trace, const LogEventIndex& events, const LeaderTerm& old,
                const LeaderTerm& next, LogAnalysis& analysis) {
-    LeaderChange change = ExplainChange(trace, lines, analysis.incidents, old, next);
+    LeaderChange change = ExplainChange(trace, events, analysis.incidents, old, next);
     if (change.from == kNobody) {
-        LeaderChange end = ExplainChange(trace, lines, analysis.incidents, old, {.at = next.at});
+        LeaderChange end = ExplainChange(trace, events, analysis.incidents, old, {.at = next.at});
         // If the same server was elected again at an unknown time, a fault that only others saw may
         // have ended that later leadership.
         const bool may_be_later =
             next.leader == old.leader && next.timing == ElectionTiming::kLate &&
-            std::ranges::none_of(end.reason.evidence, [&](const LogEvent* line) {
+            std::ranges::none_of(end.diagnosis.evidence, [&](const LogEvent* line) {
                 return line != nullptr && line->server == old.leader;
             });
         if (end.leaderless && !may_be_later &&
-            (end.reason.known() || end.reason.cause == ChangeCause::kQuorumOrStall ||
-             end.reason.cause == ChangeCause::kExitOrPartition))
+            (end.diagnosis.known() || end.diagnosis.cause == ChangeCause::kQuorumOrStall ||
+             end.diagnosis.cause == ChangeCause::kExitOrPartition))
             analysis.changes.push_back(std::move(end));
     }
     analysis.changes.push_back(std::move(change));
 }
 
-void Tidy(Evidence& evidence) {
+void RemoveDuplicateEvidence(Evidence& evidence) {
     std::set<std::pair<std::uint32_t, std::uint64_t>> seen;
-    std::erase_if(evidence, [&](const LogEvent* one) {
-        return one == nullptr || !seen.insert({one->file, one->line}).second;
+    std::erase_if(evidence, [&](const LogEvent* event) {
+        return event == nullptr || !seen.insert({event->file, event->line}).second;
     });
 }
 
@@ -118,17 +120,17 @@ LogEventIndex::LogEventIndex(const ClusterTrace& trace)
 }
 
 LogEventIndex::Span LogEventIndex::Of(NodeId server, Micros from, Micros to) const {
-    return LinesWithin(Of(server), from, to);
+    return EventsWithin(Of(server), from, to);
 }
 
 LogEventIndex::Span LogEventIndex::About(NodeId server, Micros from, Micros to) const {
-    return LinesWithin(by_peer_[Number(server)], from, to);
+    return EventsWithin(by_peer_[Number(server)], from, to);
 }
 
 const LogEvent* LogEventIndex::Before(const LogEvent& log_event) const {
-    const Span all = Of(log_event.server);
-    const auto position = std::ranges::lower_bound(all, &log_event);
-    return position == all.begin() ? nullptr : *(position - 1);
+    const Span indexed = Of(log_event.server);
+    const auto position = std::ranges::lower_bound(indexed, &log_event);
+    return position == indexed.begin() ? nullptr : *(position - 1);
 }
 
 bool LogEventIndex::IsMember(NodeId server, Micros at) const {
@@ -137,7 +139,9 @@ bool LogEventIndex::IsMember(NodeId server, Micros at) const {
     if (next != changes.begin()) return !next[-1]->Is(LogEventKind::kRemoves);
     if (next == changes.end() || (*next)->Is(LogEventKind::kRemoves)) return true;
     // It joins later, unless something shows it before.
-    const auto shows_before = [&](const Evidence& all) { return !all.empty() && all[0]->at <= at; };
+    const auto shows_before = [&](const Evidence& indexed) {
+        return !indexed.empty() && indexed[0]->at <= at;
+    };
     return shows_before(by_server_[Number(server)]) || shows_before(by_peer_[Number(server)]);
 }
 
@@ -145,42 +149,42 @@ LogAnalysis AnalyzeTrace(const ClusterTrace& trace) {
     if (trace.run) return AnalyzeJsonlRun(trace);
     LogAnalysis analysis;
     if (trace.log_events.empty()) return analysis;
-    const LogEventIndex lines(trace);
-    analysis.incidents = FindDowntime(trace, lines);
-    const std::vector<LeaderTerm> leader_terms = FindLeaderTerms(trace, lines);
+    const LogEventIndex events(trace);
+    analysis.incidents = FindDowntime(trace, events);
+    const std::vector<LeaderTerm> leader_terms = FindLeaderTerms(trace, events);
     const LeaderTerm* old = nullptr;
     Micros founded = kDistantPast;
     for (const LeaderTerm& next : leader_terms) {
-        if (const LogEvent* const founding = FindBootstrap(trace, lines, old, next)) {
+        if (const LogEvent* const bootstrap = FindBootstrap(trace, events, old, next)) {
             analysis.changes.push_back({old != nullptr ? old->leader : kNobody,
                                         next,
-                                        {ChangeCause::kFirstLeader, {founding}}});
+                                        {ChangeCause::kFirstLeader, {bootstrap}}});
             if (next.timing != ElectionTiming::kLate) founded = next.at;
         } else if (old != nullptr) {
-            AddChange(trace, lines, *old, next, analysis);
+            AddChange(trace, events, *old, next, analysis);
         } else if (next.timing == ElectionTiming::kLate) {
             analysis.before = next;
         } else {
-            analysis.changes.push_back(FirstChange(trace, lines, next));
+            analysis.changes.push_back(FirstChange(trace, events, next));
         }
         old = &next;
     }
     if (old != nullptr) {
         analysis.last = *old;
         LeaderChange end =
-            ExplainChange(trace, lines, analysis.incidents, *old, {.at = trace.ends_at});
+            ExplainChange(trace, events, analysis.incidents, *old, {.at = trace.ends_at});
         if (end.leaderless) analysis.changes.push_back(std::move(end));
     }
     AddOtherIncidents(trace, founded, analysis);
     for (LeaderChange& change : analysis.changes) {
-        change.reason.evidence.push_back(change.to.proof);
-        Tidy(change.reason.evidence);
+        change.diagnosis.evidence.push_back(change.to.proof);
+        RemoveDuplicateEvidence(change.diagnosis.evidence);
         // A takeover looks like a transfer: the winner campaigns without a timeout.
-        if (std::ranges::count(change.reason.evidence, EventDetail::kByPriority,
+        if (std::ranges::count(change.diagnosis.evidence, EventDetail::kByPriority,
                                &LogEvent::detail) > 0)
-            change.reason.cause = ChangeCause::kPriorityTakeover;
+            change.diagnosis.cause = ChangeCause::kPriorityTakeover;
     }
-    for (Incident& incident : analysis.incidents) Tidy(incident.evidence);
+    for (Incident& incident : analysis.incidents) RemoveDuplicateEvidence(incident.evidence);
     return analysis;
 }
 

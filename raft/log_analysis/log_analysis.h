@@ -97,10 +97,10 @@ struct LeaderTerm {
 struct LeaderChange {
     NodeId from{};  // `kNobody` if unknown or if there was no leader.
     // `to.leader` is `kNobody` if the logs show no successor. `to.at` is then when the leadership
-    // ended or, with `ElectionTiming::kLate`, the start of a period up to `reason.until` in which
-    // it did.
+    // ended or, with `ElectionTiming::kLate`, the start of a period up to `diagnosis.until` in
+    // which it did.
     LeaderTerm to{};
-    Diagnosis reason{};
+    Diagnosis diagnosis{};
     std::optional<Micros> leaderless{};  // Lower bound on the time without a leader, if known.
 };
 
@@ -161,10 +161,10 @@ class LogEventIndex {
     // `at`.
     [[nodiscard]] bool IsMember(NodeId server, Micros at) const;
 
-    // Returns the first of `lines` that has one of `kinds`, or null.
+    // Returns the first of `events` that has one of `kinds`, or null.
     template <class... Kinds>
-    [[nodiscard]] static const LogEvent* First(Span lines, Kinds... kinds) {
-        for (const LogEvent* line : lines) {
+    [[nodiscard]] static const LogEvent* First(Span events, Kinds... kinds) {
+        for (const LogEvent* line : events) {
             if (line->Is(kinds...)) return line;
         }
         return nullptr;
@@ -178,24 +178,24 @@ class LogEventIndex {
 
 // Returns all leaders that the logs name, in the order of their elections.
 [[nodiscard]] std::vector<LeaderTerm> FindLeaderTerms(const ClusterTrace& trace,
-                                                      const LogEventIndex& lines);
+                                                      const LogEventIndex& events);
 // Returns the `kDown` incidents, sorted by start time.
 [[nodiscard]] std::vector<Incident> FindDowntime(const ClusterTrace& trace,
-                                                 const LogEventIndex& lines);
+                                                 const LogEventIndex& events);
 // Adds all other incidents to an analysis that has its changes and its downtime. `founded` is the
 // time of the cluster's first election, or `kDistantPast`.
 void AddOtherIncidents(const ClusterTrace& trace, Micros founded, LogAnalysis& analysis);
 
 // Returns a line showing that the leader of `next` campaigned because leadership was transferred to
 // it, or null. `uncertainty` is that of comparing two servers' timestamps.
-[[nodiscard]] const LogEvent* FindTransferTo(const ClusterTrace& trace, const LogEventIndex& lines,
+[[nodiscard]] const LogEvent* FindTransferTo(const ClusterTrace& trace, const LogEventIndex& events,
                                              const LeaderTerm& next, Micros uncertainty);
 
 // Diagnoses the change from `old` to `next`. If `next` has no leader, diagnoses what happened to
-// `old` up to `next.at`. `downs` holds the `kDown` incidents, sorted by start time. The result's
-// `from` is `kNobody` if another leader may have come between the two.
-[[nodiscard]] LeaderChange ExplainChange(const ClusterTrace& trace, const LogEventIndex& lines,
-                                         std::span<const Incident> downs, const LeaderTerm& old,
+// `old` up to `next.at`. `downtimes` holds the `kDown` incidents, sorted by start time. The
+// result's `from` is `kNobody` if another leader may have come between the two.
+[[nodiscard]] LeaderChange ExplainChange(const ClusterTrace& trace, const LogEventIndex& events,
+                                         std::span<const Incident> downtimes, const LeaderTerm& old,
                                          const LeaderTerm& next);
 
 }  // namespace raft::log_analysis

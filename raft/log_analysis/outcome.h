@@ -26,7 +26,7 @@ struct Campaign {
 };
 
 // Reviews the attempts of `server` in [from, until].
-[[nodiscard]] Campaign ReviewCampaign(const ClusterTrace& trace, const LogEventIndex& lines,
+[[nodiscard]] Campaign ReviewCampaign(const ClusterTrace& trace, const LogEventIndex& events,
                                       NodeId server, Micros from, Micros until);
 
 // A server whose last lines show that it has no leader.

@@ -17,23 +17,23 @@ constexpr std::size_t kGramSize = 8;
 constexpr std::size_t kGramStride = 4;
 constexpr unsigned kHashBits = 16;
 constexpr std::size_t kLongestName = 200;
-constexpr std::size_t kNowhere = std::string_view::npos;
+constexpr std::size_t kNotFound = std::string_view::npos;
 
-std::size_t HashOfGram(const char* letters) {
+std::size_t HashOfGram(const char* bytes) {
     std::uint64_t gram = 0;
-    std::memcpy(&gram, letters, kGramSize);
+    std::memcpy(&gram, bytes, kGramSize);
     return static_cast<std::size_t>((gram * 0x9E3779B97F4A7C15U) >> (64 - kHashBits));
 }
 
-constexpr auto kLettersOfNames = [] {
+constexpr auto kNameChars = [] {
     std::array<bool, 256> letters{};
     for (const char c : std::string_view("0123456789.:_-@")) letters[std::uint8_t(c)] = true;
     for (std::size_t c = 'a'; c <= 'z'; ++c) letters[c] = letters[c - 'a' + 'A'] = true;
     return letters;
 }();
 
-bool IsOfName(char c) {
-    return kLettersOfNames[static_cast<std::uint8_t>(c)];
+bool IsNameChar(char c) {
+    return kNameChars[static_cast<std::uint8_t>(c)];
 }
 
 // Consumes an id or address. Brackets are accepted for IPv6 addresses: "[fd00::1]:8201".
@@ -43,7 +43,7 @@ std::string_view TakeLoggedName(std::string_view& text) {
     for (char bracket = '['; size < std::min(text.size(), kLongestName); ++size) {
         if (text[size] == bracket) {
             bracket = bracket == '[' ? ']' : '[';
-        } else if (!IsOfName(text[size])) {
+        } else if (!IsNameChar(text[size])) {
             break;
         }
     }
@@ -63,7 +63,7 @@ bool TakeLoggedDuration(std::string_view& text, Micros& length) {
         const auto millionths = TakeDecimal(text);
         if (!millionths) break;
         auto [name, unit] = *std::ranges::find_if(
-            kUnits, [&](const auto& one) { return text.starts_with(one.first); });
+            kUnits, [&](const auto& row) { return text.starts_with(row.first); });
         text.remove_prefix(name.size());
         const Micros whole = *millionths / kRatioOne;
         // Unless the line says otherwise, a number this large is in nanoseconds, as in Go's JSON.
@@ -75,27 +75,27 @@ bool TakeLoggedDuration(std::string_view& text, Micros& length) {
     return parts > 0;
 }
 
-bool TakePlaceholder(std::string_view gap, std::string_view& text, LineMatch& match) {
-    if (gap == "length") return TakeLoggedDuration(text, match.length);
-    if (gap == "term" || gap == "logterm" || gap == "earlier") {
+bool TakePlaceholder(std::string_view placeholder, std::string_view& text, LineMatch& match) {
+    if (placeholder == "length") return TakeLoggedDuration(text, match.length);
+    if (placeholder == "term" || placeholder == "logterm" || placeholder == "earlier") {
         const auto term = TakeDigits(text, 12);
-        (gap == "term"      ? match.term
-         : gap == "logterm" ? match.last_log_term
-                            : match.earlier_term) = static_cast<Term>(term.value_or(0));
+        (placeholder == "term"      ? match.term
+         : placeholder == "logterm" ? match.last_log_term
+                                    : match.earlier_term) = static_cast<Term>(term.value_or(0));
         return term.has_value();
     }
-    if (gap == "voters" || gap == "quorum") {
+    if (placeholder == "voters" || placeholder == "quorum") {
         const std::int64_t count = TakeDigits(text, 2).value_or(0);
         if (count == 0) return false;
-        match.voters = static_cast<std::uint8_t>(gap == "voters" ? count : 2 * count - 1);
+        match.voters = static_cast<std::uint8_t>(placeholder == "voters" ? count : 2 * count - 1);
         return true;
     }
     const std::string_view name = TakeLoggedName(text);
     if (name.empty()) return false;
-    if (gap == "self") match.self = name;
-    if (gap == "peer") match.peer = name;
-    if (gap == "alias") match.alias = name;
-    if (gap == "label") match.label = name;
+    if (placeholder == "self") match.self = name;
+    if (placeholder == "peer") match.peer = name;
+    if (placeholder == "alias") match.alias = name;
+    if (placeholder == "label") match.label = name;
     return true;
 }
 
@@ -118,42 +118,42 @@ bool TakeFieldSeparator(std::string_view& text) {
 
 bool BeginsWithPiece(std::string_view text, std::string_view piece, LineMatch& match) {
     while (true) {
-        const std::string_view letters = LiteralPrefixOf(piece);
-        if (!text.starts_with(letters)) return false;
-        if (letters.size() == piece.size()) return true;
-        const bool is_field = piece[letters.size()] == '=';
-        text.remove_prefix(letters.size());
-        piece.remove_prefix(letters.size() + 1);
+        const std::string_view literal = LiteralPrefixOf(piece);
+        if (!text.starts_with(literal)) return false;
+        if (literal.size() == piece.size()) return true;
+        const bool is_field = piece[literal.size()] == '=';
+        text.remove_prefix(literal.size());
+        piece.remove_prefix(literal.size() + 1);
         if (is_field && !TakeFieldSeparator(text)) return false;
         if (is_field) continue;
-        const std::string_view gap = piece.substr(0, piece.find('}'));
-        if (!TakePlaceholder(gap, text, match)) return false;
-        piece.remove_prefix(gap.size() + 1);
+        const std::string_view placeholder = piece.substr(0, piece.find('}'));
+        if (!TakePlaceholder(placeholder, text, match)) return false;
+        piece.remove_prefix(placeholder.size() + 1);
     }
 }
 
 // Returns the first literal run of a piece, skipping a leading placeholder.
-std::string_view FirstLettersOf(std::string_view piece) {
+std::string_view FirstLiteralOf(std::string_view piece) {
     if (piece.starts_with('{')) piece.remove_prefix(piece.find('}') + 1);
     return LiteralPrefixOf(piece);
 }
 
 // `at` is the position of the piece's first literal run in the line.
-bool PieceStandsAt(std::string_view line, std::size_t at, std::string_view piece,
-                   LineMatch& match) {
-    const std::size_t letters = at;
-    while (piece.starts_with('{') && at > 0 && letters - at < kLongestName) {
+bool PieceMatchesAt(std::string_view line, std::size_t at, std::string_view piece,
+                    LineMatch& match) {
+    const std::size_t literal_at = at;
+    while (piece.starts_with('{') && at > 0 && literal_at - at < kLongestName) {
         const char c = line[at - 1];
-        if (!IsOfName(c) && c != '[' && c != ']') break;
+        if (!IsNameChar(c) && c != '[' && c != ']') break;
         --at;
     }
     return BeginsWithPiece(line.substr(at), piece, match);
 }
 
 bool HasPiece(std::string_view line, std::string_view piece, LineMatch& match) {
-    const std::string_view letters = FirstLettersOf(piece);
-    for (std::size_t at = line.find(letters); at != kNowhere; at = line.find(letters, at + 1)) {
-        if (PieceStandsAt(line, at, piece, match)) return true;
+    const std::string_view literal = FirstLiteralOf(piece);
+    for (std::size_t at = line.find(literal); at != kNotFound; at = line.find(literal, at + 1)) {
+        if (PieceMatchesAt(line, at, piece, match)) return true;
     }
     return false;
 }
@@ -162,8 +162,8 @@ bool HasPiece(std::string_view line, std::string_view piece, LineMatch& match) {
 bool HasPattern(std::string_view line, std::size_t key, LineMatch& match) {
     std::string_view rest = match.row->pattern;
     std::string_view piece = rest.substr(0, rest.find('|'));
-    const std::size_t at = line.rfind(FirstLettersOf(piece), key);
-    if (at == kNowhere || !PieceStandsAt(line, at, piece, match)) return false;
+    const std::size_t at = line.rfind(FirstLiteralOf(piece), key);
+    if (at == kNotFound || !PieceMatchesAt(line, at, piece, match)) return false;
     while (piece.size() < rest.size()) {
         rest.remove_prefix(piece.size() + 1);
         piece = rest.substr(0, rest.find('|'));

@@ -45,14 +45,14 @@ Observation ObservationOf(const LogEvent& log_event) {
 class SystemReplayBuilder {
   public:
     SystemReplayBuilder(const ClusterTrace& trace, const LogAnalysis& analysis)
-        : trace_(trace), analysis_(analysis), reporter_(trace, true), own_(trace) {}
+        : trace_(trace), analysis_(analysis), reporter_(trace, true), events_(trace) {}
 
     sim::RecordedTrace Build(Micros from, Micros until) {
         constexpr std::ptrdiff_t kLogEventsShown = 10'000;
-        const auto& all = trace_.log_events;
-        auto end = std::ranges::upper_bound(all, until, {}, &LogEvent::at);
-        end = std::max(end, all.begin() + 1);
-        auto begin = std::ranges::lower_bound(all.begin(), end - 1,
+        const auto& events = trace_.log_events;
+        auto end = std::ranges::upper_bound(events, until, {}, &LogEvent::at);
+        end = std::max(end, events.begin() + 1);
+        auto begin = std::ranges::lower_bound(events.begin(), end - 1,
                                               std::max(from, end[-1].at - sim::kScriptTimeMax / 2),
                                               {}, &LogEvent::at);
         begin = end - std::min(end - begin, kLogEventsShown);
@@ -95,8 +95,8 @@ class SystemReplayBuilder {
             {std::max(at, start_),
              {.server = server, .state = state, .term = term, .text = std::move(text)}});
     }
-    [[nodiscard]] LocalizedText About(NodeId server, const MsgId& words) const {
-        return FormatText(words, {{"server", reporter_.Name(server)}});
+    [[nodiscard]] LocalizedText About(NodeId server, const MsgId& wording) const {
+        return FormatText(wording, {{"server", reporter_.Name(server)}});
     }
 
     void AddLeaderBefore() {
@@ -112,39 +112,42 @@ class SystemReplayBuilder {
 
     void AddFaults() {
         using Kind = Incident::Kind;
-        for (const Incident& one : analysis_.incidents) {
-            if (one.until.value_or(start_) < start_ || one.from > until_ ||
-                one.kind == Kind::kFailedElections)
+        for (const Incident& incident : analysis_.incidents) {
+            if (incident.until.value_or(start_) < start_ || incident.from > until_ ||
+                incident.kind == Kind::kFailedElections)
                 continue;
             // A follower did not answer its leader, and no line shows whether it was running.
-            if (one.kind == Kind::kUnresponsive && one.count > 0 && trace_.HasLog(one.server) &&
-                own_.Of(one.server, one.from, *one.until).empty()) {
-                AddInferredState(one.from, one.server, ObservedServerState::kUnknown,
-                                 reporter_.Describe(one));
-                AddInferredState(*one.until, one.server, ObservedServerState::kFollower,
-                                 About(one.server, _("{server} was reachable again.")));
+            if (incident.kind == Kind::kUnresponsive && incident.count > 0 &&
+                trace_.HasLog(incident.server) &&
+                events_.Of(incident.server, incident.from, *incident.until).empty()) {
+                AddInferredState(incident.from, incident.server, ObservedServerState::kUnknown,
+                                 reporter_.Describe(incident));
+                AddInferredState(*incident.until, incident.server, ObservedServerState::kFollower,
+                                 About(incident.server, _("{server} was reachable again.")));
                 continue;
             }
-            if (one.kind > Kind::kCutOff) {
-                steps_.push_back({std::max(one.from, start_),
-                                  {.server = one.server, .text = reporter_.Describe(one)}});
+            if (incident.kind > Kind::kCutOff) {
+                steps_.push_back(
+                    {std::max(incident.from, start_),
+                     {.server = incident.server, .text = reporter_.Describe(incident)}});
                 continue;
             }
-            const ObservedServerState state = one.kind == Kind::kDown ? ObservedServerState::kDown
-                                              : one.kind == Kind::kStall
-                                                  ? ObservedServerState::kPaused
-                                                  : ObservedServerState::kCut;
-            AddInferredState(state == ObservedServerState::kDown ? TimeOfExit(one) : one.from,
-                             one.server, state, reporter_.Describe(one));
-            if (!one.until) continue;
+            const ObservedServerState state =
+                incident.kind == Kind::kDown    ? ObservedServerState::kDown
+                : incident.kind == Kind::kStall ? ObservedServerState::kPaused
+                                                : ObservedServerState::kCut;
+            AddInferredState(
+                state == ObservedServerState::kDown ? TimeOfExit(incident) : incident.from,
+                incident.server, state, reporter_.Describe(incident));
+            if (!incident.until) continue;
             if (state == ObservedServerState::kPaused)
-                AddInferredState(*one.until, one.server, ObservedServerState::kUp,
-                                 About(one.server, _("{server} was running again.")));
+                AddInferredState(*incident.until, incident.server, ObservedServerState::kUp,
+                                 About(incident.server, _("{server} was running again.")));
             if (state == ObservedServerState::kCut)
-                AddInferredState(*one.until, one.server, ObservedServerState::kHealed,
-                                 About(one.server, _("{server} was connected again.")));
-            if (state == ObservedServerState::kDown && !trace_.HasLog(one.server))
-                AddUnknownState(one.server, *one.until);
+                AddInferredState(*incident.until, incident.server, ObservedServerState::kHealed,
+                                 About(incident.server, _("{server} was connected again.")));
+            if (state == ObservedServerState::kDown && !trace_.HasLog(incident.server))
+                AddUnknownState(incident.server, *incident.until);
         }
     }
 
@@ -153,10 +156,10 @@ class SystemReplayBuilder {
     [[nodiscard]] Micros TimeOfExit(const Incident& down) const {
         const auto next =
             std::ranges::lower_bound(analysis_.changes, down.from - kSecond, {},
-                                     [](const LeaderChange& one) { return one.to.at; });
-        const bool its = next != analysis_.changes.end() && next->from == down.server &&
-                         next->reason.cause == ChangeCause::kProcessEnded;
-        return its ? std::min(down.from, *next->reason.since) : down.from;
+                                     [](const LeaderChange& change) { return change.to.at; });
+        const bool matches = next != analysis_.changes.end() && next->from == down.server &&
+                             next->diagnosis.cause == ChangeCause::kProcessEnded;
+        return matches ? std::min(down.from, *next->diagnosis.since) : down.from;
     }
 
     void AddUnknownState(NodeId server, Micros at) {
@@ -167,29 +170,29 @@ class SystemReplayBuilder {
     // Adds a step per event, skipping events that only repeat the previous one.
     void AddLogEvents(std::span<const LogEvent> log_events) {
         using enum LogEventKind;
-        std::map<std::pair<NodeId, NodeId>, const LogEvent*> before;
+        std::map<std::pair<NodeId, NodeId>, const LogEvent*> previous_events;
         for (const LogEvent& log_event : log_events) {
-            const bool own = log_event.peer == log_event.server && !log_event.Is(kVotes);
-            if (log_event.server == kNobody || own ||
+            const bool about_itself = log_event.peer == log_event.server && !log_event.Is(kVotes);
+            if (log_event.server == kNobody || about_itself ||
                 log_event.Is(kLostLeader, kBootstraps, kReaches, kVoteDenied))
                 continue;
             const LogEvent* const last =
-                std::exchange(before[{log_event.server, log_event.peer}], &log_event);
-            const bool again = last != nullptr && last->event_kind == log_event.event_kind &&
-                               last->term == log_event.term;
-            if (again && log_event.Is(kConnectionRefused, kConnectionClosed, kUnresponsive,
-                                      kRejectsStaleTerm, kHigherTerm, kKeepsLeader, kHasNoLeader))
+                std::exchange(previous_events[{log_event.server, log_event.peer}], &log_event);
+            const bool repeats = last != nullptr && last->event_kind == log_event.event_kind &&
+                                 last->term == log_event.term;
+            if (repeats && log_event.Is(kConnectionRefused, kConnectionClosed, kUnresponsive,
+                                        kRejectsStaleTerm, kHigherTerm, kKeepsLeader, kHasNoLeader))
                 continue;
             // etcd logs both "higher term" and "became follower" for a single step.
-            const bool said = log_event.Is(kFollows) && !steps_.empty() &&
-                              steps_.back().seen.server == log_event.server &&
-                              steps_.back().seen.state == ObservedServerState::kFollower &&
-                              steps_.back().seen.term == log_event.term;
-            if (said) continue;
+            const bool redundant = log_event.Is(kFollows) && !steps_.empty() &&
+                                   steps_.back().seen.server == log_event.server &&
+                                   steps_.back().seen.state == ObservedServerState::kFollower &&
+                                   steps_.back().seen.term == log_event.term;
+            if (redundant) continue;
             Observation seen = ObservationOf(log_event);
             seen.text = reporter_.Describe(log_event);
             if (seen.text.empty()) continue;
-            places_[&log_event] = steps_.size();
+            step_of_event_[&log_event] = steps_.size();
             steps_.push_back({log_event.at, std::move(seen), &log_event});
         }
     }
@@ -198,16 +201,16 @@ class SystemReplayBuilder {
         for (const LeaderChange& change : analysis_.changes) {
             const LeaderTerm& to = change.to;
             if (to.at < start_ || to.at > until_) continue;
-            const ChangeCause cause = change.reason.cause;
+            const ChangeCause cause = change.diagnosis.cause;
             if (cause == ChangeCause::kLogMissing || cause == ChangeCause::kLogEnds ||
                 cause == ChangeCause::kPauseOrPartition || cause == ChangeCause::kExitOrPartition ||
                 (change.from != kNobody && !trace_.HasLog(change.from) &&
                  cause < ChangeCause::kCrashed)) {
-                AddUnknownState(change.from, change.reason.since.value_or(to.at));
+                AddUnknownState(change.from, change.diagnosis.since.value_or(to.at));
             }
             if (to.proof != nullptr && to.proof->Is(LogEventKind::kWins) &&
-                places_.contains(to.proof)) {
-                steps_[places_[to.proof]].seen.text = reporter_.Describe(change);
+                step_of_event_.contains(to.proof)) {
+                steps_[step_of_event_[to.proof]].seen.text = reporter_.Describe(change);
             } else if (to.leader != kNobody) {
                 AddInferredState(to.at, to.leader, ObservedServerState::kLeader,
                                  reporter_.Describe(change), to.term);
@@ -325,10 +328,10 @@ class SystemReplayBuilder {
     const ClusterTrace& trace_;
     const LogAnalysis& analysis_;
     const AnalysisReporter reporter_;
-    const LogEventIndex own_;
+    const LogEventIndex events_;
     std::vector<Step> steps_{};
-    std::map<const LogEvent*, std::size_t> places_{};  // Index into `steps_`, until sorted.
-    Micros start_ = 0;                                 // The trace's time at the replay's time 0.
+    std::map<const LogEvent*, std::size_t> step_of_event_{};  // Index into `steps_`, until sorted.
+    Micros start_ = 0;  // The trace's time at the replay's time 0.
     Micros until_ = 0;
 
     // The replay so far, and what it has shown.
@@ -350,9 +353,10 @@ std::string ReplayScript(const ClusterTrace& trace, const LogAnalysis& analysis,
 std::vector<TraceViolation> FindTraceViolations(const ClusterTrace& trace) {
     std::vector<TraceViolation> trace_violations;
     if (trace.run) {
-        for (const JsonlFailure& one : trace.run->failures) {
-            if (one.property)
-                trace_violations.push_back({{*one.property, one.line.server, one.text}, &one.line});
+        for (const JsonlFailure& failure : trace.run->failures) {
+            if (failure.property)
+                trace_violations.push_back(
+                    {{*failure.property, failure.line.server, failure.text}, &failure.line});
         }
         return trace_violations;
     }

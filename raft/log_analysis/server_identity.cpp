@@ -93,11 +93,13 @@ class ServerIdentifier {
     }
 
     // Returns the only server with this address or on this host, or 0.
-    NameId ServerAt(NameId place, const std::set<NameId>& addresses) {
-        if (IsAddress(names_.texts[place]) && addresses.contains(place)) return Root(place);
+    NameId ServerAt(NameId location, const std::set<NameId>& addresses) {
+        if (IsAddress(names_.texts[location]) && addresses.contains(location))
+            return Root(location);
         std::set<NameId> found;
         for (const NameId address : addresses) {
-            if (HostOf(names_.texts[address]) == names_.texts[place]) found.insert(Root(address));
+            if (HostOf(names_.texts[address]) == names_.texts[location])
+                found.insert(Root(address));
         }
         return found.size() == 1 ? *found.begin() : 0;
     }
@@ -111,26 +113,27 @@ class ServerIdentifier {
             if (IsAddress(names_.texts[alias])) addresses.insert(alias);
         }
         for (const LogSegment& segment : segments_) {
-            const NamedLogEvent* won = nullptr;
+            const NamedLogEvent* win = nullptr;
             for (const NamedLogEvent& named : segment.log_events) {
-                const LogEvent& one = named.log_event;
+                const LogEvent& event = named.log_event;
                 if (IsAddress(names_.texts[named.self])) addresses.insert(named.self);
                 if (IsAddress(names_.texts[named.peer]) && NamesMember(named))
                     addresses.insert(named.peer);
-                if (one.Is(LogEventKind::kNamesServer) && named.self != 0 && named.peer == 0)
-                    won = &named;
-                if (!one.Is(LogEventKind::kSeesLeader) || segment.system != &kHashiCorp) continue;
+                if (event.Is(LogEventKind::kNamesServer) && named.self != 0 && named.peer == 0)
+                    win = &named;
+                if (!event.Is(LogEventKind::kSeesLeader) || segment.system != &kHashiCorp) continue;
                 announced.insert(named.peer);
-                if (won != nullptr && one.at - won->log_event.at < kSecond / 10)
-                    same_as_.Join(won->self, named.peer);
+                if (win != nullptr && event.at - win->log_event.at < kSecond / 10)
+                    same_as_.Join(win->self, named.peer);
             }
         }
         for (const NameId name : announced) {
-            for (const auto& [place, label] : names_.labels) {
+            for (const auto& [location, label] : names_.labels) {
                 if (Root(name) != name ||
                     WithoutDomain(names_.texts[label]) != WithoutDomain(names_.texts[name]))
                     continue;
-                if (const NameId server = ServerAt(place, addresses)) same_as_.Join(server, name);
+                if (const NameId server = ServerAt(location, addresses))
+                    same_as_.Join(server, name);
             }
         }
     }
@@ -188,41 +191,42 @@ class ServerIdentifier {
 
     // In a file shared by several servers, an anonymous line is attributed from its context.
     void AttributeBySelfNames(LogSegment& segment) {
-        std::set<NameId> selves;
-        for (const NamedLogEvent& named : segment.log_events) selves.insert(named.self);
-        const bool all_named = selves.erase(0) == 0;
-        if (selves.size() == 1 && !shared_.contains(KeyOf(segment)))
-            return AttributeTo(segment, *selves.begin());
-        for (const NameId self : selves) {
+        std::set<NameId> writers;
+        for (const NamedLogEvent& named : segment.log_events) writers.insert(named.self);
+        const bool all_named = writers.erase(0) == 0;
+        if (writers.size() == 1 && !shared_.contains(KeyOf(segment)))
+            return AttributeTo(segment, *writers.begin());
+        for (const NameId self : writers) {
             members_[self].writes = true;
             members_[self].server.shares_file |= !all_named;
         }
-        auto& all = segment.log_events;
-        for (std::size_t i = 0; i < all.size() && !selves.empty(); ++i) {
-            NamedLogEvent& named = all[i];
+        auto& events = segment.log_events;
+        for (std::size_t i = 0; i < events.size() && !writers.empty(); ++i) {
+            NamedLogEvent& named = events[i];
             if (named.self != 0) continue;
-            if (selves.size() == 2 && selves.contains(named.peer)) {
-                named.self = *selves.begin() + *selves.rbegin() - named.peer;
+            if (writers.size() == 2 && writers.contains(named.peer)) {
+                named.self = *writers.begin() + *writers.rbegin() - named.peer;
             } else if (named.log_event.Is(LogEventKind::kWins) &&
                        leaders_.contains(named.log_event.term)) {
                 named.self = leaders_[named.log_event.term];
-            } else if (i + 1 < all.size() && LeadsInto(named.log_event, all[i + 1].log_event)) {
-                named.self = all[i + 1].self;
+            } else if (i + 1 < events.size() &&
+                       LeadsInto(named.log_event, events[i + 1].log_event)) {
+                named.self = events[i + 1].self;
             }
         }
     }
 
-    static bool LeadsInto(const LogEvent& one, const LogEvent& next) {
+    static bool LeadsInto(const LogEvent& event, const LogEvent& next) {
         using enum LogEventKind;
-        if (next.at - one.at > 50 * kMillisecond) return false;
-        return (one.Is(kTimesOut) && next.Is(kAsksPreVote)) ||
-               (one.Is(kWins) && next.Is(kNamesServer)) ||
-               (one.Is(kNoQuorum, kHigherTerm) && next.Is(kFollows));
+        if (next.at - event.at > 50 * kMillisecond) return false;
+        return (event.Is(kTimesOut) && next.Is(kAsksPreVote)) ||
+               (event.Is(kWins) && next.Is(kNamesServer)) ||
+               (event.Is(kNoQuorum, kHigherTerm) && next.Is(kFollows));
     }
 
     static bool IsAttributed(const LogSegment& segment) {
         return std::ranges::any_of(segment.log_events,
-                                   [](const auto& one) { return one.self != 0; });
+                                   [](const auto& named) { return named.self != 0; });
     }
 
     // Attributes a segment that wins a term to the server that others name as that term's leader.
@@ -259,11 +263,11 @@ class ServerIdentifier {
         LogSegment& segment = segments_[position];
         if (IsAttributed(segment)) return;
         std::set<NameId> peers;
-        bool elects = false;  // Without terms, too few members are named to tell which is left.
+        bool has_terms = false;  // Without terms, too few members are named to tell which is left.
         std::size_t voters = 0;
         for (const NamedLogEvent& named : segment.log_events) {
             if (NamesOtherServer(named.log_event)) peers.insert(named.peer);
-            elects |= IsAboutElection(named.log_event.event_kind) && named.log_event.term != 0;
+            has_terms |= IsAboutElection(named.log_event.event_kind) && named.log_event.term != 0;
             voters = std::max<std::size_t>(voters, named.log_event.voters);
         }
         std::set<NameId> peers_of_rotations;
@@ -280,23 +284,24 @@ class ServerIdentifier {
                 if (NamesOtherServer(named.log_event)) peers_of_rotations.insert(named.peer);
             }
         }
-        std::vector<NameId> left;
+        std::vector<NameId> candidates;
         for (const auto& [name, member] : members_) {
-            if (!member.writes && !peers.contains(name)) left.push_back(name);
+            if (!member.writes && !peers.contains(name)) candidates.push_back(name);
         }
         const bool all_named =
             voters == 1 ? members_.size() == 1
                         : members_.size() >= std::max<std::size_t>(voters, 3) && peers.size() > 2;
-        const bool found = elects && left.size() == 1 && all_named &&
-                           !peers_of_rotations.contains(left[0]) &&
-                           IsNamedDuring(left[0], segment.period);
-        AttributeTo(segment, found ? left[0] : static_cast<NameId>(names_.texts.size() + position));
+        const bool found = has_terms && candidates.size() == 1 && all_named &&
+                           !peers_of_rotations.contains(candidates[0]) &&
+                           IsNamedDuring(candidates[0], segment.period);
+        AttributeTo(segment,
+                    found ? candidates[0] : static_cast<NameId>(names_.texts.size() + position));
     }
 
     struct Member {
         bool writes = false;
         TraceServer server{};
-        std::vector<std::string> choices{};  // Candidate display names, best first.
+        std::vector<std::string> display_names{};  // Candidate display names, best first.
         NodeId id{};
         std::uint64_t first_line = 0;
     };
@@ -310,12 +315,12 @@ class ServerIdentifier {
                 member.server.anonymous = named.self >= names_.texts.size();
                 if (&named == &segment.log_events.front() && !member.server.shares_file)
                     member.server.periods.push_back(segment.period);
-                if (named.label != 0) member.choices.assign(1, names_.texts[named.label]);
+                if (named.label != 0) member.display_names.assign(1, names_.texts[named.label]);
                 if (std::ranges::count(member.server.files, segment.file) > 0) continue;
                 member.server.files.insert(
                     std::ranges::upper_bound(member.server.files, segment.file), segment.file);
                 if (segment.host != 0)
-                    member.choices.push_back(WithoutDomain(names_.texts[segment.host]));
+                    member.display_names.push_back(WithoutDomain(names_.texts[segment.host]));
             }
         }
         for (NameId name = 1; name < names_.texts.size(); ++name) {
@@ -329,20 +334,21 @@ class ServerIdentifier {
         }
     }
 
-    void AddChoices(Member& member) const {
+    void AddDisplayNames(Member& member) const {
         constexpr std::size_t kReadable = 24;  // Excludes UUIDs.
         for (std::string& name : member.server.other_names) {
-            if (!IsAddress(name) && name.size() <= kReadable) member.choices.push_back(name);
+            if (!IsAddress(name) && name.size() <= kReadable) member.display_names.push_back(name);
             if (!IsAddress(name)) continue;
             const std::string host = HostOf(name);
             for (const auto& [of, label] : names_.labels) {
                 if (names_.texts[of] == host)
-                    member.choices.push_back(WithoutDomain(names_.texts[label]));
+                    member.display_names.push_back(WithoutDomain(names_.texts[label]));
             }
-            member.choices.push_back(WithoutDomain(host));
-            member.choices.push_back(std::exchange(name, host));
+            member.display_names.push_back(WithoutDomain(host));
+            member.display_names.push_back(std::exchange(name, host));
         }
-        for (const std::string& name : member.server.other_names) member.choices.push_back(name);
+        for (const std::string& name : member.server.other_names)
+            member.display_names.push_back(name);
     }
 
     // A file name is the last resort, and must not take another server's name away.
@@ -351,44 +357,46 @@ class ServerIdentifier {
             const std::string& name = trace_.files[file];
             const std::string stem = name.substr(0, name.rfind(".log"));
             const bool taken = std::ranges::any_of(members_, [&](const auto& other) {
-                return std::ranges::count(other.second.choices, stem) > 0;
+                return std::ranges::count(other.second.display_names, stem) > 0;
             });
-            member.choices.push_back(taken ? name : stem);
+            member.display_names.push_back(taken ? name : stem);
         }
         if (member.server.files.empty()) return;
-        member.choices.push_back(trace_.files[member.server.files[0]] + ":" +
-                                 std::to_string(member.first_line));
+        member.display_names.push_back(trace_.files[member.server.files[0]] + ":" +
+                                       std::to_string(member.first_line));
     }
 
     void MakeServers() {
         GatherOwnNames();
-        std::vector<Member*> all;
+        std::vector<Member*> members;
         for (const bool writes : {true, false}) {
             for (auto& [name, member] : members_) {
-                if (member.writes == writes && all.size() < sim::kServersMax)
-                    all.push_back(&member);
+                if (member.writes == writes && members.size() < sim::kServersMax)
+                    members.push_back(&member);
             }
         }
-        for (Member* member : all) AddChoices(*member);
-        for (Member* member : all) AddFileNames(*member);
-        for (Member* member : all) {
-            const auto unique = std::ranges::find_if(member->choices, [&](const std::string& name) {
-                return std::ranges::none_of(all, [&](const Member* other) {
-                    return other != member && std::ranges::count(other->choices, name) > 0;
+        for (Member* member : members) AddDisplayNames(*member);
+        for (Member* member : members) AddFileNames(*member);
+        for (Member* member : members) {
+            const auto unique =
+                std::ranges::find_if(member->display_names, [&](const std::string& name) {
+                    return std::ranges::none_of(members, [&](const Member* other) {
+                        return other != member &&
+                               std::ranges::count(other->display_names, name) > 0;
+                    });
                 });
-            });
             const auto& names = member->server.other_names;
-            member->server.name = unique != member->choices.end() ? *unique
-                                  : names.empty()                 ? "?"
-                                                                  : names[0];
+            member->server.name = unique != member->display_names.end() ? *unique
+                                  : names.empty()                       ? "?"
+                                                                        : names[0];
             std::erase(member->server.other_names, member->server.name);
         }
-        std::ranges::stable_sort(all, {}, [](const Member* member) {
+        std::ranges::stable_sort(members, {}, [](const Member* member) {
             const TraceServer& server = member->server;
             return std::tuple(server.files.empty() ? ~0U : server.files[0], server.name.size(),
                               server.name);
         });
-        for (Member* member : all) {
+        for (Member* member : members) {
             trace_.servers.push_back(member->server);
             member->id = NodeId{static_cast<std::uint32_t>(trace_.servers.size())};
         }

@@ -62,7 +62,7 @@ void AddCut(const ClusterTrace& trace, const Incident& cut, LocalizedText why,
 
 // Returns the time at which the old leader's fault began.
 Micros BeginningOf(const LeaderChange& change) {
-    return std::min(change.reason.since.value_or(change.to.at),
+    return std::min(change.diagnosis.since.value_or(change.to.at),
                     change.to.at - change.leaderless.value_or(0));
 }
 
@@ -71,46 +71,50 @@ std::vector<FaultCommand> FaultCommandsOf(const ClusterTrace& trace, const LogAn
     const AnalysisReporter reporter(trace, true);
     const Micros timeout = trace.election_timeout;
     std::vector<FaultCommand> faults;
-    for (Incident one : analysis.incidents) {
+    for (Incident incident : analysis.incidents) {
         const auto next =
-            std::ranges::lower_bound(analysis.changes, one.from, {},
+            std::ranges::lower_bound(analysis.changes, incident.from, {},
                                      [](const LeaderChange& change) { return change.to.at; });
         const LeaderChange* const change = next == analysis.changes.end() ? nullptr : &*next;
-        const std::string server = raft::PrintServer(one.server);
-        const LocalizedText why = reporter.Describe(one);
-        const LocalizedText guess = FormatText(
+        const std::string server = raft::PrintServer(incident.server);
+        const LocalizedText why = reporter.Describe(incident);
+        const LocalizedText assumption = FormatText(
             _("{sentence} A partition stands in for the unknown cause."), {{"sentence", why}});
-        if (one.kind == Kind::kDown && change != nullptr &&
-            change->reason.cause == ChangeCause::kAllRestarted) {
-            one.from = std::min(one.from, BeginningOf(*change));
-        } else if (one.kind == Kind::kDown && change != nullptr && change->from == one.server) {
-            const bool hands_over = change->reason.cause == ChangeCause::kTransferredToStop;
-            one.from =
-                hands_over ? change->to.at + timeout / 4 : std::min(one.from, BeginningOf(*change));
+        if (incident.kind == Kind::kDown && change != nullptr &&
+            change->diagnosis.cause == ChangeCause::kAllRestarted) {
+            incident.from = std::min(incident.from, BeginningOf(*change));
+        } else if (incident.kind == Kind::kDown && change != nullptr &&
+                   change->from == incident.server) {
+            const bool transfers = change->diagnosis.cause == ChangeCause::kTransferredToStop;
+            incident.from = transfers ? change->to.at + timeout / 4
+                                      : std::min(incident.from, BeginningOf(*change));
         }
-        if (one.kind == Kind::kDown || one.kind == Kind::kStall) {
-            faults.push_back(
-                {one.from, (one.kind == Kind::kDown ? "crash " : "pause ") + server, why});
-            if (one.until)
-                faults.push_back({std::max(*one.until, one.from),
-                                  (one.kind == Kind::kDown ? "restart " : "resume ") + server});
+        if (incident.kind == Kind::kDown || incident.kind == Kind::kStall) {
+            faults.push_back({incident.from,
+                              (incident.kind == Kind::kDown ? "crash " : "pause ") + server, why});
+            if (incident.until)
+                faults.push_back(
+                    {std::max(*incident.until, incident.from),
+                     (incident.kind == Kind::kDown ? "restart " : "resume ") + server});
         }
-        if (one.kind == Kind::kCutOff) AddCut(trace, one, why, faults);
-        if (one.kind == Kind::kUnresponsive && change != nullptr && change->from == one.server)
-            AddCut(trace, one, guess, faults);
+        if (incident.kind == Kind::kCutOff) AddCut(trace, incident, why, faults);
+        if (incident.kind == Kind::kUnresponsive && change != nullptr &&
+            change->from == incident.server)
+            AddCut(trace, incident, assumption, faults);
         // Only this server lost the leader; the others still heard from it.
         const bool alone = change == nullptr
                                ? analysis.last && (analysis.changes.empty() ||
                                                    analysis.changes.back().to.leader != kNobody)
-                               : change->from != kNobody && one.from < BeginningOf(*change);
-        if (one.kind != Kind::kFailedElections || !alone) continue;
-        one.from -= timeout * 3 / 2;
-        one.until = change != nullptr && change->reason.other == one.server ? BeginningOf(*change)
-                                                                            : *one.until;
-        AddCut(trace, one, guess, faults);
+                               : change->from != kNobody && incident.from < BeginningOf(*change);
+        if (incident.kind != Kind::kFailedElections || !alone) continue;
+        incident.from -= timeout * 3 / 2;
+        incident.until = change != nullptr && change->diagnosis.other == incident.server
+                             ? BeginningOf(*change)
+                             : *incident.until;
+        AddCut(trace, incident, assumption, faults);
     }
     for (const LeaderChange& change : analysis.changes) {
-        const ChangeCause cause = change.reason.cause;
+        const ChangeCause cause = change.diagnosis.cause;
         if (cause < ChangeCause::kTransferred || cause > ChangeCause::kTransferredToLeave ||
             change.to.leader == kNobody)
             continue;
@@ -121,14 +125,15 @@ std::vector<FaultCommand> FaultCommandsOf(const ClusterTrace& trace, const LogAn
 }
 
 // Fixes the election timers so that the real winner is likely to win, without triggering elections
-// that no fault caused. `way` selects one assignment of timeouts to servers.
-void FavourWinner(ScriptBuilder& builder, NodeId winner, Micros way) {
+// that no fault caused. `assignment` selects one assignment of timeouts to servers.
+void FavorWinner(ScriptBuilder& builder, NodeId winner, Micros assignment) {
     const NodeOptions& options = builder.cluster.options().node;
     const auto count = static_cast<Micros>(builder.cluster.servers().size());
     const Micros step = (options.election_timeout_max - options.election_timeout_min) / count;
     for (Micros i = 0; i < count; ++i) {
         const Micros after = (i + 1 + count - Number(winner)) % count;
-        const Micros position = (way / 2 + (way % 2 == 0 ? after : count - after)) % count;
+        const Micros position =
+            (assignment / 2 + (assignment % 2 == 0 ? after : count - after)) % count;
         const Micros length = (options.election_timeout_min + position * step + step / 3) /
                               kMillisecond * kMillisecond;
         builder.Do(
@@ -144,10 +149,10 @@ void FavourWinner(ScriptBuilder& builder, NodeId winner, Micros way) {
 // leads. If there is none, leaves the timers unchanged and adds a comment.
 void AppendLeaderChange(ScriptBuilder& builder, std::span<const FaultCommand> faults, NodeId winner,
                         Micros until) {
-    std::optional<ScriptBuilder> plain;
-    for (Micros way = -1; way < 6; ++way) {
+    std::optional<ScriptBuilder> first_trial;
+    for (Micros assignment = -1; assignment < 6; ++assignment) {
         ScriptBuilder trial = builder;
-        if (way >= 0) FavourWinner(trial, winner, way);
+        if (assignment >= 0) FavorWinner(trial, winner, assignment);
         for (const FaultCommand& fault : faults) {
             trial.RunTo(fault.at);
             trial.Do(fault.command, fault.why);
@@ -157,9 +162,9 @@ void AppendLeaderChange(ScriptBuilder& builder, std::span<const FaultCommand> fa
             builder = std::move(trial);
             return;
         }
-        if (!plain) plain = std::move(trial);
+        if (!first_trial) first_trial = std::move(trial);
     }
-    builder = std::move(*plain);
+    builder = std::move(*first_trial);
     builder.text +=
         "# " +
         LocalizedText(_("Here the simulated cluster has a different leader than the real one had."))
@@ -178,7 +183,7 @@ void SetUpLike(ScriptBuilder& builder, const ClusterTrace& trace) {
     if (trace.system == &kEtcd) like = "etcd";
     like = ToLower(like);
     // Only newer releases of etcd and OVSDB hold pre-votes by default.
-    const auto asks = [](const LogEvent& one) { return one.Is(LogEventKind::kAsksPreVote); };
+    const auto asks = [](const LogEvent& event) { return event.Is(LogEventKind::kAsksPreVote); };
     const bool prevote = std::ranges::any_of(trace.log_events, asks);
     if (like == "etcd" && !prevote) like = "etcd-3.4";
     if (const auto profile = sim::FindProfile(like))
@@ -206,15 +211,15 @@ void SetUpLike(ScriptBuilder& builder, const ClusterTrace& trace) {
 
 std::string SimulationScript(const ClusterTrace& trace, const LogAnalysis& analysis,
                              Language language) {
-    constexpr std::size_t kChangesMost = 40;
+    constexpr std::size_t kChangesMax = 40;
     constexpr std::size_t kFaultCommandsMax = 100;  // Per leader change.
     const Micros timeout = trace.election_timeout;
-    const std::vector<FaultCommand> all = FaultCommandsOf(trace, analysis);
-    std::span<const FaultCommand> faults = all;
+    const std::vector<FaultCommand> all_faults = FaultCommandsOf(trace, analysis);
+    std::span<const FaultCommand> faults = all_faults;
     std::span<const LeaderChange> changes = analysis.changes;
     LeaderTerm first = analysis.before.value_or(LeaderTerm{.at = trace.log_events[0].at});
-    while (!changes.empty() && (changes.size() > kChangesMost || changes[0].from == kNobody ||
-                                changes[0].reason.cause == ChangeCause::kFirstLeader)) {
+    while (!changes.empty() && (changes.size() > kChangesMax || changes[0].from == kNobody ||
+                                changes[0].diagnosis.cause == ChangeCause::kFirstLeader)) {
         first = changes[0].to;
         changes = changes.subspan(1);
         while (!faults.empty() && faults[0].at < first.at) faults = faults.subspan(1);

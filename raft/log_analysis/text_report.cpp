@@ -139,20 +139,20 @@ ObstacleText TextOfObstacle(const ClusterTrace& trace, const LogEvent& line) {
 }
 
 // Formats a text about the candidate and the other server of an obstacle.
-LocalizedText AboutObstacle(const ClusterTrace& trace, const MsgId& words, NodeId candidate,
+LocalizedText AboutObstacle(const ClusterTrace& trace, const MsgId& wording, NodeId candidate,
                             const LogEvent& line) {
     const NodeId peer = line.server == candidate ? line.peer : line.server;
     const std::string name = peer != kNobody   ? trace[peer].name
                              : line.index != 0 ? trace.addresses[line.index - 1]
                                                : "?";
-    return FormatText(words, {{"server", trace[candidate].name}, {"peer", name}});
+    return FormatText(wording, {{"server", trace[candidate].name}, {"peer", name}});
 }
 
 // Returns the downtime in which the last leader is at the end of the logs, or null.
 const Incident* FindLastLeaderDown(const LogAnalysis& analysis) {
-    const auto down = std::ranges::find_if(analysis.incidents, [&](const Incident& one) {
-        return one.kind == Incident::Kind::kDown && !one.until && analysis.last &&
-               one.server == analysis.last->leader && one.from > analysis.last->at;
+    const auto down = std::ranges::find_if(analysis.incidents, [&](const Incident& incident) {
+        return incident.kind == Incident::Kind::kDown && !incident.until && analysis.last &&
+               incident.server == analysis.last->leader && incident.from > analysis.last->at;
     });
     return down == analysis.incidents.end() ? nullptr : &*down;
 }
@@ -169,27 +169,27 @@ MsgId AdviceOnGaps(const ClusterTrace& trace) {
 
 // Returns the last change or, if a leader may be missing before it, the end of the last known one.
 // REQUIRES: `changes` is not empty.
-const LeaderChange& ChangeToBlame(const std::vector<LeaderChange>& changes) {
-    if (changes.size() == 1 || changes.back().reason.cause != ChangeCause::kLeaderBetween)
+const LeaderChange& ChangeToExplain(const std::vector<LeaderChange>& changes) {
+    if (changes.size() == 1 || changes.back().diagnosis.cause != ChangeCause::kLeaderBetween)
         return changes.back();
     const LeaderChange& before = changes.end()[-2];
-    return before.to.leader == kNobody && before.reason.known() ? before : changes.back();
+    return before.to.leader == kNobody && before.diagnosis.known() ? before : changes.back();
 }
 
-// Ranks an incident for the summary; 0 if it is not worth mentioning there. It is `pressing` if it
+// Ranks an incident for the summary; 0 if it is not worth mentioning there. It is `is_urgent` if it
 // lasts to the end of the logs, or if they show no change of leader.
-int Severity(const Incident& incident, Outcome::State state, bool pressing) {
+int Severity(const Incident& incident, Outcome::State state, bool is_urgent) {
     using Kind = Incident::Kind;
     const LogEvent& line = *incident.evidence[0];
     if (incident.kind == Kind::kError && line.Is(LogEventKind::kError)) {
         // A working cluster may have misconfigured clients.
         return line.IsLocalError() || state != Outcome::State::kLeader ? 4 : 0;
     }
-    if (incident.kind == Kind::kLeft && line.peer == line.server) return pressing ? 4 : 0;
+    if (incident.kind == Kind::kLeft && line.peer == line.server) return is_urgent ? 4 : 0;
     if (incident.kind == Kind::kSlowDisk) return 3;
     if (incident.kind == Kind::kStall) return 2;
     const bool by_peer = line.IsConnectionError() && line.server != kNobody && incident.count > 0;
-    return by_peer && pressing ? 1 : 0;
+    return by_peer && is_urgent ? 1 : 0;
 }
 
 // Returns what to check on {old}, for a stall, a slow disk, a removal or an error that it logged.
@@ -216,31 +216,31 @@ LocalizedText TallyOfCauses(const std::vector<LeaderChange>& changes) {
     int total = 0;
     for (const LeaderChange& change : changes) {
         if (change.to.leader == kNobody) continue;
-        counts[change.reason.known() ? NamesOfCause(change.reason).cause : "unknown"] += 1;
+        counts[change.diagnosis.known() ? NamesOfCause(change.diagnosis).cause : "unknown"] += 1;
         total += 1;
     }
     if (total < 2) return {};
     std::multimap<int, std::string, std::greater<>> by_count;
-    for (const auto& [word, count] : counts) by_count.emplace(count, word);
-    std::string all;
-    for (const auto& [count, word] : by_count)
-        all += (all.empty() ? "" : ", ") + word + " " + std::to_string(count);
+    for (const auto& [cause, count] : counts) by_count.emplace(count, cause);
+    std::string tally;
+    for (const auto& [count, cause] : by_count)
+        tally += (tally.empty() ? "" : ", ") + cause + " " + std::to_string(count);
     return FormatText(_("{n} elections, by cause: {reasons}."),
-                      {{"n", total}, {"reasons", LocalizedText(all)}});
+                      {{"n", total}, {"reasons", LocalizedText(tally)}});
 }
 
 }  // namespace
 
-CauseNames NamesOfCause(const Diagnosis& reason) {
-    CauseNames names = kCauseRows[static_cast<std::size_t>(reason.cause)].names;
-    if (reason.then_ended) names.why = "process-ended";
+CauseNames NamesOfCause(const Diagnosis& diagnosis) {
+    CauseNames names = kCauseRows[static_cast<std::size_t>(diagnosis.cause)].names;
+    if (diagnosis.then_ended) names.why = "process-ended";
     return names;
 }
 
 // ---- Summary ----
 
 std::string TextReport::When(const LogEvent& line) const {
-    if (trace_.has_timestamps) return words_.Time(line.at);
+    if (trace_.has_timestamps) return reporter_.Time(line.at);
     return trace_.files[line.file] + ":" + std::to_string(line.line);
 }
 
@@ -249,15 +249,15 @@ LocalizedText TextReport::DescribeState() const {
     const LocalizedText leader =
         !last ? LocalizedText()
         : last->last_term == 0
-            ? LocalizedText(words_.Name(last->leader))
+            ? LocalizedText(reporter_.Name(last->leader))
             : FormatText(_("{server} (term {term})"),
-                         {{"server", words_.Name(last->leader)}, {"term", last->last_term}});
+                         {{"server", reporter_.Name(last->leader)}, {"term", last->last_term}});
     if (outcome_.state == Outcome::State::kLeader) {
-        const bool own =
+        const bool covered =
             trace_.logs_step_down && trace_.Covers(last->leader, trace_.ends_at, trace_.ends_at);
         return FormatText(
-            own ? _("{leader} leads at the end of its log.")
-                : _("The last known leader is {leader}; no later line contradicts that."),
+            covered ? _("{leader} leads at the end of its log.")
+                    : _("The last known leader is {leader}; no later line contradicts that."),
             {{"leader", leader}});
     }
     LocalizedText state =
@@ -269,44 +269,45 @@ LocalizedText TextReport::DescribeState() const {
         state, FormatText(_("The last leader that they name is {leader}."), {{"leader", leader}}));
 }
 
-bool TextReport::BlameCrash(Summary& summary) const {
-    for (auto one = analysis_.incidents.rbegin(); one != analysis_.incidents.rend(); ++one) {
-        if (one->kind != Incident::Kind::kCrashed) continue;
-        const auto later = lines_.Of(one->server, *one->until + 1, trace_.ends_at);
+bool TextReport::ExplainByCrash(Summary& summary) const {
+    for (auto incident = analysis_.incidents.rbegin(); incident != analysis_.incidents.rend();
+         ++incident) {
+        if (incident->kind != Incident::Kind::kCrashed) continue;
+        const auto later = events_.Of(incident->server, *incident->until + 1, trace_.ends_at);
         if (LogEventIndex::First(later, LogEventKind::kWins, LogEventKind::kSeesLeader) != nullptr)
             continue;
-        summary.cause = words_.Describe(*one);
+        summary.cause = reporter_.Describe(*incident);
         summary.next =
-            one->evidence.back()->detail != EventDetail::kLostEntries
+            incident->evidence.back()->detail != EventDetail::kLostEntries
                 ? LocalizedText(kCheckCrash)
                 : FormatText(_("{server} has lost entries that it had acknowledged. Remove it from "
                                "the cluster, and add it again with an empty data directory."),
-                             {{"server", words_.Name(one->server)}});
+                             {{"server", reporter_.Name(incident->server)}});
         return true;
     }
     return false;
 }
 
-bool TextReport::BlameCampaign(Summary& summary) const {
+bool TextReport::ExplainByCampaign(Summary& summary) const {
     const Campaign* worst = nullptr;
-    const auto rank = [](const Campaign& one) {
-        return std::pair(one.unreachable(), one.obstacles.size());
+    const auto rank = [](const Campaign& candidate) {
+        return std::pair(candidate.unreachable(), candidate.obstacles.size());
     };
     for (const LeaderlessServer& server : outcome_.leaderless) {
         const Campaign& campaign = server.campaign;
         const auto own =
-            lines_.Of(campaign.server, server.since != nullptr ? server.since->at : trace_.ends_at,
-                      trace_.ends_at);
-        const auto barred = std::ranges::find_if(own, [](const LogEvent* line) {
+            events_.Of(campaign.server, server.since != nullptr ? server.since->at : trace_.ends_at,
+                       trace_.ends_at);
+        const auto not_voter = std::ranges::find_if(own, [](const LogEvent* line) {
             return line->Is(LogEventKind::kHasNoLeader) && line->detail == EventDetail::kNotVoter;
         });
-        if (barred != own.end() && campaign.rounds == 0) {
-            const std::string name = words_.Name(campaign.server);
-            summary.cause = words_.Sentence(
+        if (not_voter != own.end() && campaign.rounds == 0) {
+            const std::string name = reporter_.Name(campaign.server);
+            summary.cause = reporter_.Sentence(
                 FormatText(
                     _("{server} does not campaign, because it is not a voter in its configuration"),
                     {{"server", name}}),
-                {*barred});
+                {*not_voter});
             summary.next = FormatText(
                 _("Check that the cluster was bootstrapped, and that {server} has joined it."),
                 {{"server", name}});
@@ -326,8 +327,8 @@ bool TextReport::BlameCampaign(Summary& summary) const {
           "{obstacles}");
     const MsgId failed = worst->rounds > 0 ? _("{server} has not won an election: {obstacles}")
                                            : _("{server} asked for votes, but {obstacles}");
-    summary.cause = words_.Sentence(
-        FormatText(too_few ? kTooFew : failed, {{"server", words_.Name(worst->server)},
+    summary.cause = reporter_.Sentence(
+        FormatText(too_few ? kTooFew : failed, {{"server", reporter_.Name(worst->server)},
                                                 {"n", std::max<std::size_t>(reachable, 1)},
                                                 {"needed", worst->votes_needed},
                                                 {"obstacles", DescribeObstacles(*worst)}}),
@@ -344,63 +345,64 @@ bool TextReport::BlameCampaign(Summary& summary) const {
     return true;
 }
 
-bool TextReport::BlameChange(Summary& summary, std::size_t groups) const {
+bool TextReport::ExplainByChange(Summary& summary, std::size_t groups) const {
     if (analysis_.changes.empty()) return false;
-    const LeaderChange& change = ChangeToBlame(analysis_.changes);
+    const LeaderChange& change = ChangeToExplain(analysis_.changes);
     const bool after_gap = &change != &analysis_.changes.back();
-    const Diagnosis& reason = change.reason;
-    const std::string time = words_.Time(change.to.at);
-    if (reason.cause == ChangeCause::kAfterStart) {
-        summary.cause = words_.Sentence(
+    const Diagnosis& diagnosis = change.diagnosis;
+    const std::string time = reporter_.Time(change.to.at);
+    if (diagnosis.cause == ChangeCause::kAfterStart) {
+        summary.cause = reporter_.Sentence(
             FormatText(groups > 1
                            ? _("{server} started at {time}, and about {length} later it led {n} "
                                "Raft groups")
                            : _("{server} started at {time}, and {length} later it won an election"),
-                       {{"server", words_.Name(change.to.leader)},
-                        {"time", When(*reason.evidence[0])},
-                        {"length", words_.Length(reason.length)},
+                       {{"server", reporter_.Name(change.to.leader)},
+                        {"time", When(*diagnosis.evidence[0])},
+                        {"length", reporter_.Length(diagnosis.length)},
                         {"n", groups}}),
-            reason.evidence);
+            diagnosis.evidence);
     } else {
-        const MsgId which =
+        const MsgId pattern =
             after_gap                                   ? _("The loss of the leader {old}")
             : time.empty()                              ? _("The last change of leader")
             : change.to.timing != ElectionTiming::kLate ? _("The last change of leader, at {time},")
             : change.to.leader != kNobody ? _("The last change of leader, at {time} or earlier,")
                                           : _("The last change of leader, at {time} or later,");
         const LocalizedText when =
-            FormatText(which, {{"time", time}, {"old", words_.Name(change.from)}});
-        summary.cause =
-            words_.Sentence(FormatText(reason.known() ? _("{change} happened because {why}")
-                                                      : _("{change} has no known cause: {why}"),
-                                       {{"change", when}, {"why", words_.DescribeCause(change)}}),
-                            reason.evidence);
+            FormatText(pattern, {{"time", time}, {"old", reporter_.Name(change.from)}});
+        summary.cause = reporter_.Sentence(
+            FormatText(diagnosis.known() ? _("{change} happened because {why}")
+                                         : _("{change} has no known cause: {why}"),
+                       {{"change", when}, {"why", reporter_.DescribeCause(change)}}),
+            diagnosis.evidence);
     }
-    const MsgId advice = reason.cause == ChangeCause::kLeaderBetween
+    const MsgId advice = diagnosis.cause == ChangeCause::kLeaderBetween
                              ? AdviceOnGaps(trace_)
-                             : kCauseRows[static_cast<std::size_t>(reason.cause)].advice;
+                             : kCauseRows[static_cast<std::size_t>(diagnosis.cause)].advice;
     if (!advice.empty() &&
-        (change.to.proof == nullptr || change.to.proof->voters != 1 || reason.known()))
-        summary.next = FormatText(advice, {{"old", words_.Name(change.from)},
-                                           {"other", words_.NameOrDescribe(reason.other)}});
+        (change.to.proof == nullptr || change.to.proof->voters != 1 || diagnosis.known()))
+        summary.next = FormatText(advice, {{"old", reporter_.Name(change.from)},
+                                           {"other", reporter_.NameOrDescribe(diagnosis.other)}});
     return true;
 }
 
 void TextReport::MentionIncident(Summary& summary, bool explained) const {
-    const auto rank = [&](const Incident& one) {
-        const bool pressing = analysis_.changes.empty() ||
-                              one.until.value_or(one.from) >= trace_.ends_at - 6 * kSecond;
-        return std::pair(Severity(one, outcome_.state, pressing), one.longest);
+    const auto rank = [&](const Incident& incident) {
+        const bool is_urgent =
+            analysis_.changes.empty() ||
+            incident.until.value_or(incident.from) >= trace_.ends_at - 6 * kSecond;
+        return std::pair(Severity(incident, outcome_.state, is_urgent), incident.longest);
     };
     const Micros recent =
         (analysis_.changes.empty() ? trace_.ends_at : analysis_.changes.back().to.at) -
         600 * kSecond;
     const Incident* worst = nullptr;
-    for (const Incident& one : analysis_.incidents) {
-        const bool urgent = one.kind == Incident::Kind::kError && *one.until >= recent &&
-                            one.evidence[0]->IsLocalError();
-        if (rank(one).first == 0 || (explained && !urgent)) continue;
-        if (worst == nullptr || rank(one) >= rank(*worst)) worst = &one;
+    for (const Incident& incident : analysis_.incidents) {
+        const bool urgent = incident.kind == Incident::Kind::kError && *incident.until >= recent &&
+                            incident.evidence[0]->IsLocalError();
+        if (rank(incident).first == 0 || (explained && !urgent)) continue;
+        if (worst == nullptr || rank(incident) >= rank(*worst)) worst = &incident;
     }
     if (worst == nullptr) return;
     const bool remote =
@@ -408,39 +410,40 @@ void TextReport::MentionIncident(Summary& summary, bool explained) const {
     const LogEvent& line = *worst->evidence[0];
     const LocalizedText advice =
         remote ? AboutObstacle(trace_, TextOfObstacle(trace_, line).advice, line.server, line)
-               : FormatText(AdviceOnIncident(*worst), {{"old", words_.Name(worst->server)}});
-    summary.cause = FollowedBy(summary.cause, words_.Describe(*worst));
+               : FormatText(AdviceOnIncident(*worst), {{"old", reporter_.Name(worst->server)}});
+    summary.cause = FollowedBy(summary.cause, reporter_.Describe(*worst));
     summary.next = FollowedBy(advice, summary.next);
 }
 
-bool TextReport::Blame(Summary& summary, std::size_t groups) const {
+bool TextReport::FindLikelyCause(Summary& summary, std::size_t groups) const {
     if (outcome_.state != Outcome::State::kLeader &&
-        (BlameCrash(summary) || BlameCampaign(summary)))
+        (ExplainByCrash(summary) || ExplainByCampaign(summary)))
         return true;
     const bool has_successor =
         analysis_.changes.empty() || analysis_.changes.back().to.leader != kNobody;
     const Incident* const down = FindLastLeaderDown(analysis_);
     if (outcome_.state != Outcome::State::kLeader && has_successor && down != nullptr) {
-        summary.cause = words_.Describe(*down);
-        summary.next = FormatText(kCheckExit, {{"old", words_.Name(down->server)}});
+        summary.cause = reporter_.Describe(*down);
+        summary.next = FormatText(kCheckExit, {{"old", reporter_.Name(down->server)}});
         return true;
     }
-    if (BlameChange(summary, groups)) return ChangeToBlame(analysis_.changes).reason.known();
-    return BlameCrash(summary) || BlameCampaign(summary);
+    if (ExplainByChange(summary, groups))
+        return ChangeToExplain(analysis_.changes).diagnosis.known();
+    return ExplainByCrash(summary) || ExplainByCampaign(summary);
 }
 
 Summary TextReport::Summarize(std::size_t groups) const {
     Summary summary{DescribeState()};
     if (trace_.system == &kJsonlFormat) return summary;
-    const bool explained = Blame(summary, groups);
+    const bool explained = FindLikelyCause(summary, groups);
     if (summary.cause.empty() && !outcome_.leaderless.empty()) {
         summary.cause = _("These lines do not prove why no leader is elected.");
         summary.next = AdviceOnGaps(trace_);
     } else if (summary.cause.empty()) {
-        const bool tried = std::ranges::any_of(trace_.log_events, [](const LogEvent& one) {
+        const bool tried = std::ranges::any_of(trace_.log_events, [](const LogEvent& event) {
             using enum LogEventKind;
-            return one.Is(kTimesOut, kAsksPreVote, kCampaigns, kVotes, kRejectsVote, kKeepsLeader,
-                          kHasNoLeader);
+            return event.Is(kTimesOut, kAsksPreVote, kCampaigns, kVotes, kRejectsVote, kKeepsLeader,
+                            kHasNoLeader);
         });
         summary.cause = tried ? _("These logs show only part of an election.")
                               : _("These logs show no election.");
@@ -452,29 +455,30 @@ Summary TextReport::Summarize(std::size_t groups) const {
 // ---- Campaigns ----
 
 LocalizedText TextReport::DescribeObstacles(const Campaign& campaign) const {
-    LocalizedText all;
+    LocalizedText clauses;
     for (const LogEvent* line : campaign.obstacles) {
-        const LocalizedText one =
+        const LocalizedText clause =
             AboutObstacle(trace_, TextOfObstacle(trace_, *line).clause, campaign.server, *line);
-        all = all.empty() ? one
-                          : FormatText(_("{first}; {second}"), {{"first", all}, {"second", one}});
+        clauses = clauses.empty() ? clause
+                                  : FormatText(_("{first}; {second}"),
+                                               {{"first", clauses}, {"second", clause}});
     }
-    return all;
+    return clauses;
 }
 
 LocalizedText TextReport::Describe(const LeaderlessServer& server) const {
     const Campaign& campaign = server.campaign;
-    const std::string name = words_.Name(campaign.server);
+    const std::string name = reporter_.Name(campaign.server);
     LocalizedText text =
         server.since == nullptr
-            ? words_.Sentence(FormatText(_("{server} asked for votes"), {{"server", name}}), {})
-            : words_.Sentence(
+            ? reporter_.Sentence(FormatText(_("{server} asked for votes"), {{"server", name}}), {})
+            : reporter_.Sentence(
                   FormatText(server.lost == kNobody
                                  ? _("{server} has had no leader since {time} or earlier")
                                  : _("{server} lost its leader {old} at {time}, and no later line "
                                      "shows a new one"),
                              {{"server", name},
-                              {"old", words_.Name(server.lost)},
+                              {"old", reporter_.Name(server.lost)},
                               {"time", When(*server.since)}}),
                   {server.since});
     if (campaign.rounds > 0) {
@@ -496,21 +500,21 @@ LocalizedText TextReport::Describe(const LeaderlessServer& server) const {
             FollowedBy(text, FormatText(_("It needs {n} votes."), {{"n", campaign.votes_needed}}));
     if (campaign.obstacles.empty()) return text;
     return FollowedBy(text,
-                      words_.Sentence(FormatText(_("Obstacles: {obstacles}"),
-                                                 {{"obstacles", DescribeObstacles(campaign)}}),
-                                      campaign.obstacles));
+                      reporter_.Sentence(FormatText(_("Obstacles: {obstacles}"),
+                                                    {{"obstacles", DescribeObstacles(campaign)}}),
+                                         campaign.obstacles));
 }
 
 LocalizedText TextReport::Describe(const Incident& incident) const {
-    LocalizedText text = words_.Describe(incident);
+    LocalizedText text = reporter_.Describe(incident);
     if (incident.kind != Incident::Kind::kFailedElections) return text;
-    const Campaign campaign = ReviewCampaign(trace_, lines_, incident.server, incident.from,
+    const Campaign campaign = ReviewCampaign(trace_, events_, incident.server, incident.from,
                                              *incident.until + trace_.election_timeout / 2);
     if (campaign.obstacles.empty()) return text;
     return FollowedBy(text,
-                      words_.Sentence(FormatText(_("At that time: {obstacles}"),
-                                                 {{"obstacles", DescribeObstacles(campaign)}}),
-                                      campaign.obstacles));
+                      reporter_.Sentence(FormatText(_("At that time: {obstacles}"),
+                                                    {{"obstacles", DescribeObstacles(campaign)}}),
+                                         campaign.obstacles));
 }
 
 // ---- Layout ----
@@ -518,52 +522,52 @@ LocalizedText TextReport::Describe(const Incident& incident) const {
 LocalizedText TextReport::DescribeServer(NodeId id) const {
     const TraceServer& server = trace_[id];
     const ClockOffset& clock = server.clock;
-    std::string who = server.name;
-    for (const std::string& name : server.other_names) who += " = " + name;
+    std::string description = server.name;
+    for (const std::string& name : server.other_names) description += " = " + name;
     if (server.files.empty())
         return FormatText(_("{who}: no log was identified as its own"),
-                          {{"who", LocalizedText(who)}});
+                          {{"who", LocalizedText(description)}});
     for (const std::uint32_t file : server.files)
-        who += (file == server.files[0] ? ": " : ", ") + trace_.files[file];
-    if (trace_.reference == kNobody) return LocalizedText(who);
-    const MsgId how = id == trace_.reference ? _("{who}; all times are as in its log")
-                      : clock.basis == ClockOffset::Basis::kUnknown && clock.ahead == 0
-                          ? _("{who}; no line shows whether its clock is right")
-                      : clock.ahead == 0 ? _("{who}; its clock agrees ({sure})")
-                      : clock.ahead > 0  ? _("{who}; its clock is {by} s ahead ({sure})")
-                                         : _("{who}; its clock is {by} s behind ({sure})");
-    const MsgId sure = clock.basis == ClockOffset::Basis::kProved ? _("proven to within {doubt}")
-                       : clock.basis == ClockOffset::Basis::kEstimated
-                           ? _("estimated to within {doubt}")
-                           : _("uncertain");
+        description += (file == server.files[0] ? ": " : ", ") + trace_.files[file];
+    if (trace_.reference == kNobody) return LocalizedText(description);
+    const MsgId pattern = id == trace_.reference ? _("{who}; all times are as in its log")
+                          : clock.basis == ClockOffset::Basis::kUnknown && clock.ahead == 0
+                              ? _("{who}; no line shows whether its clock is right")
+                          : clock.ahead == 0 ? _("{who}; its clock agrees ({sure})")
+                          : clock.ahead > 0  ? _("{who}; its clock is {by} s ahead ({sure})")
+                                             : _("{who}; its clock is {by} s behind ({sure})");
+    const MsgId certainty =
+        clock.basis == ClockOffset::Basis::kProved      ? _("proven to within {doubt}")
+        : clock.basis == ClockOffset::Basis::kEstimated ? _("estimated to within {doubt}")
+                                                        : _("uncertain");
     return FormatText(
-        how,
-        {{"who", LocalizedText(who)},
+        pattern,
+        {{"who", LocalizedText(description)},
          {"by", SecondsText(std::abs(clock.ahead), 3)},
-         {"sure",
-          FormatText(sure, {{"doubt", words_.Length(clock.uncertainty + kMillisecond - 1)}})}});
+         {"sure", FormatText(certainty, {{"doubt", reporter_.Length(clock.uncertainty +
+                                                                    kMillisecond - 1)}})}});
 }
 
 std::string TextReport::Timeline(Language language) const {
     const auto line = [&](const LocalizedText& phrase) { return phrase.In(language) + "\n"; };
-    const std::string first_day = words_.Date(trace_.log_events[0].at);
+    const std::string first_day = reporter_.Date(trace_.log_events[0].at);
     std::string day = first_day;
     const auto row = [&](Micros at, const LocalizedText& what) {
         if (!trace_.has_timestamps) return "  " + line(what);
-        const std::string its = words_.Date(at);
-        const bool dated = trace_.system != &kJsonlFormat && std::exchange(day, its) != its;
-        return (dated ? "  " + its + "\n" : "") + "  " + words_.Time(at) + "  " + line(what);
+        const std::string date = reporter_.Date(at);
+        const bool dated = trace_.system != &kJsonlFormat && std::exchange(day, date) != date;
+        return (dated ? "  " + date + "\n" : "") + "  " + reporter_.Time(at) + "  " + line(what);
     };
     std::string text;
     if (analysis_.before || !analysis_.changes.empty()) text += "\n" + line(_("Leaders:"));
     if (analysis_.before) {
-        text += "  " + line(words_.Sentence(
+        text += "  " + line(reporter_.Sentence(
                            FormatText(_("The first leader that the logs name is {server}"),
-                                      {{"server", words_.Name(analysis_.before->leader)}}),
+                                      {{"server", reporter_.Name(analysis_.before->leader)}}),
                            {analysis_.before->proof}));
     }
     for (const LeaderChange& change : analysis_.changes)
-        text += row(change.to.at, words_.Describe(change));
+        text += row(change.to.at, reporter_.Describe(change));
     std::string others;
     for (const Incident& incident : analysis_.incidents) {
         // These repeat a slow disk or the cause of a change, for the replay.
@@ -576,22 +580,22 @@ std::string TextReport::Timeline(Language language) const {
     return others.empty() ? text : text + "\n" + line(_("Other events:")) + others;
 }
 
-std::string TextReport::Text(Language language, std::span<const std::string> alike) const {
+std::string TextReport::Text(Language language, std::span<const std::string> similar_groups) const {
     constexpr std::size_t kGroupsNamed = 5;
     const auto line = [&](const LocalizedText& phrase) { return phrase.In(language) + "\n"; };
-    const auto part = [&](const MsgId& words, const LocalizedText& what) {
-        return what.empty() ? "" : line(FormatText(words, {{"what", what}}));
+    const auto part = [&](const MsgId& wording, const LocalizedText& what) {
+        return what.empty() ? "" : line(FormatText(wording, {{"what", what}}));
     };
-    std::string text = line(words_.Title());
+    std::string text = line(reporter_.Title());
     std::string names;
-    for (std::size_t i = 0; i < std::min(alike.size(), kGroupsNamed + 1); ++i)
-        names += (i == 0 ? "" : ", ") + (i == kGroupsNamed ? "..." : alike[i]);
-    if (!alike.empty()) {
+    for (std::size_t i = 0; i < std::min(similar_groups.size(), kGroupsNamed + 1); ++i)
+        names += (i == 0 ? "" : ", ") + (i == kGroupsNamed ? "..." : similar_groups[i]);
+    if (!similar_groups.empty()) {
         text += line(FormatText(_("Groups with the same leaders at about the same times, each with "
                                   "its own terms ({n}): {groups}"),
-                                {{"n", alike.size()}, {"groups", LocalizedText(names)}}));
+                                {{"n", similar_groups.size()}, {"groups", LocalizedText(names)}}));
     }
-    const Summary summary = Summarize(alike.size() + 1);
+    const Summary summary = Summarize(similar_groups.size() + 1);
     text += "\n" + part(_("At the end: {what}"), summary.state) +
             part(_("Likely cause: {what}"), summary.cause) +
             part(_("Check next: {what}"), summary.next) +
@@ -616,7 +620,7 @@ std::string TextReport::WithNames(std::string_view text) const {
         const auto number =
             static_cast<std::uint32_t>(text[0] == 'S' ? TakeDigits(rest, 2).value_or(0) : 0);
         const bool server = number >= 1 && number <= trace_.servers.size();
-        named += server ? words_.Name(NodeId{number}) : std::string(1, text[0]);
+        named += server ? reporter_.Name(NodeId{number}) : std::string(1, text[0]);
         text = server ? rest : text.substr(1);
     }
     return named;
@@ -626,12 +630,12 @@ std::string TextReport::Verdict(std::span<const TraceViolation> trace_violations
                                 Language language) const {
     if (trace_violations.empty() && !trace_.run) return {};
     std::string text = "\n";
-    for (const TraceViolation& found_violation : trace_violations) {
-        const LocalizedText what = FormatText(
-            _("{property} is violated: {detail}"),
-            {{"property", NamesOf(found_violation.violation.property)},
-             {"detail", LocalizedText(WithNames(found_violation.violation.detail.In(language)))}});
-        text += words_.Sentence(what, {found_violation.line}).In(language) + "\n";
+    for (const TraceViolation& found : trace_violations) {
+        const LocalizedText what =
+            FormatText(_("{property} is violated: {detail}"),
+                       {{"property", NamesOf(found.violation.property)},
+                        {"detail", LocalizedText(WithNames(found.violation.detail.In(language)))}});
+        text += reporter_.Sentence(what, {found.line}).In(language) + "\n";
     }
     const auto line = [&](const LocalizedText& phrase) { return phrase.In(language) + "\n"; };
     if (!trace_.run) {

@@ -19,7 +19,7 @@ struct CauseNames {
     const char* cause = nullptr;  // The finer cause, such as "slow-disk", or why it is unknown.
 };
 // If the old leader's process also ended afterwards, `why` is "process-ended".
-[[nodiscard]] CauseNames NamesOfCause(const Diagnosis& reason);
+[[nodiscard]] CauseNames NamesOfCause(const Diagnosis& diagnosis);
 
 // Each part consists of complete sentences, or is empty if there is nothing to say.
 struct Summary {
@@ -33,7 +33,7 @@ class TextReport {
   public:
     // REQUIRES: the trace has at least one event.
     TextReport(const ClusterTrace& trace, const LogAnalysis& analysis, const Outcome& outcome)
-        : trace_(trace), analysis_(analysis), outcome_(outcome), words_(trace), lines_(trace) {}
+        : trace_(trace), analysis_(analysis), outcome_(outcome), reporter_(trace), events_(trace) {}
 
     // `groups` is the number of Raft groups that this report stands for.
     [[nodiscard]] Summary Summarize(std::size_t groups = 1) const;
@@ -42,9 +42,10 @@ class TextReport {
     // As `AnalysisReporter` does, and for failed elections also says why they failed.
     [[nodiscard]] LocalizedText Describe(const Incident& incident) const;
 
-    // Returns the multi-line report. `alike` names other Raft groups with the same history.
+    // Returns the multi-line report. `similar_groups` names other Raft groups with the same
+    // history.
     [[nodiscard]] std::string Text(Language language,
-                                   std::span<const std::string> alike = {}) const;
+                                   std::span<const std::string> similar_groups = {}) const;
     // Returns the safety section of the report. It is empty for a real system without violations.
     [[nodiscard]] std::string Verdict(std::span<const TraceViolation> trace_violations,
                                       Language language) const;
@@ -52,11 +53,11 @@ class TextReport {
   private:
     [[nodiscard]] LocalizedText DescribeState() const;
     // Each returns false if it has no cause to offer, and otherwise sets `cause` and `next`.
-    bool BlameCrash(Summary& summary) const;
-    bool BlameCampaign(Summary& summary) const;
-    bool BlameChange(Summary& summary, std::size_t groups) const;
+    bool ExplainByCrash(Summary& summary) const;
+    bool ExplainByCampaign(Summary& summary) const;
+    bool ExplainByChange(Summary& summary, std::size_t groups) const;
     // Tries the three in the order that fits the outcome. Returns whether the cause is known.
-    bool Blame(Summary& summary, std::size_t groups) const;
+    bool FindLikelyCause(Summary& summary, std::size_t groups) const;
     // Adds the worst error, slow disk, stall or unreachable peer, without claiming that it is a
     // cause. If the cause is `explained`, adds only a recent full disk or unusable address.
     void MentionIncident(Summary& summary, bool explained) const;
@@ -72,8 +73,8 @@ class TextReport {
     const ClusterTrace& trace_;
     const LogAnalysis& analysis_;
     const Outcome& outcome_;
-    const AnalysisReporter words_;
-    const LogEventIndex lines_;
+    const AnalysisReporter reporter_;
+    const LogEventIndex events_;
 };
 
 }  // namespace raft::log_analysis

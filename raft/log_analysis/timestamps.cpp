@@ -105,8 +105,8 @@ std::optional<LogTimestamp> FindUnixTimestamp(std::string_view line) {
 // Returns the start of the most recent such day that is not after `now`.
 Micros MidnightOfRecent(std::int64_t month, std::int64_t day, Micros now) {
     const Micros latest = now + 2 * kOneDay;  // Allows for any time zone.
-    const bool to_come = MidnightOf(YearOf(latest), month, day) > latest;
-    return MidnightOf(YearOf(latest) - (to_come ? 1 : 0), month, day);
+    const bool in_future = MidnightOf(YearOf(latest), month, day) > latest;
+    return MidnightOf(YearOf(latest) - (in_future ? 1 : 0), month, day);
 }
 
 // glog: "I1223 05:49:51.210000"
@@ -170,64 +170,65 @@ std::optional<PartsPerMillion> TakeDecimal(std::string_view& text) {
     if (!whole) return std::nullopt;
     PartsPerMillion number = *whole * kRatioOne;
     if (!TakeChar(text, '.')) return number;
-    for (PartsPerMillion worth = kRatioOne / 10; const auto digit = TakeDigits(text, 1);
-         worth /= 10) {
-        number += *digit * worth;
+    for (PartsPerMillion place_value = kRatioOne / 10; const auto digit = TakeDigits(text, 1);
+         place_value /= 10) {
+        number += *digit * place_value;
     }
     return number;
 }
 
 LinePrefix ParseLinePrefix(std::string_view line, Micros now) {
-    LinePrefix head;
+    LinePrefix parsed;
     if (line.starts_with('{')) {
-        head.timestamp = FindUnixTimestamp(line);
-        if (!head.timestamp) head.timestamp = SkipToTimestamp(line);
-        return head;
+        parsed.timestamp = FindUnixTimestamp(line);
+        if (!parsed.timestamp) parsed.timestamp = SkipToTimestamp(line);
+        return parsed;
     }
-    head.host = ContainerOf(line.substr(0, 100));
+    parsed.host = ContainerOf(line.substr(0, 100));
     // Log viewers put their columns between bars.
     line.remove_prefix(std::min(line.find_first_not_of(" |"), line.size()));
-    head.timestamp = TakeSyslogTimestamp(line, now);
-    if (!head.timestamp) head.timestamp = ParseGlogTimestamp(line, now);
-    head.year_assumed = head.timestamp.has_value();
+    parsed.timestamp = TakeSyslogTimestamp(line, now);
+    if (!parsed.timestamp) parsed.timestamp = ParseGlogTimestamp(line, now);
+    parsed.year_assumed = parsed.timestamp.has_value();
     std::string_view prefix;
-    if (!head.timestamp) head.timestamp = SkipToTimestamp(line, &prefix);
-    if (!head.timestamp) return head;
-    if (head.host.empty() && !prefix.empty()) head.host = SourceIn(prefix);
+    if (!parsed.timestamp) parsed.timestamp = SkipToTimestamp(line, &prefix);
+    if (!parsed.timestamp) return parsed;
+    if (parsed.host.empty() && !prefix.empty()) parsed.host = SourceIn(prefix);
     const std::string_view rest = line;
     const std::string_view host = TakeUpToSpace(line);
     const std::string_view program = TakeUpToSpace(line);
     const bool is_syslog = program.ends_with("]:") && !program.starts_with('[');
     if (is_syslog) {
-        head.host = host.substr(0, 100);
-        head.program = program.substr(0, program.find('['));
-    } else if (head.year_assumed && (host.ends_with(':') || program.ends_with(':'))) {
+        parsed.host = host.substr(0, 100);
+        parsed.program = program.substr(0, program.find('['));
+    } else if (parsed.year_assumed && (host.ends_with(':') || program.ends_with(':'))) {
         line = rest;  // The process id, and perhaps the host, is left out.
     } else {
-        return head;
+        return parsed;
     }
-    const auto own = SkipToTimestamp(line);
-    if (own && head.year_assumed) {
-        const Micros days = (own->at - head.timestamp->at) / kOneDay;
-        const Micros error =
-            MidnightOf(YearOf(own->at), 3, 1) - MidnightOf(YearOf(head.timestamp->at), 3, 1);
-        const Micros local = own->at + own->zone;
+    const auto program_timestamp = SkipToTimestamp(line);
+    if (program_timestamp && parsed.year_assumed) {
+        const Micros days = (program_timestamp->at - parsed.timestamp->at) / kOneDay;
+        const Micros error = MidnightOf(YearOf(program_timestamp->at), 3, 1) -
+                             MidnightOf(YearOf(parsed.timestamp->at), 3, 1);
+        const Micros local = program_timestamp->at + program_timestamp->zone;
         // Before March, the leap days between the two years are those of the years before.
-        const Micros winter =
-            MidnightOf(YearOf(own->at), 1, 1) - MidnightOf(YearOf(head.timestamp->at), 1, 1);
-        head.year_error = std::abs(days) < 300                      ? 0
-                          : local < MidnightOf(YearOf(local), 3, 1) ? winter
-                                                                    : error;
+        const Micros error_before_march = MidnightOf(YearOf(program_timestamp->at), 1, 1) -
+                                          MidnightOf(YearOf(parsed.timestamp->at), 1, 1);
+        parsed.year_error = std::abs(days) < 300                      ? 0
+                            : local < MidnightOf(YearOf(local), 3, 1) ? error_before_march
+                                                                      : error;
     }
     // The program's own timestamp is more precise, but may be in another zone or absent on other
     // lines, so only its seconds are used.
-    if (own && !own->whole_seconds && head.timestamp->whole_seconds) {
-        const Micros end = head.timestamp->at + kSecond;
-        const Micros earlier = ((end - own->at) % kOneMinute + kOneMinute) % kOneMinute;
+    if (program_timestamp && !program_timestamp->whole_seconds && parsed.timestamp->whole_seconds) {
+        const Micros end = parsed.timestamp->at + kSecond;
+        const Micros earlier =
+            ((end - program_timestamp->at) % kOneMinute + kOneMinute) % kOneMinute;
         if (earlier < 3 * kSecond)
-            head.timestamp = LogTimestamp{end - earlier, head.timestamp->zone};
+            parsed.timestamp = LogTimestamp{end - earlier, parsed.timestamp->zone};
     }
-    return head;
+    return parsed;
 }
 
 std::string FormatTimestamp(Micros at) {

@@ -20,22 +20,23 @@ namespace {
 
 // Rotated files overlap, and collectors deliver a line twice.
 void DropCopies(std::vector<LogEvent>& log_events) {
-    const auto what = [](const LogEvent& one) {
-        return std::tie(one.at, one.event_kind, one.peer, one.term, one.length, one.voters);
+    const auto key_of = [](const LogEvent& event) {
+        return std::tie(event.at, event.event_kind, event.peer, event.term, event.length,
+                        event.voters);
     };
-    std::vector<LogEvent> once;
+    std::vector<LogEvent> unique;
     for (const LogEvent& log_event : log_events) {
-        auto before = once.rbegin();
+        auto before = unique.rbegin();
         const auto near = [&] {
-            return before != once.rend() && before->at == log_event.at &&
-                   before - once.rbegin() < 60;
+            return before != unique.rend() && before->at == log_event.at &&
+                   before - unique.rbegin() < 60;
         };
-        while (near() && what(*before) != what(log_event)) ++before;
+        while (near() && key_of(*before) != key_of(log_event)) ++before;
         const bool copy = near() && (!log_event.whole_seconds || before->file != log_event.file ||
                                      before->line + 1 == log_event.line);
-        if (!copy) once.push_back(log_event);
+        if (!copy) unique.push_back(log_event);
     }
-    log_events = std::move(once);
+    log_events = std::move(unique);
 }
 
 // Several lines announce one start or one crash. Keeps the first.
@@ -43,23 +44,23 @@ void MergeStartsAndCrashes(std::vector<LogEvent>& log_events) {
     using enum LogEventKind;
     std::vector<LogEvent> merged;
     std::optional<Micros> starting_until;
-    for (const LogEvent& one : log_events) {
-        if (one.Is(kCrashes) && !merged.empty() && merged.back().Is(kCrashes) &&
-            one.at - merged.back().at <= kSecond) {
-            merged.back().detail = std::max(merged.back().detail, one.detail);
+    for (const LogEvent& event : log_events) {
+        if (event.Is(kCrashes) && !merged.empty() && merged.back().Is(kCrashes) &&
+            event.at - merged.back().at <= kSecond) {
+            merged.back().detail = std::max(merged.back().detail, event.detail);
             continue;
         }
-        if (one.Is(kStarts)) {
-            const bool launch = one.detail == EventDetail::kLaunch;
-            const bool same = !launch && starting_until && one.at <= *starting_until;
+        if (event.Is(kStarts)) {
+            const bool launch = event.detail == EventDetail::kLaunch;
+            const bool same = !launch && starting_until && event.at <= *starting_until;
             // Loading a large database takes minutes.
-            starting_until = one.at + (launch ? 600 : 15) * kSecond;
+            starting_until = event.at + (launch ? 600 : 15) * kSecond;
             if (same) continue;
-        } else if (one.Is(kStops, kCrashes) ||
-                   (IsAboutElection(one.event_kind) && !one.Is(kFollows))) {
+        } else if (event.Is(kStops, kCrashes) ||
+                   (IsAboutElection(event.event_kind) && !event.Is(kFollows))) {
             starting_until.reset();
         }
-        merged.push_back(one);
+        merged.push_back(event);
     }
     log_events = std::move(merged);
 }
@@ -69,18 +70,19 @@ void MarkReplayedChanges(std::vector<LogEvent>& log_events) {
     using enum LogEventKind;
     Micros replays_until = kDistantPast;
     LogEvent* previous = nullptr;
-    for (LogEvent& one : log_events) {
-        if (one.Is(kStarts)) replays_until = one.at + 60 * kSecond;
-        if (one.Is(kSeesLeader, kWins))
-            replays_until = std::min(replays_until, one.at + 2 * kSecond);
-        if (!one.Is(kAdds, kRemoves)) continue;
-        const bool burst = previous != nullptr && previous->peer != one.peer &&
-                           one.at - previous->at < kSecond / 2;
+    for (LogEvent& event : log_events) {
+        if (event.Is(kStarts)) replays_until = event.at + 60 * kSecond;
+        if (event.Is(kSeesLeader, kWins))
+            replays_until = std::min(replays_until, event.at + 2 * kSecond);
+        if (!event.Is(kAdds, kRemoves)) continue;
+        const bool burst = previous != nullptr && previous->peer != event.peer &&
+                           event.at - previous->at < kSecond / 2;
         if (burst) previous->detail = EventDetail::kReplayed;
         // A server does not see its own addition happen.
-        const bool own = one.Is(kAdds) && one.peer == one.server;
-        if (burst || own || one.at <= replays_until) one.detail = EventDetail::kReplayed;
-        previous = &one;
+        const bool adds_itself = event.Is(kAdds) && event.peer == event.server;
+        if (burst || adds_itself || event.at <= replays_until)
+            event.detail = EventDetail::kReplayed;
+        previous = &event;
     }
 }
 
@@ -88,41 +90,44 @@ void MarkReplayedChanges(std::vector<LogEvent>& log_events) {
 void SpreadVoters(std::vector<LogEvent>& log_events) {
     using enum LogEventKind;
     std::uint8_t voters = 0;
-    LogEvent* asking = nullptr;  // The quorum may be logged right after a candidacy or an answer.
+    LogEvent* candidacy =
+        nullptr;                 // The quorum may be logged right after a candidacy or an answer.
     bool just_reported = false;  // etcd logs the new configuration before the change.
-    for (LogEvent& one : log_events) {
-        if (one.Is(kReportsVoters) || one.voters != 0) voters = one.voters;
-        if (one.Is(kAdds, kRemoves) && !just_reported) voters = 0;
-        just_reported = one.Is(kReportsVoters);
-        one.voters = voters;
-        if (just_reported && voters != 0 && asking != nullptr) asking->voters = voters;
-        asking = one.Is(kVoteDenied, kAsksPreVote, kCampaigns) ? &one : nullptr;
+    for (LogEvent& event : log_events) {
+        if (event.Is(kReportsVoters) || event.voters != 0) voters = event.voters;
+        if (event.Is(kAdds, kRemoves) && !just_reported) voters = 0;
+        just_reported = event.Is(kReportsVoters);
+        event.voters = voters;
+        if (just_reported && voters != 0 && candidacy != nullptr) candidacy->voters = voters;
+        candidacy = event.Is(kVoteDenied, kAsksPreVote, kCampaigns) ? &event : nullptr;
     }
     std::erase_if(log_events,
-                  [](const LogEvent& one) { return one.Is(kReportsVoters, kAsksVote); });
+                  [](const LogEvent& event) { return event.Is(kReportsVoters, kAsksVote); });
 }
 
 // Uses the logged setting or, failing that, the timeouts that expired. One long timeout proves
 // nothing, since the server may have stalled.
 void FindElectionTimeout(std::vector<std::vector<LogEvent>>& by_server, ClusterTrace& trace) {
-    Micros set = 0;
+    Micros timeout = 0;
     std::map<Micros, int> expired;  // By their whole seconds.
     for (auto& log_events : by_server) {
-        for (const LogEvent& one : log_events) {
-            if (one.length < 10 * kMillisecond || one.length > 600 * kSecond) continue;
-            if (one.Is(LogEventKind::kReportsTimeout)) set = std::max(set, one.length);
-            if (one.Is(LogEventKind::kTimesOut))
-                expired[one.length < kSecond ? one.length : one.length / kSecond * kSecond] += 1;
+        for (const LogEvent& event : log_events) {
+            if (event.length < 10 * kMillisecond || event.length > 600 * kSecond) continue;
+            if (event.Is(LogEventKind::kReportsTimeout)) timeout = std::max(timeout, event.length);
+            if (event.Is(LogEventKind::kTimesOut))
+                expired[event.length < kSecond ? event.length : event.length / kSecond * kSecond] +=
+                    1;
         }
-        std::erase_if(log_events,
-                      [](const LogEvent& one) { return one.Is(LogEventKind::kReportsTimeout); });
+        std::erase_if(log_events, [](const LogEvent& event) {
+            return event.Is(LogEventKind::kReportsTimeout);
+        });
     }
-    if (set == 0 && !expired.empty()) {
+    if (timeout == 0 && !expired.empty()) {
         const auto [shortest, count] = *expired.begin();
-        if (count > 1 || shortest <= trace.election_timeout) set = shortest;
+        if (count > 1 || shortest <= trace.election_timeout) timeout = shortest;
     }
-    trace.timeout_logged = set > 0;
-    if (set > 0) trace.election_timeout = set;
+    trace.timeout_logged = timeout > 0;
+    if (timeout > 0) trace.election_timeout = timeout;
 }
 
 // ---- Raft groups ----
@@ -172,8 +177,8 @@ std::vector<RaftGroup> FindNamedGroups(const std::deque<LogSegment>& segments,
     const std::size_t unnamed_weight = groups[0].weight;
     groups.erase(0);
     if (groups.size() == 1) {
-        auto& all = groups.begin()->second.segments;
-        all.insert(all.end(), unnamed.begin(), unnamed.end());
+        auto& members = groups.begin()->second.segments;
+        members.insert(members.end(), unnamed.begin(), unnamed.end());
     } else if (unnamed_matters && (groups.empty() || unnamed_weight > 0)) {
         groups[0] = {.segments = unnamed, .weight = unnamed_weight};
     }
@@ -185,14 +190,16 @@ std::vector<RaftGroup> FindNamedGroups(const std::deque<LogSegment>& segments,
     return found;
 }
 
-// Appends `group` to `all`, split into clusters if its logs have no server in common. A log counts
-// as a cluster only if it names both its writer and a peer, is of a single server, or is of another
-// product than the first log.
+// Appends `group` to `groups`, split into clusters if its logs have no server in common. A log
+// counts as a cluster only if it names both its writer and a peer, is of a single server, or is of
+// another product than the first log.
 void SplitIntoClusters(const RaftGroup& group, const LoggedNames& names,
-                       std::vector<RaftGroup>& all) {
+                       std::vector<RaftGroup>& groups) {
     DisjointSets linked(names.texts.size() + group.segments.size());
     for (const auto& [one, other] : names.aliases) linked.Join(one, other);
-    const auto own = [&](std::size_t i) { return static_cast<NameId>(names.texts.size() + i); };
+    const auto id_of_segment = [&](std::size_t i) {
+        return static_cast<NameId>(names.texts.size() + i);
+    };
     const std::size_t fallback = group.segments[0]->system->products.size() - 1;
     const auto other_product = [&](const LogSegment* one) {
         return std::ranges::any_of(group.segments, [&](const LogSegment* other) {
@@ -200,27 +207,29 @@ void SplitIntoClusters(const RaftGroup& group, const LoggedNames& names,
                    std::max(one->product, other->product) < fallback;
         });
     };
-    std::vector<NameId> founders;
+    std::vector<NameId> complete_logs;
     for (std::size_t i = 0; i < group.segments.size(); ++i) {
         const LogSegment& segment = *group.segments[i];
         bool complete = false;
         for (const NamedLogEvent& named : segment.log_events) {
             if (named.group != 0 && named.group != group.name) continue;
-            if (named.self != 0) linked.Join(own(i), named.self);
-            if (NamesMember(named)) linked.Join(own(i), named.peer);
+            if (named.self != 0) linked.Join(id_of_segment(i), named.self);
+            if (NamesMember(named)) linked.Join(id_of_segment(i), named.peer);
             complete |=
                 (NamesMember(named) && named.peer != segment.self) || named.log_event.voters == 1;
         }
-        if ((complete && segment.self != 0) || other_product(&segment)) founders.push_back(own(i));
+        if ((complete && segment.self != 0) || other_product(&segment))
+            complete_logs.push_back(id_of_segment(i));
     }
     std::set<NameId> clusters;
-    for (const NameId founder : founders) clusters.insert(linked.Root(founder));
-    if (clusters.size() < 2) return all.push_back(group);
-    std::map<NameId, std::size_t> places;
+    for (const NameId founder : complete_logs) clusters.insert(linked.Root(founder));
+    if (clusters.size() < 2) return groups.push_back(group);
+    std::map<NameId, std::size_t> positions;
     for (std::size_t i = 0; i < group.segments.size(); ++i) {
-        const auto [place, added] = places.try_emplace(linked.Root(own(i)), all.size());
-        if (added) all.push_back({.name = group.name, .split = true, .weight = group.weight});
-        all[place->second].segments.push_back(group.segments[i]);
+        const auto [position, added] =
+            positions.try_emplace(linked.Root(id_of_segment(i)), groups.size());
+        if (added) groups.push_back({.name = group.name, .split = true, .weight = group.weight});
+        groups[position->second].segments.push_back(group.segments[i]);
     }
 }
 
@@ -245,8 +254,8 @@ std::vector<LogSegment> CopySegmentsOf(const RaftGroup& group, bool with_other_g
         if (!copy.log_events.empty()) copies.push_back(std::move(copy));
     }
     // Rotated files can be given in any order, and their lines can have equal timestamps.
-    std::ranges::stable_sort(copies, {}, [](const LogSegment& one) {
-        return std::pair(one.period.from, one.period.until);
+    std::ranges::stable_sort(copies, {}, [](const LogSegment& copied) {
+        return std::pair(copied.period.from, copied.period.until);
     });
     return copies;
 }

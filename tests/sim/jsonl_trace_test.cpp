@@ -288,13 +288,13 @@ TEST_CASE("JSON trace: faults and messages give each leader change its cause") {
         const ChangeCause cause = one.first;
         const std::string& text = one.second;
         const LogImport reading = Read({Healthy() + text + Of(1, 700, "'role':'leader'")});
-        const Diagnosis reason = AnalyzeTrace(reading.traces.at(0)).changes.at(1).reason;
+        const Diagnosis reason = AnalyzeTrace(reading.traces.at(0)).changes.at(1).diagnosis;
         CHECK_MESSAGE(reason.cause == cause, text);
         if (cause == kTimedOut) CHECK(reason.length == 395 * kMillisecond);
     }
     const LogImport rival =
         Read({election + Of(0, 610, "'term':1,'role':'leader'") + Of(1, 700, "'role':'leader'")});
-    CHECK(AnalyzeTrace(rival.traces.at(0)).changes.at(1).reason.cause == kRivalCandidate);
+    CHECK(AnalyzeTrace(rival.traces.at(0)).changes.at(1).diagnosis.cause == kRivalCandidate);
 }
 
 TEST_CASE("JSON trace: an endless run takes bounded memory, and its failure is still reported") {

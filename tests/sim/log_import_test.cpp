@@ -54,7 +54,7 @@ std::vector<std::string> Failover(const std::string& rest_of_aa) {
 }
 
 ChangeCause FindingOf(const std::vector<std::string>& files) {
-    return AnalyzeTrace(Read(files).traces.at(0)).changes.back().reason.cause;
+    return AnalyzeTrace(Read(files).traces.at(0)).changes.back().diagnosis.cause;
 }
 
 std::string ReportOf(const ClusterTrace& trace) {

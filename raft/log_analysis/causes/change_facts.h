@@ -13,8 +13,8 @@ namespace raft::log_analysis {
 // derives from this class. The arguments are those of `ExplainChange`, and must outlive the object.
 class ChangeFacts {
   public:
-    ChangeFacts(const ClusterTrace& trace, const LogEventIndex& lines,
-                std::span<const Incident> downs, const LeaderTerm& old, const LeaderTerm& next);
+    ChangeFacts(const ClusterTrace& trace, const LogEventIndex& events,
+                std::span<const Incident> downtimes, const LeaderTerm& old, const LeaderTerm& next);
 
   protected:
     using enum LogEventKind;
@@ -22,7 +22,9 @@ class ChangeFacts {
     [[nodiscard]] bool elected() const { return next_.leader != kNobody; }
 
     // Returns whether the time of the election is known, and not only that it happened.
-    [[nodiscard]] bool timed() const { return elected() && next_.timing != ElectionTiming::kLate; }
+    [[nodiscard]] bool election_is_timed() const {
+        return elected() && next_.timing != ElectionTiming::kLate;
+    }
 
     [[nodiscard]] std::size_t majority() const { return voters_ / 2 + 1; }
 
@@ -44,8 +46,8 @@ class ChangeFacts {
     // earlier.
     [[nodiscard]] bool LedUntil(const LogEvent& sign, Micros at) const;
 
-    // Returns whether the old leader still led when it wrote `end_`. Any etcd member logs a higher
-    // term, and a log that begins later does not show what became of the leadership before.
+    // Returns whether the old leader still led when it wrote `end_event_`. Any etcd member logs a
+    // higher term, and a log that begins later does not show what became of the leadership before.
     [[nodiscard]] bool LedUntilEnd() const;
 
     // Returns the event at which `server` began to time out on the old leader, or null if it was no
@@ -55,11 +57,11 @@ class ChangeFacts {
     [[nodiscard]] const LogEvent* EarliestTimeout() const;
 
     // Returns the follower timeout that cost the old leader its majority, or null.
-    [[nodiscard]] const LogEvent* Abandoned() const;
+    [[nodiscard]] const LogEvent* DecisiveTimeout() const;
 
     // Returns a time by which the old leader had lost its majority, or nullopt if it may never
     // have.
-    [[nodiscard]] std::optional<Micros> LostAt() const;
+    [[nodiscard]] std::optional<Micros> MajorityLostAt() const;
 
     // Returns the latest time at which the old leader can have become unreachable.
     [[nodiscard]] Micros UnheardSince() const;
@@ -71,17 +73,17 @@ class ChangeFacts {
     [[nodiscard]] const Incident* DownWithin(NodeId server, Micros from, Micros to) const;
 
     const ClusterTrace& trace_;
-    const LogEventIndex& lines_;
-    std::span<const Incident> downs_;
+    const LogEventIndex& events_;
+    std::span<const Incident> downtimes_;
     const LeaderTerm& old_;
     const LeaderTerm& next_;
-    const Micros timeout_;
+    const Micros election_timeout_;
     std::vector<NodeId> others_{};  // The other members when leadership was lost.
     std::size_t voters_ = 0;
-    Micros uncertainty_ = 0;         // When comparing two servers' timestamps.
-    const LogEvent* end_ = nullptr;  // See `EndOfLeadership`; null if not logged.
-    Micros lost_leadership_at_ = 0;  // Time of `end_` or of the election, if earlier.
-    Evidence follower_timeouts_{};   // One per server that timed out, earliest first.
+    Micros uncertainty_ = 0;               // When comparing two servers' timestamps.
+    const LogEvent* end_event_ = nullptr;  // See `EndOfLeadership`; null if not logged.
+    Micros lost_leadership_at_ = 0;        // Time of `end_event_` or of the election, if earlier.
+    Evidence follower_timeouts_{};         // One per server that timed out, earliest first.
 
   private:
     // Sets `others_` and `voters_`. Without a logged number, a cluster is taken to have three or

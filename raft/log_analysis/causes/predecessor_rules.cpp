@@ -15,41 +15,42 @@ class PredecessorRules : ChangeFacts {
     // Returns a diagnosis unless the logs rule out a leader between the two.
     [[nodiscard]] RuleResult LeaderBetween() const {
         if (!elected()) return std::nullopt;
-        const bool numbered = old_.last_term != 0 && next_.term != 0;
-        if (numbered && next_.term <= old_.last_term + 1) return std::nullopt;
-        if (const LogEvent* const entry = numbered ? WinnersLastEntry() : nullptr) {
+        const bool terms_known = old_.last_term != 0 && next_.term != 0;
+        if (terms_known && next_.term <= old_.last_term + 1) return std::nullopt;
+        if (const LogEvent* const entry = terms_known ? WinnersLastEntry() : nullptr) {
             if (entry->last_log_term <= old_.last_term) return std::nullopt;
             return Diagnosis{.cause = ChangeCause::kLeaderBefore,
                              .evidence = {entry},
                              .term = entry->last_log_term};
         }
-        if (!trace_.has_timestamps && !numbered) return std::nullopt;
+        if (!trace_.has_timestamps && !terms_known) return std::nullopt;
         const Diagnosis unknown{.cause = ChangeCause::kLeaderBetween, .other = old_.leader};
         // Without terms, only the clocks order the elections.
-        const auto unaligned = [&](const LeaderTerm& one) {
-            return one.proof->server != kNobody &&
-                   trace_[one.proof->server].clock.uncertainty > 2 * timeout_;
+        const auto unaligned = [&](const LeaderTerm& leader_term) {
+            return leader_term.proof->server != kNobody &&
+                   trace_[leader_term.proof->server].clock.uncertainty > 2 * election_timeout_;
         };
-        const LogEvent* const named = PreviousSighting();
-        const bool knew_old = named != nullptr && named->peer == old_.leader;
-        if (!numbered && named != nullptr && !knew_old && named->peer != next_.leader &&
-            named->at > old_.at + uncertainty_)
+        const LogEvent* const sighting = PreviousSighting();
+        const bool knew_old = sighting != nullptr && sighting->peer == old_.leader;
+        if (!terms_known && sighting != nullptr && !knew_old && sighting->peer != next_.leader &&
+            sighting->at > old_.at + uncertainty_)
             return unknown;
-        if (!numbered && (unaligned(old_) || unaligned(next_)) && !knew_old &&
+        if (!terms_known && (unaligned(old_) || unaligned(next_)) && !knew_old &&
             next_.proof->server != old_.proof->server)
             return unknown;
-        if (numbered && RejectedLeaderBetween()) return unknown;
+        if (terms_known && RejectedLeaderBetween()) return unknown;
         if (trace_.has_timestamps && ShowsUnloggedElection()) return unknown;
         if (trace_.has_timestamps && AllElectionsShow()) return std::nullopt;
         // Two elections and a second fault take time, although a transfer needs no timeout.
-        const LogEvent* const alarm = FirstSignOfEnd();
-        if (end_ == nullptr && DiagnoseDisruptionByWriter(*this)) return std::nullopt;
-        if (timed() && trace_.has_timestamps && alarm != nullptr &&
-            next_.at - alarm->at <= std::min(3 * timeout_, timeout_ + 15 * kSecond))
+        const LogEvent* const first_timeout = FirstSignOfEnd();
+        if (end_event_ == nullptr && DiagnoseDisruptionByWriter(*this)) return std::nullopt;
+        if (election_is_timed() && trace_.has_timestamps && first_timeout != nullptr &&
+            next_.at - first_timeout->at <=
+                std::min(3 * election_timeout_, election_timeout_ + 15 * kSecond))
             return std::nullopt;
         // A connected server saw one leader follow the other.
         if (next_.timing == ElectionTiming::kPrompt && next_.proof->server == old_.proof->server &&
-            !numbered && alarm == nullptr)
+            !terms_known && first_timeout == nullptr)
             return std::nullopt;
         return unknown;
     }
@@ -57,14 +58,15 @@ class PredecessorRules : ChangeFacts {
   private:
     // Returns a line with the term of the winner's last entry when it campaigned, or null.
     [[nodiscard]] const LogEvent* WinnersLastEntry() const {
-        const Micros from = next_.at - 2 * timeout_ - uncertainty_;
-        for (const auto near : {lines_.Of(next_.leader, from, next_.at),
-                                lines_.About(next_.leader, from, next_.at + uncertainty_)}) {
-            for (const LogEvent* line : near) {
-                const bool its = line->Is(kVotes)
-                                     ? line->peer == next_.leader
-                                     : line->Is(kCampaigns) && line->server == next_.leader;
-                if (its && line->term == next_.term && line->last_log_term != 0) return line;
+        const Micros from = next_.at - 2 * election_timeout_ - uncertainty_;
+        for (const auto nearby_events :
+             {events_.Of(next_.leader, from, next_.at),
+              events_.About(next_.leader, from, next_.at + uncertainty_)}) {
+            for (const LogEvent* line : nearby_events) {
+                const bool matches = line->Is(kVotes)
+                                         ? line->peer == next_.leader
+                                         : line->Is(kCampaigns) && line->server == next_.leader;
+                if (matches && line->term == next_.term && line->last_log_term != 0) return line;
             }
         }
         return nullptr;
@@ -72,42 +74,49 @@ class PredecessorRules : ChangeFacts {
 
     // Returns whether every election since the old leader's would show in the logs.
     [[nodiscard]] bool AllElectionsShow() const {
-        const LogEvent* const alarm = FirstSignOfEnd();
+        const LogEvent* const first_timeout = FirstSignOfEnd();
         const Micros from =
-            std::max(old_.at, alarm != nullptr ? alarm->at - 2 * timeout_ : old_.at) + leeway();
+            std::max(old_.at, first_timeout != nullptr ? first_timeout->at - 2 * election_timeout_
+                                                       : old_.at) +
+            leeway();
         std::size_t winners = 0;    // Servers whose wins would show.
         std::size_t followers = 0;  // Servers that name each leader that they follow.
         for (const NodeId id : trace_.ids()) {
             const Incident* const down = DownWithin(id, next_.at, next_.at);
-            const auto own = lines_.Of(id, from, next_.at - leeway());
+            const auto own_events = events_.Of(id, from, next_.at - leeway());
             Micros until =
                 down == nullptr ? next_.at - leeway() : std::min(down->from, next_.at - leeway());
             // A log may end before its server did, unless that left it no time to be elected.
             if (down != nullptr &&
-                (alarm == nullptr || down->from <= alarm->at + timeout_ / 2 + leeway()))
-                until = own.empty() ? from : own.back()->at;
+                (first_timeout == nullptr ||
+                 down->from <= first_timeout->at + election_timeout_ / 2 + leeway()))
+                until = own_events.empty() ? from : own_events.back()->at;
             const bool covered = trace_.Covers(id, std::min(from, until), until) && ReachesBack(id);
             const Micros joined =
-                lines_.IsMember(id, lost_leadership_at_) ? lost_leadership_at_ : until;
+                events_.IsMember(id, lost_leadership_at_) ? lost_leadership_at_ : until;
             const bool joins =
-                !lines_.IsMember(id, from) && trace_.Covers(id, std::min(joined, until), until);
+                !events_.IsMember(id, from) && trace_.Covers(id, std::min(joined, until), until);
             winners += covered || joins || (down != nullptr && id == old_.leader) ? 1U : 0U;
-            const bool stays =
-                LogEventIndex::First(own, kStarts, kStalled, kHasNoLeader) == nullptr;
-            followers += covered && stays && id != old_.leader && NamesLeaders(id) ? 1U : 0U;
+            const bool stayed_connected =
+                LogEventIndex::First(own_events, kStarts, kStalled, kHasNoLeader) == nullptr;
+            followers +=
+                covered && stayed_connected && id != old_.leader && NamesLeaders(id) ? 1U : 0U;
         }
         // Every majority includes one of these followers, unless it includes the old leader.
         const Incident* const down =
-            alarm == nullptr ? nullptr : DownWithin(old_.leader, alarm->at, alarm->at + timeout_);
+            first_timeout == nullptr
+                ? nullptr
+                : DownWithin(old_.leader, first_timeout->at, first_timeout->at + election_timeout_);
         const bool stayed_down =
-            down != nullptr && down == DownWithin(old_.leader, next_.at - timeout_, next_.at);
+            down != nullptr &&
+            down == DownWithin(old_.leader, next_.at - election_timeout_, next_.at);
         const std::size_t voters = std::max(voters_, others_.size() + 1);  // More may have joined.
         return winners >= voters ||
                (followers > 0 && followers + (stayed_down ? 1U : 0U) > (voters - 1) / 2);
     }
 
     [[nodiscard]] LogEventIndex::Span BeginningOfLog(NodeId server) const {
-        const LogEventIndex::Span all = lines_.Of(server);
+        const LogEventIndex::Span all = events_.Of(server);
         return all.first(std::min<std::size_t>(all.size(), 300));
     }
 
@@ -130,31 +139,33 @@ class PredecessorRules : ChangeFacts {
     // Returns whether some line shows a leadership that began after the old one: the old leader is
     // seen leading after its restart, or a server steps down whose election is not logged.
     [[nodiscard]] bool ShowsUnloggedElection() const {
-        if (end_ != nullptr && end_->Is(kStarts) && next_.leader != old_.leader &&
-            !trace_.Covers(old_.leader, end_->at, next_.at - leeway()) &&
-            LogEventIndex::First(lines_.About(old_.leader, end_->at + uncertainty_, next_.at),
-                                 kSeesLeader) != nullptr)
+        if (end_event_ != nullptr && end_event_->Is(kStarts) && next_.leader != old_.leader &&
+            !trace_.Covers(old_.leader, end_event_->at, next_.at - leeway()) &&
+            LogEventIndex::First(
+                events_.About(old_.leader, end_event_->at + uncertainty_, next_.at), kSeesLeader) !=
+                nullptr)
             return true;
         return std::ranges::any_of(others_, [&](NodeId id) {
             const LogEvent* const first =
                 LogEventIndex::First(BeginningOfLog(id), kWins, kNoQuorum, kTransfersLeadership);
             return first != nullptr && !first->Is(kWins) && first->at < next_.at &&
-                   first->at > old_.at + 4 * timeout_ + uncertainty_;
+                   first->at > old_.at + 4 * election_timeout_ + uncertainty_;
         });
     }
 
     // Returns whether a server rejected the message of a leader whose term lies between the two.
     [[nodiscard]] bool RejectedLeaderBetween() const {
         return std::ranges::any_of(trace_.ids(), [&](NodeId id) {
-            return std::ranges::any_of(lines_.Of(id, old_.at, next_.at), [&](const LogEvent* line) {
-                return line->Is(kRejectsStaleTerm) && line->earlier_term > old_.last_term &&
-                       line->earlier_term < next_.term;
-            });
+            return std::ranges::any_of(
+                events_.Of(id, old_.at, next_.at), [&](const LogEvent* line) {
+                    return line->Is(kRejectsStaleTerm) && line->earlier_term > old_.last_term &&
+                           line->earlier_term < next_.term;
+                });
         });
     }
 
     [[nodiscard]] bool NamesLeaders(NodeId server) const {
-        return LogEventIndex::First(lines_.Of(server, kDistantPast, next_.at + uncertainty_),
+        return LogEventIndex::First(events_.Of(server, kDistantPast, next_.at + uncertainty_),
                                     kSeesLeader) != nullptr;
     }
 
@@ -163,20 +174,22 @@ class PredecessorRules : ChangeFacts {
         // A higher term alone does not show how long ago the others gave up on it.
         // In NATS, it may also be that of a leader whom no other line names.
         const bool witnessed =
-            end_ != nullptr && !(trace_.system == &kNats && end_->Is(kHigherTerm)) &&
-            (end_ == old_.proof
-                 ? !end_->Is(kHigherTerm)
-                 : end_->Is(kNoQuorum) ||
+            end_event_ != nullptr && !(trace_.system == &kNats && end_event_->Is(kHigherTerm)) &&
+            (end_event_ == old_.proof
+                 ? !end_event_->Is(kHigherTerm)
+                 : end_event_->Is(kNoQuorum) ||
                        (HaveKnownOffset(old_.leader, old_.proof->server) &&
-                        trace_.Covers(old_.leader, std::min(old_.at + leeway(), end_->at),
-                                      end_->at)));
+                        trace_.Covers(old_.leader, std::min(old_.at + leeway(), end_event_->at),
+                                      end_event_->at)));
         const LogEvent* first =
-            witnessed && end_->at <= next_.at && !end_->Is(kStarts, kSeesLeader) ? end_ : nullptr;
+            witnessed && end_event_->at <= next_.at && !end_event_->Is(kStarts, kSeesLeader)
+                ? end_event_
+                : nullptr;
         const Incident* down = DownWithin(old_.leader, lost_leadership_at_, lost_leadership_at_);
         // A peer that was not following it may have found it down long after its end.
         if (down != nullptr && !LedUntil(*down->evidence[0], down->from)) down = nullptr;
         const LogEvent* lost = nullptr;
-        for (const LogEvent* line : lines_.About(old_.leader, old_.at, lost_leadership_at_)) {
+        for (const LogEvent* line : events_.About(old_.leader, old_.at, lost_leadership_at_)) {
             if (line->Is(kLostLeader) && lost == nullptr) lost = line;
             if (line->Is(kSeesLeader, kFollows) && lost != nullptr && line->server == lost->server)
                 lost = nullptr;
@@ -197,8 +210,8 @@ class PredecessorRules : ChangeFacts {
     // Returns the line in which the writer of the new leader's line last named a leader, or null if
     // it has since restarted or led.
     [[nodiscard]] const LogEvent* PreviousSighting() const {
-        const LogEvent* line = lines_.Before(*next_.proof);
-        for (int left = 300; line != nullptr && left > 0; line = lines_.Before(*line), --left) {
+        const LogEvent* line = events_.Before(*next_.proof);
+        for (int left = 300; line != nullptr && left > 0; line = events_.Before(*line), --left) {
             if (line->Is(kWins, kStarts, kSeesLeader))
                 return line->Is(kSeesLeader) ? line : nullptr;
         }

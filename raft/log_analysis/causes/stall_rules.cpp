@@ -13,20 +13,21 @@ class StallRules : ChangeFacts {
     explicit StallRules(const ChangeFacts& facts) : ChangeFacts(facts) {}
 
     [[nodiscard]] RuleResult Stalled() const {
-        if (end_ == nullptr) return std::nullopt;
-        const Micros grain = end_->whole_seconds ? kSecond : 0;
+        if (end_event_ == nullptr) return std::nullopt;
+        const Micros resolution = end_event_->whole_seconds ? kSecond : 0;
         const LogEvent* stall = SlowWrite();
-        const Micros from =
-            std::min(LostAt().value_or(lost_leadership_at_), end_->at - 2 * timeout_);
+        const Micros from = std::min(MajorityLostAt().value_or(lost_leadership_at_),
+                                     end_event_->at - 2 * election_timeout_);
         for (const LogEvent* line :
-             lines_.Of(old_.leader, std::max(from, old_.at), end_->at + timeout_ / 2 + grain)) {
+             events_.Of(old_.leader, std::max(from, old_.at),
+                        end_event_->at + election_timeout_ / 2 + resolution)) {
             // etcd logs the delay beyond two heartbeat intervals, measured from the last heartbeat
             // that it sent, even if that was in an earlier term.
             const bool began_as_leader = old_.timing == ElectionTiming::kLate ||
                                          !trace_.has_timestamps ||
-                                         line->at - line->length >= old_.at - grain;
-            if (stall == nullptr && line->Is(kStalled) && line->length >= timeout_ * 7 / 10 &&
-                began_as_leader)
+                                         line->at - line->length >= old_.at - resolution;
+            if (stall == nullptr && line->Is(kStalled) &&
+                line->length >= election_timeout_ * 7 / 10 && began_as_leader)
                 stall = line;
         }
         if (stall == nullptr) return StalledForLong();
@@ -41,56 +42,65 @@ class StallRules : ChangeFacts {
     // A running but partitioned leader logs errors promptly. This one did not, and then continued
     // without a restart, so it was paused.
     [[nodiscard]] RuleResult FellSilent() const {
-        const auto lost = LostAt();
-        const int within = trace_.system->notice_delay_percent;
-        if (!lost || end_ == nullptr || end_->Is(kStarts) || within == 0) return std::nullopt;
+        const auto lost_at = MajorityLostAt();
+        const int delay_percent = trace_.system->notice_delay_percent;
+        if (!lost_at || end_event_ == nullptr || end_event_->Is(kStarts) || delay_percent == 0)
+            return std::nullopt;
         if (!trace_.known_program || !trace_.logs_step_down ||
-            end_->detail == EventDetail::kUnlogged ||
-            !trace_.Covers(old_.leader, *lost - timeout_, end_->at))
+            end_event_->detail == EventDetail::kUnlogged ||
+            !trace_.Covers(old_.leader, *lost_at - election_timeout_, end_event_->at))
             return std::nullopt;
-        const Micros delay = timeout_ * within / 100;
+        const Micros delay = election_timeout_ * delay_percent / 100;
         const Micros due =
-            *lost + uncertainty_ +
+            *lost_at + uncertainty_ +
             (trace_.timeout_logged ? delay : std::max(2 * delay, trace_.system->notice_delay_min));
-        const auto own = lines_.Of(old_.leader, *lost - timeout_ / 2, end_->at);
-        if (own.empty() || own[0]->at <= due || lines_.Before(*own[0]) == nullptr)
+        const auto own_events =
+            events_.Of(old_.leader, *lost_at - election_timeout_ / 2, end_event_->at);
+        if (own_events.empty() || own_events[0]->at <= due ||
+            events_.Before(*own_events[0]) == nullptr)
             return std::nullopt;
-        if (own[0]->repeats > 0 || end_->at - own[0]->at > 2 * timeout_) return std::nullopt;
+        if (own_events[0]->repeats > 0 ||
+            end_event_->at - own_events[0]->at > 2 * election_timeout_)
+            return std::nullopt;
         return Diagnosis{ChangeCause::kFellSilent,
-                         {lines_.Before(*own[0]), own[0], EarliestTimeout()},
+                         {events_.Before(*own_events[0]), own_events[0], EarliestTimeout()},
                          {},
                          UnheardSince(),
-                         own[0]->at};
+                         own_events[0]->at};
     }
 
     // At the moment when it learned of its successor, it found that the successor had closed their
     // connection. A running server would have reported the silence for which its peer gave it up.
     [[nodiscard]] RuleResult WasGivenUp() const {
-        if (end_ == nullptr || !end_->Is(kSeesLeader, kNoQuorum) || end_->whole_seconds ||
-            trace_.system != &kOvsdb ||
-            !trace_.Covers(old_.leader, std::max(old_.at, end_->at - 5 * timeout_), end_->at))
+        if (end_event_ == nullptr || !end_event_->Is(kSeesLeader, kNoQuorum) ||
+            end_event_->whole_seconds || trace_.system != &kOvsdb ||
+            !trace_.Covers(old_.leader, std::max(old_.at, end_event_->at - 5 * election_timeout_),
+                           end_event_->at))
             return std::nullopt;
-        const Micros near = timeout_ / 20;
-        const LogEvent* const learned =
-            LogEventIndex::First(lines_.Of(old_.leader, end_->at, end_->at + near), kSeesLeader);
+        const Micros tolerance = election_timeout_ / 20;
+        const LogEvent* const learned = LogEventIndex::First(
+            events_.Of(old_.leader, end_event_->at, end_event_->at + tolerance), kSeesLeader);
         if (learned == nullptr) return std::nullopt;
         const LogEvent* closed = nullptr;
         for (const LogEvent* line :
-             lines_.Of(old_.leader, std::max(old_.at, end_->at - 5 * timeout_), end_->at + near)) {
+             events_.Of(old_.leader, std::max(old_.at, end_event_->at - 5 * election_timeout_),
+                        end_event_->at + tolerance)) {
             if (line->Is(kUnresponsive) ||
-                (line->IsConnectionError() && line->at < end_->at - near))
+                (line->IsConnectionError() && line->at < end_event_->at - tolerance))
                 return std::nullopt;
             if (line->Is(kConnectionClosed) && line->peer == learned->peer) closed = line;
         }
-        if (closed == nullptr || (timed() && next_.at > end_->at - timeout_ / 2))
+        if (closed == nullptr ||
+            (election_is_timed() && next_.at > end_event_->at - election_timeout_ / 2))
             return std::nullopt;
-        const Micros since =
-            timed() ? std::min(UnheardSince(), end_->at - timeout_) : end_->at - timeout_;
+        const Micros since = election_is_timed()
+                                 ? std::min(UnheardSince(), end_event_->at - election_timeout_)
+                                 : end_event_->at - election_timeout_;
         return Diagnosis{ChangeCause::kFellSilent,
-                         {end_, learned, closed},
+                         {end_event_, learned, closed},
                          {},
                          std::max(since, old_.at),
-                         end_->at};
+                         end_event_->at};
     }
 
   private:
@@ -98,35 +108,38 @@ class StallRules : ChangeFacts {
     [[nodiscard]] const LogEvent* SlowWrite() const {
         constexpr Micros kLongestWrite = 600 * kSecond;
         if (!trace_.system->disk_blocks_heartbeats || !LedUntilEnd()) return nullptr;
-        const Micros grain = end_->whole_seconds ? kSecond : 0;
-        const Micros ended = std::min(lost_leadership_at_ + leeway(), end_->at + grain);
-        const auto own = lines_.Of(old_.leader);
-        auto line = std::ranges::lower_bound(own, std::max(ended - 3 * timeout_ - grain, old_.at),
-                                             {}, &LogEvent::at);
-        for (int left = 2000; line != own.end() && left > 0; ++line, --left) {
-            const LogEvent& one = **line;
-            if (one.Is(kStarts) || one.at > ended + kLongestWrite) break;
-            if (!one.Is(kSlowDisk) || one.length < timeout_ * 7 / 10) continue;
-            if (!trace_.has_timestamps) return &one < end_ ? &one : nullptr;
+        const Micros resolution = end_event_->whole_seconds ? kSecond : 0;
+        const Micros ended = std::min(lost_leadership_at_ + leeway(), end_event_->at + resolution);
+        const auto own_events = events_.Of(old_.leader);
+        auto line = std::ranges::lower_bound(
+            own_events, std::max(ended - 3 * election_timeout_ - resolution, old_.at), {},
+            &LogEvent::at);
+        for (int left = 2000; line != own_events.end() && left > 0; ++line, --left) {
+            const LogEvent& event = **line;
+            if (event.Is(kStarts) || event.at > ended + kLongestWrite) break;
+            if (!event.Is(kSlowDisk) || event.length < election_timeout_ * 7 / 10) continue;
+            if (!trace_.has_timestamps) return &event < end_event_ ? &event : nullptr;
             // Later writes are those of a follower.
-            return one.at - one.length <= ended - timeout_ / 2 ? &one : nullptr;
+            return event.at - event.length <= ended - election_timeout_ / 2 ? &event : nullptr;
         }
         return nullptr;
     }
 
     // The old leader's log shows a stall, but not its duration.
     [[nodiscard]] RuleResult StalledForLong() const {
-        const LogEvent* const stall = lines_.Before(*end_);
+        const LogEvent* const stall = events_.Before(*end_event_);
         if (stall == nullptr || !stall->Is(kStalled) || stall->length != 0) return std::nullopt;
         if (trace_[old_.leader].shares_file) return std::nullopt;
-        Micros since = follower_timeouts_.empty() ? end_->at : follower_timeouts_[0]->at - timeout_;
-        if (timed()) since = std::min(since, next_.at + uncertainty_ - timeout_);
+        Micros since = follower_timeouts_.empty() ? end_event_->at
+                                                  : follower_timeouts_[0]->at - election_timeout_;
+        if (election_is_timed())
+            since = std::min(since, next_.at + uncertainty_ - election_timeout_);
         since = std::max(since, old_.at);
         return Diagnosis{ChangeCause::kFellSilent,
-                         {lines_.Before(*stall), stall, EarliestTimeout()},
+                         {events_.Before(*stall), stall, EarliestTimeout()},
                          {},
-                         std::min(since, end_->at - timeout_ * 3 / 2),
-                         end_->at};
+                         std::min(since, end_event_->at - election_timeout_ * 3 / 2),
+                         end_event_->at};
     }
 };
 
@@ -134,8 +147,8 @@ class StallRules : ChangeFacts {
 
 RuleResult DiagnoseStall(const ChangeFacts& facts) {
     const StallRules rules(facts);
-    if (auto reason = rules.Stalled()) return reason;
-    if (auto reason = rules.FellSilent()) return reason;
+    if (auto diagnosis = rules.Stalled()) return diagnosis;
+    if (auto diagnosis = rules.FellSilent()) return diagnosis;
     return rules.WasGivenUp();
 }
 

@@ -180,17 +180,19 @@ static void MarkSkippedPreVotes(std::vector<LogEvent>& log_events, const Cluster
     const Micros quiet = 5 * trace.election_timeout;
     std::optional<std::uint32_t> file;  // That of the last line which shows pre-vote in use.
     std::map<NodeId, Micros> active;    // The last other line about each peer.
-    for (auto one = log_events.begin(); one != log_events.end(); ++one) {
-        if (one->Is(kAsksPreVote) || one->detail == EventDetail::kPreVote) file = one->file;
-        if (one->Is(kVotes) && one->detail == EventDetail::kNone && file == one->file &&
-            one + 1 != log_events.end() && one[1].Is(kLostLeader) && trace.has_timestamps &&
-            (!active.contains(one->peer) || one->at - active[one->peer] > quiet))
-            one->detail = EventDetail::kNoPreVote;
-        if (one->IsConnectionError() || one->Is(kReaches, kVotes, kRejectsVote, kKeepsLeader))
-            active[one->peer] = one->at;
+    for (auto current = log_events.begin(); current != log_events.end(); ++current) {
+        if (current->Is(kAsksPreVote) || current->detail == EventDetail::kPreVote)
+            file = current->file;
+        if (current->Is(kVotes) && current->detail == EventDetail::kNone && file == current->file &&
+            current + 1 != log_events.end() && current[1].Is(kLostLeader) && trace.has_timestamps &&
+            (!active.contains(current->peer) || current->at - active[current->peer] > quiet))
+            current->detail = EventDetail::kNoPreVote;
+        if (current->IsConnectionError() ||
+            current->Is(kReaches, kVotes, kRejectsVote, kKeepsLeader))
+            active[current->peer] = current->at;
     }
-    std::erase_if(log_events, [](const LogEvent& one) {
-        return one.Is(kVotes) && one.detail == EventDetail::kPreVote;
+    std::erase_if(log_events, [](const LogEvent& event) {
+        return event.Is(kVotes) && event.detail == EventDetail::kPreVote;
     });
 }
 
@@ -198,53 +200,53 @@ static void MarkSkippedPreVotes(std::vector<LogEvent>& log_events, const Cluster
 // the answer of a leader with a working connection is kept. A broken one is reported every 5 s.
 static void DropAnswersOfStartingPeers(std::vector<LogEvent>& log_events) {
     std::map<NodeId, Micros> leaders;  // With the time of the last connection error.
-    std::vector<LogEvent> read;
-    for (const LogEvent& one : log_events) {
-        const auto leader = leaders.find(one.peer);
-        const bool works = leader != leaders.end() && leader->second < one.at - 6 * kSecond;
-        if (leader != leaders.end() && one.IsConnectionError()) leader->second = one.at;
-        if (one.Is(LogEventKind::kSeesLeader)) leaders[one.peer] = kDistantPast;
-        if (one.Is(LogEventKind::kStarts)) leaders.clear();
-        if (works || one.detail != EventDetail::kLeaving) read.push_back(one);
+    std::vector<LogEvent> inferred;
+    for (const LogEvent& event : log_events) {
+        const auto leader = leaders.find(event.peer);
+        const bool works = leader != leaders.end() && leader->second < event.at - 6 * kSecond;
+        if (leader != leaders.end() && event.IsConnectionError()) leader->second = event.at;
+        if (event.Is(LogEventKind::kSeesLeader)) leaders[event.peer] = kDistantPast;
+        if (event.Is(LogEventKind::kStarts)) leaders.clear();
+        if (works || event.detail != EventDetail::kLeaving) inferred.push_back(event);
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
 }
 
 // The prober reports the result of its last attempt, which may be 5 s old. A peer that has become
 // active since, and has not closed its connection, no longer refuses connections.
 static void DropOutdatedRefusals(std::vector<LogEvent>& log_events) {
     std::map<NodeId, Micros> active_since;
-    std::vector<LogEvent> read;
-    for (const LogEvent& one : log_events) {
-        if (one.Is(LogEventKind::kReaches)) active_since[one.peer] = one.at;
-        if (one.Is(LogEventKind::kConnectionClosed)) active_since.erase(one.peer);
-        const auto active = active_since.find(one.peer);
-        if (!one.Is(LogEventKind::kConnectionRefused) || active == active_since.end() ||
-            one.at - active->second > 5 * kSecond)
-            read.push_back(one);
+    std::vector<LogEvent> inferred;
+    for (const LogEvent& event : log_events) {
+        if (event.Is(LogEventKind::kReaches)) active_since[event.peer] = event.at;
+        if (event.Is(LogEventKind::kConnectionClosed)) active_since.erase(event.peer);
+        const auto active = active_since.find(event.peer);
+        if (!event.Is(LogEventKind::kConnectionRefused) || active == active_since.end() ||
+            event.at - active->second > 5 * kSecond)
+            inferred.push_back(event);
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
 }
 
 // Only a leader sends entries and heartbeats. Usually the next lines name it, too, but an excerpt
 // or a crash may come first.
 static void NameSendersOfHigherTerms(std::vector<LogEvent>& log_events) {
-    std::vector<LogEvent> read;
-    for (auto one = log_events.begin(); one != log_events.end(); ++one) {
-        read.push_back(*one);
-        const auto end = one + std::min<std::ptrdiff_t>(log_events.end() - one, 8);
+    std::vector<LogEvent> inferred;
+    for (auto event = log_events.begin(); event != log_events.end(); ++event) {
+        inferred.push_back(*event);
+        const auto end = event + std::min<std::ptrdiff_t>(log_events.end() - event, 8);
         const auto names = [](const LogEvent& later) {
             return later.Is(LogEventKind::kSeesLeader);
         };
-        if (one->detail != EventDetail::kFromLeader || std::any_of(one, end, names)) continue;
-        LogEvent sighting = *one;
-        if (one + 1 != end && one[1].Is(LogEventKind::kFollows)) read.push_back(*++one);
-        sighting.at = one->at;
+        if (event->detail != EventDetail::kFromLeader || std::any_of(event, end, names)) continue;
+        LogEvent sighting = *event;
+        if (event + 1 != end && event[1].Is(LogEventKind::kFollows)) inferred.push_back(*++event);
+        sighting.at = event->at;
         sighting.event_kind = LogEventKind::kSeesLeader;
         sighting.detail = EventDetail::kNone;
-        read.push_back(std::move(sighting));
+        inferred.push_back(std::move(sighting));
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
 }
 
 static void InferEtcdEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
@@ -253,31 +255,33 @@ static void InferEtcdEvents(std::vector<LogEvent>& log_events, const ClusterTrac
     if (trace.has_timestamps) DropOutdatedRefusals(log_events);
     DropAnswersOfStartingPeers(log_events);
     NameSendersOfHigherTerms(log_events);
-    std::vector<LogEvent> read;
-    std::size_t candidacy = 0;  // Position in `read` after the candidacy that requests belong to.
+    std::vector<LogEvent> inferred;
+    std::size_t candidacy =
+        0;  // Position in `inferred` after the candidacy that requests belong to.
     std::uint8_t asked = 0;
-    for (const LogEvent& one : log_events) {
+    for (const LogEvent& event : log_events) {
         // A candidate asks every other voter. The requests are complete once another line follows.
-        if (one.Is(kAsksVote) && candidacy > 0) {
-            read[candidacy - 1].last_log_term = one.last_log_term;
+        if (event.Is(kAsksVote) && candidacy > 0) {
+            inferred[candidacy - 1].last_log_term = event.last_log_term;
             ++asked;
-        } else if (asked > 0 && !one.Is(kCountsVote)) {
-            read[candidacy - 1].voters = static_cast<std::uint8_t>(std::exchange(asked, 0) + 1);
+        } else if (asked > 0 && !event.Is(kCountsVote)) {
+            inferred[candidacy - 1].voters = static_cast<std::uint8_t>(std::exchange(asked, 0) + 1);
             candidacy = 0;
         }
         // Since 3.5, an election caused by a leadership transfer is also logged like a timeout.
-        if (one.Is(kTimesOut) && !read.empty() && read.back().Is(kToldToCampaign)) continue;
-        read.push_back(one);
-        if (one.Is(kAsksPreVote, kCampaigns)) candidacy = read.size();
-        if (!one.Is(kStarts) || read.size() < 2) continue;
+        if (event.Is(kTimesOut) && !inferred.empty() && inferred.back().Is(kToldToCampaign))
+            continue;
+        inferred.push_back(event);
+        if (event.Is(kAsksPreVote, kCampaigns)) candidacy = inferred.size();
+        if (!event.Is(kStarts) || inferred.size() < 2) continue;
         // The library becomes a follower just before it logs its start.
-        LogEvent& before = read[read.size() - 2];
-        if (before.Is(kFollows) && one.at - before.at <= kSecond) {
-            read.back().at = before.at;
-            std::swap(before, read.back());
+        LogEvent& before = inferred[inferred.size() - 2];
+        if (before.Is(kFollows) && event.at - before.at <= kSecond) {
+            inferred.back().at = before.at;
+            std::swap(before, inferred.back());
         }
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
 }
 
 // etcd's transport reports a silent peer after five seconds, whatever the election timeout.

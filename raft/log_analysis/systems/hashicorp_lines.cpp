@@ -106,15 +106,15 @@ static std::optional<Micros> LateBy(const std::vector<LogEvent>& before, const L
                                     Micros election_timeout) {
     constexpr Micros kLeaseStep = kSecond / 2;
     Micros shortest = 0;
-    int look = 20;
-    for (auto one = before.rbegin(); one != before.rend() && --look > 0; ++one) {
-        if (step_down.at - one->at > kSecond) break;
-        if (!one->Is(LogEventKind::kUnresponsive) || one->length == 0) continue;
-        shortest = shortest == 0 ? one->length : std::min(shortest, one->length);
+    int events_left = 20;
+    for (auto current = before.rbegin(); current != before.rend() && --events_left > 0; ++current) {
+        if (step_down.at - current->at > kSecond) break;
+        if (!current->Is(LogEventKind::kUnresponsive) || current->length == 0) continue;
+        shortest = shortest == 0 ? current->length : std::min(shortest, current->length);
     }
     // A filtered log may lack the warnings, but then it also lacks the `kReaches` lines.
-    const auto greets = [&](const LogEvent& one) {
-        return one.Is(LogEventKind::kReaches) && one.file == step_down.file;
+    const auto greets = [&](const LogEvent& event) {
+        return event.Is(LogEventKind::kReaches) && event.file == step_down.file;
     };
     const auto recent = std::span(before).last(std::min<std::size_t>(before.size(), 200));
     if (shortest == 0 && std::ranges::any_of(recent, greets)) return 0;
@@ -126,21 +126,22 @@ static std::optional<Micros> LateBy(const std::vector<LogEvent>& before, const L
 // the quorum. It deposed the leader only if that then became a follower for no other reason.
 static void DropHarmlessHigherTerms(std::vector<LogEvent>& log_events) {
     using enum LogEventKind;
-    std::vector<LogEvent> read;
+    std::vector<LogEvent> inferred;
     bool led_before = false;
-    for (auto one = log_events.begin(); one != log_events.end(); ++one) {
-        led_before |= one->Is(kNoQuorum);
-        if (one->Is(kHigherTerm)) {
-            const auto end = one + std::min<std::ptrdiff_t>(log_events.end() - one, 20);
-            const auto next = std::find_if(one, end, [&](const LogEvent& later) {
-                return later.Is(kFollows, kNoQuorum) || later.at - one->at > kSecond;
+    for (auto event = log_events.begin(); event != log_events.end(); ++event) {
+        led_before |= event->Is(kNoQuorum);
+        if (event->Is(kHigherTerm)) {
+            const auto end = event + std::min<std::ptrdiff_t>(log_events.end() - event, 20);
+            const auto next = std::find_if(event, end, [&](const LogEvent& later) {
+                return later.Is(kFollows, kNoQuorum) || later.at - event->at > kSecond;
             });
-            if (next == end ? led_before : !next->Is(kFollows) || next->at - one->at > 2 * kSecond)
+            if (next == end ? led_before
+                            : !next->Is(kFollows) || next->at - event->at > 2 * kSecond)
                 continue;
         }
-        read.push_back(*one);
+        inferred.push_back(*event);
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
 }
 
 // Consul announces leaders by gossip. A server that was partitioned gets the announcements that it
@@ -148,38 +149,39 @@ static void DropHarmlessHigherTerms(std::vector<LogEvent>& log_events) {
 static void DropMissedAnnouncements(std::vector<LogEvent>& log_events) {
     using enum LogEventKind;
     constexpr Micros kGossipCatchesUp = 30 * kSecond;
-    std::vector<LogEvent> read;
+    std::vector<LogEvent> inferred;
     std::optional<LogEvent> announced;
     NodeId unannounced{};
     int timeouts = 0;  // Since the last announcement.
     Micros catching_up_until = kDistantPast;
-    for (const LogEvent& one : log_events) {
-        if (one.Is(kLostLeader) && (!announced || announced->peer != one.peer))
-            unannounced = one.peer;
-        timeouts += one.Is(kTimesOut) ? 1 : 0;
-        if (one.Is(kSeesLeader)) {
+    for (const LogEvent& event : log_events) {
+        if (event.Is(kLostLeader) && (!announced || announced->peer != event.peer))
+            unannounced = event.peer;
+        timeouts += event.Is(kTimesOut) ? 1 : 0;
+        if (event.Is(kSeesLeader)) {
             // Of announcements that arrive together, the last is taken for the current one.
-            if (announced && one.at < catching_up_until && one.at - announced->at < kSecond / 10 &&
-                read.back().Is(kSeesLeader)) {
-                read.back() = *(announced = one);
+            if (announced && event.at < catching_up_until &&
+                event.at - announced->at < kSecond / 10 && inferred.back().Is(kSeesLeader)) {
+                inferred.back() = *(announced = event);
                 continue;
             }
-            if (announced && timeouts == 0 && one.at < catching_up_until &&
-                one.peer != one.server) {
+            if (announced && timeouts == 0 && event.at < catching_up_until &&
+                event.peer != event.server) {
                 // It may also be news, so it still leaves the leader in doubt.
-                read.push_back(one);
-                if (one.peer != announced->peer) read.back().peer = kNobody;
+                inferred.push_back(event);
+                if (event.peer != announced->peer) inferred.back().peer = kNobody;
                 continue;
             }
-            if (std::exchange(timeouts, 0) > 1) catching_up_until = one.at + kGossipCatchesUp / 3;
-            const bool owed = one.peer == unannounced;
-            if (owed) unannounced = kNobody;
-            if (owed && announced && one.at - announced->at <= kGossipCatchesUp) continue;
-            announced = one;
+            if (std::exchange(timeouts, 0) > 1) catching_up_until = event.at + kGossipCatchesUp / 3;
+            const bool was_unannounced = event.peer == unannounced;
+            if (was_unannounced) unannounced = kNobody;
+            if (was_unannounced && announced && event.at - announced->at <= kGossipCatchesUp)
+                continue;
+            announced = event;
         }
-        read.push_back(one);
+        inferred.push_back(event);
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
 }
 
 // A candidate can enter a term while it still hears the leader of the previous one. If it then
@@ -187,10 +189,10 @@ static void DropMissedAnnouncements(std::vector<LogEvent>& log_events) {
 static void ForgetTermsOfOwnCampaigns(std::vector<LogEvent>& log_events) {
     NodeId lost{};
     Term entered = 0;
-    for (LogEvent& one : log_events) {
-        if (one.Is(LogEventKind::kCampaigns)) entered = one.term;
-        if (!one.Is(LogEventKind::kLostLeader)) continue;
-        if (std::exchange(lost, one.peer) == one.peer && one.term == entered) one.term = 0;
+    for (LogEvent& event : log_events) {
+        if (event.Is(LogEventKind::kCampaigns)) entered = event.term;
+        if (!event.Is(LogEventKind::kLostLeader)) continue;
+        if (std::exchange(lost, event.peer) == event.peer && event.term == entered) event.term = 0;
     }
 }
 
@@ -199,54 +201,56 @@ static void ForgetTermsOfOwnCampaigns(std::vector<LogEvent>& log_events) {
 static void InferHashiCorpEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
     DropHarmlessHigherTerms(log_events);
     DropMissedAnnouncements(log_events);
-    const bool no_pre_votes = std::ranges::any_of(log_events, [](const LogEvent& one) {
-        return one.Is(LogEventKind::kWins) && one.term == 0;
+    const bool no_pre_votes = std::ranges::any_of(log_events, [](const LogEvent& event) {
+        return event.Is(LogEventKind::kWins) && event.term == 0;
     });
-    std::vector<LogEvent> read;
-    std::optional<std::size_t> lost;  // Index into `read`, while its term is unknown.
+    std::vector<LogEvent> inferred;
+    std::optional<std::size_t> lost;  // Index into `inferred`, while its term is unknown.
     bool timed_out = true;            // Assumed for the time before the file starts.
-    Term wished = 0;
+    Term requested_term = 0;
     Micros started_at = kDistantPast;
     for (LogEvent log_event : log_events) {
-        const auto imply = [&](LogEventKind event_kind, Micros length) {
-            read.push_back(log_event);
-            read.back().event_kind = event_kind;
-            read.back().length = length;
+        const auto add_implied = [&](LogEventKind event_kind, Micros length) {
+            inferred.push_back(log_event);
+            inferred.back().event_kind = event_kind;
+            inferred.back().length = length;
         };
         if (log_event.Is(LogEventKind::kAsksPreVote, LogEventKind::kCampaigns)) {
-            wished = log_event.term;
-            if (lost && wished > 0) read[*std::exchange(lost, {})].term = wished - 1;
+            requested_term = log_event.term;
+            if (lost && requested_term > 0)
+                inferred[*std::exchange(lost, {})].term = requested_term - 1;
         }
         // The only voter of a Vault cluster campaigns as soon as it has started.
         if (log_event.Is(LogEventKind::kReportsVoters) && log_event.voters == 1)
             started_at = log_event.at;
         if (log_event.Is(LogEventKind::kAsksPreVote) && log_event.term > 0) {
             timed_out |= log_event.at - started_at <= kSecond;
-            if (!timed_out) imply(LogEventKind::kToldToCampaign, 0);
+            if (!timed_out) add_implied(LogEventKind::kToldToCampaign, 0);
             if (!timed_out || no_pre_votes) log_event.event_kind = LogEventKind::kCampaigns;
             if (log_event.Is(LogEventKind::kAsksPreVote)) log_event.term -= 1;
         }
-        if (log_event.Is(LogEventKind::kWins) && log_event.term == 0) log_event.term = wished;
+        if (log_event.Is(LogEventKind::kWins) && log_event.term == 0)
+            log_event.term = requested_term;
         // A follower does not log the configuration changes that it receives.
-        if (log_event.Is(LogEventKind::kLostLeader)) imply(LogEventKind::kReportsVoters, 0);
-        if (log_event.Is(LogEventKind::kLostLeader)) lost = read.size();
+        if (log_event.Is(LogEventKind::kLostLeader)) add_implied(LogEventKind::kReportsVoters, 0);
+        if (log_event.Is(LogEventKind::kLostLeader)) lost = inferred.size();
         if (log_event.Is(LogEventKind::kTimesOut, LogEventKind::kFollows))
             timed_out = log_event.Is(LogEventKind::kTimesOut);
         if (log_event.Is(LogEventKind::kNoQuorum)) {
-            const auto late = LateBy(read, log_event, trace.election_timeout);
+            const auto late = LateBy(inferred, log_event, trace.election_timeout);
             if (late && trace.known_program && trace.has_timestamps)
-                imply(LogEventKind::kStalled, *late);
-            const bool warned =
-                std::ranges::any_of(std::span(read).last(std::min<std::size_t>(read.size(), 20)),
-                                    [&](const LogEvent& one) {
-                                        return one.Is(LogEventKind::kUnresponsive) &&
-                                               one.length > 0 && log_event.at - one.at <= kSecond;
-                                    });
+                add_implied(LogEventKind::kStalled, *late);
+            const bool warned = std::ranges::any_of(
+                std::span(inferred).last(std::min<std::size_t>(inferred.size(), 20)),
+                [&](const LogEvent& event) {
+                    return event.Is(LogEventKind::kUnresponsive) && event.length > 0 &&
+                           log_event.at - event.at <= kSecond;
+                });
             if (!warned) log_event.detail = EventDetail::kMayBeLate;
         }
-        read.push_back(log_event);
+        inferred.push_back(log_event);
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
     ForgetTermsOfOwnCampaigns(log_events);
 }
 

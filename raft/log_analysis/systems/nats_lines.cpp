@@ -49,7 +49,7 @@ static std::string NatsGroupOf(std::string_view text) {
 // lost its leadership silently, which happens when it is removed.
 static void InferNatsEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
     using enum LogEventKind;
-    std::vector<LogEvent> read;
+    std::vector<LogEvent> inferred;
     bool leads = false;
     for (std::size_t i = 0; i < log_events.size(); ++i) {
         auto next = log_events.begin() + static_cast<std::ptrdiff_t>(i) + 1;
@@ -62,21 +62,21 @@ static void InferNatsEvents(std::vector<LogEvent>& log_events, const ClusterTrac
             std::swap(log_events[i], *next);
             std::swap(log_events[i].at, next->at);
         }
-        const LogEvent& one = log_events[i];
-        if (leads && one.Is(kStops, kRemoves)) {
+        const LogEvent& event = log_events[i];
+        if (leads && event.Is(kStops, kRemoves)) {
             const bool steps_down =
                 next != log_events.end() && next->Is(kHasNoLeader, kSeesLeader, kStops);
-            const bool silent = one.Is(kStops) && trace.group == "meta" && !steps_down;
-            read.push_back(one);
-            read.back().event_kind = silent ? kHasNoLeader : kTransfersLeadership;
-            read.back().peer = kNobody;
-            if (silent) read.back().detail = EventDetail::kUnlogged;
+            const bool silent = event.Is(kStops) && trace.group == "meta" && !steps_down;
+            inferred.push_back(event);
+            inferred.back().event_kind = silent ? kHasNoLeader : kTransfersLeadership;
+            inferred.back().peer = kNobody;
+            if (silent) inferred.back().detail = EventDetail::kUnlogged;
         }
-        if (one.Is(kWins, kStarts, kStops, kRemoves, kSeesLeader, kHasNoLeader, kHigherTerm))
-            leads = one.Is(kWins);
-        read.push_back(one);
+        if (event.Is(kWins, kStarts, kStops, kRemoves, kSeesLeader, kHasNoLeader, kHigherTerm))
+            leads = event.Is(kWins);
+        inferred.push_back(event);
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
 }
 
 // A leader checks every 10 s whether it has heard from a majority within the last 10 s.

@@ -73,38 +73,38 @@ static std::string OvsdbGroupOf(std::string_view text) {
 // setting by at most a second, so a much longer one implies a stall.
 static void InferOvsdbEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
     using enum LogEventKind;
-    std::vector<LogEvent> read;
+    std::vector<LogEvent> inferred;
     bool leads = false;
     for (const LogEvent& log_event : log_events) {
-        const auto imply = [&](LogEventKind event_kind) {
-            read.push_back(log_event);
-            read.back().event_kind = event_kind;
-            read.back().term = 0;
+        const auto add_implied = [&](LogEventKind event_kind) {
+            inferred.push_back(log_event);
+            inferred.back().event_kind = event_kind;
+            inferred.back().term = 0;
         };
         // A server on its own elects itself before it says who it is, after a "timeout" as long as
         // its machine has been up (findings/ovsdb-timeout-is-uptime.sh).
-        if (log_event.Is(kStarts) && leads && log_event.at - read.back().at <= kSecond &&
-            read.back().voters == 1) {
-            LogEvent won = read.back();
-            while (!read.empty() && won.at - read.back().at <= kSecond &&
-                   read.back().Is(kWins, kCampaigns, kTimesOut, kStalled, kNoQuorum))
-                read.pop_back();
-            read.push_back(log_event);
-            read.back().at = won.at;
-            read.push_back(std::move(won));
+        if (log_event.Is(kStarts) && leads && log_event.at - inferred.back().at <= kSecond &&
+            inferred.back().voters == 1) {
+            LogEvent won = inferred.back();
+            while (!inferred.empty() && won.at - inferred.back().at <= kSecond &&
+                   inferred.back().Is(kWins, kCampaigns, kTimesOut, kStalled, kNoQuorum))
+                inferred.pop_back();
+            inferred.push_back(log_event);
+            inferred.back().at = won.at;
+            inferred.push_back(std::move(won));
             continue;
         }
         const bool late =
             trace.timeout_logged && log_event.length > 2 * trace.election_timeout + kSecond;
-        if (log_event.Is(kTimesOut) && late && !read.empty()) imply(kStalled);
-        if (leads && log_event.Is(kTimesOut, kAsksPreVote, kCampaigns)) imply(kNoQuorum);
+        if (log_event.Is(kTimesOut) && late && !inferred.empty()) add_implied(kStalled);
+        if (leads && log_event.Is(kTimesOut, kAsksPreVote, kCampaigns)) add_implied(kNoQuorum);
         if (log_event.Is(kWins, kTimesOut, kAsksPreVote, kCampaigns, kStarts, kSeesLeader,
                          kHigherTerm, kTransfersLeadership, kTransfersToCompact)) {
             leads = log_event.Is(kWins);
         }
-        read.push_back(log_event);
+        inferred.push_back(log_event);
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
 }
 
 constexpr LogFormat kOvsdb{.products = kOvsdbProducts,

@@ -59,42 +59,42 @@ static void RefineRabbitMqEvent(std::string_view line, LogEvent& log_event) {
 // A follower that enters a new term announces its previous leader again, with the new term. So does
 // one that gives up its own pre-vote in order to vote, with the old term.
 static void DropStaleLeaders(std::vector<LogEvent>& log_events) {
-    std::vector<LogEvent> read;
+    std::vector<LogEvent> inferred;
     LogEvent vote;
     LogEvent known;
-    bool repeated = false;  // The last event in `read` names a leader that was already known.
-    for (const LogEvent& one : log_events) {
-        if (one.Is(LogEventKind::kVotes)) {
-            vote = one;
-            if (repeated && one.at - read.back().at < kSecond / 2) read.pop_back();
+    bool repeated = false;  // The last event in `inferred` names a leader that was already known.
+    for (const LogEvent& event : log_events) {
+        if (event.Is(LogEventKind::kVotes)) {
+            vote = event;
+            if (repeated && event.at - inferred.back().at < kSecond / 2) inferred.pop_back();
         }
-        repeated = one.Is(LogEventKind::kSeesLeader) && known.peer == one.peer &&
-                   known.term == one.term && (vote.term != one.term || vote.peer == one.peer);
-        if (one.Is(LogEventKind::kSeesLeader)) {
-            const bool stale = vote.term == one.term
-                                   ? vote.peer != one.peer
-                                   : known.peer == one.peer && known.term != one.term;
+        repeated = event.Is(LogEventKind::kSeesLeader) && known.peer == event.peer &&
+                   known.term == event.term && (vote.term != event.term || vote.peer == event.peer);
+        if (event.Is(LogEventKind::kSeesLeader)) {
+            const bool stale = vote.term == event.term
+                                   ? vote.peer != event.peer
+                                   : known.peer == event.peer && known.term != event.term;
             // Without an earlier line, only the next one shows that a line was stale.
-            if (!stale && !read.empty() && read.back().Is(LogEventKind::kSeesLeader) &&
-                read.back().term == one.term && read.back().peer != one.peer)
-                read.pop_back();
+            if (!stale && !inferred.empty() && inferred.back().Is(LogEventKind::kSeesLeader) &&
+                inferred.back().term == event.term && inferred.back().peer != event.peer)
+                inferred.pop_back();
             if (stale) continue;
-            known = one;
+            known = event;
         }
-        read.push_back(one);
+        inferred.push_back(event);
     }
-    log_events = std::move(read);
+    log_events = std::move(inferred);
 }
 
 // The line that reports the shutdown of the leader does not name it.
 static void NameStoppedLeaders(std::vector<LogEvent>& log_events) {
     NodeId leader{};
-    for (LogEvent& one : log_events) {
-        if (one.Is(LogEventKind::kSeesLeader, LogEventKind::kWins, LogEventKind::kVotes,
-                   LogEventKind::kStarts))
-            leader = one.Is(LogEventKind::kSeesLeader) ? one.peer : kNobody;
-        if (one.Is(LogEventKind::kConnectionClosed) && one.peer == kNobody && one.index == 0)
-            one.peer = leader;
+    for (LogEvent& event : log_events) {
+        if (event.Is(LogEventKind::kSeesLeader, LogEventKind::kWins, LogEventKind::kVotes,
+                     LogEventKind::kStarts))
+            leader = event.Is(LogEventKind::kSeesLeader) ? event.peer : kNobody;
+        if (event.Is(LogEventKind::kConnectionClosed) && event.peer == kNobody && event.index == 0)
+            event.peer = leader;
     }
 }
 
@@ -103,13 +103,13 @@ static void NameStoppedLeaders(std::vector<LogEvent>& log_events) {
 static void NameFirstLeader(std::vector<LogEvent>& log_events) {
     using enum LogEventKind;
     const auto first = std::ranges::find_if(
-        log_events, [](const LogEvent& one) { return IsAboutElection(one.event_kind); });
+        log_events, [](const LogEvent& event) { return IsAboutElection(event.event_kind); });
     if (first == log_events.end() || !first->Is(kTimesOut)) return;
     std::set<NodeId> down;
-    for (const LogEvent& one : log_events) {
-        if (one.Is(kConnectionClosed) && one.peer != kNobody &&
-            std::abs(one.at - first->at) < kSecond / 2)
-            down.insert(one.peer);
+    for (const LogEvent& event : log_events) {
+        if (event.Is(kConnectionClosed) && event.peer != kNobody &&
+            std::abs(event.at - first->at) < kSecond / 2)
+            down.insert(event.peer);
     }
     if (down.size() != 1) return;
     LogEvent lost = *first;

@@ -45,11 +45,11 @@ struct TrialParam {
 constexpr TrialParam kTrialParams[] = {
     {"servers",
      [](sim::TokenReader& value, TrialSetup& setup) {
-         constexpr std::uint32_t kMost = 25;
+         constexpr std::uint32_t kServersMax = 25;
          setup.servers = sim::ReadCount(value, sim::kANumber);
-         if (setup.servers > kMost)
+         if (setup.servers > kServersMax)
              value.Fail(0, FormatText(_("{servers} servers are too many; the maximum is {most}"),
-                                      {{"servers", setup.servers}, {"most", kMost}}));
+                                      {{"servers", setup.servers}, {"most", kServersMax}}));
      }},
     {"down", [](sim::TokenReader& value,
                 TrialSetup& setup) { setup.down = sim::ReadCount(value, sim::kANumber, 0); }},
@@ -90,41 +90,41 @@ std::vector<const char*> ParamNames() {
 
 // Returns the command line for a parameter that is not in `kTrialParams`.
 std::string CommandForParam(const std::string& name, std::string value,
-                            const sim::ClusterOptions& so_far) {
+                            const sim::ClusterOptions& options) {
     if (name == "heartbeat" && value.starts_with("1/")) {
         const Micros parts =
             sim::ParseExactNumber<Micros>(std::string_view(value).substr(2)).value_or(0);
-        if (parts > 0) value = sim::PrintDuration(so_far.node.election_timeout_min / parts);
+        if (parts > 0) value = sim::PrintDuration(options.node.election_timeout_min / parts);
     }
     return (sim::FindOption(name) != nullptr ? "set " : "") + name + " " + value;
 }
 
 // Fills in `setup`. Returns why the configuration is invalid, or an empty text on success.
-LocalizedText FillSetup(const ExperimentConfig& setting, TrialSetup& setup) {
-    const auto about = [](const ExperimentParam& param, const LocalizedText& why) {
+LocalizedText FillSetup(const ExperimentConfig& config, TrialSetup& setup) {
+    const auto error_in = [](const ExperimentParam& param, const LocalizedText& why) {
         return FormatText(_("\"{command}\": {why}"),
                           {{"command", param.name + " " + param.values.front()}, {"why", why}});
     };
     for (const TrialParam& row : kTrialParams) {
-        const ExperimentParam* const param = setting.Find(row.name);
+        const ExperimentParam* const param = config.Find(row.name);
         if (param == nullptr) continue;
         sim::TokenReader value(param->values.front(), {});
         row.read(value, setup);
-        if (value.failed()) return about(*param, value.error()->text);
+        if (value.failed()) return error_in(*param, value.error()->text);
     }
     if (setup.down >= setup.servers) return _("at least one server must be up");
     sim::Cluster cluster({setup.servers});
     const std::vector<const char*> names = ParamNames();
     for (std::size_t i = std::size(kTrialParams); i < names.size(); ++i) {
-        const ExperimentParam* const param = setting.Find(names[i]);
+        const ExperimentParam* const param = config.Find(names[i]);
         if (param == nullptr) continue;
         const std::string line =
             CommandForParam(param->name, param->values.front(), cluster.options());
         sim::TokenReader reader(line, {setup.servers});
         const sim::Command command = sim::ParseCommand(reader);
-        if (reader.failed()) return about(*param, reader.error()->text);
+        if (reader.failed()) return error_in(*param, reader.error()->text);
         if (const sim::Status status = cluster.Do(command); !status.ok())
-            return about(*param, status.error());
+            return error_in(*param, status.error());
         if (const auto* const load = command.As<sim::Load>()) {
             setup.load = load->per_second;
         } else {
@@ -137,13 +137,13 @@ LocalizedText FillSetup(const ExperimentConfig& setting, TrialSetup& setup) {
 
 // ---- Parsing ----
 
-void CheckSetting(sim::TokenReader& reader, std::size_t at, const ExperimentConfig& setting) {
-    const ExperimentParam* const varied = setting.varied();
+void CheckConfig(sim::TokenReader& reader, std::size_t at, const ExperimentConfig& config) {
+    const ExperimentParam* const varied = config.varied();
     for (std::size_t i = 0; i < (varied != nullptr ? varied->values.size() : 1); ++i) {
-        ExperimentConfig one = setting;
-        if (varied != nullptr) one.Set({varied->name, {varied->values[i]}});
+        ExperimentConfig variant = config;
+        if (varied != nullptr) variant.Set({varied->name, {varied->values[i]}});
         TrialSetup setup;
-        if (LocalizedText why = FillSetup(one, setup); !why.empty())
+        if (LocalizedText why = FillSetup(variant, setup); !why.empty())
             reader.Fail(at, std::move(why));
     }
 }
@@ -151,8 +151,8 @@ void CheckSetting(sim::TokenReader& reader, std::size_t at, const ExperimentConf
 ExperimentParam ReadParam(sim::TokenReader& reader) {
     constexpr std::size_t kValuesMax = 10;
     const std::vector<const char*> names = ParamNames();
-    const auto name =
-        std::ranges::find_if(names, [&](const char* one) { return reader.TakeWord(one); });
+    const auto name = std::ranges::find_if(
+        names, [&](const char* candidate) { return reader.TakeWord(candidate); });
     if (name == names.end()) {
         reader.FailExpected(_("an option, like servers or loss"),
                             sim::DidYouMean(sim::ClosestMatch(names, reader.PeekWord())));
@@ -195,31 +195,31 @@ void ReadParams(sim::TokenReader& reader, ExperimentPlan& plan, std::size_t firs
             }
             // The limit on `down` depends on `servers`, which may come later.
             if (param.name != "down")
-                CheckSetting(
+                CheckConfig(
                     reader, at,
                     {param.values.empty() ? std::vector<ExperimentParam>{} : std::vector{param}});
             for (std::size_t i = first; i < plan.settings.size(); ++i) plan.settings[i].Set(param);
         }
     }
-    for (const ExperimentConfig& setting : plan.settings) CheckSetting(reader, begin, setting);
+    for (const ExperimentConfig& config : plan.settings) CheckConfig(reader, begin, config);
 }
 
-ExperimentPlan DefaultPlan(Metric measure) {
-    ExperimentPlan plan{measure, {ExperimentConfig{}}, RowOf(measure).runs};
-    sim::TokenReader params(RowOf(measure).params, {});
+ExperimentPlan DefaultPlan(Metric metric) {
+    ExperimentPlan plan{metric, {ExperimentConfig{}}, RowOf(metric).runs};
+    sim::TokenReader params(RowOf(metric).params, {});
     while (!params.AtEnd()) plan.settings.front().Set(ReadParam(params));
     return plan;
 }
 
 }  // namespace
 
-const MetricSpec& RowOf(Metric measure) {
-    return kMetricSpecs[static_cast<std::size_t>(measure)];
+const MetricSpec& RowOf(Metric metric) {
+    return kMetricSpecs[static_cast<std::size_t>(metric)];
 }
 
-const char* NameOf(Metric measure) {
-    return static_cast<std::size_t>(measure) < std::size(kMetricSpecs) ? RowOf(measure).word
-                                                                       : nullptr;
+const char* NameOf(Metric metric) {
+    return static_cast<std::size_t>(metric) < std::size(kMetricSpecs) ? RowOf(metric).word
+                                                                      : nullptr;
 }
 
 const ExperimentParam* ExperimentConfig::Find(std::string_view name) const {
@@ -229,13 +229,14 @@ const ExperimentParam* ExperimentConfig::Find(std::string_view name) const {
 
 const ExperimentParam* ExperimentConfig::varied() const {
     const auto found = std::ranges::find_if(
-        params, [](const ExperimentParam& one) { return one.values.size() > 1; });
+        params, [](const ExperimentParam& parameter) { return parameter.values.size() > 1; });
     return found == params.end() ? nullptr : &*found;
 }
 
 void ExperimentConfig::Set(const ExperimentParam& param) {
-    std::erase_if(params, [&](const ExperimentParam& one) {
-        return one.name == param.name || (one.values.size() > 1 && param.values.size() > 1);
+    std::erase_if(params, [&](const ExperimentParam& parameter) {
+        return parameter.name == param.name ||
+               (parameter.values.size() > 1 && param.values.size() > 1);
     });
     // Sort by name, so that equivalent configurations compare equal.
     if (!param.values.empty())
@@ -257,36 +258,38 @@ std::string ExperimentConfig::TextRelativeTo(const ExperimentConfig& other) cons
     return text;
 }
 
-TrialSetup TrialSetupOf(const ExperimentConfig& setting) {
+TrialSetup TrialSetupOf(const ExperimentConfig& config) {
     TrialSetup setup;
-    const LocalizedText why_not = FillSetup(setting, setup);
-    RAFT_CHECK(why_not.empty());
+    const LocalizedText error = FillSetup(config, setup);
+    RAFT_CHECK(error.empty());
     return setup;
 }
 
 std::string ExperimentPlan::Text() const {
-    const std::string looks = std::string(medians ? " medians" : "") + (linear ? " linear" : "");
+    const std::string plot_flags =
+        std::string(medians ? " medians" : "") + (linear ? " linear" : "");
     const auto runs_after = [&](const ExperimentPlan& other) {
         return runs == other.runs ? "" : " runs " + std::to_string(runs);
     };
-    if (paper && measure == Metric::kFailover) {
+    if (paper && metric == Metric::kFailover) {
         const ExperimentPlan figure = ParseValidPlan(kFigure16Line);
-        if (settings == figure.settings) return "figure-16" + runs_after(figure) + looks;
+        if (settings == figure.settings) return "figure-16" + runs_after(figure) + plot_flags;
     }
-    const ExperimentPlan plain = DefaultPlan(measure);
-    std::string text = NameOf(measure) + settings.front().TextRelativeTo(plain.settings.front());
+    const ExperimentPlan defaults = DefaultPlan(metric);
+    std::string text = NameOf(metric) + settings.front().TextRelativeTo(defaults.settings.front());
     for (std::size_t i = 1; i < settings.size(); ++i)
         text += " vs" + settings[i].TextRelativeTo(settings.front());
-    return text + runs_after(plain) + looks + (paper ? " paper" : "");
+    return text + runs_after(defaults) + plot_flags + (paper ? " paper" : "");
 }
 
 ExperimentPlan ReadPlan(sim::TokenReader& reader) {
-    std::vector<const char*> words;
-    for (const MetricSpec& row : kMetricSpecs) words.push_back(row.word);
-    words.push_back("figure-16");
-    const std::size_t which = reader.AtEnd() ? 0 : reader.TakeOneOf(words);
-    ExperimentPlan plan = which < std::size(kMetricSpecs) ? DefaultPlan(static_cast<Metric>(which))
-                                                          : ParseValidPlan(kFigure16Line);
+    std::vector<const char*> keywords;
+    for (const MetricSpec& row : kMetricSpecs) keywords.push_back(row.word);
+    keywords.push_back("figure-16");
+    const std::size_t position = reader.AtEnd() ? 0 : reader.TakeOneOf(keywords);
+    ExperimentPlan plan = position < std::size(kMetricSpecs)
+                              ? DefaultPlan(static_cast<Metric>(position))
+                              : ParseValidPlan(kFigure16Line);
     ReadParams(reader, plan, 0);
     while (reader.TakeWord("vs")) {
         if (plan.settings.size() == kSettingsMax)

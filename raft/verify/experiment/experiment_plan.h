@@ -24,9 +24,9 @@ struct MetricSpec {
     std::uint32_t runs;
     const char* params;  // Default parameters, in the syntax of a plan.
 };
-[[nodiscard]] const MetricSpec& RowOf(Metric measure);
-// Returns the metric's keyword, or null if `measure` is out of range.
-[[nodiscard]] const char* NameOf(Metric measure);
+[[nodiscard]] const MetricSpec& RowOf(Metric metric);
+// Returns the metric's keyword, or null if `metric` is out of range.
+[[nodiscard]] const char* NameOf(Metric metric);
 
 // An experiment parameter: an option of `set`, or one of the names that `help experiment` lists.
 struct ExperimentParam {
@@ -54,13 +54,13 @@ struct ExperimentConfig {
 };
 
 // Builds the trial setup from the first value of each parameter. REQUIRES: `ReadPlan` has accepted
-// `setting`.
-[[nodiscard]] TrialSetup TrialSetupOf(const ExperimentConfig& setting);
+// `config`.
+[[nodiscard]] TrialSetup TrialSetupOf(const ExperimentConfig& config);
 
 constexpr std::size_t kSettingsMax = 3;
 
 struct ExperimentPlan {
-    Metric measure = Metric::kFailover;
+    Metric metric = Metric::kFailover;
     std::vector<ExperimentConfig> settings{};  // 1 to `kSettingsMax` elements.
     std::uint32_t runs = 0;                    // Trials per series, with seeds 1, 2, ...
     bool medians = false;  // Plot medians and spread instead of whole distributions.

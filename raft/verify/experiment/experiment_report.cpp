@@ -18,23 +18,23 @@ std::string DecimalText(double number, PartsPerMillion step) {
     return sim::PrintRate(std::llround(number * kRatioOne / static_cast<double>(step)) * step);
 }
 
-std::string PercentText(double share) {
-    return DecimalText(100 * share, kRatioOne / 10) + "%";
+std::string PercentText(double fraction) {
+    return DecimalText(100 * fraction, kRatioOne / 10) + "%";
 }
 
 double FractionTimedOut(const Series& series) {
     return 1 - series.FractionUpTo(std::numeric_limits<double>::max());
 }
 
-LocalizedText AdviceForGroup(const ExperimentRunner& study, std::size_t group) {
-    const Series* const best = study.Recommended(group);
+LocalizedText AdviceForGroup(const ExperimentRunner& runner, std::size_t group) {
+    const Series* const best = runner.Recommended(group);
     if (best == nullptr)
         return _(
             "None of these settings both keeps a stable leader and recovers from a crash. Try "
             "longer timeouts, more frequent heartbeats, or prevote on.");
     const AvailabilityForecast forecast = ForecastOf(*best);
     // Rule of three: an event not seen in time T has a rate below 3/T, at 95% confidence.
-    LocalizedText found =
+    LocalizedText advice =
         FormatText(_("Best setting: {knob} {value}. It had no unnecessary election in {hours} "
                      "simulated hours (fewer than {most} per day, with 95% confidence), and "
                      "{seconds} s without a leader in a month with {crashes} crashes."),
@@ -45,15 +45,15 @@ LocalizedText AdviceForGroup(const ExperimentRunner& study, std::size_t group) {
                     {"seconds", RoundedText(forecast.leaderless_seconds_per_month)},
                     {"crashes", best->setup.crashes}});
     const Series* const next = best + 1;
-    const auto timeout = [](const Series* one) {
-        return one->setup.options.node.election_timeout_min;
+    const auto timeout = [](const Series* series) {
+        return series->setup.options.node.election_timeout_min;
     };
-    if (best == &study.series().back() || next->group != group ||
+    if (best == &runner.series().back() || next->group != group ||
         best->varied != "election-timeout" || timeout(next) <= timeout(best))
-        return found;
+        return advice;
     return FormatText(_("{found} Rarer elections could have been missed; {value} leaves a safety "
                         "margin, with {seconds} s without a leader."),
-                      {{"found", found},
+                      {{"found", advice},
                        {"value", next->value},
                        {"seconds", RoundedText(ForecastOf(*next).leaderless_seconds_per_month)}});
 }
@@ -66,8 +66,8 @@ std::string RoundedText(double number) {
     return DecimalText(number, kRatioOne / (number >= 10 ? 10 : number >= 1 ? 100 : 1000));
 }
 
-std::string MeasuredText(Metric measure, double value) {
-    if (!RowOf(measure).is_time || value == kTimedOutValue) return RoundedText(value);
+std::string MeasuredText(Metric metric, double value) {
+    if (!RowOf(metric).is_time || value == kTimedOutValue) return RoundedText(value);
     return value >= kSecond ? RoundedText(value / kSecond) + " s"
                             : RoundedText(value / kMillisecond) + " ms";
 }
@@ -82,17 +82,17 @@ std::string ShortValue(std::string value) {
     return value.replace(from, dots + 2 - from, "–");
 }
 
-LocalizedText GroupLabel(const ExperimentRunner& study, std::size_t group) {
-    const std::vector<ExperimentConfig>& settings = study.plan().settings;
-    if (settings.size() == 1) return {};
+LocalizedText GroupLabel(const ExperimentRunner& runner, std::size_t group) {
+    const std::vector<ExperimentConfig>& configs = runner.plan().settings;
+    if (configs.size() == 1) return {};
     std::string text;
     // Used only as a fallback, because the series labels already show these values.
     std::string varied;
-    for (const ExperimentParam& param : settings[group].params) {
+    for (const ExperimentParam& param : configs[group].params) {
         const auto has = [&](const ExperimentConfig& other) {
             return std::ranges::count(other.params, param) > 0;
         };
-        if (std::ranges::all_of(settings, has)) continue;
+        if (std::ranges::all_of(configs, has)) continue;
         const std::string first = param.name + " " + ShortValue(param.values.front());
         if (param.values.size() > 1) {
             varied = first + " … " + ShortValue(param.values.back());
@@ -104,9 +104,9 @@ LocalizedText GroupLabel(const ExperimentRunner& study, std::size_t group) {
     return text.empty() ? LocalizedText(_("baseline")) : LocalizedText(text);
 }
 
-std::vector<Statistic> StatisticsOf(const ExperimentRunner& study, const Series& series) {
-    const Metric measure = study.plan().measure;
-    if (measure == Metric::kAdvice) {
+std::vector<Statistic> StatisticsOf(const ExperimentRunner& runner, const Series& series) {
+    const Metric metric = runner.plan().measure;
+    if (metric == Metric::kAdvice) {
         const AvailabilityForecast forecast = ForecastOf(series);
         return {
             {_("unnecessary elections per day"), RoundedText(forecast.elections_per_day)},
@@ -114,96 +114,100 @@ std::vector<Statistic> StatisticsOf(const ExperimentRunner& study, const Series&
             {_("median failover"), MeasuredText(Metric::kFailover, series.Median())},
             {_("hours simulated"), RoundedText(24 * forecast.days_watched)}};
     }
-    const auto at = [&](double share) {
-        return MeasuredText(measure, series.Quantile(share).value);
+    const auto quantile_text = [&](double fraction) {
+        return MeasuredText(metric, series.Quantile(fraction).value);
     };
-    std::vector<Statistic> all{
+    std::vector<Statistic> statistics{
         {_("trials"), std::to_string(series.runs.size())},
-        {_("median"), MeasuredText(measure, series.Median())},
-        {_("5% to 95%"),
-         series.Quantile(0.05).value == kTimedOutValue ? at(0.05) : at(0.05) + " … " + at(0.95)},
-        {_("worst"), MeasuredText(measure, WorstRun(measure, series).value)}};
-    if (measure == Metric::kFailover || measure == Metric::kSplitVotes)
-        all.push_back({_("with a failed election"), PercentText(series.FractionWithSplitVote())});
-    if (std::ranges::any_of(study.series(),
-                            [](const Series& one) { return FractionTimedOut(one) > 0; }))
-        all.push_back({_("timed out"), PercentText(FractionTimedOut(series))});
-    if (study.plan().paper) {
+        {_("median"), MeasuredText(metric, series.Median())},
+        {_("5% to 95%"), series.Quantile(0.05).value == kTimedOutValue
+                             ? quantile_text(0.05)
+                             : quantile_text(0.05) + " … " + quantile_text(0.95)},
+        {_("worst"), MeasuredText(metric, WorstRun(metric, series).value)}};
+    if (metric == Metric::kFailover || metric == Metric::kSplitVotes)
+        statistics.push_back(
+            {_("with a failed election"), PercentText(series.FractionWithSplitVote())});
+    if (std::ranges::any_of(runner.series(),
+                            [](const Series& other) { return FractionTimedOut(other) > 0; }))
+        statistics.push_back({_("timed out"), PercentText(FractionTimedOut(series))});
+    if (runner.plan().paper) {
         const bool comparable = !series.paper.empty() && FractionTimedOut(series) < 1;
-        all.push_back({_("deviation from the paper"),
-                       RoundedText(comparable ? series.DistanceFromPaper() : kTimedOutValue)});
+        statistics.push_back(
+            {_("deviation from the paper"),
+             RoundedText(comparable ? series.DistanceFromPaper() : kTimedOutValue)});
     }
-    return all;
+    return statistics;
 }
 
-std::vector<LocalizedText> AdviceOf(const ExperimentRunner& study) {
-    std::vector<LocalizedText> all;
-    if (study.plan().measure != Metric::kAdvice) return all;
-    for (std::size_t group = 0; group < study.plan().settings.size(); ++group) {
-        const LocalizedText label = GroupLabel(study, group);
-        const LocalizedText advice = AdviceForGroup(study, group);
-        all.push_back(label.empty() ? advice
-                                    : FormatText(_("({setting}) {advice}"),
-                                                 {{"setting", label}, {"advice", advice}}));
+std::vector<LocalizedText> AdviceOf(const ExperimentRunner& runner) {
+    std::vector<LocalizedText> sentences;
+    if (runner.plan().measure != Metric::kAdvice) return sentences;
+    for (std::size_t group = 0; group < runner.plan().settings.size(); ++group) {
+        const LocalizedText label = GroupLabel(runner, group);
+        const LocalizedText advice = AdviceForGroup(runner, group);
+        sentences.push_back(label.empty() ? advice
+                                          : FormatText(_("({setting}) {advice}"),
+                                                       {{"setting", label}, {"advice", advice}}));
     }
-    return all;
+    return sentences;
 }
 
-std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& study) {
-    std::vector<LocalizedText> all;
-    const Metric measure = study.plan().measure;
-    if (study.plan().paper)
-        all.emplace_back(
+std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& runner) {
+    std::vector<LocalizedText> caveats;
+    const Metric metric = runner.plan().measure;
+    if (runner.plan().paper)
+        caveats.emplace_back(
             _("The paper's curves: Diego Ongaro, Consensus: Bridging Theory and Practice (2014), "
               "CC BY 4.0. For figure-16, our latencies, disks and clocks were fitted to them, once "
               "for all curves."));
-    if (measure == Metric::kAdvice)
-        all.emplace_back(
+    if (metric == Metric::kAdvice)
+        caveats.emplace_back(
             _("Not simulated: bursts of loss, partitions, latency outside the given range, CPU "
               "load, snapshots, and the time that clients need to find a new leader. Leave a "
               "safety margin."));
-    if (measure == Metric::kThroughput)
-        all.emplace_back(
+    if (metric == Metric::kThroughput)
+        caveats.emplace_back(
             _("CPU and bandwidth are unlimited here. Throughput is limited by round trips, disks, "
               "max-entries, inflight and the load. At most 1000 commands are pending at once."));
-    if (measure == Metric::kCommitLatency || measure == Metric::kReadLatency)
-        all.emplace_back(
+    if (metric == Metric::kCommitLatency || metric == Metric::kReadLatency)
+        caveats.emplace_back(
             _("This includes the client's round trip, with the same latency as between servers."));
-    for (const Series& one : study.series()) {
-        if (FractionTimedOut(one) == 0) continue;
+    for (const Series& series : runner.series()) {
+        if (FractionTimedOut(series) == 0) continue;
         LocalizedText why =
-            measure == Metric::kMessages
+            metric == Metric::kMessages
                 ? _("Runs that committed nothing have no value (–).")
                 : FormatText(
                       _("Some runs timed out (–) after {n} election timeouts or 300,000 events."),
-                      {{"n", MaxTimeoutsToWait(one.setup)}});
-        if (std::ranges::count(all, why) == 0) all.push_back(std::move(why));
+                      {{"n", MaxTimeoutsToWait(series.setup)}});
+        if (std::ranges::count(caveats, why) == 0) caveats.push_back(std::move(why));
     }
-    return all;
+    return caveats;
 }
 
-std::string CsvOf(const ExperimentRunner& study) {
-    const Metric measure = study.plan().measure;
-    const bool advice = measure == Metric::kAdvice;
-    const MetricSpec& row = RowOf(advice ? Metric::kFailover : measure);
-    const bool crashes = advice || measure == Metric::kFailover;
+std::string CsvOf(const ExperimentRunner& runner) {
+    const Metric metric = runner.plan().measure;
+    const bool is_advice = metric == Metric::kAdvice;
+    const MetricSpec& spec = RowOf(is_advice ? Metric::kFailover : metric);
+    const bool has_crash = is_advice || metric == Metric::kFailover;
     const auto ms = [](Micros length) {
         return sim::PrintRate(length * (kRatioOne / kMillisecond));
     };
-    std::string text = std::string("setting,varied,seed,") + row.word + (row.is_time ? "_ms" : "");
+    std::string text =
+        std::string("setting,varied,seed,") + spec.word + (spec.is_time ? "_ms" : "");
     std::ranges::replace(text, '-', '_');
-    text += crashes ? ",split_votes" : "";
-    text += advice ? ",calm_ms,needless_elections,leaderless_ms\n" : "\n";
-    for (const Series& series : study.series()) {
-        const std::string head =
+    text += has_crash ? ",split_votes" : "";
+    text += is_advice ? ",calm_ms,needless_elections,leaderless_ms\n" : "\n";
+    for (const Series& series : runner.series()) {
+        const std::string first_columns =
             series.setting.TextRelativeTo({}).erase(0, 1) + "," + series.value + ",";
         for (const TrialResult& run : series.runs) {
-            text += head + std::to_string(run.seed) + ",";
+            text += first_columns + std::to_string(run.seed) + ",";
             if (run.value != kTimedOutValue)
-                text += DecimalText(row.is_time ? run.value / kMillisecond : run.value,
+                text += DecimalText(spec.is_time ? run.value / kMillisecond : run.value,
                                     kRatioOne / 1000);
-            if (crashes) text += "," + std::to_string(run.split_votes);
-            if (advice)
+            if (has_crash) text += "," + std::to_string(run.split_votes);
+            if (is_advice)
                 text += "," + ms(run.crash_free_time) + "," + std::to_string(run.elections) + "," +
                         ms(run.leaderless);
             text += "\n";
@@ -212,35 +216,35 @@ std::string CsvOf(const ExperimentRunner& study) {
     return text;
 }
 
-const TrialResult& WorstRun(Metric measure, const Series& series) {
-    if (measure == Metric::kThroughput) return series.runs.front();
-    if (measure != Metric::kAdvice) return series.runs.back();
+const TrialResult& WorstRun(Metric metric, const Series& series) {
+    if (metric == Metric::kThroughput) return series.runs.front();
+    if (metric != Metric::kAdvice) return series.runs.back();
     return *std::ranges::max_element(series.runs.rbegin(), series.runs.rend(), {},
                                      &TrialResult::elections);
 }
 
-LocalizedText SummaryOfRun(Metric measure, const TrialResult& run) {
+LocalizedText SummaryOfRun(Metric metric, const TrialResult& run) {
     if (run.value == kTimedOutValue) return _("This run timed out.");
     const FormatArg time{"time", MeasuredText(Metric::kFailover, run.value)};
-    if (measure == Metric::kAdvice)
+    if (metric == Metric::kAdvice)
         return FormatText(
             _("Unnecessary elections: {n}. Time without a leader after the crash: {time}."),
             {time, {"n", run.elections}});
-    if (measure == Metric::kFailover)
+    if (metric == Metric::kFailover)
         return FormatText(_("Time without a leader: {time}. Elections without a winner: {n}."),
                           {time, {"n", run.split_votes}});
-    return FormatText(_("{measure}: {value}."), {{"measure", RowOf(measure).axis},
-                                                 {"value", MeasuredText(measure, run.value)}});
+    return FormatText(_("{measure}: {value}."), {{"measure", RowOf(metric).axis},
+                                                 {"value", MeasuredText(metric, run.value)}});
 }
 
-std::string ScriptOfRun(const ExperimentRunner& study, const Series& series,
+std::string ScriptOfRun(const ExperimentRunner& runner, const Series& series,
                         const TrialResult& run) {
-    const Metric measure = study.plan().measure;
+    const Metric metric = runner.plan().measure;
     std::vector<sim::Command> commands;
-    const TrialResult again = RunTrial(measure, series.setup, run.seed, &commands);
+    const TrialResult rerun = RunTrial(metric, series.setup, run.seed, &commands);
     commands.emplace_back(
-        sim::LessonLink{InEveryLanguage(_("Back to the experiment")), study.line()});
-    commands.emplace_back(sim::Say{SummaryOfRun(measure, again)});
+        sim::LessonLink{InEveryLanguage(_("Back to the experiment")), runner.line()});
+    commands.emplace_back(sim::Say{SummaryOfRun(metric, rerun)});
     const LocalizedText title = FormatText(_("Run {n} of an experiment"), {{"n", run.seed}});
     std::string text = "# title: " + title.english() + "\n";
     for (std::size_t i = 1; i < Languages().size(); ++i)

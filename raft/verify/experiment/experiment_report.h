@@ -13,36 +13,36 @@ namespace raft::verify {
 // dash for `kTimedOutValue`.
 [[nodiscard]] std::string RoundedText(double number);
 // Like `RoundedText`, with the metric's unit if it has one: "147 ms".
-[[nodiscard]] std::string MeasuredText(Metric measure, double value);
+[[nodiscard]] std::string MeasuredText(Metric metric, double value);
 // Shortens a range for display: "150ms..300ms" becomes "150–300ms". Other values are unchanged.
 [[nodiscard]] std::string ShortValue(std::string value);
 
 // Returns a label that distinguishes configuration `group` from the plan's others; empty if it is
 // the only one.
-[[nodiscard]] LocalizedText GroupLabel(const ExperimentRunner& study, std::size_t group);
+[[nodiscard]] LocalizedText GroupLabel(const ExperimentRunner& runner, std::size_t group);
 
 struct Statistic {
     MsgId name;
     std::string text;
 };
 // Returns a series' summary statistics. All series of an experiment get the same names.
-[[nodiscard]] std::vector<Statistic> StatisticsOf(const ExperimentRunner& study,
+[[nodiscard]] std::vector<Statistic> StatisticsOf(const ExperimentRunner& runner,
                                                   const Series& series);
 
 // Returns a recommendation for each configuration; empty unless the metric is `Metric::kAdvice`.
-[[nodiscard]] std::vector<LocalizedText> AdviceOf(const ExperimentRunner& study);
+[[nodiscard]] std::vector<LocalizedText> AdviceOf(const ExperimentRunner& runner);
 // Returns notes on the results: their sources and what the model leaves out.
-[[nodiscard]] std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& study);
+[[nodiscard]] std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& runner);
 
 // Returns a header line and one line per trial. The value of a trial that timed out is empty.
-[[nodiscard]] std::string CsvOf(const ExperimentRunner& study);
+[[nodiscard]] std::string CsvOf(const ExperimentRunner& runner);
 
 // Returns the trial with the most spurious elections (`kAdvice`), the lowest throughput
 // (`kThroughput`), or otherwise the highest value.
-[[nodiscard]] const TrialResult& WorstRun(Metric measure, const Series& series);
-[[nodiscard]] LocalizedText SummaryOfRun(Metric measure, const TrialResult& run);
+[[nodiscard]] const TrialResult& WorstRun(Metric metric, const Series& series);
+[[nodiscard]] LocalizedText SummaryOfRun(Metric metric, const TrialResult& run);
 // Returns a scenario script that replays `run` and ends with a link back to the experiment.
-[[nodiscard]] std::string ScriptOfRun(const ExperimentRunner& study, const Series& series,
+[[nodiscard]] std::string ScriptOfRun(const ExperimentRunner& runner, const Series& series,
                                       const TrialResult& run);
 
 }  // namespace raft::verify

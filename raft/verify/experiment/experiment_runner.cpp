@@ -14,11 +14,11 @@ namespace {
 
 // A series stops if this many first trials all timed out: such trials cost the most, and more would
 // add nothing.
-constexpr std::size_t kHopelessTrials = 100;
+constexpr std::size_t kTimedOutTrialsMax = 100;
 
 // Returns election timeouts from 1/4 to 16 times the configured range, skipping unusable ones.
-ExperimentParam TimeoutsToTry(const ExperimentConfig& setting) {
-    const NodeOptions node = TrialSetupOf(setting).options.node;
+ExperimentParam TimeoutsToTry(const ExperimentConfig& config) {
+    const NodeOptions node = TrialSetupOf(config).options.node;
     ExperimentParam param{"election-timeout"};
     for (Micros quarters = 1; quarters <= 64; quarters *= 2) {
         const sim::Range range{node.election_timeout_min * quarters / 4,
@@ -34,8 +34,9 @@ ExperimentParam TimeoutsToTry(const ExperimentConfig& setting) {
 
 }  // namespace
 
-const TrialResult& Series::Quantile(double share) const {
-    const auto rank = static_cast<std::size_t>(std::ceil(share * static_cast<double>(runs.size())));
+const TrialResult& Series::Quantile(double fraction) const {
+    const auto rank =
+        static_cast<std::size_t>(std::ceil(fraction * static_cast<double>(runs.size())));
     return runs[std::clamp<std::size_t>(rank, 1, runs.size()) - 1];
 }
 
@@ -43,8 +44,8 @@ double Series::Median() const {
     return MedianOfSorted(runs, &TrialResult::value);
 }
 
-double Series::FractionUpTo(double most) const {
-    const auto beyond = std::ranges::upper_bound(runs, most, {}, &TrialResult::value);
+double Series::FractionUpTo(double limit) const {
+    const auto beyond = std::ranges::upper_bound(runs, limit, {}, &TrialResult::value);
     return static_cast<double>(beyond - runs.begin()) / static_cast<double>(runs.size());
 }
 
@@ -75,33 +76,34 @@ AvailabilityForecast ForecastOf(const Series& series) {
     return {days, elections / days, (30 * leaderless / days + by_crashes) / kSecond};
 }
 
-ExperimentRunner::ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* before,
+ExperimentRunner::ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* previous,
                                    SeedShard seeds)
     : plan_(std::move(plan)), line_("experiment " + plan_.Text()), seeds_(seeds) {
     for (std::size_t group = 0; group < plan_.settings.size(); ++group) {
-        const ExperimentConfig& setting = plan_.settings[group];
-        const ExperimentParam varied = setting.varied() != nullptr ? *setting.varied()
+        const ExperimentConfig& config = plan_.settings[group];
+        const ExperimentParam varied = config.varied() != nullptr ? *config.varied()
                                        : plan_.measure == Metric::kAdvice
-                                           ? TimeoutsToTry(setting)
+                                           ? TimeoutsToTry(config)
                                            : ExperimentParam{"", {""}};
         for (const std::string& value : varied.values) {
-            series_.push_back({group, varied.name, value, setting});
+            series_.push_back({group, varied.name, value, config});
             if (!value.empty()) series_.back().setting.Set({varied.name, {value}});
         }
     }
-    const bool alike = before != nullptr && before->plan_.measure == plan_.measure &&
-                       before->plan_.runs <= plan_.runs &&
-                       before->plan_.FewestRuns() <= plan_.FewestRuns();
-    for (Series& one : series_) {
-        one.setup = TrialSetupOf(one.setting);
-        const NodeOptions& node = one.setup.options.node;
+    const bool can_reuse = previous != nullptr && previous->plan_.measure == plan_.measure &&
+                           previous->plan_.runs <= plan_.runs &&
+                           previous->plan_.FewestRuns() <= plan_.FewestRuns();
+    for (Series& series : series_) {
+        series.setup = TrialSetupOf(series.setting);
+        const NodeOptions& node = series.setup.options.node;
         if (plan_.paper && plan_.measure == Metric::kFailover)
-            one.paper = PaperCurve({node.election_timeout_min, node.election_timeout_max});
-        if (alike) {
-            const auto same = std::ranges::find(before->series_, one.setting, &Series::setting);
-            if (same != before->series_.end()) one.runs = same->runs;
+            series.paper = PaperCurve({node.election_timeout_min, node.election_timeout_max});
+        if (can_reuse) {
+            const auto same =
+                std::ranges::find(previous->series_, series.setting, &Series::setting);
+            if (same != previous->series_.end()) series.runs = same->runs;
         }
-        if (one.runs.empty()) one.runs.push_back(NthTrial(one, 0));
+        if (series.runs.empty()) series.runs.push_back(NthTrial(series, 0));
     }
 }
 
@@ -115,29 +117,29 @@ std::uint32_t ExperimentRunner::RunsOf(const Series& series) const {
 }
 
 std::size_t ExperimentRunner::MissingOf(const Series& series) const {
-    const auto given_up = [](const TrialResult& run) { return run.value == kTimedOutValue; };
-    if (series.runs.size() == kHopelessTrials && std::ranges::all_of(series.runs, given_up))
+    const auto timed_out = [](const TrialResult& run) { return run.value == kTimedOutValue; };
+    if (series.runs.size() == kTimedOutTrialsMax && std::ranges::all_of(series.runs, timed_out))
         return 0;
     return (RunsOf(series) - seeds_.first) / seeds_.step + 1 - series.runs.size();
 }
 
 std::size_t ExperimentRunner::missing() const {
-    std::size_t all = 0;
-    for (const Series& one : series_) all += MissingOf(one);
-    return all;
+    std::size_t count = 0;
+    for (const Series& series : series_) count += MissingOf(series);
+    return count;
 }
 
 void ExperimentRunner::RunSlice(std::int64_t events) {
-    constexpr std::uint64_t kSetUp = 200;  // Cost of creating a cluster, in events.
+    constexpr std::uint64_t kSetUpCost = 200;  // Cost of creating a cluster, in events.
     std::vector<std::ptrdiff_t> sorted;
-    for (const Series& one : series_) sorted.push_back(std::ssize(one.runs));
+    for (const Series& series : series_) sorted.push_back(std::ssize(series.runs));
     for (std::uint64_t spent = 0; std::cmp_less(spent, events);) {
-        Series& next = *std::ranges::max_element(series_, {}, [&](const Series& one) {
-            return MissingOf(one) * std::uint64_t{plan_.runs} / RunsOf(one);
+        Series& next = *std::ranges::max_element(series_, {}, [&](const Series& series) {
+            return MissingOf(series) * std::uint64_t{plan_.runs} / RunsOf(series);
         });
         if (MissingOf(next) == 0) break;
         next.runs.push_back(NthTrial(next, next.runs.size()));
-        spent += kSetUp + next.runs.back().events;
+        spent += kSetUpCost + next.runs.back().events;
     }
     const auto less = [](const TrialResult& a, const TrialResult& b) { return a.value < b.value; };
     for (std::size_t i = 0; i < series_.size(); ++i) {
@@ -153,26 +155,27 @@ std::optional<float> ExperimentRunner::progress() const {
 
 void ExperimentRunner::FinishWith(const ForEachTask& for_each) {
     if (!for_each) return Finish();
-    for (Series& one : series_) {
-        while (std::size_t count = MissingOf(one)) {
-            const std::size_t done = one.runs.size();
-            if (done < kHopelessTrials) count = std::min(count, kHopelessTrials - done);
-            one.runs.resize(done + count);
-            for_each(count, [&](std::size_t i) { one.runs[done + i] = NthTrial(one, done + i); });
+    for (Series& series : series_) {
+        while (std::size_t count = MissingOf(series)) {
+            const std::size_t done = series.runs.size();
+            if (done < kTimedOutTrialsMax) count = std::min(count, kTimedOutTrialsMax - done);
+            series.runs.resize(done + count);
+            for_each(count,
+                     [&](std::size_t i) { series.runs[done + i] = NthTrial(series, done + i); });
         }
-        std::ranges::stable_sort(one.runs, {}, &TrialResult::value);
+        std::ranges::stable_sort(series.runs, {}, &TrialResult::value);
     }
 }
 
 const Series* ExperimentRunner::Recommended(std::size_t group) const {
     const Series* best = nullptr;
     double least = kTimedOutValue;
-    for (const Series& one : series_) {
-        const AvailabilityForecast forecast = ForecastOf(one);
-        if (one.group != group || forecast.elections_per_day > 0 ||
+    for (const Series& series : series_) {
+        const AvailabilityForecast forecast = ForecastOf(series);
+        if (series.group != group || forecast.elections_per_day > 0 ||
             forecast.leaderless_seconds_per_month >= least)
             continue;
-        best = &one;
+        best = &series;
         least = forecast.leaderless_seconds_per_month;
     }
     return best;

@@ -20,18 +20,18 @@ struct Series {
     std::size_t group = 0;  // Index into `ExperimentPlan::settings`.
     std::string varied{};   // Name of the varied parameter; empty if there is none.
     std::string value{};    // Its value in this series; empty if there is none.
-    ExperimentConfig setting{};
+    ExperimentConfig config{};
     TrialSetup setup{};
     std::vector<PaperPoint> paper{};
     std::vector<TrialResult> runs{};  // Sorted by value, then by seed.
 
     // Returns the trial at the given quantile, in [0, 1], by the nearest-rank method.
-    [[nodiscard]] const TrialResult& Quantile(double share) const;
+    [[nodiscard]] const TrialResult& Quantile(double fraction) const;
     // Returns the middle value, or the mean of the two middle values for an even number of trials.
     // Returns `kTimedOutValue` if either of them is `kTimedOutValue`.
     [[nodiscard]] double Median() const;
-    // Returns the fraction of trials whose value is at most `most` (the empirical CDF).
-    [[nodiscard]] double FractionUpTo(double most) const;
+    // Returns the fraction of trials whose value is at most `limit` (the empirical CDF).
+    [[nodiscard]] double FractionUpTo(double limit) const;
     [[nodiscard]] double FractionWithSplitVote() const;
     // Returns the Kolmogorov-Smirnov distance from the paper's curve, evaluated at that curve's
     // points; 0 if `paper` is empty.
@@ -56,9 +56,9 @@ struct SeedShard {
 // An experiment in progress: a plan and the trials completed so far.
 class ExperimentRunner : public Job {
   public:
-    // Reuses the matching trials of `before`, if given, and runs one trial for each series that has
-    // none. REQUIRES: seeds.first <= plan.FewestRuns(), and `before` has the same seeds.
-    explicit ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* before = nullptr,
+    // Reuses the matching trials of `previous`, if given, and runs one trial for each series that
+    // has none. REQUIRES: seeds.first <= plan.FewestRuns(), and `previous` has the same seeds.
+    explicit ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* previous = nullptr,
                               SeedShard seeds = {});
 
     // Runs all remaining trials, through `for_each` if it is not null. The results do not depend on

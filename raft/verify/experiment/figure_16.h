@@ -18,8 +18,8 @@ inline constexpr std::string_view kFigure16Line =
 
 // A point on the cumulative distribution of failover times.
 struct PaperPoint {
-    double time = 0;   // Time without a leader, in microseconds.
-    double share = 0;  // Fraction of trials that took at most `time`.
+    double time = 0;      // Time without a leader, in microseconds.
+    double fraction = 0;  // Fraction of trials that took at most `time`.
 };
 
 // Returns the paper's curve for this election timeout range as 100 points in ascending order, or an

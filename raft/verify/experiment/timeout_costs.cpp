@@ -27,15 +27,15 @@ std::uint64_t TimeoutCosts::AddRun(Micros round_trip, Micros timeout) {
     const NodeId leader = cluster.leader().value_or(first);
     const Term term = cluster.server(leader).node().current_term();
     cluster.Do(sim::Crash{leader});
-    const auto led = [&] {
+    const auto has_leader = [&] {
         const auto next = cluster.leader();
         return next && cluster.server(*next).node().current_term() >= term;
     };
-    const Micros last = 2 * kTimeBeforeCrash + 8 * timeout;
-    while (!led() && cluster.now() < last) cluster.StepEvent();
+    const Micros deadline = 2 * kTimeBeforeCrash + 8 * timeout;
+    while (!has_leader() && cluster.now() < deadline) cluster.StepEvent();
     needless_elections += std::max<Term>(cluster.highest_term(), 2) - 2;
     without_leader += cluster.now() - kTimeBeforeCrash;
-    given_up += led() ? 0 : 1;
+    given_up += has_leader() ? 0 : 1;
     return cluster.last_event();
 }
 

@@ -25,32 +25,32 @@ class MeasuredRun {
           node_(setup.options.node),
           script_(script),
           cluster_({setup.servers}, seed),
-          random_(seed),
+          rng_(seed),
           result_{.seed = seed} {
         cluster_.SetRecording(false);
         if (script_ != nullptr) *script_ = {sim::SetSeed{seed}, sim::MakeCluster{cluster_.shape()}};
         for (const sim::Command& command : setup.commands) Do(command);
     }
 
-    TrialResult Take(Metric measure) {
-        if (measure == Metric::kReadLatency) AllowLeases();
+    TrialResult Measure(Metric metric) {
+        if (metric == Metric::kReadLatency) AllowLeases();
         Begin();
-        switch (measure) {
+        switch (metric) {
             case Metric::kFailover:
             case Metric::kSplitVotes:
                 Prepare();
                 CrashLeader();
-                if (measure == Metric::kSplitVotes && result_.value != kTimedOutValue)
+                if (metric == Metric::kSplitVotes && result_.value != kTimedOutValue)
                     result_.value = result_.split_votes;
                 break;
             case Metric::kCommitLatency:
             case Metric::kReadLatency:
-                Ask(measure == Metric::kReadLatency);
+                MeasureRequest(metric == Metric::kReadLatency);
                 break;
             case Metric::kThroughput:
             case Metric::kMessages:
             case Metric::kTraffic:
-                CountRate(measure);
+                CountRate(metric);
                 break;
             case Metric::kAdvice:
                 RunWithoutCrashes();
@@ -62,7 +62,7 @@ class MeasuredRun {
     }
 
   private:
-    static constexpr NodeId kFirst{1};
+    static constexpr NodeId kFirstLeader{1};
     static constexpr ClientId kClient{2};  // C1 generates the background load.
 
     // The recurring stalls of one disk or pauses of one process.
@@ -79,8 +79,8 @@ class MeasuredRun {
         if (cluster_.Do(command).ok() && script_ != nullptr) script_->push_back(command);
     }
 
-    void Tell(const MsgId& words) {
-        if (script_ != nullptr) script_->push_back(sim::Say{words});
+    void Say(const MsgId& text) {
+        if (script_ != nullptr) script_->push_back(sim::Say{text});
     }
 
     // ---- Setup ----
@@ -97,7 +97,7 @@ class MeasuredRun {
         const std::uint32_t running = setup_.servers - setup_.down;
         for (std::uint32_t n = 1; n <= setup_.servers; ++n) {
             sim::SetInitialState given{
-                {.server = NodeId{n}, .term = 1, .vote = kFirst, .commit = 1}};
+                {.server = NodeId{n}, .term = 1, .vote = kFirstLeader, .commit = 1}};
             given.log.resize(setup_.unequal_logs ? setup_.servers + 1 - n : 1, {.term = 1});
             if (n == 1) given.role = Role::kLeader;
             Do(given);
@@ -106,15 +106,14 @@ class MeasuredRun {
             const NodeId id{n};
             if (n > running) Do(sim::Crash{id});
             if (n > 1 && setup_.leader_latency)
-                Do(sim::SetLinkLatency{kFirst, id, *setup_.leader_latency});
-            if (const PartsPerMillion most = setup_.clock_drift; most > 0)
-                Do(sim::SetClockRate{id, kRatioOne + random_.In(-most, most)});
-            if (setup_.stall > 0)
-                recurring_stalls_.push_back({id, true, random_.In(0, setup_.every)});
+                Do(sim::SetLinkLatency{kFirstLeader, id, *setup_.leader_latency});
+            if (const PartsPerMillion limit = setup_.clock_drift; limit > 0)
+                Do(sim::SetClockRate{id, kRatioOne + rng_.In(-limit, limit)});
+            if (setup_.stall > 0) recurring_stalls_.push_back({id, true, rng_.In(0, setup_.every)});
             if (setup_.pause > 0)
-                recurring_stalls_.push_back({id, false, random_.In(0, setup_.every)});
+                recurring_stalls_.push_back({id, false, rng_.In(0, setup_.every)});
         }
-        Do(sim::SendHeartbeats{kFirst});
+        Do(sim::SendHeartbeats{kFirstLeader});
         if (setup_.load > 0) Do(sim::Load{setup_.load});
     }
 
@@ -123,55 +122,54 @@ class MeasuredRun {
     // Advances time by `length`, stopping early if `done` (checked after each step) returns true or
     // the event budget runs out. Returns whether `done` returned true.
     template <class Done>
-    bool PassUntil(Micros length, Done done) {
+    bool RunUntil(Micros length, Done done) {
         constexpr sim::EventId kEventsMax = 300'000;
         const sim::EventId last_event = cluster_.last_event() + kEventsMax;
         // Limit steps too: unanswered load takes steps without producing events.
         const std::uint64_t& steps = cluster_.simulation().position.steps;
         const std::uint64_t last_step = steps + kEventsMax;
-        const auto spent = [&] {
+        const auto out_of_budget = [&] {
             return cluster_.last_event() >= last_event || steps >= last_step;
         };
         const Micros end = cluster_.now() + std::min(length, sim::kMaxDuration);
         for (;;) {
-            const auto stall_state =
+            const auto recurring =
                 std::ranges::min_element(recurring_stalls_, {}, &RecurringStall::at);
             const Micros from = cluster_.now();
             const Micros to =
-                stall_state == recurring_stalls_.end() ? end : std::min(end, stall_state->at);
+                recurring == recurring_stalls_.end() ? end : std::min(end, recurring->at);
             bool reached = done();
-            while (!reached && !spent() && cluster_.NextDue().value_or(to + 1) <= to) {
+            while (!reached && !out_of_budget() && cluster_.NextDue().value_or(to + 1) <= to) {
                 cluster_.StepEvent();
                 reached = done();
             }
-            const bool early = reached || spent();
+            const bool early = reached || out_of_budget();
             cluster_.RunUntil(early ? cluster_.now() : to);
             if (script_ != nullptr) script_->push_back(sim::RunFor{cluster_.now() - from});
             if (early || to == end) return reached;
-            Toggle(*stall_state);
+            Toggle(*recurring);
         }
     }
 
-    void Pass(Micros length) {
-        PassUntil(length, [] { return false; });
+    void RunFor(Micros length) {
+        RunUntil(length, [] { return false; });
     }
 
-    void Toggle(RecurringStall& stall_state) {
-        stall_state.on = !stall_state.on;
-        if (stall_state.of_disk) {
-            Do(sim::SetServerFsync{stall_state.server, stall_state.on
-                                                           ? sim::Range{setup_.stall, setup_.stall}
-                                                           : setup_.options.fsync});
+    void Toggle(RecurringStall& recurring) {
+        recurring.on = !recurring.on;
+        if (recurring.of_disk) {
+            Do(sim::SetServerFsync{recurring.server, recurring.on
+                                                         ? sim::Range{setup_.stall, setup_.stall}
+                                                         : setup_.options.fsync});
         } else {
-            Do(stall_state.on ? sim::Command(sim::Pause{stall_state.server})
-                              : sim::Resume{stall_state.server});
+            Do(recurring.on ? sim::Command(sim::Pause{recurring.server})
+                            : sim::Resume{recurring.server});
         }
-        if (stall_state.on) {
-            stall_state.at += stall_state.of_disk ? setup_.stall : setup_.pause;
+        if (recurring.on) {
+            recurring.at += recurring.of_disk ? setup_.stall : setup_.pause;
         } else {
-            stall_state.period += setup_.every;
-            stall_state.at =
-                std::max(stall_state.at, stall_state.period + random_.In(0, setup_.every));
+            recurring.period += setup_.every;
+            recurring.at = std::max(recurring.at, recurring.period + rng_.In(0, setup_.every));
         }
     }
 
@@ -189,29 +187,29 @@ class MeasuredRun {
     // Returns an offset within the heartbeat interval. Multiples of the golden ratio cover it more
     // evenly than random numbers would, so curves are smooth after fewer trials.
     [[nodiscard]] Micros Phase() const {
-        const std::uint32_t share = result_.seed * 0x9E3779B9U;
-        return node_.heartbeat * (share >> 12U) >> 20U;
+        const std::uint32_t fraction = result_.seed * 0x9E3779B9U;
+        return node_.heartbeat * (fraction >> 12U) >> 20U;
     }
 
     // ---- Metrics ----
 
     // Prepares for a leader crash within the interval after a heartbeat, as in §9.3 of the paper.
     void Prepare() {
-        const bool past_matters = node_.timer_runs_on || setup_.options.loss > 0 ||
-                                  setup_.load > 0 || !recurring_stalls_.empty();
+        const bool needs_warm_up = node_.timer_runs_on || setup_.options.loss > 0 ||
+                                   setup_.load > 0 || !recurring_stalls_.empty();
         if (setup_.unequal_logs) {
             // Block the followers' replies, or the leader would repair their logs.
             for (std::uint32_t n = 2; n <= setup_.servers; ++n)
-                Do(sim::Cut{NodeId{n}, kFirst, true});
-        } else if (past_matters) {
-            Pass(WarmUp() + random_.In(node_.election_timeout_max, 3 * node_.election_timeout_max));
+                Do(sim::Cut{NodeId{n}, kFirstLeader, true});
+        } else if (needs_warm_up) {
+            RunFor(WarmUp() + rng_.In(node_.election_timeout_max, 3 * node_.election_timeout_max));
         }
     }
 
     void CrashLeader() {
-        Pass(Phase());
+        RunFor(Phase());
         if (!cluster_.leader())
-            PassUntil(WaitLimit(), [&] { return cluster_.leader().has_value(); });
+            RunUntil(WaitLimit(), [&] { return cluster_.leader().has_value(); });
         if (!cluster_.leader()) return;
         const auto term_led = [&] {
             const auto leader = cluster_.leader();
@@ -220,16 +218,16 @@ class MeasuredRun {
         const Term term = term_led();
         const Micros crashed_at = cluster_.now();
         Do(sim::Crash{*cluster_.leader()});
-        Tell(_("The leader has crashed. The measurement starts now."));
-        const bool led = PassUntil(WaitLimit(), [&] { return term_led() > term; });
-        result_.split_votes =
-            static_cast<std::uint32_t>((led ? term_led() - 1 : cluster_.highest_term()) - term);
+        Say(_("The leader has crashed. The measurement starts now."));
+        const bool has_leader = RunUntil(WaitLimit(), [&] { return term_led() > term; });
+        result_.split_votes = static_cast<std::uint32_t>(
+            (has_leader ? term_led() - 1 : cluster_.highest_term()) - term);
         result_.waited = cluster_.now() - crashed_at;
-        if (led) result_.value = static_cast<double>(result_.waited);
+        if (has_leader) result_.value = static_cast<double>(result_.waited);
     }
 
-    void Ask(bool reads) {
-        Pass(WarmUp() + Phase());
+    void MeasureRequest(bool reads) {
+        RunFor(WarmUp() + Phase());
         if (reads) {
             sim::GetValue get{.key = "x",
                               .as = kClient,
@@ -241,7 +239,7 @@ class MeasuredRun {
             Do(sim::ClientCommand{
                 .operation = {.key = "x", .value = "1"}, .as = kClient, .no_session = true});
         }
-        Tell(_("C2 sends its request. The measurement starts now."));
+        Say(_("C2 sends its request. The measurement starts now."));
         const Micros asked_at = cluster_.now();
         sim::RequestStatus status = AwaitAnswer();
         if (status == sim::RequestStatus::kRefused) {
@@ -260,41 +258,42 @@ class MeasuredRun {
             const sim::Request* const request = cluster_.simulation().clients.RequestOf(id);
             return request != nullptr ? request->status : sim::RequestStatus::kFailed;
         };
-        PassUntil(WaitLimit(), [&] { return status() != sim::RequestStatus::kWaiting; });
+        RunUntil(WaitLimit(), [&] { return status() != sim::RequestStatus::kWaiting; });
         return status();
     }
 
-    void CountRate(Metric measure) {
+    void CountRate(Metric metric) {
         const auto committed = [&] {
             return cluster_.simulation().safety.committed().last_index();
         };
-        Pass(WarmUp() + Phase());
-        Tell(_("From here on, messages and commits are counted."));
+        RunFor(WarmUp() + Phase());
+        Say(_("From here on, messages and commits are counted."));
         const Micros from = cluster_.now();
         const Index committed_before = committed();
         const std::uint64_t delivered_before = cluster_.delivered();
-        Pass(std::max({30 * RoundTrip(), 10 * node_.heartbeat,
-                       setup_.load > 0 ? 30 * kSecond / setup_.load : 0}));
+        RunFor(std::max({30 * RoundTrip(), 10 * node_.heartbeat,
+                         setup_.load > 0 ? 30 * kSecond / setup_.load : 0}));
         const auto commits = static_cast<double>(committed() - committed_before);
         const auto messages = static_cast<double>(cluster_.delivered() - delivered_before);
-        const double per = measure == Metric::kMessages
-                               ? commits
-                               : static_cast<double>(cluster_.now() - from) / kSecond;
-        if (per > 0) result_.value = (measure == Metric::kThroughput ? commits : messages) / per;
+        const double divisor = metric == Metric::kMessages
+                                   ? commits
+                                   : static_cast<double>(cluster_.now() - from) / kSecond;
+        if (divisor > 0)
+            result_.value = (metric == Metric::kThroughput ? commits : messages) / divisor;
     }
 
     void RunWithoutCrashes() {
-        Tell(_("A long period without crashes follows."));
-        Micros looked_at = 0;
-        bool led = true;
-        const auto look = [&] {
-            if (!led) result_.leaderless += cluster_.now() - looked_at;
-            looked_at = cluster_.now();
-            led = sim::RunningLeader(cluster_).has_value();
+        Say(_("A long period without crashes follows."));
+        Micros sampled_at = 0;
+        bool has_leader = true;
+        const auto sample = [&] {
+            if (!has_leader) result_.leaderless += cluster_.now() - sampled_at;
+            sampled_at = cluster_.now();
+            has_leader = sim::RunningLeader(cluster_).has_value();
             return false;
         };
-        PassUntil(1000 * node_.heartbeat, look);
-        look();
+        RunUntil(1000 * node_.heartbeat, sample);
+        sample();
         result_.crash_free_time = cluster_.now();
         result_.elections = static_cast<std::uint32_t>(cluster_.highest_term() - 1);
     }
@@ -303,16 +302,16 @@ class MeasuredRun {
     const NodeOptions& node_;
     std::vector<sim::Command>* script_;
     sim::Cluster cluster_;
-    Rng random_;
+    Rng rng_;
     std::vector<RecurringStall> recurring_stalls_{};
     TrialResult result_;
 };
 
 }  // namespace
 
-TrialResult RunTrial(Metric measure, const TrialSetup& setup, std::uint32_t seed,
+TrialResult RunTrial(Metric metric, const TrialSetup& setup, std::uint32_t seed,
                      std::vector<sim::Command>* script) {
-    return MeasuredRun(setup, seed, script).Take(measure);
+    return MeasuredRun(setup, seed, script).Measure(metric);
 }
 
 }  // namespace raft::verify

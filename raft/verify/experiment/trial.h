@@ -73,7 +73,7 @@ struct TrialResult {
 
 // Runs one deterministic trial. If `script` is not null, it receives the commands that reproduce
 // the trial, including a `say` where the measurement begins.
-[[nodiscard]] TrialResult RunTrial(Metric measure, const TrialSetup& setup, std::uint32_t seed,
+[[nodiscard]] TrialResult RunTrial(Metric metric, const TrialSetup& setup, std::uint32_t seed,
                                    std::vector<sim::Command>* script = nullptr);
 
 }  // namespace raft::verify

@@ -38,8 +38,8 @@ std::vector<std::vector<sim::Command>> OperatorActions(const sim::Cluster& clust
     const auto leader = sim::RunningLeader(cluster);
     std::vector<NodeId> suspects;
     if (leader) suspects.push_back(*leader);
-    for (const sim::Precondition& need : analysis.needs) {
-        for (const sim::Obstacle& obstacle : need.obstacles) {
+    for (const sim::Precondition& precondition : analysis.needs) {
+        for (const sim::Obstacle& obstacle : precondition.obstacles) {
             if (cluster.Has(obstacle.server) && std::ranges::count(suspects, obstacle.server) == 0)
                 suspects.push_back(obstacle.server);
         }
@@ -61,7 +61,8 @@ std::vector<std::vector<sim::Command>> OperatorActions(const sim::Cluster& clust
 
 std::string SuggestedFix::Text() const {
     std::string text;
-    for (const sim::Command& act : actions) text += (text.empty() ? "" : "; ") + sim::Print(act);
+    for (const sim::Command& action : actions)
+        text += (text.empty() ? "" : "; ") + sim::Print(action);
     return actions.empty() ? "run " + sim::PrintDuration(after) : text;
 }
 
@@ -69,17 +70,17 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
                      const sim::WhyNotResult& analysis)
     : start_(cluster),
       goal_(goal),
-      within_(std::clamp(
+      time_limit_(std::clamp(
           2 * (sim::StableLeaderDuration(cluster) + cluster.options().node.suspect_after),
           10 * kSecond, sim::kMaxDuration)),
-      operations_(OperatorActions(cluster, analysis)),
+      operator_trials_(OperatorActions(cluster, analysis)),
       delay_(CauseOfDelay(analysis)),
       trial_({.voters = 1}),
       watch_(cluster, goal) {
     start_.ClearEvents();
     start_.SetRecording(false);
-    for (const sim::Precondition& need : analysis.needs) {
-        for (const sim::Obstacle& obstacle : need.obstacles) {
+    for (const sim::Precondition& precondition : analysis.needs) {
+        for (const sim::Obstacle& obstacle : precondition.obstacles) {
             for (const sim::Command& repair : obstacle.repairs) {
                 // Three entries that are missing need the same write three times.
                 if (std::ranges::count(repairs_, repair) <
@@ -88,24 +89,24 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
             }
         }
     }
-    named_ = repairs_.size();
+    analysis_repairs_ = repairs_.size();
     if (!cluster.network().cuts().empty()) repairs_.emplace_back(sim::Heal{});
-    const NodeId wanted = goal.kind == sim::Goal::Kind::kLeader ? goal.server
-                          : goal.kind == sim::Goal::Kind::kVote ? goal.candidate
-                                                                : NodeId{};
+    const NodeId transferee = goal.kind == sim::Goal::Kind::kLeader ? goal.server
+                              : goal.kind == sim::Goal::Kind::kVote ? goal.candidate
+                                                                    : NodeId{};
     // Leadership can be transferred only once there is a leader and the target is back.
     const Micros later = cluster.now() + 4 * cluster.options().node.LongestWait();
-    if (wanted != NodeId{})
+    if (transferee != NodeId{})
         repairs_.emplace_back(
-            sim::At{later - later % kMillisecond, sim::TransferLeadershipCommand{wanted}});
+            sim::At{later - later % kMillisecond, sim::TransferLeadershipCommand{transferee}});
     const bool about_index =
         goal.kind == sim::Goal::Kind::kCommit || goal.kind == sim::Goal::Kind::kApplied;
     if (about_index && !analysis.needs.empty()) {
         superseded_ = analysis.Find(sim::Obstacle::Kind::kSuperseded) != nullptr;
         entry_ = EntryAt(cluster, goal.server, goal.index);
         own_entry_ = entry_.has_value();
-        const bool open = goal.index > cluster.simulation().safety.committed().last_index();
-        if (const auto leader = sim::RunningLeader(cluster); leader && open && !own_entry_)
+        const bool uncommitted = goal.index > cluster.simulation().safety.committed().last_index();
+        if (const auto leader = sim::RunningLeader(cluster); leader && uncommitted && !own_entry_)
             entry_ = EntryAt(cluster, *leader, goal.index);
     }
     if (analysis.needs.empty() || cluster.recorded() || superseded_) phase_ = Phase::kOver;
@@ -115,20 +116,20 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
 void FixSearch::Try(const std::vector<sim::Command>& actions) {
     trial_ = start_;
     tried_.clear();
-    for (const sim::Command& act : actions) {
-        if (trial_.Do(act).ok()) tried_.push_back(act);
+    for (const sim::Command& action : actions) {
+        if (trial_.Do(action).ok()) tried_.push_back(action);
     }
     watch_ = sim::GoalWatch(trial_, goal_);
-    spent_ += 20 * start_.servers().size() + start_.requests().size();  // What a copy costs.
+    events_spent_ += 20 * start_.servers().size() + start_.requests().size();  // What a copy costs.
 }
 
 void FixSearch::RunSlice(std::int64_t events) {
-    for (const sim::EventId last = spent_ + static_cast<sim::EventId>(events);
-         !done() && spent_ < last;) {
+    for (const sim::EventId last = events_spent_ + static_cast<sim::EventId>(events);
+         !done() && events_spent_ < last;) {
         const auto due = trial_.NextDue();
         // `run` does everything that is due at its last instant, so the goal must outlast that.
         const bool reached = due != trial_.now() && watch_.Reached(trial_);
-        if (reached || !due || *due > start_.now() + within_) {
+        if (reached || !due || *due > start_.now() + time_limit_) {
             const bool unsafe = trial_.violations().size() > start_.violations().size();
             // Waiting is always an answer to a question about an empty slot.
             const bool replaced = reached && (own_entry_ || !tried_.empty()) && ReplacedEntry();
@@ -137,9 +138,9 @@ void FixSearch::RunSlice(std::int64_t events) {
         } else {
             const sim::EventId before = trial_.last_event();
             trial_.StepEvent();
-            spent_ += 1 + trial_.last_event() - before;
+            events_spent_ += 1 + trial_.last_event() - before;
         }
-        if (spent_ >= kEventsMax) phase_ = Phase::kOver;
+        if (events_spent_ >= kEventsMax) phase_ = Phase::kOver;
     }
 }
 
@@ -155,13 +156,13 @@ void FixSearch::AfterTrial(bool reached) {
     if (TryNext(reached)) return;
     phase_ = Phase::kOver;
     std::ranges::stable_sort(found_, {},
-                             [](const SuggestedFix& one) { return one.actions.size(); });
+                             [](const SuggestedFix& fix) { return fix.actions.size(); });
 }
 
 void FixSearch::Keep(SuggestedFix fix) {
     if (phase_ == Phase::kFewer) found_.pop_back();
     // Once waiting works, only what is much faster is of interest.
-    if (phase_ == Phase::kWaiting) within_ = fix.after / 2;
+    if (phase_ == Phase::kWaiting) time_limit_ = fix.after / 2;
     // Skip duplicates: all leadership transfers count as one fix, and so do supersets of a known
     // fix.
     const bool known = std::ranges::any_of(found_, [&](const SuggestedFix& other) {
@@ -169,8 +170,8 @@ void FixSearch::Keep(SuggestedFix fix) {
         if (other.actions.back().Is<sim::TransferLeadershipCommand>() &&
             fix.actions.back().Is<sim::TransferLeadershipCommand>())
             return true;
-        return std::ranges::all_of(other.actions, [&](const sim::Command& act) {
-            return std::ranges::count(fix.actions, act) > 0;
+        return std::ranges::all_of(other.actions, [&](const sim::Command& action) {
+            return std::ranges::count(fix.actions, action) > 0;
         });
     });
     if (!known) found_.push_back(std::move(fix));
@@ -184,7 +185,8 @@ bool FixSearch::TryNext(bool reached) {
         phase_ = Phase::kAlone;
     }
     if (phase_ == Phase::kAlone) {
-        const bool more = next_ < (helped ? named_ : repairs_.size()) && found_.size() < kEnough;
+        const bool more =
+            next_ < (helped ? analysis_repairs_ : repairs_.size()) && found_.size() < kEnough;
         if (more || !helped) {
             if (!more) phase_ = Phase::kTogether;
             Try(more ? std::vector{repairs_[next_++]} : repairs_);
@@ -204,17 +206,17 @@ bool FixSearch::TryNext(bool reached) {
     }
     if (phase_ != Phase::kOperator) next_ = 0;
     phase_ = Phase::kOperator;
-    if (next_ == operations_.size() || found_.size() >= kEnough) return false;
-    Try(operations_[next_++]);
+    if (next_ == operator_trials_.size() || found_.size() >= kEnough) return false;
+    Try(operator_trials_[next_++]);
     return true;
 }
 
 LocalizedText FixSearch::Summary() const {
-    const FormatArg time{"time", sim::PrintDuration(within_)};
+    const FormatArg time{"time", sim::PrintDuration(time_limit_)};
     if (start_.recorded()) return _("Fixes cannot be simulated on an imported trace.");
     if (!done()) return kSearchingForFixesText;
     if (superseded_) return _("No fix exists: this entry can never be committed.");
-    if (found_.empty() && spent_ >= kEventsMax)
+    if (found_.empty() && events_spent_ >= kEventsMax)
         return _("This cluster is too busy to simulate all possible fixes.");
     if (found_.empty() && replaced_) {
         return _(
@@ -239,13 +241,16 @@ std::string FormatWhyNotResult(const sim::WhyNotResult& analysis, const FixSearc
     std::string text = analysis.question.In(language) + "\n";
     if (!analysis.status.ok()) return text + "  " + analysis.status.error().In(language) + "\n";
     if (analysis.reached) return text + "  " + sim::kGoalReachedText.In(language) + "\n";
-    for (const sim::Precondition& need : analysis.needs) {
-        text += (need.obstacles.empty() ? "  [x] " : "  [ ] ") + need.text.In(language) + "\n";
-        for (const sim::Obstacle& obstacle : need.obstacles)
+    for (const sim::Precondition& precondition : analysis.needs) {
+        text += (precondition.obstacles.empty() ? "  [x] " : "  [ ] ") +
+                precondition.text.In(language) + "\n";
+        for (const sim::Obstacle& obstacle : precondition.obstacles)
             text += "      - " + obstacle.text.In(language) + "\n";
-        if (need.obstacles.empty() || need.source.rule.empty()) continue;
+        if (precondition.obstacles.empty() || precondition.source.rule.empty()) continue;
         text += std::string("      ") +
-                sim::AppendCitation(need.source.rule.In(language), need.source, language) + "\n";
+                sim::AppendCitation(precondition.source.rule.In(language), precondition.source,
+                                    language) +
+                "\n";
     }
     text += std::string(kSuggestedFixesTitle.In(language)) + "\n" + search.Summary().In(language) +
             "\n";

@@ -51,11 +51,11 @@ class FixSearch : public Job {
 
     sim::Cluster start_;
     sim::Goal goal_;
-    Micros within_;  // Time limit of a trial; half the waiting time once waiting works.
+    Micros time_limit_;  // Time limit of a trial; half the waiting time once waiting works.
     std::vector<sim::Command> repairs_{};
     // How many of `repairs_` come from the analysis. The rest are drastic or slow fallbacks.
-    std::size_t named_ = 0;
-    std::vector<std::vector<sim::Command>> operations_{};  // The trials of kOperator.
+    std::size_t analysis_repairs_ = 0;
+    std::vector<std::vector<sim::Command>> operator_trials_{};  // The trials of kOperator.
     // An obstacle that time may remove, but slowly, such as a snapshot loop; empty if there is
     // none.
     LocalizedText delay_{};
@@ -67,7 +67,7 @@ class FixSearch : public Job {
     bool replaced_ = false;    // A trial was rejected because it replaced `entry_`.
     Phase phase_ = Phase::kWaiting;
     std::size_t next_ = 0;  // Index of the next repair to try alone, or of the action to remove.
-    sim::EventId spent_ = 0;
+    sim::EventId events_spent_ = 0;
     std::vector<SuggestedFix> found_{};
 
     sim::Cluster trial_;

@@ -147,7 +147,7 @@ class FuzzRun {
         }
         target_ = AnyServer();
         if (rng_.OneIn(features_.leases ? 2 : 4)) SkewClocks();
-        hurried_ = !features_.leases && !node_options().check_quorum && !rng_.OneIn(4);
+        forces_elections_ = !features_.leases && !node_options().check_quorum && !rng_.OneIn(4);
         ChooseTriggers();
         ChooseActions();
     }
@@ -183,21 +183,21 @@ class FuzzRun {
     using enum sim::OptionName;
 
     // Executes and records `command`, unless it is rejected.
-    template <class One>
-    void Do(const One& command) {
+    template <class CommandStruct>
+    void Do(const CommandStruct& command) {
         if (cluster_.Do(sim::Command::Borrowed(command)).ok()) Record(command);
     }
-    template <class One>
-    void Record(const One& command) {
+    template <class CommandStruct>
+    void Record(const CommandStruct& command) {
         if (options_.record_script) result_.script.commands.push_back({cluster_.now(), command});
     }
 
-    void SetLengths(sim::OptionName name, sim::Range range) {
+    void SetRange(sim::OptionName name, sim::Range range) {
         Do(sim::SetOption{.name = name, .range = range});
     }
-    void SetLength(sim::OptionName name, Micros length) { SetLengths(name, {length, length}); }
-    void SetShare(sim::OptionName name, PartsPerMillion share) {
-        Do(sim::SetOption{.name = name, .share = share});
+    void SetDuration(sim::OptionName name, Micros length) { SetRange(name, {length, length}); }
+    void SetRatio(sim::OptionName name, PartsPerMillion ratio) {
+        Do(sim::SetOption{.name = name, .share = ratio});
     }
     void SetCount(sim::OptionName name, std::int64_t count) {
         Do(sim::SetOption{.name = name, .count = static_cast<std::uint32_t>(count)});
@@ -211,7 +211,7 @@ class FuzzRun {
 
     [[nodiscard]] Micros Timeout() const { return node_options().LongestWait(); }
     // The longest time to send one message and write it to disk.
-    [[nodiscard]] Micros Hop() const {
+    [[nodiscard]] Micros HopDuration() const {
         return cluster_.options().latency.high + cluster_.options().fsync.high;
     }
     // The factor by which a system profile is slower than the paper's timing.
@@ -220,10 +220,10 @@ class FuzzRun {
         const Micros elections = Timeout() / NodeOptions{}.election_timeout_max;
         return std::max({Micros{1}, elections, 2 * cluster_.options().evict_after / kSecond});
     }
-    // Returns whole milliseconds, at least one, between about 1/32 of `most` and `most`. Each
+    // Returns whole milliseconds, at least one, between about 1/32 of `limit` and `limit`. Each
     // doubling is equally likely.
-    Micros UpTo(Micros most) {
-        const Micros high = std::max<Micros>((most >> rng_.In(0, 4)) / kMillisecond, 1);
+    Micros UpTo(Micros limit) {
+        const Micros high = std::max<Micros>((limit >> rng_.In(0, 4)) / kMillisecond, 1);
         return rng_.In((high + 1) / 2, high) * kMillisecond;
     }
 
@@ -247,10 +247,10 @@ class FuzzRun {
     }
 
     void ChooseProtocolOptions() {
-        if (rng_.OneIn(3)) SetLengths(kElectionTimeout, kNarrowTimeouts);
+        if (rng_.OneIn(3)) SetRange(kElectionTimeout, kNarrowTimeouts);
         const Micros heartbeat = WithinLease(node_options().election_timeout_min) / rng_.In(2, 4);
         if (heartbeat != node_options().heartbeat)
-            SetLength(kHeartbeat, heartbeat / kMillisecond * kMillisecond);
+            SetDuration(kHeartbeat, heartbeat / kMillisecond * kMillisecond);
         if (rng_.OneIn(3)) SetCount(kPreVote, rng_.In(1, 2));
         if (features_.leases || rng_.OneIn(4)) SetSwitch(kCheckQuorum, true);
         if (rng_.OneIn(2)) SetSwitch(kMembership, false);
@@ -272,13 +272,13 @@ class FuzzRun {
     void ChooseCommonOptions() {
         const Micros slowest = WithinLease(16 * kMillisecond);
         const Micros latency = UpTo(slowest);
-        SetLengths(kLatency, {latency, latency * rng_.In(1, 4)});
+        SetRange(kLatency, {latency, latency * rng_.In(1, 4)});
         if (rng_.OneIn(2)) {
             const Micros fsync = UpTo(2 * slowest);
-            SetLengths(kFsync, {rng_.OneIn(2) ? 0 : fsync, rng_.OneIn(4) ? fsync : 2 * fsync});
+            SetRange(kFsync, {rng_.OneIn(2) ? 0 : fsync, rng_.OneIn(4) ? fsync : 2 * fsync});
         }
-        if (rng_.OneIn(4)) SetShare(kLoss, rng_.In(1, 30) * 10'000);
-        if (rng_.OneIn(4)) SetShare(kDuplicate, rng_.In(1, 30) * 10'000);
+        if (rng_.OneIn(4)) SetRatio(kLoss, rng_.In(1, 30) * 10'000);
+        if (rng_.OneIn(4)) SetRatio(kDuplicate, rng_.In(1, 30) * 10'000);
         if (rng_.OneIn(2)) SetSwitch(kReorder, true);
         if (rng_.OneIn(3)) SetSwitch(kBackoff, false);
         if (rng_.OneIn(2)) SetCount(kMaxEntries, rng_.OneIn(2) ? 1 : rng_.In(2, 4));
@@ -287,8 +287,8 @@ class FuzzRun {
         if (rng_.OneIn(3)) SetCount(kSnapshotEvery, rng_.In(1, 1 << rng_.In(0, 3)));
         if (rng_.OneIn(3)) SetCount(kChunk, rng_.In(4, 32));
         if (!features_.leases) return;
-        if (rng_.OneIn(2)) SetLength(kLease, rng_.In(50, 400) * kMillisecond);
-        SetShare(kClockDriftBound, features_.drift_bound);
+        if (rng_.OneIn(2)) SetDuration(kLease, rng_.In(50, 400) * kMillisecond);
+        SetRatio(kClockDriftBound, features_.drift_bound);
     }
 
     void ChooseTriggers() {
@@ -299,41 +299,41 @@ class FuzzRun {
         for (const Trigger trigger : {Trigger::kNothing, Trigger::kVote, Trigger::kElected,
                                       Trigger::kAppend, Trigger::kCommit})
             maybe(trigger);
-        if (!hurried_ || rng_.OneIn(4)) maybe(Trigger::kTimeouts);
+        if (!forces_elections_ || rng_.OneIn(4)) maybe(Trigger::kTimeouts);
         if (features_.changes > 0) maybe(Trigger::kReconfigure);
         if (cluster_.options().snapshot_every != 0) maybe(Trigger::kCompact);
         for (const Aim aim : {Aim::kSame, Aim::kLeader, Aim::kAnyServer}) aims_.Add(aim, rng_);
     }
 
     void ChooseActions() {
-        const auto in_runs = [&](int percent, Action action, std::size_t weight = 1) {
+        const auto maybe_add = [&](int percent, Action action, std::size_t weight = 1) {
             if (rng_.Percent(percent)) actions_.Add(action, rng_, weight);
         };
-        in_runs(30, &FuzzRun::Crash);
-        in_runs(20, &FuzzRun::CrashAtStage);
-        in_runs(40, &FuzzRun::Reboot, 2);
-        in_runs(20, &FuzzRun::Pause);
-        in_runs(20, &FuzzRun::SlowDisk);
-        in_runs(features_.leases ? 60 : 20, &FuzzRun::SkewClocks, features_.leases ? 4 : 1);
-        in_runs(50, &FuzzRun::Isolate, 2);
-        in_runs(50, &FuzzRun::Partition, 2);
-        in_runs(20, &FuzzRun::CutLink);
-        in_runs(20, &FuzzRun::SlowLink);
-        in_runs(20, &FuzzRun::Hold);
-        in_runs(20, &FuzzRun::Drop);
-        in_runs(20, &FuzzRun::Delay);
-        in_runs(20, &FuzzRun::Duplicate);
-        in_runs(80, &FuzzRun::Heal);
-        in_runs(100, &FuzzRun::Revive, 2);
-        in_runs(features_.leases ? 0 : 70, &FuzzRun::FireTimeout, 2);
-        in_runs(hurried_ ? 100 : 60, &FuzzRun::ReplaceLeader, 8);
-        in_runs(30, &FuzzRun::Transfer);
-        in_runs(30, &FuzzRun::TakeSnapshot);
-        in_runs(features_.changes > 0 ? 100 : 0, &FuzzRun::ChangeMembers, 2);
-        in_runs(90, &FuzzRun::Write, 2);
-        in_runs(20, &FuzzRun::Retry);
-        in_runs(10, &FuzzRun::Register);
-        in_runs(features_.leases ? 100 : 50, &FuzzRun::Read, 4);
+        maybe_add(30, &FuzzRun::Crash);
+        maybe_add(20, &FuzzRun::CrashAtStage);
+        maybe_add(40, &FuzzRun::Reboot, 2);
+        maybe_add(20, &FuzzRun::Pause);
+        maybe_add(20, &FuzzRun::SlowDisk);
+        maybe_add(features_.leases ? 60 : 20, &FuzzRun::SkewClocks, features_.leases ? 4 : 1);
+        maybe_add(50, &FuzzRun::Isolate, 2);
+        maybe_add(50, &FuzzRun::Partition, 2);
+        maybe_add(20, &FuzzRun::CutLink);
+        maybe_add(20, &FuzzRun::SlowLink);
+        maybe_add(20, &FuzzRun::Hold);
+        maybe_add(20, &FuzzRun::Drop);
+        maybe_add(20, &FuzzRun::Delay);
+        maybe_add(20, &FuzzRun::Duplicate);
+        maybe_add(80, &FuzzRun::Heal);
+        maybe_add(100, &FuzzRun::RestartOrResume, 2);
+        maybe_add(features_.leases ? 0 : 70, &FuzzRun::FireTimeout, 2);
+        maybe_add(forces_elections_ ? 100 : 60, &FuzzRun::ReplaceLeader, 8);
+        maybe_add(30, &FuzzRun::Transfer);
+        maybe_add(30, &FuzzRun::TakeSnapshot);
+        maybe_add(features_.changes > 0 ? 100 : 0, &FuzzRun::ChangeMembers, 2);
+        maybe_add(90, &FuzzRun::Write, 2);
+        maybe_add(20, &FuzzRun::Retry);
+        maybe_add(10, &FuzzRun::Register);
+        maybe_add(features_.leases ? 100 : 50, &FuzzRun::Read, 4);
     }
 
     // ---- One step ----
@@ -347,12 +347,12 @@ class FuzzRun {
         SendRequests();
     }
 
-    // Runs until `happened()` after an event, or for at most `most`. Returns whether it happened.
+    // Runs until `happened()` after an event, or for at most `limit`. Returns whether it happened.
     template <class Test>
-    bool RunUntil(Micros most, const Test& happened) {
+    bool RunUntil(Micros limit, const Test& happened) {
         // A script can act only after all the events of one instant.
         constexpr Micros kResolution = 100;
-        const Micros end = cluster_.now() + std::max(most, kResolution);
+        const Micros end = cluster_.now() + std::max(limit, kResolution);
         while (cluster_.NextDue().value_or(end + 1) <= end) {
             cluster_.StepEvent();
             if (!happened()) continue;
@@ -367,18 +367,19 @@ class FuzzRun {
     bool Await(Trigger trigger) {
         if (trigger == Trigger::kNothing) return true;
         if (trigger <= Trigger::kTimeouts) {
-            const Micros most = trigger == Trigger::kRoundTrips
-                                    ? 8 * cluster_.options().latency.high
-                                    : 2 * NodeOptions{}.election_timeout_max * TimeScale();
-            cluster_.RunUntil(cluster_.now() + UpTo(most));
+            const Micros limit = trigger == Trigger::kRoundTrips
+                                     ? 8 * cluster_.options().latency.high
+                                     : 2 * NodeOptions{}.election_timeout_max * TimeScale();
+            cluster_.RunUntil(cluster_.now() + UpTo(limit));
             return true;
         }
         const std::vector<sim::Server>& servers = cluster_.servers();
         observed_.clear();
         for (const sim::Server& server : servers)
             observed_.push_back(Observe(trigger, server.node()));
-        const Micros most = 3 * Hop() + (hurried_ || LeaderIsHeard() ? 0 : Timeout());
-        return RunUntil(most, [&] {
+        const Micros limit =
+            3 * HopDuration() + (forces_elections_ || LeaderIsHeard() ? 0 : Timeout());
+        return RunUntil(limit, [&] {
             for (std::size_t i = 0; i < observed_.size(); ++i) {
                 const std::uint64_t value = Observe(trigger, servers[i].node());
                 if (std::exchange(observed_[i], value) >= value) continue;
@@ -420,7 +421,7 @@ class FuzzRun {
     }
     // Returns a server other than the target, if there is one.
     NodeId Peer() {
-        return AnyServerWhere([&](const sim::Server& one) { return one.id() != target_; })
+        return AnyServerWhere([&](const sim::Server& server) { return server.id() != target_; })
             .value_or(target_);
     }
     // Returns the servers whose id satisfies `test`, in order.
@@ -452,8 +453,9 @@ class FuzzRun {
         if (target().paused()) return Do(sim::Resume{target_});
         if (target().up()) Do(sim::Pause{target_});
     }
-    void Revive() {
-        if (!Retarget([](const sim::Server& one) { return !one.up() || one.paused(); })) return;
+    void RestartOrResume() {
+        if (!Retarget([](const sim::Server& server) { return !server.up() || server.paused(); }))
+            return;
         if (target().up()) return Do(sim::Resume{target_});
         Do(sim::Restart{target_});
     }
@@ -464,13 +466,13 @@ class FuzzRun {
     // Usually puts the target's clock at one end of the allowed range and all others at the other.
     // Leases assume that the range is within the drift bound (dissertation §6.4.1).
     void SkewClocks() {
-        const PartsPerMillion most =
+        const PartsPerMillion fastest =
             features_.leases ? node_options().clock_drift_bound : 3 * kRatioOne;
         if (rng_.OneIn(5))
-            return Do(sim::SetClockRate{target_, rng_.In(kRatioOne, most) / 10'000 * 10'000});
+            return Do(sim::SetClockRate{target_, rng_.In(kRatioOne, fastest) / 10'000 * 10'000});
         const bool fast = rng_.OneIn(2);
         for (const sim::Server& server : cluster_.servers()) {
-            const PartsPerMillion rate = (server.id() == target_) == fast ? most : kRatioOne;
+            const PartsPerMillion rate = (server.id() == target_) == fast ? fastest : kRatioOne;
             if (server.clock().rate() != rate) Do(sim::SetClockRate{server.id(), rate});
         }
     }
@@ -541,24 +543,25 @@ class FuzzRun {
     // Ends every fault, and restores the timing that Raft needs for progress (§5.6).
     void RepairAll() {
         Heal();
-        const sim::ClusterOptions& now = cluster_.options();
-        if (now.loss != 0) SetShare(kLoss, 0);
-        if (now.duplicate != 0) SetShare(kDuplicate, 0);
+        const sim::ClusterOptions& options = cluster_.options();
+        if (options.loss != 0) SetRatio(kLoss, 0);
+        if (options.duplicate != 0) SetRatio(kDuplicate, 0);
         if (HasNarrowTimeouts(cluster_))
-            SetLengths(kElectionTimeout, {kNarrowTimeouts.low, 2 * kNarrowTimeouts.low});
-        const sim::Range fast{rng_.OneIn(2) ? kMillisecond : 5 * kMillisecond, 5 * kMillisecond};
-        if (now.latency.high > kRecoveryLatencyMax) SetLengths(kLatency, fast);
+            SetRange(kElectionTimeout, {kNarrowTimeouts.low, 2 * kNarrowTimeouts.low});
+        const sim::Range fast_link{rng_.OneIn(2) ? kMillisecond : 5 * kMillisecond,
+                                   5 * kMillisecond};
+        if (options.latency.high > kRecoveryLatencyMax) SetRange(kLatency, fast_link);
         const std::vector<sim::LinkSettings> links = cluster_.network().settings();
         for (const sim::LinkSettings& link : links) {
             // Each command sets both directions, so skip the reverse entry.
-            if (link.from < link.to) Do(sim::SetLinkLatency{link.from, link.to, fast});
+            if (link.from < link.to) Do(sim::SetLinkLatency{link.from, link.to, fast_link});
         }
-        const sim::Range quick{kMillisecond, kMillisecond};
-        if (now.fsync.high > kRecoveryFsyncMax) SetLengths(kFsync, quick);
+        const sim::Range fast_disk{kMillisecond, kMillisecond};
+        if (options.fsync.high > kRecoveryFsyncMax) SetRange(kFsync, fast_disk);
         for (const sim::Server& server : cluster_.servers()) {
             if (!HasTolerableClock(cluster_, server)) Do(sim::SetClockRate{server.id(), kRatioOne});
-            if (server.fsync().value_or(quick).high > kRecoveryFsyncMax)
-                Do(sim::SetServerFsync{server.id(), quick});
+            if (server.fsync().value_or(fast_disk).high > kRecoveryFsyncMax)
+                Do(sim::SetServerFsync{server.id(), fast_disk});
             // Trigger a pending crash or shutdown now, so that it cannot happen during recovery.
             if (server.up() && (server.crash_at().has_value() || server.stopping()))
                 Do(sim::Crash{server.id(), std::nullopt});
@@ -575,9 +578,10 @@ class FuzzRun {
     }
 
     // Returns `candidate` and the first servers of `order` that make it a majority, sorted, or
-    // nothing if there are too few. If `willing`, takes only those that should grant their votes.
+    // nothing if there are too few. If `only_granting`, takes only those that should grant their
+    // votes.
     std::vector<NodeId> MajorityFor(const Node& candidate, const std::vector<NodeId>& order,
-                                    bool willing) const {
+                                    bool only_granting) const {
         VoteReplies votes{.granted = {candidate.id()}};
         const auto won = [&] { return votes.TallyIn(candidate.configuration()) == Tally::kWon; };
         for (const NodeId id : order) {
@@ -585,7 +589,7 @@ class FuzzRun {
             if (id == candidate.id() || !candidate.configuration().IsVoter(id) || won()) continue;
             const bool grants = voter.up() && voter.node().log().last() <= candidate.log().last() &&
                                 !(IsLeader(voter) && node_options().check_quorum);
-            if (grants || !willing) votes.Add(id, true);
+            if (grants || !only_granting) votes.Add(id, true);
         }
         if (!won()) return {};
         std::ranges::sort(votes.granted);
@@ -602,13 +606,13 @@ class FuzzRun {
             std::ranges::stable_sort(
                 order, {}, [&](NodeId id) { return cluster_.server(id).node().log().last(); });
         }
-        const bool willing = !rng_.OneIn(8);
+        const bool only_granting = !rng_.OneIn(8);
         std::vector<NodeId> side;
         for (std::size_t i = 0; i < order.size() && side.empty(); ++i) {
             target_ = order[i];
-            if (CanCampaign(target())) side = MajorityFor(target().node(), order, willing);
+            if (CanCampaign(target())) side = MajorityFor(target().node(), order, only_granting);
         }
-        if (side.empty()) return Revive();
+        if (side.empty()) return RestartOrResume();
         Separate(std::move(side));
         // The first attempt may only tell the candidate the current term.
         for (int attempt = 0; attempt < 2 && CanCampaign(target()); ++attempt) {
@@ -622,9 +626,10 @@ class FuzzRun {
     }
 
     void Transfer() {
-        const NodeId heir = AnyServer();
-        if (Retarget(IsLeader) && target().node().JudgeTransfer(heir) == TransferReason::kStarted)
-            Do(sim::TransferLeadershipCommand{heir, target_});
+        const NodeId transferee = AnyServer();
+        if (Retarget(IsLeader) &&
+            target().node().JudgeTransfer(transferee) == TransferReason::kStarted)
+            Do(sim::TransferLeadershipCommand{transferee, target_});
     }
 
     void TakeSnapshot() {
@@ -635,17 +640,17 @@ class FuzzRun {
         Do(sim::TakeSnapshot{target_, rng_.OneIn(2) ? std::optional(index) : std::nullopt});
     }
 
-    MembershipChange AnyChangeOf(const Configuration& now) {
+    MembershipChange AnyChangeOf(const Configuration& current) {
         using Kind = ChangeKind;
         if (rng_.Percent(features_.replacements))
             return {Kind::kReplace, {}, ServersWhere([&](NodeId) { return rng_.OneIn(2); })};
         NodeId id = AnyServer();
         // Keep the cluster from dwindling to one voter.
-        if (now.IsVoter(id) && now.voters.size() <= 3) id = AnyServer();
+        if (current.IsVoter(id) && current.voters.size() <= 3) id = AnyServer();
         const bool learner = rng_.Percent(features_.learners);
-        if (now.IsVoter(id)) return {learner ? Kind::kDemote : Kind::kRemove, id};
+        if (current.IsVoter(id)) return {learner ? Kind::kDemote : Kind::kRemove, id};
         if (!learner) return {Kind::kAddNow, id};
-        if (now.IsLearner(id)) return {rng_.OneIn(3) ? Kind::kRemove : Kind::kPromote, id};
+        if (current.IsLearner(id)) return {rng_.OneIn(3) ? Kind::kRemove : Kind::kPromote, id};
         return {rng_.OneIn(3) ? Kind::kAddLearner : Kind::kAdd, id};
     }
     void ChangeMembers() {
@@ -668,7 +673,7 @@ class FuzzRun {
 
     ClientId AnyClient() { return ClientId{static_cast<std::uint32_t>(rng_.In(1, kClients))}; }
     // The target if it is a leader, and otherwise any leader, even one that has been deposed.
-    NodeId Contact() {
+    NodeId ServerToContact() {
         return IsLeader(target()) ? target_ : AnyServerWhere(IsLeader).value_or(target_);
     }
     static std::string KeyName(std::int64_t number) { return "k" + std::to_string(number); }
@@ -701,17 +706,19 @@ class FuzzRun {
             write.operation.value = std::to_string(value_);
         }
         if (rng_.Percent(features_.once)) {
-            write.to = Contact();
+            write.to = ServerToContact();
             write.no_session = rng_.OneIn(2);
         }
         Do(write);
     }
 
     void Retry() {
-        Do(sim::Retry{AnyClient(), rng_.OneIn(2) ? std::optional(Contact()) : std::nullopt});
+        Do(sim::Retry{AnyClient(),
+                      rng_.OneIn(2) ? std::optional(ServerToContact()) : std::nullopt});
     }
     void Register() {
-        Do(sim::Register{AnyClient(), rng_.OneIn(2) ? std::optional(Contact()) : std::nullopt});
+        Do(sim::Register{AnyClient(),
+                         rng_.OneIn(2) ? std::optional(ServerToContact()) : std::nullopt});
     }
 
     // The cheapest linearizable read that the run uses.
@@ -742,7 +749,7 @@ class FuzzRun {
             return *std::find_if(cluster_.requests().rbegin(), cluster_.requests().rend(),
                                  [](const sim::Request& request) { return !request.inner; });
         };
-        RunUntil(6 * Hop(), [&] { return !write().waiting(); });
+        RunUntil(6 * HopDuration(), [&] { return !write().waiting(); });
         if (write().status != sim::RequestStatus::kDone) return;
         for (const sim::Server& server : cluster_.servers()) {
             if (server.up() && (IsLeader(server) || server.node().LeaseLeft() || rng_.OneIn(4)))
@@ -755,7 +762,7 @@ class FuzzRun {
     RunFeatures features_;
     sim::Cluster cluster_;  // Its initializer uses the members above.
     bool drew_when_applied_ = false;
-    bool hurried_ = false;  // The run forces elections instead of waiting for them.
+    bool forces_elections_ = false;  // The run forces elections instead of waiting for them.
     RandomChoice<Trigger> triggers_{};
     RandomChoice<Aim> aims_{};
     RandomChoice<Action> actions_{};

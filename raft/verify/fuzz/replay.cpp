@@ -204,10 +204,11 @@ class Recovery {
     }
 
     [[nodiscard]] const sim::Request* UnservedRead() const {
-        const auto found = std::ranges::find_if(cluster_.requests(), [&](const sim::Request& one) {
-            return one.status != sim::RequestStatus::kDone && one.read.has_value() &&
-                   one.client == kProbeClient && one.asked_at >= since_;
-        });
+        const auto found =
+            std::ranges::find_if(cluster_.requests(), [&](const sim::Request& request) {
+                return request.status != sim::RequestStatus::kDone && request.read.has_value() &&
+                       request.client == kProbeClient && request.asked_at >= since_;
+            });
         return found == cluster_.requests().end() ? nullptr : &*found;
     }
 
@@ -292,13 +293,13 @@ bool HasTolerableClock(const sim::Cluster& cluster, const sim::Server& server) {
     if (rate < kRatioOne || options.term_resets_timer) return false;
     // Without pre-vote, so can one with an outdated configuration: it raises its term unheard, and
     // then rejects every candidate as stale.
-    const auto changed = [](const sim::Server& one) {
-        return one.node().latest_configuration_index() != 0;
+    const auto changed = [](const sim::Server& any_server) {
+        return any_server.node().latest_configuration_index() != 0;
     };
     if (options.prevote == PreVote::kOff && std::ranges::any_of(cluster.servers(), changed))
         return false;
-    const Micros between = options.heartbeat + 2 * kRecoveryLatencyMax;
-    return between * rate <
+    const Micros heartbeat_gap = options.heartbeat + 2 * kRecoveryLatencyMax;
+    return heartbeat_gap * rate <
            std::min(options.election_timeout_min, options.QuorumTimeout()) * kRatioOne;
 }
 
@@ -348,11 +349,11 @@ bool IsKnownStall(const sim::Cluster& cluster, const FuzzFailure& failure) {
 }
 
 std::string KnownDeviationBehind(const FuzzScript& script) {
-    const auto like =
+    const auto use_profile =
         std::find_if(script.commands.begin(), script.commands.end(),
                      [](const TimedCommand& timed) { return timed.command.Is<sim::UseProfile>(); });
-    if (like == script.commands.end()) return {};
-    const std::uint8_t profile = like->command.As<sim::UseProfile>()->profile;
+    if (use_profile == script.commands.end()) return {};
+    const std::uint8_t profile = use_profile->command.As<sim::UseProfile>()->profile;
     using enum sim::OptionName;
     // As in the shrinker, a safety violation is replayed without the liveness check.
     FuzzScript original = script;
@@ -373,12 +374,13 @@ std::string KnownDeviationBehind(const FuzzScript& script) {
             const sim::SetOption fault = sim::ValueOf(sim::OptionsLike(profile), name);
             if (!fault.on) continue;
             faults += (faults.empty() ? "\"" : " and \"") + sim::Print(fault) + "\"";
-            patched.commands.insert(patched.commands.begin() + (like - script.commands.begin()) + 1,
-                                    {like->at, sim::SetOption{name}});
+            patched.commands.insert(
+                patched.commands.begin() + (use_profile - script.commands.begin()) + 1,
+                {use_profile->at, sim::SetOption{name}});
         }
         if (faults.empty() || ReplayFuzzScript(patched).has_value()) continue;
-        const sim::Profile& real = sim::Profiles()[profile];
-        return "the simulation of " + real.Release() +
+        const sim::Profile& system = sim::Profiles()[profile];
+        return "the simulation of " + system.Release() +
                " deviates from Raft here: the run passes without " + faults;
     }
     return {};
@@ -388,16 +390,16 @@ std::vector<sim::Command> ToScriptCommands(const FuzzScript& script,
                                            const std::optional<FuzzFailure>& failure) {
     std::vector<sim::Command> commands;
     Micros now = 0;
-    const auto pass = [&](Micros until) {
+    const auto wait_until = [&](Micros until) {
         if (until > now) commands.emplace_back(sim::RunFor{until - now});
         now = std::max(now, until);
     };
     for (const TimedCommand& timed : script.commands) {
-        pass(timed.at);
+        wait_until(timed.at);
         commands.push_back(timed.command);
     }
     if (!failure.has_value() || failure->kind == FuzzFailure::Kind::kLiveness) {
-        pass(script.ends_at);
+        wait_until(script.ends_at);
     } else if (script.ends_at > now) {
         // Stop at the event that causes the violation.
         commands.emplace_back(sim::RunUntilHolds{failure->shown, script.ends_at - now});

@@ -37,7 +37,7 @@ class Shrinker {
     Shrinker(FuzzScript script, FuzzFailure failure, const ShrinkOptions& options)
         : options_(options), best_{std::move(script), std::move(failure), {}, 0} {
         // A safety violation needs no recovery phase, even if it happened in one.
-        if (Safety()) best_.script.recovery_start.reset();
+        if (IsSafetyFailure()) best_.script.recovery_start.reset();
         (void)Try(best_.script);  // Truncates the script at the failure.
     }
 
@@ -52,17 +52,19 @@ class Shrinker {
             FewerServers();
             LessTime();
             SimplerCommands();
-            if (!changed_ && Lines() > options_.lines_wanted) Removals().RemovePairs();
-            while (!changed_ && !OutOfBudget() && Lines() > Wanted()) OtherSeeds();
+            if (!changed_ && LineCount() > options_.lines_wanted) Removals().RemovePairs();
+            while (!changed_ && !OutOfBudget() && LineCount() > LinesWanted()) OtherSeeds();
         } while (changed_ && !OutOfBudget() && best_.replays > before);
         Write();
         return std::move(best_);
     }
 
   private:
-    [[nodiscard]] bool Safety() const { return best_.failure.kind == FuzzFailure::Kind::kSafety; }
+    [[nodiscard]] bool IsSafetyFailure() const {
+        return best_.failure.kind == FuzzFailure::Kind::kSafety;
+    }
     [[nodiscard]] bool OutOfBudget() const { return best_.replays >= options_.replays_max; }
-    [[nodiscard]] std::size_t Lines() const {
+    [[nodiscard]] std::size_t LineCount() const {
         return ToScriptCommands(best_.script, best_.failure).size();
     }
     [[nodiscard]] std::vector<TimedCommand>& commands() { return best_.script.commands; }
@@ -87,12 +89,12 @@ class Shrinker {
         return true;
     }
 
-    [[nodiscard]] FuzzScript With(std::vector<TimedCommand> fewer) const {
+    [[nodiscard]] FuzzScript WithCommands(std::vector<TimedCommand> fewer) const {
         return {std::move(fewer), best_.script.recovery_start, best_.script.ends_at};
     }
 
     Minimizer<TimedCommand> Removals() {
-        return {commands(), [this](auto fewer) { return Try(With(std::move(fewer))); }};
+        return {commands(), [this](auto fewer) { return Try(WithCommands(std::move(fewer))); }};
     }
 
     // Cuts periods out of the run: removes their commands, and moves the later ones forward.
@@ -100,7 +102,8 @@ class Shrinker {
         for (std::size_t length = commands().size() / 2; length > 1; length /= 2) {
             for (std::size_t first = 0; first + length < commands().size();) {
                 const Micros start = commands()[first].at;
-                FuzzScript script = Earlier(first + length, commands()[first + length].at - start);
+                FuzzScript script =
+                    ShiftedEarlier(first + length, commands()[first + length].at - start);
                 const auto begin = script.commands.begin() + static_cast<std::ptrdiff_t>(first);
                 script.commands.erase(begin, begin + static_cast<std::ptrdiff_t>(length));
                 if (start == 0 || !Try(std::move(script))) first += (length + 1) / 2;
@@ -118,7 +121,7 @@ class Shrinker {
         for (const sim::Command::Type* const type : types) {
             std::vector<TimedCommand> fewer = commands();
             const auto matches = [&](const auto& timed) { return &timed.command.type() == type; };
-            if (std::erase_if(fewer, matches) > 1) (void)Try(With(std::move(fewer)));
+            if (std::erase_if(fewer, matches) > 1) (void)Try(WithCommands(std::move(fewer)));
         }
     }
 
@@ -126,9 +129,9 @@ class Shrinker {
         while (!OutOfBudget()) {
             FuzzScript script = best_.script;
             if (script.commands.empty()) return;
-            const auto* make = script.commands.front().command.As<sim::MakeCluster>();
-            if (make == nullptr) return;
-            sim::ClusterShape shape = make->shape;
+            const auto* make_cluster = script.commands.front().command.As<sim::MakeCluster>();
+            if (make_cluster == nullptr) return;
+            sim::ClusterShape shape = make_cluster->shape;
             if (shape.spare > 0) {
                 shape.spare -= 1;
             } else if (shape.learners > 0) {
@@ -144,7 +147,7 @@ class Shrinker {
     }
 
     // Returns the script with everything from command `i` on moved earlier by `by`.
-    [[nodiscard]] FuzzScript Earlier(std::size_t i, Micros by) const {
+    [[nodiscard]] FuzzScript ShiftedEarlier(std::size_t i, Micros by) const {
         FuzzScript script = best_.script;
         for (; i < script.commands.size(); ++i) script.commands[i].at -= by;
         if (script.recovery_start.has_value()) *script.recovery_start -= by;
@@ -157,12 +160,12 @@ class Shrinker {
             const Micros at = commands()[i].at;
             const Micros gap = at - (i == 0 ? 0 : commands()[i - 1].at);
             if (gap == 0 || at > best_.script.recovery_start.value_or(at)) continue;
-            if (Try(Earlier(i, gap))) continue;
+            if (Try(ShiftedEarlier(i, gap))) continue;
             if (i + 1 < commands().size() && TryAt(i, commands()[i + 1].at)) continue;
             if (TryAt(i, at - gap)) continue;
             RoundGap(i, gap);
         }
-        if (!Safety()) return;
+        if (!IsSafetyFailure()) return;
         // Shorten the final wait.
         const Micros last = commands().empty() ? 0 : commands().back().at;
         constexpr std::array<Micros, 8> kWaits{10, 20, 50, 100, 200, 500, 1000, 2000};
@@ -177,7 +180,7 @@ class Shrinker {
     bool TryAt(std::size_t i, Micros at) {
         FuzzScript script = best_.script;
         script.commands[i].at = at;
-        if (ToScriptCommands(script, best_.failure).size() >= Lines()) return false;
+        if (ToScriptCommands(script, best_.failure).size() >= LineCount()) return false;
         return Try(std::move(script));
     }
 
@@ -186,8 +189,8 @@ class Shrinker {
         for (Micros unit = kSecond; unit >= kMillisecond; unit /= 10) {
             const Micros rest = gap % unit;
             if (rest == 0) return;
-            if (gap > unit && Try(Earlier(i, rest))) return;
-            if (Try(Earlier(i, rest - unit))) return;
+            if (gap > unit && Try(ShiftedEarlier(i, rest))) return;
+            if (Try(ShiftedEarlier(i, rest - unit))) return;
         }
     }
 
@@ -205,11 +208,11 @@ class Shrinker {
                 TryCommand(i, sim::Crash{crash->server, std::nullopt});
             } else if (const auto* set = command.As<sim::SetOption>()) {
                 SimplerOption(i, *set);
-            } else if (const auto* ask = command.As<sim::ClientCommand>()) {
-                sim::ClientCommand simpler = *ask;
+            } else if (const auto* request = command.As<sim::ClientCommand>()) {
+                sim::ClientCommand simpler = *request;
                 simpler.no_session = false;
                 simpler.as = std::nullopt;
-                if (simpler != *ask) TryCommand(i, simpler);
+                if (simpler != *request) TryCommand(i, simpler);
             } else if (const auto* hold = command.As<sim::Hold>()) {
                 if (hold->filter.type.has_value()) {
                     TryCommand(i, sim::Hold{{std::nullopt, hold->filter.from, hold->filter.to}});
@@ -231,7 +234,7 @@ class Shrinker {
     }
 
     // Returns the line count above which to try other seeds. It is higher after the first round.
-    [[nodiscard]] std::size_t Wanted() const {
+    [[nodiscard]] std::size_t LinesWanted() const {
         return seeds_tried_ == 0 ? options_.lines_wanted : options_.lines_max;
     }
 
@@ -241,7 +244,7 @@ class Shrinker {
         constexpr std::uint64_t kSeeds = 6;
         Minimizer<TimedCommand>(commands(), [&](const auto& fewer) {
             for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
-                if (TryWithSeed(With(fewer), seeds_tried_ + seed)) return true;
+                if (TryWithSeed(WithCommands(fewer), seeds_tried_ + seed)) return true;
             }
             return false;
         }).RemoveChunks(commands().size() / 4);
@@ -265,7 +268,7 @@ class Shrinker {
                 commands.emplace_back(sim::At{timed.at, timed.command});
             }
         }
-        if (Safety()) {
+        if (IsSafetyFailure()) {
             commands.emplace_back(sim::RunUntilHolds{best_.failure.shown, best_.script.ends_at});
         } else {
             commands.emplace_back(sim::RunFor{best_.script.ends_at});
@@ -275,7 +278,7 @@ class Shrinker {
     }
 
     void Write() {
-        if (!Safety()) (void)ReplayFuzzScript(best_.script);  // Adds the recovery phase.
+        if (!IsSafetyFailure()) (void)ReplayFuzzScript(best_.script);  // Adds the recovery phase.
         best_.commands = ToScriptCommands(best_.script, best_.failure);
         if (best_.commands.size() <= options_.lines_max) return;
         // `at` can reorder things that happen at the same time, so verify that the script still

@@ -34,21 +34,21 @@ std::string BoundsText(const Bounds& bounds, Language language) {
                                                                {"more", LocalizedText(more)}})
                                   .In(language);
     };
-    std::string some;
-    std::string none;
+    std::string limited;
+    std::string excluded;
     for (const BoundSpec& row : BoundSpecs()) {
-        const std::uint32_t most = bounds.*row.bound;
+        const std::uint32_t limit = bounds.*row.bound;
         const std::string name = row.counts.In(language);
-        if (most == 0 && row.bound != &Bounds::terms) {
-            add(none, name);
-        } else if (most != kNoBound) {
-            add(some, name + " ≤ " + std::to_string(most));
+        if (limit == 0 && row.bound != &Bounds::terms) {
+            add(excluded, name);
+        } else if (limit != kNoBound) {
+            add(limited, name + " ≤ " + std::to_string(limit));
         }
     }
     if (bounds.crashes > 0)
-        add(none, _("crashes that lose a write of an earlier step").In(language));
+        add(excluded, _("crashes that lose a write of an earlier step").In(language));
     return FormatText(_("{some}; no {none}"),
-                      {{"some", LocalizedText(some)}, {"none", LocalizedText(none)}})
+                      {{"some", LocalizedText(limited)}, {"none", LocalizedText(excluded)}})
         .In(language);
 }
 
@@ -116,10 +116,10 @@ Bounds DefaultBoundsFor(const NodeOptions& options) {
     return bounds;
 }
 
-std::vector<std::string> SetUpLines(const SearchCase& one, const BugSet& bugs) {
-    std::vector<std::string> lines{"cluster " + std::to_string(one.servers)};
+std::vector<std::string> SetUpLines(const SearchCase& search_case, const BugSet& bugs) {
+    std::vector<std::string> lines{"cluster " + std::to_string(search_case.servers)};
     for (const Bug bug : bugs.List()) lines.push_back(std::string("break ") + sim::BugName(bug));
-    for (const std::string& setting : one.settings) lines.push_back("set " + setting);
+    for (const std::string& setting : search_case.settings) lines.push_back("set " + setting);
     return lines;
 }
 

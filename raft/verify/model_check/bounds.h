@@ -65,6 +65,7 @@ struct SearchCase {
 // model if there is none.
 [[nodiscard]] SearchCase CaseFor(const BugSet& bugs);
 // Returns the script lines that create the model's cluster and inject `bugs`.
-[[nodiscard]] std::vector<std::string> SetUpLines(const SearchCase& one, const BugSet& bugs);
+[[nodiscard]] std::vector<std::string> SetUpLines(const SearchCase& search_case,
+                                                  const BugSet& bugs);
 
 }  // namespace raft::verify

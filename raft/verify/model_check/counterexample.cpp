@@ -12,20 +12,20 @@ namespace raft::verify {
 
 namespace {
 
-LocalizedText WrongOfStep(const Counterexample::Step& step) {
-    if (step.wrong.empty()) return _("Here the bug skips a step.");
-    return FormatText(_("Here the bug takes effect: {what}"), {{"what", step.wrong}});
+LocalizedText DescribeBuggyEvent(const Counterexample::Step& step) {
+    if (step.buggy_event.empty()) return _("Here the bug skips a step.");
+    return FormatText(_("Here the bug takes effect: {what}"), {{"what", step.buggy_event}});
 }
 
-LocalizedText RightOfStep(const Counterexample::Step& step) {
-    if (step.right.empty()) return _("In correct Raft, this would not have happened.");
-    return FormatText(_("In correct Raft: {what}"), {{"what", step.right}});
+LocalizedText DescribeCorrectEvent(const Counterexample::Step& step) {
+    if (step.correct_event.empty()) return _("In correct Raft, this would not have happened.");
+    return FormatText(_("In correct Raft: {what}"), {{"what", step.correct_event}});
 }
 
-template <class One>
-const One* InsideEvent(const sim::Event& event) {
-    const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
-    return inside == nullptr ? nullptr : std::get_if<One>(inside);
+template <class Body>
+const Body* NodeEventAs(const sim::Event& event) {
+    const auto* const node_event = std::get_if<raft::NodeEvent>(&event.body);
+    return node_event == nullptr ? nullptr : std::get_if<Body>(node_event);
 }
 
 // Ranks how well `event` summarizes its step; 0 means that it is omitted.
@@ -40,31 +40,31 @@ int RankInStep(const sim::Event& event) {
                    ? 1
                    : 0;
     }
-    if (const auto* life = std::get_if<sim::LifecycleEvent>(&event.body))
-        return life->change == sim::LifecycleChange::kCrashed ? 8 : 5;
+    if (const auto* lifecycle = std::get_if<sim::LifecycleEvent>(&event.body))
+        return lifecycle->change == sim::LifecycleChange::kCrashed ? 8 : 5;
     if (const auto* request = std::get_if<sim::RequestEvent>(&event.body))
         return request->step == sim::RequestStep::kAnswered   ? 7
                : request->step == sim::RequestStep::kAppended ? 0
                                                               : 5;
-    if (const auto* role = InsideEvent<RoleChanged>(event))
+    if (const auto* role = NodeEventAs<RoleChanged>(event))
         return role->reason == RoleReason::kStarted ? 0 : role->to == Role::kFollower ? 3 : 6;
-    if (InsideEvent<CommitAdvanced>(event) != nullptr) return 6;
-    if (InsideEvent<SnapshotTaken>(event) != nullptr ||
-        InsideEvent<SnapshotJudged>(event) != nullptr ||
-        InsideEvent<TransferEvent>(event) != nullptr)
+    if (NodeEventAs<CommitAdvanced>(event) != nullptr) return 6;
+    if (NodeEventAs<SnapshotTaken>(event) != nullptr ||
+        NodeEventAs<SnapshotJudged>(event) != nullptr ||
+        NodeEventAs<TransferEvent>(event) != nullptr)
         return 5;
-    if (InsideEvent<VoteJudged>(event) != nullptr || InsideEvent<LogChanged>(event) != nullptr ||
-        InsideEvent<ChangeJudged>(event) != nullptr)
+    if (NodeEventAs<VoteJudged>(event) != nullptr || NodeEventAs<LogChanged>(event) != nullptr ||
+        NodeEventAs<ChangeJudged>(event) != nullptr)
         return 4;
-    if (InsideEvent<AppendJudged>(event) != nullptr ||
-        InsideEvent<ProgressJudged>(event) != nullptr)
+    if (NodeEventAs<AppendJudged>(event) != nullptr ||
+        NodeEventAs<ProgressJudged>(event) != nullptr)
         return 3;
-    if (const auto* vote = InsideEvent<VoteCounted>(event);
+    if (const auto* vote = NodeEventAs<VoteCounted>(event);
         vote != nullptr && vote->voter == event.server)
         return 0;
-    if (const auto* term = InsideEvent<TermChanged>(event); term != nullptr && !term->source)
+    if (const auto* term = NodeEventAs<TermChanged>(event); term != nullptr && !term->source)
         return 0;
-    if (InsideEvent<LeaderChanged>(event) != nullptr) return 0;
+    if (NodeEventAs<LeaderChanged>(event) != nullptr) return 0;
     return sim::ImportanceOf(event) == sim::EventImportance::kDetail ? 0 : 2;
 }
 
@@ -79,13 +79,13 @@ LocalizedText PrefaceOf(const Move& move, const sim::Cluster& cluster) {
     if (move.kind == Move::Kind::kRequest)
         return sim::About(server, _("A pending client request reached {server}."));
     if (move.kind != Move::Kind::kWait) return {};
-    std::string leaps;
+    std::string jumps;
     for (std::uint32_t i = 0; i < cluster.servers().size(); ++i) {
-        leaps += (i == 0 ? "" : ", ") + PrintServer(NodeId{i + 1}) + " " +
+        jumps += (i == 0 ? "" : ", ") + PrintServer(NodeId{i + 1}) + " " +
                  sim::PrintDuration(ClockJumpOf(cluster.options().node, move.number >> (2 * i)));
     }
     return FormatText(_("The clocks advanced, within the drift bound: {leaps}."),
-                      {{"leaps", LocalizedText(leaps)}});
+                      {{"leaps", LocalizedText(jumps)}});
 }
 
 // Replays a trace on the buggy cluster and, until they diverge, on a bug-free copy.
@@ -94,9 +94,9 @@ class SideBySide {
     explicit SideBySide(const PreparedCluster& prepared)
         : buggy_(prepared.cluster),
           bug_free_(WithoutBugs(prepared.cluster)),
-          known_(prepared.cluster.violations().size()) {
+          earlier_violations_(prepared.cluster.violations().size()) {
         example_.bugs = buggy_.options().node.bugs;
-        example_.before = prepared.taken;
+        example_.before = prepared.prepare_lines;
     }
 
     void Follow(const Witness& run) {
@@ -122,7 +122,7 @@ class SideBySide {
     }
 
     Counterexample Finish() {
-        for (std::size_t i = known_; i < buggy_.violations().size(); ++i) {
+        for (std::size_t i = earlier_violations_; i < buggy_.violations().size(); ++i) {
             const Violation& violation = buggy_.violations()[i];
             const sim::Event event{
                 .server = violation.server,
@@ -138,19 +138,21 @@ class SideBySide {
     }
 
   private:
-    // Returns the first event of `one` that `other` did not have, or null.
-    [[nodiscard]] const sim::Event* FirstOnlyIn(const sim::Cluster& one, const sim::Cluster& other,
-                                                bool timers) const {
-        for (const sim::Event& event : one.events()) {
-            if (!timers && InsideEvent<TimerRestarted>(event) != nullptr) continue;
-            const bool decides = !std::holds_alternative<sim::CommandEvent>(event.body) &&
-                                 !std::holds_alternative<sim::ViolationEvent>(event.body) &&
-                                 InsideEvent<LeaderChanged>(event) == nullptr;
-            if (!decides ||
+    // Returns the first event of `cluster` that `other` did not have, or null.
+    [[nodiscard]] const sim::Event* FirstOnlyIn(const sim::Cluster& cluster,
+                                                const sim::Cluster& other,
+                                                bool include_timers) const {
+        for (const sim::Event& event : cluster.events()) {
+            if (!include_timers && NodeEventAs<TimerRestarted>(event) != nullptr) continue;
+            const bool is_decision = !std::holds_alternative<sim::CommandEvent>(event.body) &&
+                                     !std::holds_alternative<sim::ViolationEvent>(event.body) &&
+                                     NodeEventAs<LeaderChanged>(event) == nullptr;
+            if (!is_decision ||
                 (disks_differ_ && std::holds_alternative<sim::PersistEvent>(event.body)))
                 continue;
-            const auto same = [&](const sim::Event& its) {
-                return its.at == event.at && sim::Describe(its).text == sim::Describe(event).text;
+            const auto same = [&](const sim::Event& other_event) {
+                return other_event.at == event.at &&
+                       sim::Describe(other_event).text == sim::Describe(event).text;
             };
             if (std::ranges::none_of(other.events(), same)) return &event;
         }
@@ -160,32 +162,35 @@ class SideBySide {
     void Compare(Counterexample::Step& step) {
         bug_free_.ClearEvents();
         const sim::Status status = ExecuteLines(bug_free_, step.lines);
-        const sim::Event* const right = FirstOnlyIn(bug_free_, buggy_, true);
+        const sim::Event* const correct_event = FirstOnlyIn(bug_free_, buggy_, true);
         // Compare a verdict with a verdict, not with the timer reset that accompanied it.
-        const bool verdict = right != nullptr && InsideEvent<AppendJudged>(*right) != nullptr;
-        const sim::Event* const wrong = FirstOnlyIn(buggy_, bug_free_, !verdict);
-        if (wrong != nullptr && (right == nullptr || wrong->at <= right->at))
-            step.wrong = sim::DescribeInAllLanguages(*wrong);
-        if (right != nullptr && (wrong == nullptr || right->at <= wrong->at))
-            step.right = sim::DescribeInAllLanguages(*right);
-        if (!status.ok()) step.right = FormatText(_("{what}."), {{"what", status.error()}});
+        const bool verdict =
+            correct_event != nullptr && NodeEventAs<AppendJudged>(*correct_event) != nullptr;
+        const sim::Event* const buggy_event = FirstOnlyIn(buggy_, bug_free_, !verdict);
+        if (buggy_event != nullptr &&
+            (correct_event == nullptr || buggy_event->at <= correct_event->at))
+            step.buggy_event = sim::DescribeInAllLanguages(*buggy_event);
+        if (correct_event != nullptr &&
+            (buggy_event == nullptr || correct_event->at <= buggy_event->at))
+            step.correct_event = sim::DescribeInAllLanguages(*correct_event);
+        if (!status.ok()) step.correct_event = FormatText(_("{what}."), {{"what", status.error()}});
         // No event speaks of serial numbers.
         if (!std::ranges::equal(buggy_.clients(), bug_free_.clients(), {}, &sim::Client::serial,
                                 &sim::Client::serial)) {
-            step.wrong = _("The command was appended without a serial number.");
-            step.right =
+            step.buggy_event = _("The command was appended without a serial number.");
+            step.correct_event =
                 _("The command had a session and a serial number, which identify a duplicate.");
         }
         // A difference on disk takes effect only later, so keep comparing and mark that step too.
         const bool on_disk =
-            wrong != nullptr && std::holds_alternative<sim::PersistEvent>(wrong->body);
+            buggy_event != nullptr && std::holds_alternative<sim::PersistEvent>(buggy_event->body);
         disks_differ_ = disks_differ_ || on_disk;
         diverged_ = step.diverges() && !on_disk;
     }
 
     sim::Cluster buggy_;
     sim::Cluster bug_free_;
-    std::size_t known_;  // Violations from before the run.
+    std::size_t earlier_violations_;  // Violations from before the run.
     bool disks_differ_ = false;
     bool diverged_ = false;
     Counterexample example_{};
@@ -195,15 +200,16 @@ std::string SayLine(const LocalizedText& text) {
     return "say " + sim::PrintPhrase(InEveryLanguage(text));
 }
 
-std::vector<LocalizedText> MoralOf(const Counterexample& example) {
-    std::vector<LocalizedText> moral = example.outcome;
-    if (moral.empty() || std::ranges::none_of(example.steps, &Counterexample::Step::diverges))
-        return moral;
+std::vector<LocalizedText> ConclusionOf(const Counterexample& example) {
+    std::vector<LocalizedText> conclusion = example.outcome;
+    if (conclusion.empty() || std::ranges::none_of(example.steps, &Counterexample::Step::diverges))
+        return conclusion;
     for (const Bug bug : example.bugs.List()) {
-        moral.push_back(FormatText(_("Bug {name} breaks this rule: {rule}"),
-                                   {{"name", sim::BugName(bug)}, {"rule", sim::SpecOf(bug).rule}}));
+        conclusion.push_back(
+            FormatText(_("Bug {name} breaks this rule: {rule}"),
+                       {{"name", sim::BugName(bug)}, {"rule", sim::SpecOf(bug).rule}}));
     }
-    return moral;
+    return conclusion;
 }
 
 }  // namespace
@@ -224,14 +230,14 @@ ScriptLines Counterexample::Lines(bool with_texts, std::string_view earlier) con
     };
     for (const Step& step : steps) {
         lines.insert(lines.end(), step.lines.begin(), step.lines.end());
-        if (step.summary != step.wrong) say(step.summary);
+        if (step.summary != step.buggy_event) say(step.summary);
         if (!step.diverges()) continue;
         if (with_texts) lines.push_back("bookmark " + unused_name());
-        say(WrongOfStep(step));
-        say(RightOfStep(step));
+        say(DescribeBuggyEvent(step));
+        say(DescribeCorrectEvent(step));
     }
     lines.insert(lines.end(), expected.begin(), expected.end());
-    for (const LocalizedText& sentence : MoralOf(*this)) say(sentence);
+    for (const LocalizedText& sentence : ConclusionOf(*this)) say(sentence);
     lines.insert(lines.end(), after.begin(), after.end());
     return lines;
 }
@@ -254,36 +260,36 @@ std::string Counterexample::Text(Language language) const {
         const Step& step = steps[i];
         print(std::to_string(i + 1) + ". ", step.descriptions);
         if (!step.diverges()) continue;
-        print(">> ", {WrongOfStep(step)});
-        print(">> ", {RightOfStep(step)});
+        print(">> ", {DescribeBuggyEvent(step)});
+        print(">> ", {DescribeCorrectEvent(step)});
     }
-    for (const LocalizedText& sentence : MoralOf(*this)) text += "\n" + sentence.In(language);
+    for (const LocalizedText& sentence : ConclusionOf(*this)) text += "\n" + sentence.In(language);
     return outcome.empty() ? text : text + "\n";
 }
 
 Counterexample CounterexampleOf(const PreparedCluster& prepared, const Witness& run) {
-    SideBySide both(prepared);
-    both.Follow(run);
-    Counterexample example = both.Finish();
+    SideBySide replay(prepared);
+    replay.Follow(run);
+    Counterexample example = replay.Finish();
     example.after = prepared.restore_lines;
     return example;
 }
 
 Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& lasso) {
-    constexpr int kTurningPoints = 4;
-    SideBySide both(prepared);
-    both.Follow(lasso.stem);
+    constexpr int kMajorEventRank = 4;
+    SideBySide replay(prepared);
+    replay.Follow(lasso.stem);
     ScriptLines fair_schedule = lasso.fair_schedule;
     fair_schedule.push_back("run " + sim::PrintDuration(lasso.lead_in));
-    both.Add(fair_schedule,
-             _("The messages in flight are lost. From now on, there are no faults and no message "
-               "is lost."),
-             kTurningPoints);
+    replay.Add(fair_schedule,
+               _("The messages in flight are lost. From now on, there are no faults and no message "
+                 "is lost."),
+               kMajorEventRank);
     const FormatArg period("period", sim::PrintDuration(lasso.period));
-    both.Add({"run " + sim::PrintDuration(lasso.period)},
-             FormatText(_("One iteration of the cycle takes {period}."), {period}),
-             lasso.terms > 0 ? kTurningPoints : 3);
-    Counterexample example = both.Finish();
+    replay.Add({"run " + sim::PrintDuration(lasso.period)},
+               FormatText(_("One iteration of the cycle takes {period}."), {period}),
+               lasso.terms > 0 ? kMajorEventRank : 3);
+    Counterexample example = replay.Finish();
     example.expected = {"run " + sim::PrintDuration(LivenessTimeout(prepared.cluster)),
                         "expect violation " + sim::PrintText(sim::kLivenessName)};
     example.outcome = {FormatText(

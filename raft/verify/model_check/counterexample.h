@@ -17,12 +17,14 @@ struct Counterexample {
         ScriptLines lines{};
         std::vector<LocalizedText> descriptions{};  // All relevant events of the step.
         LocalizedText summary{};                    // The sentence shown during playback.
-        // Where the clusters diverge: what only the buggy cluster did (`wrong`), and what only the
-        // bug-free one did (`right`). Both are empty in other steps.
-        LocalizedText wrong{};
-        LocalizedText right{};
+        // Where the clusters diverge: what only the buggy cluster did (`buggy_event`), and what
+        // only the bug-free one did (`correct_event`). Both are empty in other steps.
+        LocalizedText buggy_event{};
+        LocalizedText correct_event{};
 
-        [[nodiscard]] bool diverges() const { return !wrong.empty() || !right.empty(); }
+        [[nodiscard]] bool diverges() const {
+            return !buggy_event.empty() || !correct_event.empty();
+        }
     };
     BugSet bugs{};
     ScriptLines before{};

@@ -1,4 +1,9 @@
 // Successor generation: every enabled move of a state. This is the model checker's hot path.
+//
+// No protocol code runs here. A state is a row of ids (`StateSpace::Rows`), and the effect of a
+// move on a server is looked up in a cache. The `Try...` functions list the moves that the bounds
+// allow. For each, `BeginSuccessor` copies the row, `ApplyEffect` replaces the server that moved
+// and checks safety, and `FinishSuccessor` updates the messages in flight and emits the row.
 #include <algorithm>
 #include <array>
 #include <span>
@@ -10,331 +15,386 @@ namespace raft::verify {
 
 std::uint64_t StateSpace::StateFingerprint(const std::uint32_t* row) const {
     const std::size_t permutation_count = permutations_.size();
-    const std::size_t messages = kServers + servers_;
+    const std::size_t messages_begin = kRowServers + servers_;
     std::uint64_t least = ~std::uint64_t{0};
-    for (std::size_t first = 0; first < permutation_count; first += kLanes) {
-        std::array<std::uint64_t, kLanes> sums{};
-        const auto add = [&](const Numbering& kind, std::uint32_t number) {
+    for (std::size_t first = 0; first < permutation_count; first += kPermutationBatch) {
+        std::array<std::uint64_t, kPermutationBatch> sums{};
+        const auto add = [&](const InternTable& table, std::uint32_t id) {
             const std::uint64_t* const fingerprints =
-                &kind.fingerprints[number * permutation_count + first];
-            for (std::size_t lane = 0; lane < kLanes; ++lane) sums[lane] += fingerprints[lane];
+                &table.fingerprints[id * permutation_count + first];
+            for (std::size_t lane = 0; lane < kPermutationBatch; ++lane)
+                sums[lane] += fingerprints[lane];
         };
-        add(record_numbers_, row[kRecord]);
-        for (std::size_t i = kServers; i < messages; ++i) add(replica_numbers_, row[i]);
-        for (std::size_t i = messages; i < row[0]; ++i) add(message_numbers_, row[i]);
+        add(record_table_, row[kRowRecord]);
+        for (std::size_t i = kRowServers; i < messages_begin; ++i) add(replica_table_, row[i]);
+        for (std::size_t i = messages_begin; i < row[kRowLength]; ++i) add(message_table_, row[i]);
         for (const std::uint64_t sum : sums) least = std::min(least, sum);
     }
-    return Mix64(least + row[kSpent] * 0x9E3779B97F4A7C15U);
+    return Mix64(least + row[kRowCounts] * 0x9E3779B97F4A7C15U);
 }
 
+// Generates the successors of one state.
 class StateSpace::Expansion {
   public:
     Expansion(const StateSpace& space, const std::uint32_t* row, const Arrival& arrival,
               Successors& out)
-        : space_(space), row_(row), last_move_(arrival.move), out_(out) {
+        : space_(space), current_(row), arrival_move_(arrival.move), out_(out) {
         // Pruning is unsound if states are truncated or skipped: the other order may be missing.
         const bool whole = bounds_.in_flight == kNoBound &&
                            space.search_target_.kind != SearchTarget::Kind::kProgress;
         if (whole && space.reductions_.prune_commuting && arrival.before != kNone &&
-            last_move_.kind != kWait)
-            last_effect_ = EffectOf(arrival.before, last_move_);
+            arrival_move_.kind != kWait)
+            arrival_effect_ = EffectOf(arrival.before, arrival_move_);
     }
 
+    // The order of the moves must agree with `TryOrderOf`.
     void TryAll() {
-        for (std::size_t i = head_; i < row_[0]; ++i) {
-            Move move{.server = space_.message_facts_[row_[i]].to, .number = row_[i]};
+        for (std::size_t i = messages_begin_; i < current_[kRowLength]; ++i) {
+            Move move{.server = space_.message_facts_[current_[i]].to, .number = current_[i]};
             Try(move, 0);
             move.duplicated = true;
-            if (Spent(kDeliver) < bounds_.duplicates) Try(move, One(kDeliver));
+            if (CountOf(kDeliver) < bounds_.duplicates) Try(move, UnitOf(kDeliver));
         }
         for (std::uint8_t server = 0; server < space_.servers_; ++server) TryServer(server);
-        if (Spent(kWait) >= bounds_.waits) return;
-        for (std::uint32_t fast = 0; fast < 1U << space_.servers_; ++fast) {
-            TryWait(fast, 0);
-            if (space_.options_.lease != 0) TryWait(fast, 2);
+        if (CountOf(kWait) >= bounds_.waits) return;
+        for (std::uint32_t fast_clocks = 0; fast_clocks < 1U << space_.servers_; ++fast_clocks) {
+            TryWait(fast_clocks, kWaitForTimeout);
+            if (space_.options_.lease != 0) TryWait(fast_clocks, kWaitForLease);
         }
     }
 
   private:
     using enum Move::Kind;
 
-    // The bounds counter has three bits per move kind, and the remaining two for `kTransfer`. Later
-    // kinds are not counted. Deliveries count only if duplicated.
+    // The bit of `ClockJumpOf` that selects the duration of a `kWait`.
+    static constexpr std::uint32_t kWaitForTimeout = 0;
+    static constexpr std::uint32_t kWaitForLease = 2;
+
+    // `kRowCounts` packs how many moves of each kind led to the state: three bits per kind, and the
+    // remaining two for `kTransfer`. Later kinds are not counted, and deliveries only if they are
+    // duplicated. Adding `UnitOf(kind)` counts one more move.
     static_assert(3 * static_cast<unsigned>(kTransfer) + 2 == 32);
-    static constexpr std::uint32_t One(Move::Kind kind) {
+    static constexpr std::uint32_t UnitOf(Move::Kind kind) {
         return 1U << (3 * static_cast<unsigned>(kind));
     }
-    [[nodiscard]] std::uint32_t Spent(Move::Kind kind) const {
-        return row_[kSpent] / One(kind) % 8;
+    [[nodiscard]] std::uint32_t CountOf(Move::Kind kind) const {
+        return current_[kRowCounts] / UnitOf(kind) % 8;
     }
-    [[nodiscard]] const ServerFacts& FactsIn(const std::uint32_t* row, std::size_t server) const {
-        return space_.server_facts_[row[kServers + server]];
+    [[nodiscard]] const ServerFacts& FactsOfServer(const std::uint32_t* row,
+                                                   std::size_t server) const {
+        return space_.server_facts_[row[kRowServers + server]];
     }
 
+    // Tries the moves of `server` other than deliveries.
     void TryServer(std::uint8_t server) {
-        const auto within = [&](std::uint32_t bound, Move::Kind kind, std::uint32_t number) {
-            if (Spent(kind) >= bound) return;
-            const Move move{.kind = kind, .server = server, .number = number};
-            const std::uint32_t cost = bound == kNoBound ? 0 : One(kind);
-            Try(move, cost);
-        };
-        const ServerFacts& facts = FactsIn(row_, server);
+        const ServerFacts& facts = FactsOfServer(current_, server);
         if (!facts.up) return Try({kRestart, server}, 0);
         if (!space_.workload_.waiting().empty()) TryRequests(server, facts.leads);
-        within(bounds_.reads, kRead, Spent(kRead));
-        if (!facts.leads) {
-            within(bounds_.timeouts, kTimeout, 0);
+        TryWithin(bounds_.reads, {.kind = kRead, .server = server, .number = CountOf(kRead)});
+        if (facts.leads) {
+            TryLeaderMoves(server);
         } else {
-            within(bounds_.commands, kCommand, Spent(kCommand));
-            within(bounds_.heartbeats, kHeartbeat, 0);
-            if (bounds_.retries > 0 && Spent(kCommand) > 0 &&
-                !space_.records_[row_[kRecord]].counted)
-                within(bounds_.retries, kRetry, 0);
-            for (std::uint32_t voters = 1; bounds_.changes > 0 && voters < 1U << space_.servers_;
-                 ++voters)
-                within(bounds_.changes, kChange, voters);
-            for (std::uint32_t target = 0; bounds_.transfers > 0 && target < space_.servers_;
-                 ++target)
-                within(bounds_.transfers, kTransfer, target);
-            // Where rules read clocks, one clock must not run ahead alone: there `kWait` aborts.
-            if (facts.transfers && !DependsOnClocks(space_.options_)) Try({kAbort, server}, 0);
+            TryWithin(bounds_.timeouts, {kTimeout, server});
         }
         if (bounds_.snapshots > 0) {
-            const Node& node = space_.replicas_[row_[kServers + server]].node();
-            for (Index index = node.last_applied(); index > node.log().base().index; --index)
-                within(bounds_.snapshots, kSnapshot, static_cast<std::uint32_t>(index));
+            const Node& node = space_.replicas_[current_[kRowServers + server]].node();
+            for (Index index = node.last_applied(); index > node.log().base().index; --index) {
+                const auto number = static_cast<std::uint32_t>(index);
+                TryWithin(bounds_.snapshots,
+                          {.kind = kSnapshot, .server = server, .number = number});
+            }
         }
-        within(bounds_.crashes, kCrash, 0);
+        TryWithin(bounds_.crashes, {kCrash, server});
     }
 
+    void TryLeaderMoves(std::uint8_t leader) {
+        const auto move = [&](Move::Kind kind, std::uint32_t number = 0) {
+            return Move{.kind = kind, .server = leader, .number = number};
+        };
+        TryWithin(bounds_.commands, move(kCommand, CountOf(kCommand)));
+        TryWithin(bounds_.heartbeats, move(kHeartbeat));
+        if (bounds_.retries > 0 && CountOf(kCommand) > 0 &&
+            !space_.records_[current_[kRowRecord]].increment_answered)
+            TryWithin(bounds_.retries, move(kRetry));
+        if (bounds_.changes > 0) {
+            for (std::uint32_t voters = 1; voters < 1U << space_.servers_; ++voters)
+                TryWithin(bounds_.changes, move(kChange, voters));
+        }
+        if (bounds_.transfers > 0) {
+            for (std::uint32_t transferee = 0; transferee < space_.servers_; ++transferee)
+                TryWithin(bounds_.transfers, move(kTransfer, transferee));
+        }
+        // If any rule reads a clock, one clock must not run ahead alone. A `kWait` then aborts the
+        // transfer instead.
+        if (FactsOfServer(current_, leader).transfers && !DependsOnClocks(space_.options_))
+            Try(move(kAbort), 0);
+    }
+
+    // Tries to deliver each client request that was waiting when the search began.
     void TryRequests(std::uint8_t server, bool leads) {
-        const Record& record = space_.records_[row_[kRecord]];
+        const SafetyRecord& record = space_.records_[current_[kRowRecord]];
         const std::vector<WaitingRequest>& waiting = space_.workload_.waiting();
         for (std::uint32_t i = 0; i < waiting.size(); ++i) {
-            const WaitingRequest& one = waiting[i];
-            if (!leads && !one.request.read) continue;  // Rejected, which changes no server.
-            if (one.only_to && Number(*one.only_to) != server + 1U) continue;
-            if (one.after != 0 && (record.answered & one.after) == 0) continue;
+            const WaitingRequest& candidate = waiting[i];
+            if (!leads && !candidate.request.read) continue;  // Rejected, which changes no server.
+            if (candidate.only_to && Number(*candidate.only_to) != server + 1U) continue;
+            if (candidate.after != 0 && (record.answered & candidate.after) == 0) continue;
             const Move move{.kind = kRequest, .server = server, .number = i};
-            if (record.arrived[i] < one.arrivals) {
+            if (record.arrived[i] < candidate.arrivals) {
                 Try(move, 0);
-            } else if (!one.only_to && Spent(kRetry) < bounds_.retries) {
-                Try(move, One(kRetry));
+            } else if (!candidate.only_to && CountOf(kRetry) < bounds_.retries) {
+                Try(move, UnitOf(kRetry));
             }
         }
     }
 
-    void Try(Move move, std::uint32_t cost) {
-        for (;; move.torn = true, cost += One(kCrash)) {
-            const Effect* const effect = EffectOf(row_[kServers + move.server], move);
+    // Advances all clocks in one move. `fast_clocks` has a bit for each server whose clock is fast.
+    void TryWait(std::uint32_t fast_clocks, std::uint32_t duration_bit) {
+        Move joint_move{kWait};
+        BeginSuccessor(UnitOf(kWait));
+        for (std::uint8_t server = 0; server < space_.servers_; ++server) {
+            const Move own_move{.kind = kWait,
+                                .server = server,
+                                .number = duration_bit | (fast_clocks >> server & 1U)};
+            const Effect* const effect = EffectOf(current_[kRowServers + server], own_move);
             if (effect == nullptr) return;
-            if (!IsPruned(move, *effect)) {
-                Begin(cost);
-                Take(move.server, *effect);
-                Finish(move);
-            }
-            if (!effect->tears || move.torn || move.duplicated || Spent(kCrash) >= bounds_.crashes)
-                return;
+            ApplyEffect(server, *effect);
+            joint_move.number |= own_move.number << (2U * server);
         }
+        FinishSuccessor(joint_move);
     }
 
-    // Move pruning: the parent tried this move before the one that led here, and the two commute.
-    // So the same state follows an earlier sibling, and by induction on state numbers none is
+    // Tries `move` unless there have already been `bound` moves of its kind.
+    void TryWithin(std::uint32_t bound, const Move& move) {
+        if (CountOf(move.kind) < bound) Try(move, bound == kNoBound ? 0 : UnitOf(move.kind));
+    }
+
+    // Emits the successor of `move`, whose `kRowCounts` is higher by `count_increase`. Then tries
+    // the torn variant of the move, in which the server crashes before its write is durable.
+    void Try(Move move, std::uint32_t count_increase) {
+        const Effect* const effect = EffectOf(current_[kRowServers + move.server], move);
+        if (effect == nullptr) return;
+        if (!IsPruned(move, *effect)) {
+            BeginSuccessor(count_increase);
+            ApplyEffect(move.server, *effect);
+            FinishSuccessor(move);
+        }
+        if (!effect->can_tear || move.torn || move.duplicated || CountOf(kCrash) >= bounds_.crashes)
+            return;
+        move.torn = true;
+        Try(move, count_increase + UnitOf(kCrash));
+    }
+
+    // ---- Move pruning ----
+
+    // `TryAll` tries deliveries in the order of their messages, and then each server's own moves.
+    static std::uint32_t TryOrderOf(const Move& move) {
+        return move.kind == kDeliver ? move.number : kNone / 2 + move.server;
+    }
+
+    // Whether the parent state tried `move` before the move that led here, and the two commute. The
+    // same successor then follows an earlier sibling, and by induction on state numbers none is
     // missed.
     [[nodiscard]] bool IsPruned(const Move& move, const Effect& effect) const {
-        const auto turn = [](const Move& one) {
-            return one.kind == kDeliver ? one.number : kNone / 2 + one.server;
-        };
-        if (last_effect_ == nullptr || move.server == last_move_.server ||
-            turn(move) > turn(last_move_))
+        if (arrival_effect_ == nullptr || move.server == arrival_move_.server ||
+            TryOrderOf(move) > TryOrderOf(arrival_move_))
             return false;
         // The safety record and the numbering of commands and reads depend on the order.
-        if (effect.output != kNone && last_effect_->output != kNone) return false;
-        return !Touches(move, effect, last_move_) && !Touches(last_move_, *last_effect_, move);
+        if (effect.output != kNone && arrival_effect_->output != kNone) return false;
+        return !Affects(move, effect, arrival_move_) &&
+               !Affects(arrival_move_, *arrival_effect_, move);
     }
 
     // Whether executing `move` first can affect `other`, which is a move of another server.
-    [[nodiscard]] bool Touches(const Move& move, const Effect& effect, const Move& other) const {
-        const bool sends_there = (effect.receivers >> other.server & 1) != 0;
-        if (sends_there && (other.torn || other.kind == kCrash)) return true;
+    [[nodiscard]] bool Affects(const Move& move, const Effect& effect, const Move& other) const {
+        const bool sends_to_other = (effect.receivers >> other.server & 1) != 0;
+        if (sends_to_other && (other.torn || other.kind == kCrash)) return true;
         if (other.kind != kDeliver) return false;
+        // `move` may make the message that `other` delivers dead, or send an equal one.
         const MessageFacts& facts = space_.message_facts_[other.number];
-        const bool kills = facts.from == move.server && facts.sender_age != 0 &&
-                           space_.server_facts_[effect.next].age >= facts.sender_age &&
-                           FactsIn(row_, facts.to).age >= facts.receiver_age;
+        const bool makes_dead = facts.from == move.server && facts.sender_age != 0 &&
+                                space_.server_facts_[effect.next].age >= facts.sender_age &&
+                                FactsOfServer(current_, facts.to).age >= facts.receiver_age;
         const std::uint32_t* const sent = space_.sent_.data();
-        return kills || (sends_there && std::find(sent + effect.sent_from, sent + effect.sent_to,
-                                                  other.number) != sent + effect.sent_to);
+        return makes_dead ||
+               (sends_to_other && std::find(sent + effect.sent_begin, sent + effect.sent_end,
+                                            other.number) != sent + effect.sent_end);
     }
 
-    void TryWait(std::uint32_t fast, std::uint32_t length) {
-        Move all{kWait};
-        Begin(One(kWait));
-        for (std::uint8_t server = 0; server < space_.servers_; ++server) {
-            const Move one{
-                .kind = kWait, .server = server, .number = length | (fast >> server & 1U)};
-            const Effect* const effect = EffectOf(row_[kServers + server], one);
-            if (effect == nullptr) return;
-            Take(server, *effect);
-            all.number |= one.number << (2U * server);
-        }
-        Finish(all);
-    }
+    // ---- Cache lookups. A miss is added to `out_.misses`, and `Expand` discards the results. ----
 
     // Returns null if the move has no effect or on a cache miss.
     const Effect* EffectOf(std::uint32_t state, const Move& move) {
-        const CacheMiss asked{CacheMiss::Kind::kEffect, state, 0, move};
-        const Effect* const effect = space_.effects_.Find(space_.KeyOf(asked));
-        if (effect == nullptr) out_.unknown.push_back(asked);
+        const CacheMiss miss{CacheMiss::Kind::kEffect, state, 0, move};
+        const Effect* const effect = space_.effects_.Find(space_.KeyOf(miss));
+        if (effect == nullptr) out_.misses.push_back(miss);
         return effect == nullptr || effect->next == kNone ? nullptr : effect;
     }
 
-    const Verdict* Judge(const CacheMiss& asked) {
-        const Verdict* const verdict = space_.verdicts_.Find(space_.KeyOf(asked));
-        if (verdict == nullptr) out_.unknown.push_back(asked);
+    // Adds the properties that the verdict finds violated to `violated_`. Returns null on a miss.
+    const Verdict* LookUpVerdict(const CacheMiss& miss) {
+        const Verdict* const verdict = space_.verdicts_.Find(space_.KeyOf(miss));
+        if (verdict == nullptr) out_.misses.push_back(miss);
         if (verdict != nullptr) violated_ |= verdict->violated;
         return verdict;
     }
 
     // ---- Building the successor in place in the output buffer ----
 
+    // Makes room for a successor of `length`. This may move `successor_`.
     void EnsureCapacity(std::size_t length) {
         if (out_.rows.size() < out_.used + length) out_.rows.resize(2 * (out_.used + length));
-        next_ = &out_.rows[out_.used];
+        successor_ = &out_.rows[out_.used];
     }
 
     // Starts the successor as a copy of the current state without its messages.
-    void Begin(std::uint32_t cost) {
-        EnsureCapacity(row_[0]);
-        next_[kSpent] = row_[kSpent] + cost;
-        next_[kRecord] = row_[kRecord];
-        for (std::size_t i = 0; i < space_.servers_; ++i) Put(i, row_[kServers + i]);
-        senders_ = 0;
+    void BeginSuccessor(std::uint32_t count_increase) {
+        EnsureCapacity(current_[kRowLength]);
+        successor_[kRowCounts] = current_[kRowCounts] + count_increase;
+        successor_[kRowRecord] = current_[kRowRecord];
+        for (std::size_t i = 0; i < space_.servers_; ++i) SetServer(i, current_[kRowServers + i]);
+        effect_count_ = 0;
         violated_ = 0;
     }
 
-    void Put(std::size_t server, std::uint32_t state) {
-        next_[kServers + server] = state;
+    void SetServer(std::size_t server, std::uint32_t state) {
+        successor_[kRowServers + server] = state;
         ages_[server] = space_.server_facts_[state].age;
     }
 
-    void Take(std::uint8_t server, const Effect& effect) {
-        Put(server, effect.next);
-        effects_[senders_++] = &effect;
+    // Gives `server` its next state, and checks the safety properties that this can affect.
+    void ApplyEffect(std::uint8_t server, const Effect& effect) {
+        SetServer(server, effect.next);
+        effects_[effect_count_++] = &effect;
         if (effect.output == kNone) return;
         if (const Verdict* verdict =
-                Judge({CacheMiss::Kind::kRecord, next_[kRecord], effect.output}))
-            next_[kRecord] = verdict->record;
+                LookUpVerdict({CacheMiss::Kind::kRecord, successor_[kRowRecord], effect.output}))
+            successor_[kRowRecord] = verdict->record;
         for (std::size_t other = 0; other < space_.servers_; ++other) {
             if (other == server) continue;
-            const std::uint32_t state = next_[kServers + other];
-            Judge({CacheMiss::Kind::kMatching, effect.seen, state});
-            if (next_[kRecord] != row_[kRecord] && FactsIn(next_, other).leads)
-                Judge({CacheMiss::Kind::kCompleteness, next_[kRecord], state});
+            const std::uint32_t state = successor_[kRowServers + other];
+            LookUpVerdict({CacheMiss::Kind::kMatching, effect.after_input, state});
+            if (successor_[kRowRecord] != current_[kRowRecord] &&
+                FactsOfServer(successor_, other).leads)
+                LookUpVerdict({CacheMiss::Kind::kCompleteness, successor_[kRowRecord], state});
         }
     }
 
     // Adds the messages that remain in flight and those just sent.
-    void PutMessages(const Move& move) {
+    void AddMessages(const Move& move) {
         // As in the simulation, a crash loses what is on its way to the server.
         const std::uint32_t crashed = move.torn || move.kind == kCrash ? move.server : kNone;
-        const std::uint32_t taken = move.kind == kDeliver && !move.duplicated ? move.number : kNone;
-        const auto stays = [&](std::uint32_t message) {
+        const std::uint32_t consumed =
+            move.kind == kDeliver && !move.duplicated ? move.number : kNone;
+        const auto survives = [&](std::uint32_t message) {
             const MessageFacts& facts = space_.message_facts_[message];
             // Branch-free, because these conditions are unpredictable.
             const int dead = int{ages_[facts.to] >= facts.receiver_age} &
                              int{ages_[facts.from] >= facts.sender_age};
             return static_cast<std::uint32_t>(
-                1 - (dead | int{message == taken} | int{facts.to == crashed}));
+                1 - (dead | int{message == consumed} | int{facts.to == crashed}));
         };
-        std::uint32_t length = head_;
-        for (const std::uint32_t message : std::span(row_ + head_, row_ + row_[0])) {
-            next_[length] = message;
-            length += stays(message);
+        // Each message is written, and the next one overwrites it unless it survives.
+        std::uint32_t length = messages_begin_;
+        for (const std::uint32_t message :
+             std::span(current_ + messages_begin_, current_ + current_[kRowLength])) {
+            successor_[length] = message;
+            length += survives(message);
         }
-        for (const Effect* effect : std::span(effects_.data(), senders_)) {
-            for (std::uint32_t i = effect->sent_from; i < effect->sent_to; ++i) {
-                if (stays(space_.sent_[i]) != 0) length = Insert(space_.sent_[i], length);
+        for (const Effect* effect : std::span(effects_.data(), effect_count_)) {
+            for (std::uint32_t i = effect->sent_begin; i < effect->sent_end; ++i) {
+                if (survives(space_.sent_[i]) != 0) length = InsertMessage(space_.sent_[i], length);
             }
         }
-        next_[0] = length;
+        successor_[kRowLength] = length;
     }
 
     // Inserts `message` in order into a row of `length`, unless present. Returns the new length.
-    std::uint32_t Insert(std::uint32_t message, std::uint32_t length) {
+    std::uint32_t InsertMessage(std::uint32_t message, std::uint32_t length) {
         EnsureCapacity(length + 1);
         std::uint32_t position = length;
-        while (position > head_ && next_[position - 1] > message) --position;
-        if (position > head_ && next_[position - 1] == message) return length;
-        for (; position <= length; ++position) std::swap(next_[position], message);
+        while (position > messages_begin_ && successor_[position - 1] > message) --position;
+        if (position > messages_begin_ && successor_[position - 1] == message) return length;
+        for (; position <= length; ++position) std::swap(successor_[position], message);
         return length + 1;
     }
 
     [[nodiscard]] bool IsTarget() const {
         if (violated_ == 0 && space_.search_target_.kind == SearchTarget::Kind::kViolation)
             return false;
-        std::array<std::uint32_t, kExploredServersMax> shares{};
-        for (std::size_t i = 0; i < space_.servers_; ++i) shares[i] = FactsIn(next_, i).share;
-        return space_.search_target_.Holds({shares.data(), space_.servers_}, violated_);
+        std::array<std::uint32_t, kExploredServersMax> contributions{};
+        for (std::size_t i = 0; i < space_.servers_; ++i)
+            contributions[i] = FactsOfServer(successor_, i).target_bits;
+        return space_.search_target_.Holds({contributions.data(), space_.servers_}, violated_);
     }
 
-    void Finish(const Move& move) {
+    void FinishSuccessor(const Move& move) {
         if (violated_ != 0 && space_.search_target_.kind == SearchTarget::Kind::kProgress) return;
-        PutMessages(move);
-        const std::uint32_t length = next_[0];
-        const bool sought = IsTarget();
-        if (length - head_ <= bounds_.in_flight || bounds_.in_flight == kNoBound)
-            return Keep(move, sought);
-        crowded_.assign(next_, next_ + length);
-        chosen_.assign(next_, next_ + head_);
-        KeepEachChoice(head_, move, sought);
+        AddMessages(move);
+        const std::uint32_t length = successor_[kRowLength];
+        const bool is_target = IsTarget();
+        if (length - messages_begin_ <= bounds_.in_flight || bounds_.in_flight == kNoBound)
+            return EmitSuccessor(move, is_target);
+        unbounded_row_.assign(successor_, successor_ + length);
+        subset_row_.assign(successor_, successor_ + messages_begin_);
+        EmitEachSubset(messages_begin_, move, is_target);
     }
 
-    // The `in_flight` bound is exceeded: emits one successor per subset of surviving messages.
-    void KeepEachChoice(std::size_t from, const Move& move, bool sought) {
-        if (chosen_.size() == head_ + bounds_.in_flight) {
-            chosen_[0] = head_ + bounds_.in_flight;
-            EnsureCapacity(chosen_.size());
-            std::ranges::copy(chosen_, next_);
-            return Keep(move, sought);
+    // The `in_flight` bound is exceeded: emits one successor for each way to complete
+    // `subset_row_` to that many messages, from those at position `from` of `unbounded_row_` and
+    // later.
+    void EmitEachSubset(std::size_t from, const Move& move, bool is_target) {
+        if (subset_row_.size() == messages_begin_ + bounds_.in_flight) {
+            subset_row_[kRowLength] = messages_begin_ + bounds_.in_flight;
+            EnsureCapacity(subset_row_.size());
+            std::ranges::copy(subset_row_, successor_);
+            return EmitSuccessor(move, is_target);
         }
-        for (std::size_t i = from; i < crowded_.size(); ++i) {
-            chosen_.push_back(crowded_[i]);
-            KeepEachChoice(i + 1, move, sought);
-            chosen_.pop_back();
+        for (std::size_t i = from; i < unbounded_row_.size(); ++i) {
+            subset_row_.push_back(unbounded_row_[i]);
+            EmitEachSubset(i + 1, move, is_target);
+            subset_row_.pop_back();
         }
     }
 
-    void Keep(const Move& move, bool sought) {
-        out_.all.push_back({space_.StateFingerprint(next_),
-                            {move, row_[kServers + move.server]},
+    void EmitSuccessor(const Move& move, bool is_target) {
+        out_.all.push_back({space_.StateFingerprint(successor_),
+                            {move, current_[kRowServers + move.server]},
                             static_cast<std::uint32_t>(out_.used),
-                            sought});
-        out_.used += next_[0];
+                            is_target});
+        out_.used += successor_[kRowLength];
     }
 
     const StateSpace& space_;
     const Bounds& bounds_ = space_.bounds_;
-    const std::uint32_t head_ = std::uint32_t{kServers} + space_.servers_;  // Messages follow.
-    const std::uint32_t* const row_;
-    const Move last_move_;
-    const Effect* last_effect_ = nullptr;  // Null: nothing is pruned.
+    // The offset of the first message in a row.
+    const std::uint32_t messages_begin_ = std::uint32_t{kRowServers} + space_.servers_;
+
+    // The row of the state being expanded, and the move that led to it.
+    const std::uint32_t* const current_;
+    const Move arrival_move_;
+    const Effect* arrival_effect_ = nullptr;  // Null: nothing is pruned.
+
+    // The successor being built. Its row is at the end of `out_.rows`.
     Successors& out_;
-    std::uint32_t* next_ = nullptr;
-    std::array<std::uint64_t, kExploredServersMax> ages_{};  // The ages of the successor's servers.
-    std::array<const Effect*, kExploredServersMax> effects_{};  // The first `senders_` are valid.
-    std::size_t senders_ = 0;
+    std::uint32_t* successor_ = nullptr;
+    std::array<std::uint64_t, kExploredServersMax> ages_{};  // See `ServerFacts::age`.
+    // The first `effect_count_` are those applied: one, or one per server for a `kWait`.
+    std::array<const Effect*, kExploredServersMax> effects_{};
+    std::size_t effect_count_ = 0;
     ViolationMask violated_ = 0;
-    Rows crowded_{};
-    Rows chosen_{};
+
+    // For `EmitEachSubset`: the successor with all its messages, and with those chosen so far.
+    Rows unbounded_row_{};
+    Rows subset_row_{};
 };
 
 bool StateSpace::Expand(const std::uint32_t* row, const Arrival& arrival, Successors& out) const {
     const std::size_t successors = out.all.size();
     const std::size_t used = out.used;
-    const std::size_t unknown = out.unknown.size();
+    const std::size_t misses = out.misses.size();
     Expansion(*this, row, arrival, out).TryAll();
-    if (out.unknown.size() == unknown) return true;
+    if (out.misses.size() == misses) return true;
     out.all.resize(successors);
     out.used = used;
     return false;

@@ -37,8 +37,8 @@ class Explorer {
 
     // `memory` is a limit in bytes, checked after each call of `Work`. REQUIRES: as for
     // `StateSpace`, and no bound exceeds the maximum in `BoundSpecs()`.
-    Explorer(const sim::Cluster& start, const Bounds& bounds, const SearchTarget& sought,
-             std::uint64_t memory, Reductions reductions = {}, SearchShard part = {});
+    Explorer(const sim::Cluster& start, const Bounds& bounds, const SearchTarget& target,
+             std::uint64_t memory, Reductions reductions = {}, SearchShard search_shard = {});
 
     // Expands up to `blocks` blocks of 256 frontier states, and returns the new status.
     Status Work(std::size_t blocks, const ForEachTask& for_each = nullptr);
@@ -56,7 +56,7 @@ class Explorer {
     [[nodiscard]] const StateSpace& space() const { return space_; }
 
   private:
-    static constexpr std::size_t kShards = 32;
+    static constexpr std::size_t kHashShards = 32;
     static constexpr std::uint32_t kBlockStates = 256;
 
     struct Origin {
@@ -87,12 +87,12 @@ class Explorer {
         std::vector<Parent> parents{};
         StateSpace::Successors successors{};
         // After `Deduplicate`: only unvisited ones.
-        std::array<std::vector<Candidate>, kShards> by_shard{};
+        std::array<std::vector<Candidate>, kHashShards> by_shard{};
         std::optional<Origin> found{};
     };
 
     static std::size_t ShardOf(std::uint64_t fingerprint) {
-        return static_cast<std::size_t>(fingerprint >> 56U) % kShards;
+        return static_cast<std::size_t>(fingerprint >> 56U) % kHashShards;
     }
     // Expands the first `blocks` blocks of the frontier. REQUIRES: they have the same depth.
     void ExpandFrontier(std::size_t blocks, const ForEachTask& for_each);
@@ -107,14 +107,14 @@ class Explorer {
 
     StateSpace space_;
     std::uint32_t steps_max_;
-    std::uint64_t memory_;
-    SearchShard part_;  // Reset to a single shard once the frontier has been split.
+    std::uint64_t memory_limit_;
+    SearchShard search_shard_;  // Reset to a single shard once the frontier has been split.
     Status status_ = Status::kSearching;
     std::uint32_t depth_ = 0;
-    std::array<FingerprintTable<std::monostate>, kShards> visited_{};
+    std::array<FingerprintTable<std::monostate>, kHashShards> visited_{};
     std::deque<Origin> origins_{};
-    std::deque<Block> waiting_{};
-    std::uint64_t waiting_bytes_ = 0;
+    std::deque<Block> frontier_{};
+    std::uint64_t frontier_bytes_ = 0;
     std::vector<Task> tasks_{};
     std::size_t most_blocks_ = 0;  // The most blocks expanded by one call of `Work`.
 };

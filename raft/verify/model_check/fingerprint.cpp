@@ -6,13 +6,13 @@
 namespace raft {
 
 // Ages beyond all timeouts are equivalent, so they are capped.
-static Micros AgeOn(const Node& node, Micros moment) {
-    return std::min(node.clock() - moment,
+static Micros AgeOn(const Node& node, Micros time) {
+    return std::min(node.clock() - time,
                     std::max(node.options().election_timeout_min, node.options().QuorumTimeout()));
 }
 
-static Micros LeftOn(const Node& node, Micros moment) {
-    return std::max<Micros>(moment - node.clock(), 0);
+static Micros LeftOn(const Node& node, Micros time) {
+    return std::max<Micros>(time - node.clock(), 0);
 }
 
 bool DependsOnClocks(const NodeOptions& options) {
@@ -26,12 +26,12 @@ void Fingerprint::Put(std::string_view text) {
 
 void Fingerprint::Put(std::optional<NodeId> id) {
     const std::uint32_t number = Number(id.value_or(NodeId{}));
-    Put(number < names_.size() ? names_[number] : number);
+    Put(number < permutation_.size() ? permutation_[number] : number);
 }
 
 void Fingerprint::Put(const std::vector<NodeId>& set) {
     std::uint64_t sum = 0;
-    for (const NodeId id : set) sum += Fingerprint(names_).Add(id).value();
+    for (const NodeId id : set) sum += Fingerprint(permutation_).Add(id).value();
     Put(sum);
 }
 
@@ -48,10 +48,10 @@ void Fingerprint::Put(const Entry& entry) {
     if (const auto* configuration = entry.configuration()) Put(*configuration);
     if (const auto* session = entry.session()) Add(Number(session->client));
     if (const auto* command = entry.command()) {
-        const Operation& what = command->operation;
+        const Operation& operation = command->operation;
         // The model does not predict the session index of a queued command; see Replica::Receive.
         Add(Number(command->client), command->serial, command->session != 0,
-            static_cast<int>(what.kind), what.key, what.value, what.amount);
+            static_cast<int>(operation.kind), operation.key, operation.value, operation.amount);
     }
 }
 
@@ -120,7 +120,7 @@ void Fingerprint::Put(const Node& node) {
 void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     std::uint64_t others = 0;
     for (const Progress& progress : leader.progress) {
-        Fingerprint one(names_);
+        Fingerprint one(permutation_);
         one.PutProgress(node, progress);
         others += one.value();
     }
@@ -128,7 +128,7 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
         Add(change->target, change->joint);
         for (const CatchUp& one : change->newcomers) {
             others +=
-                Fingerprint(names_)
+                Fingerprint(permutation_)
                     .Add(one.server, one.round, one.target, one.caught_up, node.clock() - one.began)
                     .value();
         }
@@ -166,9 +166,9 @@ void Fingerprint::Put(const SafetyMonitor& monitor) {
     for (const auto& mark : monitor.marks_) Add(mark.index, mark.term);
     std::uint64_t sum = 0;
     for (const auto& one : monitor.leaders_)
-        sum += Fingerprint(names_).Add(one.term, one.leader).value();
+        sum += Fingerprint(permutation_).Add(one.term, one.leader).value();
     for (const auto& one : monitor.early_)
-        sum += Fingerprint(names_).Add(one.server, one.index, one.entry).value();
+        sum += Fingerprint(permutation_).Add(one.server, one.index, one.entry).value();
     Put(sum);
 }
 

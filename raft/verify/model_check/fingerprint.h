@@ -33,11 +33,12 @@ class Fingerprint {
     using IdPermutation = std::array<std::uint8_t, 8>;
     static constexpr IdPermutation kIdentityPermutation{0, 1, 2, 3, 4, 5, 6, 7};
 
-    explicit Fingerprint(const IdPermutation& names = kIdentityPermutation) : names_(names) {}
+    explicit Fingerprint(const IdPermutation& permutation = kIdentityPermutation)
+        : permutation_(permutation) {}
 
     template <class... Each>
-    Fingerprint& Add(const Each&... each) {
-        (Put(each), ...);
+    Fingerprint& Add(const Values&... each) {
+        (Put(values), ...);
         return *this;
     }
     [[nodiscard]] std::uint64_t value() const { return value_; }
@@ -60,7 +61,7 @@ class Fingerprint {
     void PutLeader(const Node& node, const Leader& leader);
     void PutProgress(const Node& node, const Progress& progress);
 
-    IdPermutation names_;
+    IdPermutation permutation_;
     std::uint64_t value_ = 0;
 };
 

@@ -13,12 +13,12 @@ class FingerprintTable {
   public:
     // Returns null if the key is absent. The pointer is valid until the next `Add`.
     [[nodiscard]] const Value* Find(std::uint64_t fingerprint) const {
-        const Cell& cell = cells_[PlaceOf(KeyOf(fingerprint))];
+        const Cell& cell = cells_[SlotOf(KeyOf(fingerprint))];
         return cell.key == 0 ? nullptr : &cell.value;
     }
     // Returns false, and keeps the old value, if the key is already present.
     bool Add(std::uint64_t fingerprint, const Value& value = {}) {
-        Cell& cell = cells_[PlaceOf(KeyOf(fingerprint))];
+        Cell& cell = cells_[SlotOf(KeyOf(fingerprint))];
         if (cell.key != 0) return false;
         cell = {KeyOf(fingerprint), value};
         if (++size_ > cells_.size() / 4 * 3) Grow();
@@ -43,7 +43,7 @@ class FingerprintTable {
     static std::uint64_t KeyOf(std::uint64_t fingerprint) {
         return fingerprint == 0 ? 1 : fingerprint;
     }
-    [[nodiscard]] std::size_t PlaceOf(std::uint64_t key) const {
+    [[nodiscard]] std::size_t SlotOf(std::uint64_t key) const {
         std::size_t position = static_cast<std::size_t>(key) & mask_;
         while (cells_[position].key != key && cells_[position].key != 0)
             position = (position + 1) & mask_;
@@ -53,7 +53,7 @@ class FingerprintTable {
         const auto old = std::exchange(cells_, std::vector<Cell>(2 * cells_.size()));
         mask_ = cells_.size() - 1;
         for (const Cell& cell : old) {
-            if (cell.key != 0) cells_[PlaceOf(cell.key)] = cell;
+            if (cell.key != 0) cells_[SlotOf(cell.key)] = cell;
         }
     }
 

@@ -22,12 +22,12 @@ ScriptLines FairScheduleLines(const sim::Cluster& cluster, std::uint32_t down,
     if (const sim::Range fsync = cluster.options().fsync; fsync.low < fsync.high)
         lines.push_back("set fsync " + sim::PrintDuration((fsync.low + fsync.high) / 2));
     if (down != 0) lines.push_back("crash " + PrintServer(NodeId{down}));
-    const Micros apart =
+    const Micros spacing =
         (options.election_timeout_max - options.election_timeout_min) / std::ssize(order);
     for (std::uint32_t i = 0; i < order.size(); ++i) {
         if (cluster.options().BugsOn(NodeId{i + 1}).Has(Bug::kEqualTimeouts)) continue;
         lines.push_back("timer " + PrintServer(NodeId{i + 1}) + " " +
-                        sim::PrintDuration(options.election_timeout_min + order[i] * apart));
+                        sim::PrintDuration(options.election_timeout_min + order[i] * spacing));
     }
     lines.insert(lines.end(), {"set delivery auto", "set clock auto"});
     return lines;
@@ -59,25 +59,25 @@ std::uint64_t PhaseOfCycle(const sim::Cluster& cluster) {
 
 // Fills in the cycle of `lasso`. Returns false if there is none or the cluster is healthy.
 bool FindPeriod(sim::Cluster cluster, Lasso& lasso) {
-    constexpr std::size_t kMoments = 6000;
+    constexpr std::size_t kSamples = 6000;
     std::vector<std::uint64_t> phases;
-    std::vector<std::pair<Micros, Term>> moments;
-    const Micros began = cluster.now();
+    std::vector<std::pair<Micros, Term>> samples;
+    const Micros start = cluster.now();
     cluster.SetRecording(false);
-    while (phases.size() < kMoments) {
+    while (phases.size() < kSamples) {
         phases.push_back(PhaseOfCycle(cluster));
-        moments.emplace_back(cluster.now(), cluster.highest_term());
+        samples.emplace_back(cluster.now(), cluster.highest_term());
         const auto due = cluster.NextDue();
         if (!due) return false;
         cluster.RunUntil(*due);
     }
-    for (std::size_t length = 1; length * kLassoRounds < kMoments / 2; ++length) {
-        std::size_t first = kMoments - length;
+    for (std::size_t length = 1; length * kLassoRounds < kSamples / 2; ++length) {
+        std::size_t first = kSamples - length;
         while (first > 0 && phases[first - 1] == phases[first - 1 + length]) --first;
-        if (first > kMoments / 2) continue;
-        lasso.lead_in = moments[first].first - began;
-        lasso.period = moments[first + length].first - moments[first].first;
-        lasso.terms = moments[first + length].second - moments[first].second;
+        if (first > kSamples / 2) continue;
+        lasso.lead_in = samples[first].first - start;
+        lasso.period = samples[first + length].first - samples[first].first;
+        lasso.terms = samples[first + length].second - samples[first].second;
         if (lasso.terms > 0 || !cluster.leader()) return true;
         const Node& leader = cluster.server(*cluster.leader()).node();
         return leader.commit_index() < leader.log().last_index();
@@ -104,13 +104,14 @@ std::optional<Lasso> LassoAt(const sim::Cluster& start, const Explorer& explorer
     std::vector<Micros> order(start.servers().size());
     std::iota(order.begin(), order.end(), 0);
     for (std::uint32_t down = 0; down <= order.size(); ++down) {
-        for (std::size_t turn = 0; turn < order.size(); ++turn) {
-            sim::Cluster alone = lasso.stem.end;
-            lasso.fair_schedule = FairScheduleLines(alone, down, order);
+        for (std::size_t rotation = 0; rotation < order.size(); ++rotation) {
+            sim::Cluster undisturbed = lasso.stem.end;
+            lasso.fair_schedule = FairScheduleLines(undisturbed, down, order);
             std::rotate(order.begin(), order.begin() + 1, order.end());
-            if (!ExecuteLines(alone, lasso.fair_schedule).ok() || !StallsWhenUndisturbed(alone))
+            if (!ExecuteLines(undisturbed, lasso.fair_schedule).ok() ||
+                !StallsWhenUndisturbed(undisturbed))
                 continue;
-            if (!StallsWhenUndisturbed(WithoutBugs(alone)) && FindPeriod(alone, lasso))
+            if (!StallsWhenUndisturbed(WithoutBugs(undisturbed)) && FindPeriod(undisturbed, lasso))
                 return lasso;
         }
     }

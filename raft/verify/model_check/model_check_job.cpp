@@ -11,7 +11,7 @@
 
 namespace raft::verify {
 
-static std::string WithThousands(std::uint32_t number) {
+static std::string WithThousandsSeparators(std::uint32_t number) {
     std::string digits = std::to_string(number);
     for (std::size_t at = digits.size(); at > 3; at -= 3) digits.insert(at - 3, ",");
     return digits;
@@ -19,16 +19,17 @@ static std::string WithThousands(std::uint32_t number) {
 
 static LocalizedText ListOfOmissions(const std::vector<Omission>& omissions) {
     LocalizedText list;
-    for (const Omission& one : omissions) {
-        list = list.empty() ? LocalizedText(one.text)
-                            : FormatText(_("{list}; {more}"), {{"list", list}, {"more", one.text}});
+    for (const Omission& omission : omissions) {
+        list = list.empty()
+                   ? LocalizedText(omission.text)
+                   : FormatText(_("{list}; {more}"), {{"list", list}, {"more", omission.text}});
     }
     return list;
 }
 
-ModelCheckQuery QueryOfCase(const SearchCase& one, const BugSet& bugs) {
-    return {.set_up = SetUpLines(one, bugs),
-            .bounds = one.bounds,
+ModelCheckQuery QueryOfCase(const SearchCase& search_case, const BugSet& bugs) {
+    return {.set_up = SetUpLines(search_case, bugs),
+            .bounds = search_case.bounds,
             .cycles = std::ranges::any_of(bugs.List(),
                                           [](Bug bug) { return sim::SpecOf(bug).liveness; })};
 }
@@ -51,10 +52,11 @@ ModelCheckQuery QueryOfText(std::string_view text, const sim::Cluster& here) {
     if (!words.empty()) query.sought = text;
     // Heartbeats multiply the states of larger clusters, but targets that need progress require
     // them.
-    const auto sought = ParseSearchTarget(query.sought, here);
-    const bool of_loss = std::holds_alternative<SearchTarget>(sought) &&
-                         std::get<SearchTarget>(sought).kind != SearchTarget::Kind::kFacts;
-    if (of_loss && here.servers().size() > 3 && here.options().node.bugs.empty())
+    const auto target = ParseSearchTarget(query.sought, here);
+    const bool seeks_violation_or_loss =
+        std::holds_alternative<SearchTarget>(target) &&
+        std::get<SearchTarget>(target).kind != SearchTarget::Kind::kFacts;
+    if (seeks_violation_or_loss && here.servers().size() > 3 && here.options().node.bugs.empty())
         query.bounds.heartbeats = 0;
     return query;
 }
@@ -65,14 +67,14 @@ ModelCheckJob::ModelCheckJob(ModelCheckQuery query, std::size_t blocks, ForEachT
         Conclude(Answer::kRefused, status.error());
         return;
     }
-    const auto sought = ParseSearchTarget(query_.sought, query_.cluster);
+    const auto target = ParseSearchTarget(query_.sought, query_.cluster);
     const auto prepared = PrepareForSearch(query_.cluster, query_.bounds);
     for (const LocalizedText* why :
-         {std::get_if<LocalizedText>(&sought), std::get_if<LocalizedText>(&prepared)}) {
+         {std::get_if<LocalizedText>(&target), std::get_if<LocalizedText>(&prepared)}) {
         if (why != nullptr) Conclude(Answer::kRefused, *why);
     }
     if (answer_ == Answer::kRefused) return;
-    search_target_ = std::get<SearchTarget>(sought);
+    search_target_ = std::get<SearchTarget>(target);
     prepared_ = std::get<PreparedCluster>(prepared);
     if (search_target_.HoldsIn(query_.cluster)) {
         Conclude(Answer::kYes, _("Yes: the condition already holds."));
@@ -131,12 +133,12 @@ void ModelCheckJob::OnExhausted() {
 }
 
 void ModelCheckJob::OnFound() {
-    const auto run = WitnessOf(prepared_.cluster, *explorer_, search_target_);
-    if (!run)
+    const auto witness = WitnessOf(prepared_.cluster, *explorer_, search_target_);
+    if (!witness)
         return Conclude(Answer::kUndecided,
                         _("Undecided: a replay did not confirm the run that was found."));
-    const std::size_t steps = run->steps.size();
-    Found(CounterexampleOf(prepared_, *run),
+    const std::size_t steps = witness->steps.size();
+    Found(CounterexampleOf(prepared_, *witness),
           FormatText(steps == 0   ? _("Yes, as soon as the work in progress is finished.")
                      : steps == 1 ? _("Yes, in one step.")
                      : query_.shard.count > 1
@@ -151,14 +153,14 @@ void ModelCheckJob::OnEnd() {
     omissions_ = OmissionsOf(query_.cluster, prepared_.cluster, explorer_->space());
     if (explorer_->status() == Explorer::Status::kNone) return OnExhausted();
     if (explorer_->status() == Explorer::Status::kFound) return OnFound();
-    if (!query_.retry_with_fewer_messages || wide_depth_) {
+    if (!query_.retry_with_fewer_messages || unreduced_depth_) {
         return Conclude(
             Answer::kUndecided,
             FormatText(
                 _("Undecided: the memory limit was reached. Not reachable within {steps} steps."),
                 {{"steps", depth_}}));
     }
-    wide_depth_ = std::exchange(depth_, 0);
+    unreduced_depth_ = std::exchange(depth_, 0);
     query_.bounds.in_flight = ReducedInFlightBound(prepared_.cluster.servers().size());
     explorer_.emplace(prepared_.cluster, query_.bounds, search_target_, query_.memory);
 }
@@ -177,7 +179,7 @@ void ModelCheckJob::RunSlice(std::int64_t /*events*/) {
 LocalizedText ModelCheckJob::Headline() const {
     if (answer_ != Answer::kSearching) return headline_;
     return FormatText(_("Searching: {states} states, nothing found up to step {steps}…"),
-                      {{"states", WithThousands(states_)}, {"steps", depth_}});
+                      {{"states", WithThousandsSeparators(states_)}, {"steps", depth_}});
 }
 
 std::vector<std::string> ModelCheckJob::ScopeNotes(Language language) const {
@@ -188,7 +190,7 @@ std::vector<std::string> ModelCheckJob::ScopeNotes(Language language) const {
         FormatText(set_up.empty() ? _("From the current state, with all links healed and any "
                                       "server able to restart. States: {states}.")
                                   : _("From a new cluster: {lines}. States: {states}."),
-                   {{"lines", LocalizedText(set_up)}, {"states", WithThousands(states_)}})
+                   {{"lines", LocalizedText(set_up)}, {"states", WithThousandsSeparators(states_)}})
             .In(language),
         FormatText(_("Bounds: {bounds}. Any message may be delayed or lost."),
                    {{"bounds", LocalizedText(BoundsText(query_.bounds, language))}})
@@ -202,11 +204,11 @@ std::vector<std::string> ModelCheckJob::ScopeNotes(Language language) const {
         lines.push_back(
             FormatText(_("The search omits {what}."), {{"what", ListOfOmissions(omissions_)}})
                 .In(language));
-    if (wide_depth_)
+    if (unreduced_depth_)
         lines.push_back(
             FormatText(
                 _("With any number of messages in flight: not reachable within {steps} steps."),
-                {{"steps", *wide_depth_}})
+                {{"steps", *unreduced_depth_}})
                 .In(language));
     return lines;
 }

@@ -27,7 +27,7 @@ struct ModelCheckQuery {
 };
 
 // Returns the query whether a new cluster with `bugs` can reach a violation.
-[[nodiscard]] ModelCheckQuery QueryOfCase(const SearchCase& one, const BugSet& bugs);
+[[nodiscard]] ModelCheckQuery QueryOfCase(const SearchCase& search_case, const BugSet& bugs);
 // Builds a query from the argument of `explore`: either a condition to be reached from `here`, or
 // "break vote-without-log-check" or "fix vote-without-log-check", which check that rule's small
 // model with or without the bug.
@@ -89,8 +89,9 @@ class ModelCheckJob : public Job {
     std::size_t waiting_requests_ = 0;  // Pending client requests included in the model.
     std::uint32_t states_ = 0;
     std::uint32_t depth_ = 0;
-    std::uint32_t cycles_tried_ = 0;             // States checked for a cycle so far.
-    std::optional<std::uint32_t> wide_depth_{};  // Depth reached before `in_flight` was reduced.
+    std::uint32_t cycles_tried_ = 0;  // States checked for a cycle so far.
+    std::optional<std::uint32_t>
+        unreduced_depth_{};  // Depth reached before `in_flight` was reduced.
 };
 
 // Returns "yes", "no" or "undecided", for machine-readable output.

@@ -11,7 +11,7 @@ namespace {
 bool HasScheduledAction(const sim::Cluster& cluster) {
     return std::ranges::any_of(
         cluster.simulation().scheduled,
-        [](const sim::ScheduledCommand& one) { return sim::IsAction(one.command); });
+        [](const sim::ScheduledCommand& scheduled) { return sim::IsAction(scheduled.command); });
 }
 
 bool HasRunningLoad(const sim::Cluster& cluster) {
@@ -21,8 +21,8 @@ bool HasRunningLoad(const sim::Cluster& cluster) {
 // A request that is retried may reach any server anyway.
 bool MayForwardRequest(const sim::Cluster& start, const Workload& workload) {
     return start.options().forward &&
-           std::ranges::any_of(workload.waiting(), [](const WaitingRequest& one) {
-               return one.request.once && one.request.waiting() && !one.request.read;
+           std::ranges::any_of(workload.waiting(), [](const WaitingRequest& request) {
+               return request.request.once && request.request.waiting() && !request.request.read;
            });
 }
 
@@ -44,12 +44,12 @@ bool MayChangeSession(const sim::Cluster& start) {
 // The search does not compare the values in these answers. They are right if every server applies
 // the same committed log and executes each command once, so a wrong one only goes unnoticed if
 // that is not checked as well, or does not hold.
-bool HasUncheckedAnswer(const sim::Cluster& start, const SearchTarget& sought) {
-    if (sought.kind != SearchTarget::Kind::kViolation ||
-        (sought.violated & ViolationBit(Property::kLinearizability)) == 0)
+bool HasUncheckedAnswer(const sim::Cluster& start, const SearchTarget& target) {
+    if (target.kind != SearchTarget::Kind::kViolation ||
+        (target.violated & ViolationBit(Property::kLinearizability)) == 0)
         return false;
     const BugSet& bugs = start.options().node.bugs;
-    const bool implied = sought.violated == kAnyViolation && !bugs.Has(Bug::kApplyWhenAppended) &&
+    const bool implied = target.violated == kAnyViolation && !bugs.Has(Bug::kApplyWhenAppended) &&
                          !bugs.Has(Bug::kRetryWithoutSession);
     return !implied && std::ranges::any_of(start.requests(), &sim::Request::waiting);
 }
@@ -59,13 +59,13 @@ bool HasUncheckedAnswer(const sim::Cluster& start, const SearchTarget& sought) {
 // result.
 bool NeedsUnfinishedWork(const sim::Cluster& cluster, const sim::Cluster& start,
                          const StateSpace& space) {
-    const auto share = [&](const sim::Server& one) {
-        return space.sought().ContributionOf(one.node(), one.up());
+    const auto contribution = [&](const sim::Server& any_server) {
+        return space.target().ContributionOf(any_server.node(), any_server.up());
     };
     return std::ranges::any_of(cluster.servers(), [&](const sim::Server& server) {
         const bool unfinished = server.disk().outstanding() || server.stage().has_value();
         return (unfinished && space.bounds().crashes > 0) ||
-               share(server) != share(start.server(server.id()));
+               contribution(server) != contribution(start.server(server.id()));
     });
 }
 
@@ -108,13 +108,13 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
          {"forwarding", _("the forwarding of a request that was sent to one server")}},
         {observed.expired || MayChangeSession(start),
          {"sessions", _("a client session that expires or is opened again")}},
-        {HasUncheckedAnswer(start, space.sought()),
+        {HasUncheckedAnswer(start, space.target()),
          {"answers", _("the values returned to waiting clients")}},
         {observed.equal_messages, {"duplicates", _("the second of two equal messages in flight")}},
         {NeedsUnfinishedWork(cluster, start, space),
          {"unfinished",
           _("runs in which a server does not first finish its queued inputs and disk writes")}},
-        {observed.changed_by_write && space.sought().kind == SearchTarget::Kind::kFacts,
+        {observed.changed_by_write && space.target().kind == SearchTarget::Kind::kFacts,
          {"disk", _("the state of a sole voter while it writes to its disk")}},
         {options.apply == sim::DriveMode::kManual,
          {"apply", _("runs in which committed entries are applied late")}},

@@ -42,12 +42,13 @@ std::optional<MembershipChange> ChangeTo(const Node& leader, std::uint32_t voter
     for (std::uint32_t i = 0; i < kExploredServersMax; ++i) {
         if ((voters >> i & 1U) != 0) wanted.push_back(NodeId{i + 1});
     }
-    std::vector<NodeId> differ;
+    std::vector<NodeId> difference;
     std::ranges::set_symmetric_difference(wanted, leader.configuration().voters,
-                                          std::back_inserter(differ));
-    if (differ.size() == 1) {
+                                          std::back_inserter(difference));
+    if (difference.size() == 1) {
         return MembershipChange{
-            Contains(wanted, differ[0]) ? ChangeKind::kAddNow : ChangeKind::kRemove, differ[0]};
+            Contains(wanted, difference[0]) ? ChangeKind::kAddNow : ChangeKind::kRemove,
+            difference[0]};
     }
     if (leader.options().membership != Membership::kJoint) return std::nullopt;
     return MembershipChange{ChangeKind::kReplace, {}, wanted};
@@ -90,25 +91,27 @@ void Workload::Add(WaitingRequest request) {
 }
 
 void Workload::AddSent(const sim::Cluster& start, const sim::Request& request) {
-    WaitingRequest one{request};
-    if (request.read && request.waiting()) one.oldest_state = LastKnownWrite(start, request.key);
+    WaitingRequest waiting{request};
+    if (request.read && request.waiting())
+        waiting.oldest_state = LastKnownWrite(start, request.key);
     std::vector<NodeId> copies;
     for (const sim::HeldRequest& held : start.simulation().clients.held()) {
         if (held.request == request.id) copies.push_back(held.server);
     }
     if (request.waiting() && !request.once) {
-        one.arrivals = static_cast<std::uint8_t>(std::clamp<std::size_t>(copies.size(), 1, 255));
-        return Add(one);
+        waiting.arrivals =
+            static_cast<std::uint8_t>(std::clamp<std::size_t>(copies.size(), 1, 255));
+        return Add(waiting);
     }
     for (const NodeId server : copies) {
-        one.only_to = server;
-        Add(one);
+        waiting.only_to = server;
+        Add(waiting);
     }
     // A read that its server already has does not arrive again, but its answer is checked.
-    if (copies.empty() && one.oldest_state > 0) {
-        one.only_to = request.server;
-        one.arrivals = 0;
-        Add(one);
+    if (copies.empty() && waiting.oldest_state > 0) {
+        waiting.only_to = request.server;
+        waiting.arrivals = 0;
+        Add(waiting);
     }
 }
 
@@ -119,10 +122,10 @@ void Workload::AddQueued(const sim::Cluster& start, const sim::Client& client) {
         return static_cast<std::uint8_t>(position ? 1U << *position : 0U);
     };
     std::uint8_t after = 0;
-    for (const WaitingRequest& one : waiting_) {
-        const bool opens = !one.only_to && one.request.client == client.id &&
-                           std::get_if<OpenSession>(one.request.payload.get()) != nullptr;
-        if (opens) after |= bit_of(one.request.id);
+    for (const WaitingRequest& waiting : waiting_) {
+        const bool opens = !waiting.only_to && waiting.request.client == client.id &&
+                           std::get_if<OpenSession>(waiting.request.payload.get()) != nullptr;
+        if (opens) after |= bit_of(waiting.request.id);
     }
     for (const sim::RequestId id : client.queue) {
         const sim::Request* const request = start.simulation().clients.RequestOf(id);
@@ -141,8 +144,8 @@ std::optional<std::uint8_t> Workload::PositionOf(sim::RequestId id) const {
 
 std::optional<std::uint8_t> Workload::BlockingPositionOf(sim::RequestId id) const {
     const auto position = PositionOf(id);
-    const auto follows = [&](const WaitingRequest& one) {
-        return (one.after >> *position & 1) != 0;
+    const auto follows = [&](const WaitingRequest& request) {
+        return (request.after >> *position & 1) != 0;
     };
     return position && std::ranges::any_of(waiting_, follows) ? position : std::nullopt;
 }
@@ -258,7 +261,7 @@ void Replica::Feed(const Move& move, const Message* message, const Workload& wor
         case Move::Kind::kCommand:
         case Move::Kind::kRetry:
             Propose(workload.CommandAt(move.number), move.kind == Move::Kind::kRetry);
-            if (!workload.watched()) pending_.clear();
+            if (!workload.tracks_replies()) pending_.clear();
             return;
         case Move::Kind::kRead:
             reads_.push_back(
@@ -307,7 +310,8 @@ MoveOutput Replica::Take(const Move& move, const Message* message, const Workloa
         }
         Apply(ready, workload, output);
         if (first)
-            output.ahead = ready.must_save() && (!output.sent.empty() || !output.early.empty());
+            output.visible_before_write =
+                ready.must_save() && (!output.sent.empty() || !output.applied_uncommitted.empty());
         if (move.torn) return output;
         std::ranges::move(ready.messages_after_persist, std::back_inserter(output.sent));
         if (!ready.must_save() && !node_.configuration_due()) return output;
@@ -322,11 +326,12 @@ MoveOutput Replica::Take(const Move& move, const Message* message, const Workloa
 void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& output) {
     const Log& log = node_.log();
     // An entry that was overwritten, or replaced by an installed snapshot, gets no answer.
-    const auto gone = [&](EntryId entry) {
+    const auto is_replaced = [&](EntryId entry) {
         return entry.index <= log.base().index || !log.Matches(entry);
     };
-    std::erase_if(pending_, gone);
-    std::erase_if(blocking_, [&](const BlockingEntry& one) { return gone(one.entry); });
+    std::erase_if(pending_, is_replaced);
+    std::erase_if(blocking_,
+                  [&](const BlockingEntry& blocking) { return is_replaced(blocking.entry); });
     if (ready.restore) RestoreMachine(ready.snapshot.get());
     if (ready.apply_last != 0) apply_until_ = ready.apply_last;
     for (const ReadState& state : ready.reads) {
@@ -343,19 +348,19 @@ void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& ou
         const Entry& entry = log.At(index);
         const ApplyResult result = machine_.Apply(index, entry, sessions_max_);
         node_.Applied(index);
-        if (index > node_.commit_index()) output.early.push_back(index);
-        const bool put =
+        if (index > node_.commit_index()) output.applied_uncommitted.push_back(index);
+        const bool is_put =
             entry.command() != nullptr && entry.command()->operation.key == workload.key();
         const bool answered = std::erase(pending_, EntryId{entry.term, index}) > 0;
-        if (put) last_put_ = index;
-        if (answered && put) output.written = index;
-        if (answered && !put && !output.counted) output.counted = result.value;
-        std::erase_if(blocking_, [&](const BlockingEntry& one) {
-            if (one.entry.index != index) return false;
+        if (is_put) last_put_ = index;
+        if (answered && is_put) output.written = index;
+        if (answered && !is_put && !output.counted) output.counted = result.value;
+        std::erase_if(blocking_, [&](const BlockingEntry& blocking) {
+            if (blocking.entry.index != index) return false;
             if (result.verdict == ApplyVerdict::kExpired) {
                 output.expired = true;
             } else {
-                output.answered |= static_cast<std::uint8_t>(1U << one.position);
+                output.answered |= static_cast<std::uint8_t>(1U << blocking.position);
             }
             return true;
         });
@@ -390,7 +395,8 @@ void Replica::AddTo(Fingerprint& fingerprint) const {
                         machine_.Save());
     }
     for (const EntryId entry : pending_) fingerprint.Add(entry);
-    for (const BlockingEntry& one : blocking_) fingerprint.Add(one.entry, one.position);
+    for (const BlockingEntry& blocking : blocking_)
+        fingerprint.Add(blocking.entry, blocking.position);
     for (const OpenRead& read : reads_) fingerprint.Add(read.id, read.index.value_or(kNumberMax));
 }
 

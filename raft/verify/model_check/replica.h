@@ -82,7 +82,7 @@ class Workload {
     [[nodiscard]] ClientId ReaderAt(std::uint32_t number) const;
     [[nodiscard]] const std::string& key() const { return key_; }
     // Whether replies to writes must be tracked, because a read or a retry could contradict them.
-    [[nodiscard]] bool watched() const { return bounds_.reads + bounds_.retries > 0; }
+    [[nodiscard]] bool tracks_replies() const { return bounds_.reads + bounds_.retries > 0; }
 
     // At most `kWaitingRequestsMax`. Excludes local reads and the requests of a running load.
     [[nodiscard]] const std::vector<WaitingRequest>& waiting() const { return waiting_; }
@@ -120,13 +120,14 @@ struct ReadAnswer {
 // The externally visible output of one server in one move.
 struct MoveOutput {
     std::vector<Message> sent{};
-    std::vector<raft::NodeEvent> events{};  // Those relevant to the safety monitor.
-    std::vector<Index> early{};             // Indexes applied before they were committed.
-    Index written = 0;                      // The index of a put that was acknowledged, or 0.
-    std::optional<std::string> counted{};   // The result returned for the increment.
-    std::optional<std::uint32_t> asked{};   // The number of the read that started.
+    std::vector<raft::NodeEvent> events{};     // Those relevant to the safety monitor.
+    std::vector<Index> applied_uncommitted{};  // Indexes applied before they were committed.
+    Index written = 0;                         // The index of a put that was acknowledged, or 0.
+    std::optional<std::string> counted{};      // The result returned for the increment.
+    std::optional<std::uint32_t> asked{};      // The number of the read that started.
     std::vector<ReadAnswer> read{};
-    bool ahead = false;             // Output was visible before the move's first write finished.
+    bool visible_before_write =
+        false;                      // Output was visible before the move's first write finished.
     bool changed_by_write = false;  // A finished write changed its role or commit index.
     // The remaining fields refer to `Workload::waiting()`.
     std::optional<std::uint32_t> arrived{};  // This request reached the server.

@@ -40,7 +40,7 @@ std::optional<bool> RiskMarks::MarkHolds(const RiskSample& moment) {
     if (saving)
         return status == Explorer::Status::kNone &&
                OmissionsOf(cluster, start, done->space()).empty();
-    return status == Explorer::Status::kFound && WitnessOf(start, *done, done->space().sought());
+    return status == Explorer::Status::kFound && WitnessOf(start, *done, done->space().target());
 }
 
 bool RiskMarks::Work(const std::map<Micros, RiskSample>& moments) {

@@ -24,7 +24,7 @@ bool IsLogItem(const Entry& entry, const sim::LogItem& item) {
 // Returns whether this server makes `fact` true, or nullopt if no single server's state decides it.
 std::optional<bool> SatisfiesFact(const sim::Fact& fact, const Node& node, bool up) {
     using enum sim::Fact::Kind;
-    const bool meant = fact.server == node.id();
+    const bool is_subject = fact.server == node.id();
     const bool leads = up && node.leading() != nullptr;
     const Log& log = node.log();
     const auto entries = [&] {
@@ -35,25 +35,25 @@ std::optional<bool> SatisfiesFact(const sim::Fact& fact, const Node& node, bool 
         case kLeaders:
             return leads;
         case kLeaderIs:
-            return meant && leads;
+            return is_subject && leads;
         case kRole:
             if (fact.role == sim::Fact::RoleWord::kCrashed) return std::nullopt;
-            return meant && up && sim::RoleWordOf(node) == fact.role;
+            return is_subject && up && sim::RoleWordOf(node) == fact.role;
         case kTerm:
             return node.current_term() >= fact.number;
         case kServerTerm:
-            return meant && node.current_term() == fact.number;
+            return is_subject && node.current_term() == fact.number;
         case kServerCommit:
-            return meant && node.commit_index() >= fact.number;
+            return is_subject && node.commit_index() >= fact.number;
         case kServerApplied:
-            return meant && node.last_applied() >= fact.number;
+            return is_subject && node.last_applied() >= fact.number;
         case kVoted:
-            return meant && node.voted_for() == fact.to;
+            return is_subject && node.voted_for() == fact.to;
         case kLog:
-            return meant && std::ranges::equal(entries(), fact.log, IsLogItem);
+            return is_subject && std::ranges::equal(entries(), fact.log, IsLogItem);
         case kHolds:
             if (fact.server == NodeId{}) return std::nullopt;
-            return meant && std::ranges::any_of(entries(), [&](const Entry& entry) {
+            return is_subject && std::ranges::any_of(entries(), [&](const Entry& entry) {
                        return IsLogItem(entry, fact.log.front());
                    });
         default:
@@ -115,26 +115,27 @@ std::uint32_t SearchTarget::ContributionOf(const Node& node, bool up) const {
         if (entry.index < node.log().base().index || node.log().Matches(entry)) return kHoldsEntry;
         return commits ? kCommitsOther : 0;
     }
-    std::uint32_t share = 0;
+    std::uint32_t contribution = 0;
     for (std::size_t i = 0; i < facts.size(); ++i) {
-        if (SatisfiesFact(facts[i], node, up) == true) share |= 1U << i;
+        if (SatisfiesFact(facts[i], node, up) == true) contribution |= 1U << i;
     }
-    return share;
+    return contribution;
 }
 
-bool SearchTarget::Holds(std::span<const std::uint32_t> shares, ViolationMask done) const {
-    if (kind == Kind::kViolation) return (done & violated) != 0;
+bool SearchTarget::Holds(std::span<const std::uint32_t> contributions,
+                         ViolationMask violations) const {
+    if (kind == Kind::kViolation) return (violations & violated) != 0;
     const auto count = [&](std::uint32_t bit) {
-        return static_cast<std::uint64_t>(
-            std::ranges::count_if(shares, [&](std::uint32_t share) { return (share & bit) != 0; }));
+        return static_cast<std::uint64_t>(std::ranges::count_if(
+            contributions, [&](std::uint32_t contribution) { return (contribution & bit) != 0; }));
     };
-    if (kind == Kind::kProgress) return done == 0 && count(1) > 0;
+    if (kind == Kind::kProgress) return violations == 0 && count(1) > 0;
     if (kind == Kind::kLost) return count(kHoldsEntry) == 0 || count(kCommitsOther) > 0;
     for (std::size_t i = 0; i < facts.size(); ++i) {
         const std::uint64_t servers = count(1U << i);
-        const bool so =
+        const bool holds =
             facts[i].kind == sim::Fact::Kind::kLeaders ? servers == facts[i].number : servers > 0;
-        if (so == facts[i].negated) return false;
+        if (holds == facts[i].negated) return false;
     }
     return true;
 }
@@ -143,10 +144,10 @@ bool SearchTarget::HoldsIn(const sim::Cluster& cluster) const {
     if (kind == Kind::kFacts)
         return std::ranges::all_of(facts,
                                    [&](const sim::Fact& fact) { return cluster.Holds(fact); });
-    std::vector<std::uint32_t> shares;
+    std::vector<std::uint32_t> contributions;
     for (const sim::Server& server : cluster.servers())
-        shares.push_back(ContributionOf(server.node(), server.up()));
-    return Holds(shares, ViolationMaskOf(cluster.simulation().safety));
+        contributions.push_back(ContributionOf(server.node(), server.up()));
+    return Holds(contributions, ViolationMaskOf(cluster.simulation().safety));
 }
 
 bool SearchTarget::Mentions(NodeId server) const {
@@ -163,22 +164,22 @@ bool SearchTarget::Mentions(NodeId server) const {
 std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view text,
                                                             const sim::Cluster& cluster) {
     const std::vector<std::string_view> words = SplitWords(text);
-    const auto is = [&](std::string_view form) {
+    const auto has_form = [&](std::string_view form) {
         return std::ranges::equal(words, SplitWords(form),
-                                  [](std::string_view word, std::string_view wanted) {
-                                      return wanted == "*" || EqualsIgnoreCase(word, wanted);
+                                  [](std::string_view word, std::string_view expected) {
+                                      return expected == "*" || EqualsIgnoreCase(word, expected);
                                   });
     };
-    if (is("two leaders in one term"))
+    if (has_form("two leaders in one term"))
         return SearchTarget{.violated = ViolationBit(Property::kElectionSafety)};
-    if (is("entry * lost")) {
+    if (has_form("entry * lost")) {
         if (const auto index = sim::ParseExactNumber<Index>(words[1]))
             return LossOfEntry(*index, cluster);
     }
-    const std::string plain = is("two leaders") ? "leaders 2"
-                              : is("* leads")   ? "leader " + std::string(words[0])
-                                                : std::string(text);
-    sim::TokenReader reader(plain, sim::ParseContext{});
+    const std::string condition_text = has_form("two leaders") ? "leaders 2"
+                                       : has_form("* leads")   ? "leader " + std::string(words[0])
+                                                               : std::string(text);
+    sim::TokenReader reader(condition_text, sim::ParseContext{});
     const sim::Condition condition = sim::ReadCondition(reader);
     reader.TakeEnd();
     if (reader.failed()) {

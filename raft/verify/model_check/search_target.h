@@ -35,7 +35,8 @@ struct SearchTarget {
     // Returns one server's contribution to the predicate as a bit mask, which can be cached per
     // server state. `Holds` combines the masks of all servers with the violated properties.
     [[nodiscard]] std::uint32_t ContributionOf(const Node& node, bool up) const;
-    [[nodiscard]] bool Holds(std::span<const std::uint32_t> shares, ViolationMask done) const;
+    [[nodiscard]] bool Holds(std::span<const std::uint32_t> contributions,
+                             ViolationMask violations) const;
     // Evaluates the predicate on a simulated cluster, using its own monitors and conditions.
     [[nodiscard]] bool HoldsIn(const sim::Cluster& cluster) const;
     [[nodiscard]] bool Mentions(NodeId server) const;

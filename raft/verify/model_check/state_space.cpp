@@ -12,21 +12,21 @@ std::uint64_t AgeOfRole(Term term, Role role) {
     return 3 * term + (role == Role::kCandidate ? 0 : role == Role::kLeader ? 1 : 2);
 }
 
-// Passes `event` to `monitor` as if `node` and `other` were the only servers.
-void ShowMonitor(SafetyMonitor& monitor, const raft::NodeEvent& event, const Node& node,
-                 const Node* other = nullptr) {
+// Passes `event` to `monitor` as if `node` and `other_node` were the only servers.
+void CheckEvent(SafetyMonitor& monitor, const raft::NodeEvent& event, const Node& node,
+                const Node* other_node = nullptr) {
     std::array<const Node*, kExploredServersMax> nodes{};
     nodes.at(Number(node.id()) - 1) = &node;
-    if (other != nullptr) nodes.at(Number(other->id()) - 1) = other;
+    if (other_node != nullptr) nodes.at(Number(other_node->id()) - 1) = other_node;
     monitor.Check(node.id(), event, 0, nodes);
 }
 
 }  // namespace
 
-StateSpace::StateSpace(const sim::Cluster& start, const Bounds& bounds, SearchTarget sought,
+StateSpace::StateSpace(const sim::Cluster& start, const Bounds& bounds, SearchTarget target,
                        Reductions reductions)
     : bounds_(bounds),
-      search_target_(std::move(sought)),
+      search_target_(std::move(target)),
       reductions_(reductions),
       options_(start.options().node),
       workload_(start, bounds),
@@ -37,72 +37,72 @@ StateSpace::StateSpace(const sim::Cluster& start, const Bounds& bounds, SearchTa
         reductions_.dead_messages = false;  // Terms can fall.
     FindSymmetries(start);
     const SafetyMonitor& monitor = start.simulation().safety;
-    first_ = {0, 0, NumberOf(Record{monitor, ViolationMaskOf(monitor)})};
+    initial_state_ = {0, 0, Intern(SafetyRecord{monitor, ViolationMaskOf(monitor)})};
     for (const sim::Server& server : start.servers())
-        first_.push_back(NumberOf(Replica(server, start, workload_)));
+        initial_state_.push_back(Intern(Replica(server, start, workload_)));
     for (const sim::InFlightMessage* flight : start.network().InFlight()) {
-        const std::size_t known = messages_.size();
-        if (!IsInside(flight->message)) continue;
-        if (NumberOf(flight->message) == known) {
-            first_.push_back(static_cast<std::uint32_t>(known));
+        const std::size_t last_observed_put = messages_.size();
+        if (!IsModeled(flight->message)) continue;
+        if (Intern(flight->message) == last_observed_put) {
+            initial_state_.push_back(static_cast<std::uint32_t>(last_observed_put));
         } else {
             observed_.equal_messages = true;
         }
     }
-    first_[0] = static_cast<std::uint32_t>(first_.size());
+    initial_state_[kRowLength] = static_cast<std::uint32_t>(initial_state_.size());
 }
 
 // Any permutation group under which the target is invariant is sound. The useful permutations are
 // those that leave the initial server states unchanged.
 void StateSpace::FindSymmetries(const sim::Cluster& start) {
-    constexpr std::uint8_t kRenamedMax = 5;
-    const auto print_under = [&](const Fingerprint::IdPermutation& names) {
+    constexpr std::uint8_t kPermutedMax = 5;
+    const auto fingerprint_under = [&](const Fingerprint::IdPermutation& permutation) {
         std::uint64_t sum = 0;
         for (const sim::Server& server : start.servers()) {
-            const bool named =
+            const bool distinguished =
                 search_target_.Mentions(server.id()) ||
                 std::ranges::count(start.options().bug_server, Number(server.id())) > 0 ||
                 std::ranges::count(workload_.waiting(), server.id(), &WaitingRequest::only_to) > 0;
-            const std::uint32_t own = named ? Number(server.id()) : 0;
-            sum += Fingerprint(names).Add(server.node(), own).value();
+            const std::uint32_t distinction = distinguished ? Number(server.id()) : 0;
+            sum += Fingerprint(permutation).Add(server.node(), distinction).value();
         }
         return sum;
     };
     // Leases are renewed in the order of the followers' names.
     const bool symmetric = reductions_.symmetry && options_.lease == 0;
-    Fingerprint::IdPermutation names = Fingerprint::kIdentityPermutation;
-    const std::uint64_t own = print_under(names);
+    Fingerprint::IdPermutation permutation = Fingerprint::kIdentityPermutation;
+    const std::uint64_t distinction = fingerprint_under(permutation);
     do {
-        if (print_under(names) == own) permutations_.push_back(names);
+        if (fingerprint_under(permutation) == distinction) permutations_.push_back(permutation);
     } while (symmetric &&
-             std::next_permutation(names.begin() + 1,
-                                   names.begin() + 1 + std::min(servers_, kRenamedMax)));
-    while (permutations_.size() % kLanes != 0)
+             std::next_permutation(permutation.begin() + 1,
+                                   permutation.begin() + 1 + std::min(servers_, kPermutedMax)));
+    while (permutations_.size() % kPermutationBatch != 0)
         permutations_.push_back(Fingerprint::kIdentityPermutation);
 }
 
 template <class AddTo>
-std::uint32_t StateSpace::NumberIn(Numbering& numbering, const AddTo& add_to) {
-    const auto print_under = [&](const Fingerprint::IdPermutation& names) {
-        Fingerprint fingerprint(names);
+std::uint32_t StateSpace::InternIn(InternTable& table, const AddTo& add_to) {
+    const auto fingerprint_under = [&](const Fingerprint::IdPermutation& permutation) {
+        Fingerprint fingerprint(permutation);
         add_to(fingerprint);
         return fingerprint.value();
     };
-    const std::uint64_t own = print_under(Fingerprint::kIdentityPermutation);
-    if (const std::uint32_t* known = numbering.numbers.Find(own)) return *known;
-    const auto number =
-        static_cast<std::uint32_t>(numbering.fingerprints.size() / permutations_.size());
-    numbering.numbers.Add(own, number);
-    for (const auto& names : permutations_)
-        numbering.fingerprints.push_back(
-            names == Fingerprint::kIdentityPermutation ? own : print_under(names));
-    return number;
+    const std::uint64_t unpermuted = fingerprint_under(Fingerprint::kIdentityPermutation);
+    if (const std::uint32_t* found = table.ids.Find(unpermuted)) return *found;
+    const auto id = static_cast<std::uint32_t>(table.fingerprints.size() / permutations_.size());
+    table.ids.Add(unpermuted, id);
+    for (const auto& permutation : permutations_)
+        table.fingerprints.push_back(permutation == Fingerprint::kIdentityPermutation
+                                         ? unpermuted
+                                         : fingerprint_under(permutation));
+    return id;
 }
 
-std::uint32_t StateSpace::NumberOf(const Replica& replica) {
-    const std::uint32_t number =
-        NumberIn(replica_numbers_, [&](Fingerprint& fingerprint) { replica.AddTo(fingerprint); });
-    if (number < replicas_.size()) return number;
+std::uint32_t StateSpace::Intern(const Replica& replica) {
+    const std::uint32_t id =
+        InternIn(replica_table_, [&](Fingerprint& fingerprint) { replica.AddTo(fingerprint); });
+    if (id < replicas_.size()) return id;
     const Node& node = replica.node();
     replicas_.push_back(replica);
     observed_.uncompacted =
@@ -111,7 +111,7 @@ std::uint32_t StateSpace::NumberOf(const Replica& replica) {
                              Fingerprint().Add(node.log()).value(),
                              search_target_.ContributionOf(node, replica.up()), replica.up(),
                              node.leading() != nullptr, UntilTransferTimeout(node).has_value()});
-    return number;
+    return id;
 }
 
 Message StateSpace::Canonicalize(Message message) const {
@@ -120,28 +120,29 @@ Message StateSpace::Canonicalize(Message message) const {
     return message;
 }
 
-std::uint32_t StateSpace::NumberOf(const Message& message) {
-    const Message essence = Canonicalize(message);
-    const std::uint32_t number =
-        NumberIn(message_numbers_, [&](Fingerprint& fingerprint) { fingerprint.Add(essence); });
-    if (number < messages_.size()) return number;
-    messages_.push_back(essence);
-    message_facts_.push_back(FactsOf(essence));
-    return number;
+std::uint32_t StateSpace::Intern(const Message& message) {
+    const Message canonical = Canonicalize(message);
+    const std::uint32_t id =
+        InternIn(message_table_, [&](Fingerprint& fingerprint) { fingerprint.Add(canonical); });
+    if (id < messages_.size()) return id;
+    messages_.push_back(canonical);
+    message_facts_.push_back(FactsOf(canonical));
+    return id;
 }
 
-std::uint32_t StateSpace::NumberOf(const Record& record) {
-    const std::uint32_t number = NumberIn(record_numbers_, [&](Fingerprint& fingerprint) {
-        fingerprint.Add(record.monitor, record.violated, record.counted, record.known);
-        for (const Index owed : record.owed) fingerprint.Add(owed);
+std::uint32_t StateSpace::Intern(const SafetyRecord& record) {
+    const std::uint32_t id = InternIn(record_table_, [&](Fingerprint& fingerprint) {
+        fingerprint.Add(record.monitor, record.violated, record.increment_answered,
+                        record.last_observed_put);
+        for (const Index floor : record.read_floor) fingerprint.Add(floor);
         fingerprint.Add(std::bit_cast<std::uint64_t>(record.arrived), record.answered);
     });
-    if (number == records_.size()) records_.push_back(record);
-    return number;
+    if (id == records_.size()) records_.push_back(record);
+    return id;
 }
 
 // An injected message, or the reply to it, can be addressed to a server that does not exist.
-bool StateSpace::IsInside(const Message& message) const {
+bool StateSpace::IsModeled(const Message& message) const {
     return Number(message.to) >= 1 && Number(message.to) <= servers_;
 }
 
@@ -186,28 +187,28 @@ StateSpace::Effect StateSpace::EffectOf(std::uint32_t state, const Move& move) {
     MoveOutput output = replica.Take(
         move, move.kind == Move::Kind::kDeliver ? &messages_[move.number] : nullptr, workload_);
     if (replica.node().current_term() > last_term_) return {};
-    Effect effect{.seen = NumberOf(replica), .tears = output.ahead};
+    Effect effect{.after_input = Intern(replica), .can_tear = output.visible_before_write};
     observed_.changed_by_write |= output.changed_by_write;
     observed_.expired |= output.expired;
     const bool idle =
-        effect.seen == state && output.sent.empty() && output.read.empty() && !output.stale;
+        effect.after_input == state && output.sent.empty() && output.read.empty() && !output.stale;
     if (idle && move.kind != Move::Kind::kWait) return {};
     if (move.torn) {
         MoveOutput restart;  // Checked in the plain crash, which restarts from the same disk.
         replica.Restart(restart);
     }
-    effect.next = move.torn ? NumberOf(replica) : effect.seen;
-    effect.sent_from = static_cast<std::uint32_t>(sent_.size());
+    effect.next = move.torn ? Intern(replica) : effect.after_input;
+    effect.sent_begin = static_cast<std::uint32_t>(sent_.size());
     for (const Message& message : std::exchange(output.sent, {})) {
-        if (!IsInside(message)) continue;
-        sent_.push_back(NumberOf(message));
+        if (!IsModeled(message)) continue;
+        sent_.push_back(Intern(message));
         effect.receivers |= static_cast<std::uint8_t>(1U << (Number(message.to) - 1));
     }
-    effect.sent_to = static_cast<std::uint32_t>(sent_.size());
-    if (!output.events.empty() || !output.early.empty() || output.asked || !output.read.empty() ||
-        output.arrived || output.answered != 0 || output.stale) {
+    effect.sent_end = static_cast<std::uint32_t>(sent_.size());
+    if (!output.events.empty() || !output.applied_uncommitted.empty() || output.asked ||
+        !output.read.empty() || output.arrived || output.answered != 0 || output.stale) {
         effect.output = static_cast<std::uint32_t>(outputs_.size());
-        outputs_.emplace_back(effect.seen, std::move(output));
+        outputs_.emplace_back(effect.after_input, std::move(output));
     }
     return effect;
 }
@@ -225,58 +226,59 @@ Index StateSpace::PutSeenBy(const ReadAnswer& answer, const Log& committed) cons
     return 0;
 }
 
-StateSpace::Verdict StateSpace::RecordAfter(Record record, const Node& node,
+StateSpace::Verdict StateSpace::RecordAfter(SafetyRecord record, const Node& node,
                                             const MoveOutput& output) {
-    for (const raft::NodeEvent& event : output.events) ShowMonitor(record.monitor, event, node);
-    for (const Index index : output.early)
+    for (const raft::NodeEvent& event : output.events) CheckEvent(record.monitor, event, node);
+    for (const Index index : output.applied_uncommitted)
         record.monitor.CheckUncommittedApply(node.id(), index, node.log().At(index), 0);
     record.violated |= ViolationMaskOf(record.monitor);
     record.answered |= output.answered;
-    if (const auto which = output.arrived;
-        which && record.arrived.at(*which) < workload_.waiting()[*which].arrivals)
-        record.arrived.at(*which) += 1;
+    if (const auto position = output.arrived;
+        position && record.arrived.at(*position) < workload_.waiting()[*position].arrivals)
+        record.arrived.at(*position) += 1;
     // Only a suspicion, which the replay checks: it must not cut off a search for progress.
     if (output.stale && search_target_.kind == SearchTarget::Kind::kViolation)
         record.violated |= ViolationBit(Property::kLinearizability);
 
     // Check linearizability in log order: a read must see every put that was observed before it
     // began, and a retried command must execute once.
-    bool linearizable = record.counted || output.counted.value_or("1") == "1";
-    record.counted = record.counted || output.counted.has_value();
-    if (output.asked) record.owed.at(*output.asked) = record.known;
-    record.known = std::max(record.known, output.written);
+    bool linearizable = record.increment_answered || output.counted.value_or("1") == "1";
+    record.increment_answered = record.increment_answered || output.counted.has_value();
+    if (output.asked) record.read_floor.at(*output.asked) = record.last_observed_put;
+    record.last_observed_put = std::max(record.last_observed_put, output.written);
     for (const ReadAnswer& answer : output.read) {
-        const Index seen = PutSeenBy(answer, record.monitor.committed());
-        if (seen < std::exchange(record.owed.at(answer.number), 0)) linearizable = false;
-        record.known = std::max(record.known, seen);
+        const Index observed_put = PutSeenBy(answer, record.monitor.committed());
+        if (observed_put < std::exchange(record.read_floor.at(answer.number), 0))
+            linearizable = false;
+        record.last_observed_put = std::max(record.last_observed_put, observed_put);
     }
     if (!linearizable) record.violated |= ViolationBit(Property::kLinearizability);
-    return {NumberOf(record), record.violated};
+    return {Intern(record), record.violated};
 }
 
-StateSpace::Verdict StateSpace::VerdictOn(const CacheMiss& unknown) {
-    if (unknown.kind == CacheMiss::Kind::kRecord) {
-        const auto& [state, output] = outputs_[unknown.second];
-        return RecordAfter(records_[unknown.first], replicas_[state].node(), output);
+StateSpace::Verdict StateSpace::VerdictOn(const CacheMiss& miss) {
+    if (miss.kind == CacheMiss::Kind::kRecord) {
+        const auto& [state, output] = outputs_[miss.second];
+        return RecordAfter(records_[miss.first], replicas_[state].node(), output);
     }
-    const Node& node = replicas_[unknown.second].node();
+    const Node& node = replicas_[miss.second].node();
     SafetyMonitor monitor;
-    if (unknown.kind == CacheMiss::Kind::kCompleteness) {
-        monitor = records_[unknown.first].monitor;
-        ShowMonitor(monitor, RoleChanged{.to = Role::kLeader}, node);
+    if (miss.kind == CacheMiss::Kind::kCompleteness) {
+        monitor = records_[miss.first].monitor;
+        CheckEvent(monitor, RoleChanged{.to = Role::kLeader}, node);
     } else {
         const LogChanged whole{LogReason::kGiven, 1, node.log().last_index()};
-        ShowMonitor(monitor, whole, node, &replicas_[unknown.first].node());
+        CheckEvent(monitor, whole, node, &replicas_[miss.first].node());
     }
     return {.violated = ViolationMaskOf(monitor)};
 }
 
-void StateSpace::ResolveMiss(const CacheMiss& unknown) {
-    const std::uint64_t key = KeyOf(unknown);
-    if (unknown.kind != CacheMiss::Kind::kEffect) {
-        if (verdicts_.Find(key) == nullptr) verdicts_.Add(key, VerdictOn(unknown));
+void StateSpace::ResolveMiss(const CacheMiss& miss) {
+    const std::uint64_t key = KeyOf(miss);
+    if (miss.kind != CacheMiss::Kind::kEffect) {
+        if (verdicts_.Find(key) == nullptr) verdicts_.Add(key, VerdictOn(miss));
     } else if (effects_.Find(key) == nullptr) {
-        effects_.Add(key, EffectOf(unknown.first, unknown.move));
+        effects_.Add(key, EffectOf(miss.first, miss.move));
     }
 }
 

@@ -30,7 +30,7 @@ struct Reductions {
 
 class StateSpace {
   public:
-    // Encoded states, concatenated. One state (a row) is: its length, the used part of the bounds,
+    // Encoded states, concatenated. One state (a row) is: its length, the counts of bounded moves,
     // the safety record, one id per server, and the ids of the messages in flight in ascending
     // order. Equal messages are merged, so delivering one twice counts as a duplication.
     using Rows = std::vector<std::uint32_t>;
@@ -46,7 +46,7 @@ class StateSpace {
         std::uint64_t fingerprint = 0;
         Arrival arrival{};
         std::uint32_t row = 0;  // Offset in `Successors::rows`.
-        bool sought = false;    // Whether it satisfies the search target.
+        bool is_target = false;
     };
     // A cache miss: a result that `ResolveMiss` must compute before a state can be expanded.
     struct CacheMiss {
@@ -65,7 +65,7 @@ class StateSpace {
         std::vector<Successor> all{};
         Rows rows{};  // Only the first `used` elements are valid.
         std::size_t used = 0;
-        std::vector<CacheMiss> unknown{};
+        std::vector<CacheMiss> misses{};
     };
 
     // Signs of unmodeled behavior in the states visited so far; see `OmissionsOf`.
@@ -77,45 +77,48 @@ class StateSpace {
     };
 
     // REQUIRES: `start` comes from `PrepareForSearch`.
-    StateSpace(const sim::Cluster& start, const Bounds& bounds, SearchTarget sought,
+    StateSpace(const sim::Cluster& start, const Bounds& bounds, SearchTarget target,
                Reductions reductions);
 
-    [[nodiscard]] const Rows& first() const { return first_; }
+    [[nodiscard]] const Rows& first() const { return initial_state_; }
     [[nodiscard]] std::uint64_t StateFingerprint(const std::uint32_t* row) const;
     // Appends the successors of `row` to `out` in a deterministic order. On a cache miss, appends
-    // only to `out.unknown` and returns false. May omit successors that also follow a state earlier
+    // only to `out.misses` and returns false. May omit successors that also follow a state earlier
     // in breadth-first order. Thread-safe as long as `ResolveMiss` is not running.
     bool Expand(const std::uint32_t* row, const Arrival& arrival, Successors& out) const;
-    void ResolveMiss(const CacheMiss& unknown);
+    void ResolveMiss(const CacheMiss& miss);
 
     [[nodiscard]] const Message& message(std::uint32_t number) const { return messages_[number]; }
     // Returns `message` with the fields cleared that no server will read.
     [[nodiscard]] Message Canonicalize(Message message) const;
     [[nodiscard]] const Workload& workload() const { return workload_; }
     [[nodiscard]] const Bounds& bounds() const { return bounds_; }
-    [[nodiscard]] const SearchTarget& sought() const { return search_target_; }
+    [[nodiscard]] const SearchTarget& target() const { return search_target_; }
     [[nodiscard]] const Observed& observed() const { return observed_; }
     [[nodiscard]] std::uint64_t bytes() const;
 
   private:
     class Expansion;
 
-    // This and the next two are offsets in a row; see `Rows`.
-    static constexpr std::size_t kSpent = 1;
-    static constexpr std::size_t kRecord = 2;
-    static constexpr std::size_t kServers = 3;
-    static constexpr std::size_t kLanes = 6;  // Permutations are summed in batches of this size.
+    // The offsets of the parts of a row; see `Rows`.
+    static constexpr std::size_t kRowLength = 0;
+    static constexpr std::size_t kRowCounts = 1;
+    static constexpr std::size_t kRowRecord = 2;
+    static constexpr std::size_t kRowServers = 3;
+
+    // Permutations are summed in batches of this size.
+    static constexpr std::size_t kPermutationBatch = 6;
 
     // The intern table for one kind of component.
-    struct Numbering {
-        FingerprintTable<std::uint32_t> numbers{};
+    struct InternTable {
+        FingerprintTable<std::uint32_t> ids{};
         std::vector<std::uint64_t> fingerprints{};  // Indexed by component, then by permutation.
     };
     // What `Expand` needs to know about a server state.
     struct ServerFacts {
-        std::uint64_t age = 0;    // Monotonic: ordered by term, then candidate < leader < follower.
-        std::uint64_t log = 0;    // The fingerprint of the log.
-        std::uint32_t share = 0;  // See `SearchTarget::ContributionOf`.
+        std::uint64_t age = 0;  // Monotonic: ordered by term, then candidate < leader < follower.
+        std::uint64_t log = 0;  // The fingerprint of the log.
+        std::uint32_t target_bits = 0;  // See `SearchTarget::ContributionOf`.
         bool up = true;
         bool leads = false;
         bool transfers = false;  // It has a leadership transfer in progress.
@@ -129,12 +132,12 @@ class StateSpace {
         std::uint8_t from = 0;
     };
     // The history needed to check safety properties and linearizability.
-    struct Record {
+    struct SafetyRecord {
         SafetyMonitor monitor{};
         ViolationMask violated = 0;
-        bool counted = false;         // The increment has been answered.
-        Index known = 0;              // The index of the last put that any client has observed.
-        std::array<Index, 8> owed{};  // The value of `known` when each open read began.
+        bool increment_answered = false;
+        Index last_observed_put = 0;        // The index of the last put that any client saw.
+        std::array<Index, 8> read_floor{};  // `last_observed_put` when each open read began.
         // For each of `Workload::waiting()`: the arrivals used, and one bit in `answered`.
         std::array<std::uint8_t, kWaitingRequestsMax> arrived{};
         std::uint8_t answered = 0;
@@ -142,12 +145,13 @@ class StateSpace {
     struct Effect {
         // The new server state; `kNone` for a no-op or a move beyond the bounds.
         std::uint32_t next = kNone;
-        std::uint32_t seen = 0;        // The server state before the crash of a torn move.
-        std::uint32_t output = kNone;  // Index in `outputs_`; `kNone` if the record is unaffected.
-        std::uint32_t sent_from = 0;   // The messages sent are [`sent_from`, `sent_to`) of `sent_`.
-        std::uint32_t sent_to = 0;
+        std::uint32_t after_input = 0;  // Like `next`, but before a torn move's crash.
+        std::uint32_t output = kNone;   // Index in `outputs_`; `kNone` if the record is unaffected.
+        std::uint32_t sent_begin =
+            0;  // The messages sent are [`sent_begin`, `sent_end`) of `sent_`.
+        std::uint32_t sent_end = 0;
         std::uint8_t receivers = 0;  // One bit per server.
-        bool tears = false;          // The torn variant differs from a plain crash.
+        bool can_tear = false;       // The torn variant differs from a plain crash.
     };
     struct Verdict {
         std::uint32_t record = 0;
@@ -156,20 +160,20 @@ class StateSpace {
 
     void FindSymmetries(const sim::Cluster& start);
     template <class AddTo>
-    std::uint32_t NumberIn(Numbering& numbering, const AddTo& add_to);
+    std::uint32_t InternIn(InternTable& table, const AddTo& add_to);
     // These three return the component's id, and intern the component if it is new.
-    std::uint32_t NumberOf(const Replica& replica);
-    std::uint32_t NumberOf(const Message& message);
-    std::uint32_t NumberOf(const Record& record);
+    std::uint32_t Intern(const Replica& replica);
+    std::uint32_t Intern(const Message& message);
+    std::uint32_t Intern(const SafetyRecord& record);
     [[nodiscard]] MessageFacts FactsOf(const Message& message) const;
-    [[nodiscard]] bool IsInside(const Message& message) const;  // Whether its receiver is modeled.
-    [[nodiscard]] std::uint64_t KeyOf(const CacheMiss& unknown) const;
+    [[nodiscard]] bool IsModeled(const Message& message) const;  // Whether its receiver is modeled.
+    [[nodiscard]] std::uint64_t KeyOf(const CacheMiss& miss) const;
     // Executes `move` on a copy of a server state, interns the results and updates `observed_`.
     Effect EffectOf(std::uint32_t state, const Move& move);
     // Returns the index of the put that `answer` saw, or 0 if there is none.
     [[nodiscard]] Index PutSeenBy(const ReadAnswer& answer, const Log& committed) const;
-    Verdict RecordAfter(Record record, const Node& node, const MoveOutput& output);
-    Verdict VerdictOn(const CacheMiss& unknown);
+    Verdict RecordAfter(SafetyRecord record, const Node& node, const MoveOutput& output);
+    Verdict VerdictOn(const CacheMiss& miss);
 
     Bounds bounds_;
     SearchTarget search_target_;
@@ -179,17 +183,17 @@ class StateSpace {
     std::uint8_t servers_;
     Term last_term_;
     std::vector<Fingerprint::IdPermutation> permutations_{};
-    Rows first_{};
+    Rows initial_state_{};
     Observed observed_{};
 
-    Numbering replica_numbers_{};
+    InternTable replica_table_{};
     std::deque<Replica> replicas_{};
     std::vector<ServerFacts> server_facts_{};
-    Numbering message_numbers_{};
+    InternTable message_table_{};
     std::deque<Message> messages_{};
     std::vector<MessageFacts> message_facts_{};
-    Numbering record_numbers_{};
-    std::deque<Record> records_{};
+    InternTable record_table_{};
+    std::deque<SafetyRecord> records_{};
 
     FingerprintTable<Effect> effects_{};
     FingerprintTable<Verdict> verdicts_{};
@@ -197,18 +201,18 @@ class StateSpace {
     std::deque<std::pair<std::uint32_t, MoveOutput>> outputs_{};  // With the state of their server.
 };
 
-inline std::uint64_t StateSpace::KeyOf(const CacheMiss& unknown) const {
-    if (unknown.kind == CacheMiss::Kind::kMatching) {
-        return server_facts_[unknown.first].log + server_facts_[unknown.second].log;
+inline std::uint64_t StateSpace::KeyOf(const CacheMiss& miss) const {
+    if (miss.kind == CacheMiss::Kind::kMatching) {
+        return server_facts_[miss.first].log + server_facts_[miss.second].log;
     }
-    const Move& move = unknown.move;
-    const std::uint32_t rest =
-        unknown.kind == CacheMiss::Kind::kEffect
-            ? move.number << 5U | static_cast<std::uint32_t>(move.kind) << 1U |
-                  (move.torn ? 1U : 0U)
-            : unknown.second << 2U | static_cast<std::uint32_t>(unknown.kind);
+    const Move& move = miss.move;
+    const std::uint32_t rest = miss.kind == CacheMiss::Kind::kEffect
+                                   ? move.number << 5U |
+                                         static_cast<std::uint32_t>(move.kind) << 1U |
+                                         (move.torn ? 1U : 0U)
+                                   : miss.second << 2U | static_cast<std::uint32_t>(miss.kind);
     // A bijection whose low bits depend on all input bits.
-    return std::rotl((std::uint64_t{unknown.first} << 32U | rest) * 0x9E3779B97F4A7C15U, 24);
+    return std::rotl((std::uint64_t{miss.first} << 32U | rest) * 0x9E3779B97F4A7C15U, 24);
 }
 
 }  // namespace raft::verify

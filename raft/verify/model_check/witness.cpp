@@ -37,9 +37,9 @@ LocalizedText WhyNoSearch(const sim::Cluster& cluster) {
 }
 
 // Returns the oldest message in flight that equals the model's message `number`, or 0.
-sim::MessageId FlightLike(const sim::Cluster& cluster, const StateSpace& space,
-                          std::uint32_t number) {
-    const auto print = [&](Message message) {
+sim::MessageId FindMessageInFlight(const sim::Cluster& cluster, const StateSpace& space,
+                                   std::uint32_t number) {
+    const auto fingerprint_of = [&](Message message) {
         // The simulation has its own numbers for the reads that the search adds.
         const auto unify = [&](std::uint64_t& read) {
             read = std::min(read, space.workload().last_request() + 1);
@@ -48,19 +48,19 @@ sim::MessageId FlightLike(const sim::Cluster& cluster, const StateSpace& space,
         if (auto* reply = std::get_if<ReadIndexReply>(&message.body)) unify(reply->read);
         return Fingerprint().Add(space.Canonicalize(std::move(message))).value();
     };
-    const std::uint64_t wanted = print(space.message(number));
+    const std::uint64_t wanted = fingerprint_of(space.message(number));
     for (const sim::InFlightMessage* flight : cluster.network().InFlight()) {
-        if (print(flight->message) == wanted) return flight->id;
+        if (fingerprint_of(flight->message) == wanted) return flight->id;
     }
     return 0;
 }
 
-ScriptLines LinesOfWait(const sim::Cluster& cluster, std::uint32_t leaps) {
+ScriptLines LinesOfWait(const sim::Cluster& cluster, std::uint32_t jumps) {
     ScriptLines lines;
     for (const sim::Server& server : cluster.servers()) {
-        const Micros leap = ClockJumpOf(cluster.options().node, std::exchange(leaps, leaps >> 2U));
+        const Micros jump = ClockJumpOf(cluster.options().node, std::exchange(jumps, jumps >> 2U));
         if (!server.up()) continue;
-        lines.push_back("set tick " + sim::PrintDuration(leap));
+        lines.push_back("set tick " + sim::PrintDuration(jump));
         lines.push_back("tick " + PrintServer(server.id()));
     }
     return lines;
@@ -121,20 +121,20 @@ ScriptLines LinesOfInput(const sim::Cluster& cluster, const Workload& workload, 
 }
 
 // Drops undelivered messages and adds pauses. Messages sent by the last step stay in flight.
-std::optional<Witness> Tidied(const sim::Cluster& start, Witness run,
+std::optional<Witness> Tidied(const sim::Cluster& start, Witness witness,
                               const std::vector<sim::MessageId>& delivered) {
-    run.end = start;
-    for (ScriptLines& step : run.steps) {
+    witness.end = start;
+    for (ScriptLines& step : witness.steps) {
         ScriptLines before;
-        for (const sim::InFlightMessage* flight : run.end.network().InFlight()) {
+        for (const sim::InFlightMessage* flight : witness.end.network().InFlight()) {
             if (std::ranges::count(delivered, flight->id) == 0)
                 before.push_back("drop #" + std::to_string(flight->id));
         }
         before.emplace_back("run 10ms");
         step.insert(step.begin(), before.begin(), before.end());
-        if (!ExecuteLines(run.end, step).ok()) return std::nullopt;
+        if (!ExecuteLines(witness.end, step).ok()) return std::nullopt;
     }
-    return run;
+    return witness;
 }
 
 }  // namespace
@@ -156,36 +156,38 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const sim::Cluster
     PreparedCluster prepared{cluster};
     prepared.cluster.SetRecording(true);
     sim::Status status;
-    const auto take = [&](bool needed, const std::string& line, const std::string& back = "") {
+    const auto prepare = [&](bool needed, const std::string& line,
+                             const std::string& restore_line = "") {
         if (!needed || !status.ok()) return;
         status = ExecuteLines(prepared.cluster, {line});
-        prepared.taken.push_back(line);
-        if (!back.empty()) prepared.restore_lines.insert(prepared.restore_lines.begin(), back);
+        prepared.prepare_lines.push_back(line);
+        if (!restore_line.empty())
+            prepared.restore_lines.insert(prepared.restore_lines.begin(), restore_line);
     };
     const sim::ClusterOptions& options = cluster.options();
     // First, so that no client reacts to what the following lines let the servers finish.
     const bool clients_active = cluster.simulation().clients.in_transit() > 0 ||
                                 std::ranges::any_of(cluster.requests(), &sim::Request::waiting);
-    take(clients_active && options.requests == sim::DriveMode::kAuto, "set requests manual",
-         "set requests auto");
-    take(options.delivery == sim::DriveMode::kAuto, "set delivery manual", "set delivery auto");
-    take(options.clock == sim::DriveMode::kAuto, "set clock manual", "set clock auto");
-    take(options.persist == sim::DriveMode::kManual, "set persist auto", "set persist manual");
-    take(options.apply == sim::DriveMode::kManual, "set apply auto", "set apply manual");
-    take(options.snapshot_every != 0, "set snapshot-every 0",
-         "set snapshot-every " + std::to_string(options.snapshot_every));
-    take(bounds.retries > 0 && !options.client_sessions, "set client-sessions on",
-         "set client-sessions off");
-    take(!cluster.network().cuts().empty(), "heal");
-    take(cluster.simulation().stepping_by_stages, "run 0ms");
+    prepare(clients_active && options.requests == sim::DriveMode::kAuto, "set requests manual",
+            "set requests auto");
+    prepare(options.delivery == sim::DriveMode::kAuto, "set delivery manual", "set delivery auto");
+    prepare(options.clock == sim::DriveMode::kAuto, "set clock manual", "set clock auto");
+    prepare(options.persist == sim::DriveMode::kManual, "set persist auto", "set persist manual");
+    prepare(options.apply == sim::DriveMode::kManual, "set apply auto", "set apply manual");
+    prepare(options.snapshot_every != 0, "set snapshot-every 0",
+            "set snapshot-every " + std::to_string(options.snapshot_every));
+    prepare(bounds.retries > 0 && !options.client_sessions, "set client-sessions on",
+            "set client-sessions off");
+    prepare(!cluster.network().cuts().empty(), "heal");
+    prepare(cluster.simulation().stepping_by_stages, "run 0ms");
     for (const sim::Server& server : prepared.cluster.servers()) {
         const std::string name = PrintServer(server.id());
         // A write that began before `set persist manual` is still under way.
-        take(server.disk().outstanding(), "persist " + name);
-        take(server.paused(), "resume " + name);
+        prepare(server.disk().outstanding(), "persist " + name);
+        prepare(server.paused(), "resume " + name);
         // Keep clock jumps from firing election timers; a timeout remains a separate move.
-        take(bounds.waits > 0, "timer " + name + " 3600s", "timer " + name + " random");
-        take(server.UntilTimer(cluster.now()) == 0, "tick " + name);
+        prepare(bounds.waits > 0, "timer " + name + " 3600s", "timer " + name + " random");
+        prepare(server.UntilTimer(cluster.now()) == 0, "tick " + name);
     }
     if (!status.ok()) return status.error();
     if (LocalizedText why = WhyNoSearch(prepared.cluster); !why.empty()) return why;
@@ -195,20 +197,21 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const sim::Cluster
 
 std::optional<Witness> ReplayMoves(const sim::Cluster& start, const StateSpace& space,
                                    const std::vector<Move>& moves, bool tidy) {
-    Witness run{moves, {}, start};
+    Witness witness{moves, {}, start};
     std::vector<sim::MessageId> delivered;
     for (const Move& move : moves) {
         if (move.kind == Move::Kind::kTimeout &&
-            !TimerCanFire(run.end.servers()[move.server].node()))
+            !TimerCanFire(witness.end.servers()[move.server].node()))
             return std::nullopt;
-        delivered.push_back(
-            move.kind == Move::Kind::kDeliver ? FlightLike(run.end, space, move.number) : 0);
-        ScriptLines lines = LinesOfInput(run.end, space.workload(), move, delivered.back());
+        delivered.push_back(move.kind == Move::Kind::kDeliver
+                                ? FindMessageInFlight(witness.end, space, move.number)
+                                : 0);
+        ScriptLines lines = LinesOfInput(witness.end, space.workload(), move, delivered.back());
         const bool new_request = move.kind == Move::Kind::kCommand ||
                                  move.kind == Move::Kind::kRetry || move.kind == Move::Kind::kRead;
-        if (new_request && run.end.options().requests == sim::DriveMode::kManual) {
+        if (new_request && witness.end.options().requests == sim::DriveMode::kManual) {
             const sim::RequestId next =
-                run.end.requests().empty() ? 1 : run.end.requests().back().id + 1;
+                witness.end.requests().empty() ? 1 : witness.end.requests().back().id + 1;
             lines.push_back(sim::DeliverRequest{next, NodeId{move.server + 1U}}.Text());
         }
         if (move.torn) {
@@ -216,20 +219,20 @@ std::optional<Witness> ReplayMoves(const sim::Cluster& start, const StateSpace& 
             lines.insert(lines.begin(), "set persist manual");
             lines.insert(lines.end(), {"crash " + server, "restart " + server, "set persist auto"});
         }
-        if (!ExecuteLines(run.end, lines).ok()) return std::nullopt;
-        run.steps.push_back(std::move(lines));
+        if (!ExecuteLines(witness.end, lines).ok()) return std::nullopt;
+        witness.steps.push_back(std::move(lines));
     }
-    if (tidy) return Tidied(start, std::move(run), delivered);
-    return run;
+    if (tidy) return Tidied(start, std::move(witness), delivered);
+    return witness;
 }
 
 std::optional<Witness> WitnessOf(const sim::Cluster& start, const Explorer& explorer,
-                                 const SearchTarget& sought) {
+                                 const SearchTarget& target) {
     const std::vector<Move> moves = explorer.TraceTo(explorer.states() - 1);
     // While time passes, scheduled commands are executed, which can spoil the tidy run.
     for (const bool tidy : {true, false}) {
-        auto run = ReplayMoves(start, explorer.space(), moves, tidy);
-        if (run && sought.HoldsIn(run->end)) return run;
+        auto witness = ReplayMoves(start, explorer.space(), moves, tidy);
+        if (witness && target.HoldsIn(witness->end)) return witness;
     }
     return std::nullopt;
 }

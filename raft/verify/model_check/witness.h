@@ -20,7 +20,7 @@ sim::Status ExecuteLines(sim::Cluster& cluster, const ScriptLines& lines);
 // A cluster prepared for model checking: all links are healed, and nothing happens automatically.
 struct PreparedCluster {
     sim::Cluster cluster;
-    ScriptLines taken{};          // The script lines that prepared it.
+    ScriptLines prepare_lines{};  // The script lines that prepared it.
     ScriptLines restore_lines{};  // The script lines that resume automatic operation.
 };
 // Prepares a copy of `cluster` for a search, or returns why no search can start from it.
@@ -41,6 +41,6 @@ struct Witness {
 // Replays the trace that `explorer` found. Returns nullopt if the simulator diverges because of an
 // omission (see `OmissionsOf`), or if a read that the search considered stale is linearizable.
 [[nodiscard]] std::optional<Witness> WitnessOf(const sim::Cluster& start, const Explorer& explorer,
-                                               const SearchTarget& sought);
+                                               const SearchTarget& target);
 
 }  // namespace raft::verify
