@@ -91,7 +91,7 @@ Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
 }
 
 // The analysis of one Raft group, limited to the requested range.
-struct Explained {
+struct ExplainedGroup {
     const logs::ClusterTrace& trace;
     logs::LogAnalysis analysis{};
     std::vector<logs::TraceViolation> trace_violations{};
@@ -102,7 +102,7 @@ struct Explained {
 
 // Keeps only the elections of `terms` and the incidents around them. Returns false if there are
 // none.
-bool NarrowToTerms(Explained& group, session::NumberRange terms) {
+bool NarrowToTerms(ExplainedGroup& group, session::NumberRange terms) {
     logs::LogAnalysis& analysis = group.analysis;
     for (const auto& change : analysis.changes) {
         if (change.to.leader != kNobody && change.to.term < terms.first)
@@ -112,11 +112,11 @@ bool NarrowToTerms(Explained& group, session::NumberRange terms) {
         return change.to.term < terms.first || change.to.term > terms.last;
     });
     if (analysis.changes.empty()) return false;
-    const raft::Micros around = 8 * group.trace.election_timeout;
+    const raft::Micros margin = 8 * group.trace.election_timeout;
     const logs::LeaderChange& first = analysis.changes.front();
-    group.from = first.to.at - first.leaderless.value_or(0) - around;
+    group.from = first.to.at - first.leaderless.value_or(0) - margin;
     if (analysis.before) group.from = std::max(group.from, analysis.before->at);
-    group.until = analysis.changes.back().to.at + around;
+    group.until = analysis.changes.back().to.at + margin;
     std::erase_if(analysis.incidents, [&](const auto& incident) {
         return incident.until.value_or(group.from) < group.from || incident.from > group.until;
     });
@@ -133,7 +133,7 @@ Json EvidenceJson(const logs::ClusterTrace& trace, const logs::Evidence& evidenc
 // Appends the results for one Raft group to the lists of the JSON output.
 class JsonExplanation {
   public:
-    JsonExplanation(const Explained& group, Language language, Json& output)
+    JsonExplanation(const ExplainedGroup& group, Language language, Json& output)
         : group_(group),
           trace_(group.trace),
           reporter_(trace_),
@@ -247,7 +247,7 @@ class JsonExplanation {
     static Json Positive(std::uint64_t number) { return number == 0 ? Json() : Json(number); }
     static Json Seconds(raft::Micros length) { return static_cast<double>(length) / raft::kSecond; }
 
-    const Explained& group_;
+    const ExplainedGroup& group_;
     const logs::ClusterTrace& trace_;
     const logs::AnalysisReporter reporter_;
     const logs::TextReport report_;
@@ -257,18 +257,19 @@ class JsonExplanation {
 
 // Quiet servers write their last lines at somewhat different times.
 bool HasLogToTheEnd(const logs::ClusterTrace& trace, raft::NodeId server) {
-    const auto late = [&](const logs::LoggedPeriod& period) {
+    const auto reaches_end = [&](const logs::LoggedPeriod& period) {
         return period.until >= trace.ends_at - 20 * raft::kSecond;
     };
-    return trace.system == &logs::kJsonlFormat || std::ranges::any_of(trace[server].periods, late);
+    return trace.system == &logs::kJsonlFormat ||
+           std::ranges::any_of(trace[server].periods, reaches_end);
 }
 
-// Returns the failures of all runs in the input, other than those of the run `except`.
+// Returns the failures of all runs in the input, other than those of the run `excluded`.
 std::vector<raft::LocalizedText> FailuresOf(const logs::LogImport& imported,
-                                            const logs::ClusterTrace* except) {
+                                            const logs::ClusterTrace* excluded) {
     std::vector<raft::LocalizedText> failures;
     for (const logs::ClusterTrace& trace : imported.traces) {
-        if (!trace.run || &trace == except) continue;
+        if (!trace.run || &trace == excluded) continue;
         for (const logs::JsonlFailure& failure : trace.run->failures) {
             if (failure.source >= logs::JsonlFailure::Source::kVerdict)
                 failures.push_back(DescribeTestFailure(failure, trace.files[failure.line.file]));
@@ -278,14 +279,15 @@ std::vector<raft::LocalizedText> FailuresOf(const logs::LogImport& imported,
     return failures;
 }
 
-// Lists the result of every test in the input, and the failures that the report on `shown` lacks.
-std::string TestResultsText(const logs::LogImport& imported, const logs::ClusterTrace& shown,
+// Lists the result of every test in the input, and the failures that the report on `reported`
+// lacks.
+std::string TestResultsText(const logs::LogImport& imported, const logs::ClusterTrace& reported,
                             Language language) {
     std::string text;
     const auto add = [&](const raft::LocalizedText& line) { text += line.In(language) + "\n"; };
-    for (const raft::LocalizedText& failure : FailuresOf(imported, &shown)) add(failure);
-    const auto runs =
-        std::ranges::count_if(imported.traces, [](const auto& one) { return one.run != nullptr; });
+    for (const raft::LocalizedText& failure : FailuresOf(imported, &reported)) add(failure);
+    const auto runs = std::ranges::count_if(imported.traces,
+                                            [](const auto& trace) { return trace.run != nullptr; });
     if (runs > 1) {
         add(raft::FormatText(_("This input holds {n} runs. To see another, use --group NAME."),
                              {{"n", runs}}));
@@ -300,17 +302,17 @@ std::string TestResultsText(const logs::LogImport& imported, const logs::Cluster
     return text.empty() ? text : "\n" + text;
 }
 
-std::string ExplanationAsJson(const logs::LogImport& imported, const std::vector<Explained>& groups,
-                              Language language) {
+std::string ExplanationAsJson(const logs::LogImport& imported,
+                              const std::vector<ExplainedGroup>& groups, Language language) {
     Json output = Json::object();
     for (const char* const list : {"summaries", "changes", "incidents", "servers", "violations"})
         output[list] = Json::array();
-    for (const Explained& group : groups) JsonExplanation(group, language, output).Append();
+    for (const ExplainedGroup& group : groups) JsonExplanation(group, language, output).Append();
     output["failures"] = Json::array();
     for (const raft::LocalizedText& failure : FailuresOf(imported, nullptr))
         output["failures"].push_back(failure.In(language));
     if (groups.size() == 1) {
-        const Explained& group = groups[0];
+        const ExplainedGroup& group = groups[0];
         if (group.outcome.state == logs::Outcome::State::kNoLeader) output["now"] = Json();
         if (group.outcome.state == logs::Outcome::State::kLeader &&
             HasLogToTheEnd(group.trace, group.analysis.last->leader))
@@ -321,12 +323,12 @@ std::string ExplanationAsJson(const logs::LogImport& imported, const std::vector
 
 // Returns whether two groups of the same servers had the same leaders for the same reasons, as the
 // queues of a broker usually do.
-bool HaveSameHistory(const Explained& group, const Explained& other) {
+bool HaveSameHistory(const ExplainedGroup& group, const ExplainedGroup& other) {
     constexpr raft::Micros kSameTime = 10 * raft::kSecond;
     const logs::AnalysisReporter reporter(group.trace);
     const logs::AnalysisReporter other_reporter(other.trace);
-    const auto last = [](const Explained& it) {
-        return it.analysis.last ? it.analysis.last->leader : kNobody;
+    const auto last = [](const ExplainedGroup& explained) {
+        return explained.analysis.last ? explained.analysis.last->leader : kNobody;
     };
     return group.trace.system == other.trace.system && group.outcome.state == other.outcome.state &&
            group.trace_violations.empty() && other.trace_violations.empty() &&
@@ -341,10 +343,10 @@ bool HaveSameHistory(const Explained& group, const Explained& other) {
                });
 }
 
-std::string ExplanationAsText(const std::vector<Explained>& groups, Language language) {
+std::string ExplanationAsText(const std::vector<ExplainedGroup>& groups, Language language) {
     constexpr std::size_t kReportsMax = 20;
-    std::vector<std::pair<const Explained*, std::vector<std::string>>> reports;
-    for (const Explained& group : groups) {
+    std::vector<std::pair<const ExplainedGroup*, std::vector<std::string>>> reports;
+    for (const ExplainedGroup& group : groups) {
         if (group.trace.run && &group != groups.data()) continue;  // See `TestResultsText`.
         const auto same = std::ranges::find_if(
             reports, [&](const auto& report) { return HaveSameHistory(*report.first, group); });
@@ -380,7 +382,7 @@ Result<int> RunExplain(const ExplainOptions& options) {
     if (!imported.ok()) return Error{imported.error()};
     for (const raft::LocalizedText& caveat : imported.value().caveats)
         ReportError(caveat, language);
-    std::vector<Explained> groups;
+    std::vector<ExplainedGroup> groups;
     for (const logs::ClusterTrace& trace : imported.value().traces) {
         if (trace.group.find(options.group) == std::string::npos) continue;
         groups.push_back({trace, AnalyzeTrace(trace), FindTraceViolations(trace)});
@@ -400,12 +402,12 @@ Result<int> RunExplain(const ExplainOptions& options) {
         return ReportError(
             _("no leader was elected in these terms; omit --terms to list all elections"),
             language);
-    const auto has_violation = [](const Explained& group) {
+    const auto has_violation = [](const ExplainedGroup& group) {
         return !group.trace_violations.empty();
     };
     const bool failed = !failures.empty() || std::ranges::any_of(groups, has_violation);
     const int status = failed ? 1 : imported.value().unchecked ? 2 : 0;
-    const Explained& first = groups[0];
+    const ExplainedGroup& first = groups[0];
     if (options.as_script || !options.out.empty()) {
         const std::string script =
             options.as_script ? SimulationScript(first.trace, first.analysis, language)
@@ -443,7 +445,7 @@ Result<int> ExplainMain(CommandLine& args) {
     args.Add("--as-script", options.as_script,
              _("Instead, write a script that injects the same faults into a similar simulated "
                "cluster"));
-    if (auto early = args.Parse(kExplainUsage)) return *early;
+    if (auto early_exit = args.Parse(kExplainUsage)) return *early_exit;
 
     options.language = args.language();
     options.files = args.operands();

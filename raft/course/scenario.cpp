@@ -112,41 +112,6 @@ constexpr LessonTopic kLessonTopics[] = {
     {"production", _("Appendix: Raft in production")},
 };
 
-// Former and current lesson ids. Links, settings and saved sessions still contain the former.
-constexpr std::pair<std::string_view, std::string_view> kRenamedLessons[] = {
-    {"lesson-01-who-is-in-charge", "lesson-01-leader-election"},
-    {"lesson-01b-who-will-be-monitor", "lesson-01b-class-election"},
-    {"lesson-02-two-hands-up", "lesson-02-split-votes"},
-    {"lesson-03-two-leaders", "lesson-03-terms"},
-    {"lesson-04-when-is-it-done", "lesson-04-log-replication"},
-    {"lesson-05-four-or-five", "lesson-05-fault-tolerance"},
-    {"lesson-06-short-beats-long", "lesson-08-election-restriction"},
-    {"lesson-07-highest-term-loses", "lesson-09-leader-completeness"},
-    {"lesson-08-every-heartbeat-asks", "lesson-06-consistency-check"},
-    {"lesson-09-a-guess-and-a-fact", "lesson-07-log-repair"},
-    {"lesson-10-on-a-majority-and-gone", "lesson-10-figure-8"},
-    {"lesson-11-the-empty-entry", "lesson-11-no-op-entry"},
-    {"lesson-12-how-far-may-i-go", "lesson-12-follower-commit"},
-    {"lesson-13-the-old-leaders-last-commit", "lesson-13-deposed-leader"},
-    {"lesson-14-what-must-not-be-forgotten", "lesson-14-persistent-state"},
-    {"lesson-15-no-answer-is-not-a-no", "lesson-15-client-sessions"},
-    {"lesson-16-a-log-without-a-beginning", "lesson-16-snapshots"},
-    {"lesson-17-an-honest-old-answer", "lesson-17-read-index"},
-    {"lesson-18-trust-with-a-deadline", "lesson-18-leases"},
-    {"lesson-19-old-on-purpose", "lesson-19-stale-reads"},
-    {"lesson-20-two-majorities", "lesson-20-joint-consensus"},
-    {"lesson-21-one-at-a-time", "lesson-21-single-server-changes"},
-    {"lesson-22-the-last-one-out", "lesson-22-removing-the-leader"},
-    {"lesson-23-may-i-interrupt", "lesson-23-pre-vote"},
-    {"lesson-24-the-last-to-notice", "lesson-24-failover-time"},
-    {"lesson-25-three-healthy-one-vote", "lesson-25-non-voters"},
-    {"lesson-26-the-repair", "lesson-26-rejoining-server"},
-    {"lesson-27-a-slow-disk", "lesson-27-slow-disk"},
-    {"lesson-28-an-error-and-done", "lesson-28-ambiguous-errors"},
-    {"lesson-29-visitors", "lesson-29-automatic-membership"},
-    {"lesson-30-nobody-can-win", "lesson-30-election-deadlock"},
-};
-
 }  // namespace
 
 Scenario ReadScenario(std::string id, std::string_view text) {
@@ -256,16 +221,6 @@ std::vector<std::size_t> SearchScenarios(std::span<const Scenario> all, std::str
         found.insert(found.end(), group.begin(), group.end());
     }
     return found;
-}
-
-std::string CurrentScenarioId(std::string_view id) {
-    // "g03-forget-vote" became "bug-forget-vote".
-    if (id.size() > 4 && id[0] == 'g' && sim::BugNamed(id.substr(4)))
-        return "bug-" + std::string(id.substr(4));
-    for (const auto& [former, current] : kRenamedLessons) {
-        if (id == former) return std::string(current);
-    }
-    return std::string(id);
 }
 
 std::string LessonAfter(const std::vector<Scenario>& all, const std::string& lesson) {

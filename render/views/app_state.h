@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/course/systems_guide.h"
 #include "raft/sim/events/story.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/history.h"
@@ -25,15 +24,8 @@ struct Annotation;
 
 namespace raft::verify {
 class FixSearch;
-}
-
-namespace raft::verify {
 class ModelCheckJob;
-}
-
-namespace raft::verify {
-class RiskAnalysis;
-}
+}  // namespace raft::verify
 
 namespace render::views {
 
@@ -71,8 +63,8 @@ struct FuzzProgress {
     std::uint32_t done = 0;
     std::uint64_t events = 0;
     bool cancelled = false;
-    std::string failure{};        // The failure's name; empty if none was found.
-    raft::sim::Micros lived = 0;  // Total virtual time of all runs.
+    std::string failure{};            // The failure's name; empty if none was found.
+    raft::sim::Micros simulated = 0;  // Total virtual time of all runs.
     // Whether the rules come from the student's answers, and which of them the failure depends on.
     bool yours = false;
     std::vector<raft::Bug> blamed{};
@@ -91,7 +83,6 @@ struct JobStatus {
 struct AnalysisJobs {
     const raft::verify::ModelCheckJob* model_check = nullptr;
     const raft::verify::FixSearch* fix_search = nullptr;
-    const raft::verify::RiskAnalysis* risk = nullptr;
     std::shared_ptr<const raft::verify::ExperimentRunner>
         experiment{};  // Of `UiState::experiment`.
     raft::sim::WhatIfRun* what_if =
@@ -174,8 +165,6 @@ struct AppState {
     std::span<const Topic> course{};
     // The start page's live cluster, which is independent of the session. Null if there is none.
     const AppState* demo = nullptr;
-    // Loads the guide to real systems on first use; null if it is unavailable.
-    std::span<const raft::course::SystemsGuideSection> (*field_guide)() = nullptr;
 };
 
 }  // namespace render::views

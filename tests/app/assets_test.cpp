@@ -23,7 +23,7 @@ std::string BytesOf(const std::filesystem::path& path) {
 
 }  // namespace
 
-TEST_CASE("assets: the scenarios, the other assets and the guides are embedded unchanged") {
+TEST_CASE("assets: the scenarios and the other assets are embedded unchanged") {
     std::size_t files = 0;
     for (const auto& entry : std::filesystem::recursive_directory_iterator("assets")) {
         const auto kind = entry.path().extension();
@@ -45,10 +45,6 @@ TEST_CASE("assets: the scenarios, the other assets and the guides are embedded u
         return asset.path.starts_with("fonts/");
     };
     const auto fonts = static_cast<std::size_t>(std::ranges::count_if(assets, is_font));
-    for (const char* guide : {"docs/real-systems.md", "docs/real-systems.zh.md"}) {
-        CHECK(session::FindAsset(guide).value_or("") == BytesOf(guide));
-        files += 1;
-    }
     CHECK(assets.size() == files + fonts);
 }
 

@@ -28,8 +28,10 @@ ends 2 "cannot start ./nothing" ./nothing
     exit "$failures"
 ) || fail "too few file descriptors"
 ends 2 "elections, log, persistence or snapshots" --stage votes cat
-printf '# test-plan: log 1 3\n# step: 1 wait 4\n' >damaged.raft
+printf '# test-plan: log 1 3 udp\n# step: 1 wait 4\n' >damaged.raft
 ends 2 "line 2 of the saved run" --replay damaged.raft cat
+printf '# format: 2\n# test-plan: log 1 3 udp\n' >later.raft
+ends 2 "has format 2" --replay later.raft cat
 ends 1 "exited with status 3" -- sh -c 'exit 3'
 ends 1 "| last words" -- sh -c 'printf "last words \377\"\n" >&2'
 ends 1 "longer than 100 kB" cat /dev/zero
@@ -50,7 +52,7 @@ answering 'both elected in term 1' '{"role":"leader","term":1}'
 answering 'No winner' '{"role":"candidate","term":1}'
 ends 1 "| by name" -- sh -c 'echo by name >/dev/stderr'
 ends 2 "udp or tcp" --network ip cat
-for plan in 'log 1 3 ip' $'log 1 3\n# step: 1 recover 1 2 3' $'log 1 3\n# step: 1 recover 4'; do
+for plan in 'log 1 3 ip' $'log 1 3 udp\n# step: 1 recover 1 2 3' $'log 1 3 udp\n# step: 1 recover 4'; do
     echo "# test-plan: $plan" >damaged.raft
     ends 2 "of the saved run is damaged" --replay damaged.raft cat
 done

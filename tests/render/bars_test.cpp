@@ -134,7 +134,7 @@ TEST_CASE("bars: the playback buttons do what their keys do, also on a phone") {
         CHECK(ClickBelow(screen, {"###step"}) == screen.Press(ImGuiKey_RightArrow));
         CHECK(ClickBelow(screen, {"###play"}) == Intents{Play{}});
         CHECK(ClickBelow(screen, {"###undo"}).empty());
-        CHECK(screen.ui.told == "Nothing to undo.");
+        CHECK(screen.ui.toast == "Nothing to undo.");
         screen.app_state.undo = "crash S1";
         CHECK(ClickBelow(screen, {"###undo"}) == Intents{raft::sim::Command{raft::sim::Undo{}}});
         ClickBelow(screen, {"###details"});
@@ -156,7 +156,8 @@ TEST_CASE("bars: the slim timeline shows leaders and actions of this branch, and
     const Vec2 at = screen.Layout().transport.center();
     const Intents intents = screen.Drag(at, at + Vec2{200, 0});
     REQUIRE(intents.size() >= 2);
-    CHECK(std::get<GoToTime>(intents.front()).at_us < std::get<GoToTime>(intents.back()).at_us);
+    CHECK(std::get<GoToTime>(std::get<SessionIntent>(intents.front())).at_us <
+          std::get<GoToTime>(std::get<SessionIntent>(intents.back())).at_us);
 
     screen.Play("goto 600ms\ntimeout S3\nrun 500ms\n");
     screen.Frame();

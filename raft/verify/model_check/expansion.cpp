@@ -39,11 +39,9 @@ class StateSpace::Expansion {
     Expansion(const StateSpace& space, const std::uint32_t* row, const Arrival& arrival,
               Successors& out)
         : space_(space), current_(row), arrival_move_(arrival.move), out_(out) {
-        // Pruning is unsound if states are truncated or skipped: the other order may be missing.
-        const bool whole = bounds_.in_flight == kNoBound &&
-                           space.search_target_.kind != SearchTarget::Kind::kProgress;
-        if (whole && space.reductions_.prune_commuting && arrival.before != kNone &&
-            arrival_move_.kind != kWait)
+        // With an `in_flight` bound, pruning is unsound: the other order may exceed the bound.
+        if (space.reductions_.prune_commuting && bounds_.in_flight == kNoBound &&
+            arrival.before != kNone && arrival_move_.kind != kWait)
             arrival_effect_ = EffectOf(arrival.before, arrival_move_);
     }
 
@@ -329,7 +327,6 @@ class StateSpace::Expansion {
     }
 
     void FinishSuccessor(const Move& move) {
-        if (violated_ != 0 && space_.search_target_.kind == SearchTarget::Kind::kProgress) return;
         AddMessages(move);
         const std::uint32_t length = successor_[kRowLength];
         const bool is_target = IsTarget();

@@ -38,7 +38,7 @@ LocalizedText WhyNoSearch(const sim::Cluster& cluster) {
 
 // Returns the oldest message in flight that equals the model's message `number`, or 0.
 sim::MessageId FindMessageInFlight(const sim::Cluster& cluster, const StateSpace& space,
-                                   std::uint32_t number) {
+                          std::uint32_t number) {
     const auto fingerprint_of = [&](Message message) {
         // The simulation has its own numbers for the reads that the search adds.
         const auto unify = [&](std::uint64_t& read) {
@@ -99,19 +99,20 @@ ScriptLines LinesOfInput(const sim::Cluster& cluster, const Workload& workload, 
                     PrintClient(workload.ReaderAt(move.number)) + " mode " +
                     NameOf(ReadModeUnder(cluster.options().node))};
         case Move::Kind::kRequest:
-            return {sim::DeliverRequest{workload.waiting()[move.number].request.id, id}.Text()};
+            return {
+                sim::Print(sim::DeliverRequest{workload.waiting()[move.number].request.id, id})};
         case Move::Kind::kChange:
             if (const auto change = ChangeTo(cluster.server(id).node(), move.number))
-                return {sim::ChangeMembers{*change, id}.Text()};
+                return {sim::Print(sim::ChangeMembers{*change, id})};
             return {};
         case Move::Kind::kCrash:
             return {"crash " + server, "restart " + server};
         case Move::Kind::kWait:
             return LinesOfWait(cluster, move.number);
         case Move::Kind::kSnapshot:
-            return {sim::TakeSnapshot{id, move.number}.Text()};
+            return {sim::Print(sim::TakeSnapshot{id, move.number})};
         case Move::Kind::kTransfer:
-            return {sim::TransferLeadershipCommand{NodeId{move.number + 1}, id}.Text()};
+            return {sim::Print(sim::TransferLeadershipCommand{NodeId{move.number + 1}, id})};
         case Move::Kind::kAbort:
             return LinesOfAbort(cluster, cluster.server(id));
         case Move::Kind::kRestart:
@@ -156,28 +157,26 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const sim::Cluster
     PreparedCluster prepared{cluster};
     prepared.cluster.SetRecording(true);
     sim::Status status;
-    const auto prepare = [&](bool needed, const std::string& line,
-                             const std::string& restore_line = "") {
+    const auto prepare = [&](bool needed, const std::string& line, const std::string& restore_line = "") {
         if (!needed || !status.ok()) return;
         status = ExecuteLines(prepared.cluster, {line});
         prepared.prepare_lines.push_back(line);
-        if (!restore_line.empty())
-            prepared.restore_lines.insert(prepared.restore_lines.begin(), restore_line);
+        if (!restore_line.empty()) prepared.restore_lines.insert(prepared.restore_lines.begin(), restore_line);
     };
     const sim::ClusterOptions& options = cluster.options();
     // First, so that no client reacts to what the following lines let the servers finish.
     const bool clients_active = cluster.simulation().clients.in_transit() > 0 ||
                                 std::ranges::any_of(cluster.requests(), &sim::Request::waiting);
     prepare(clients_active && options.requests == sim::DriveMode::kAuto, "set requests manual",
-            "set requests auto");
+         "set requests auto");
     prepare(options.delivery == sim::DriveMode::kAuto, "set delivery manual", "set delivery auto");
     prepare(options.clock == sim::DriveMode::kAuto, "set clock manual", "set clock auto");
     prepare(options.persist == sim::DriveMode::kManual, "set persist auto", "set persist manual");
     prepare(options.apply == sim::DriveMode::kManual, "set apply auto", "set apply manual");
     prepare(options.snapshot_every != 0, "set snapshot-every 0",
-            "set snapshot-every " + std::to_string(options.snapshot_every));
+         "set snapshot-every " + std::to_string(options.snapshot_every));
     prepare(bounds.retries > 0 && !options.client_sessions, "set client-sessions on",
-            "set client-sessions off");
+         "set client-sessions off");
     prepare(!cluster.network().cuts().empty(), "heal");
     prepare(cluster.simulation().stepping_by_stages, "run 0ms");
     for (const sim::Server& server : prepared.cluster.servers()) {
@@ -203,16 +202,15 @@ std::optional<Witness> ReplayMoves(const sim::Cluster& start, const StateSpace& 
         if (move.kind == Move::Kind::kTimeout &&
             !TimerCanFire(witness.end.servers()[move.server].node()))
             return std::nullopt;
-        delivered.push_back(move.kind == Move::Kind::kDeliver
-                                ? FindMessageInFlight(witness.end, space, move.number)
-                                : 0);
+        delivered.push_back(
+            move.kind == Move::Kind::kDeliver ? FindMessageInFlight(witness.end, space, move.number) : 0);
         ScriptLines lines = LinesOfInput(witness.end, space.workload(), move, delivered.back());
         const bool new_request = move.kind == Move::Kind::kCommand ||
                                  move.kind == Move::Kind::kRetry || move.kind == Move::Kind::kRead;
         if (new_request && witness.end.options().requests == sim::DriveMode::kManual) {
             const sim::RequestId next =
                 witness.end.requests().empty() ? 1 : witness.end.requests().back().id + 1;
-            lines.push_back(sim::DeliverRequest{next, NodeId{move.server + 1U}}.Text());
+            lines.push_back(sim::Print(sim::DeliverRequest{next, NodeId{move.server + 1U}}));
         }
         if (move.torn) {
             const std::string server = PrintServer(NodeId{move.server + 1U});
