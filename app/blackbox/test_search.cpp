@@ -163,7 +163,7 @@ class TestFaultGenerator {
     int early_timeout_percent_ =
         rng_.Pick(std::array{0, 2, 5, 15});  // A timer fires ahead of pending messages.
     int partition_percent_ = rng_.Pick(std::array{0, 15, 35, 60});
-    int crashes_ = rng_.Pick(std::array{2, 6, 20});
+    int crash_percent_ = rng_.Pick(std::array{2, 6, 20});
     int snapshot_percent_ = rng_.Pick(std::array{25, 60, 100});
     int crashes_left_ = 3;
     int commands_left_ = 20;

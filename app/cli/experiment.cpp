@@ -76,7 +76,7 @@ std::string ResultsTable(const raft::verify::ExperimentRunner& runner, raft::Lan
         }
         rows.push_back(row);
     }
-    const raft::verify::MetricSpec& metric = RowOf(runner.plan().measure);
+    const raft::verify::MetricSpec& metric = RowOf(runner.plan().metric);
     const std::vector<raft::LocalizedText> advice = AdviceOf(runner);
     std::string text =
         (advice.empty() ? metric.axis : metric.name).In(language) + ("\n" + FormatTable(rows));
@@ -89,8 +89,8 @@ std::string ResultsTable(const raft::verify::ExperimentRunner& runner, raft::Lan
 
 // The result of every run, by series. Times are in microseconds; null marks a run that timed out.
 std::string ResultsJson(const raft::verify::ExperimentRunner& runner) {
-    const raft::verify::MetricSpec& metric = RowOf(runner.plan().measure);
-    const bool is_time = metric.is_time || runner.plan().measure == raft::verify::Metric::kAdvice;
+    const raft::verify::MetricSpec& metric = RowOf(runner.plan().metric);
+    const bool is_time = metric.is_time || runner.plan().metric == raft::verify::Metric::kAdvice;
     const char* const unit = is_time ? "_us" : "";
     const auto number = [](double value) {
         return value == raft::verify::kTimedOutValue ? Json() : Json(value);
@@ -100,7 +100,7 @@ std::string ResultsJson(const raft::verify::ExperimentRunner& runner) {
         Json runs = Json::array();
         for (const raft::verify::TrialResult& run : series.runs)
             runs.push_back({{"seed", run.seed}, {std::string("value") + unit, number(run.value)}});
-        all_series.push_back({{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
+        all_series.push_back({{"setting", series.config.TextRelativeTo({}).erase(0, 1)},
                               {std::string("median") + unit, number(series.Median())},
                               {"runs", std::move(runs)}});
     }
@@ -113,7 +113,7 @@ std::string ResultsFile(const raft::verify::ExperimentRunner& runner,
     if (options.out.ends_with(".json")) return ResultsJson(runner);
     if (options.out.ends_with(".raft")) {
         const raft::verify::Series& first = runner.series().front();
-        return ScriptOfRun(runner, first, WorstRun(runner.plan().measure, first));
+        return ScriptOfRun(runner, first, WorstRun(runner.plan().metric, first));
     }
     return exports::EncodeFigure(
         exports::DrawFigure(runner, options.language, options.width, options.serif),

@@ -190,7 +190,7 @@ Result<int> RunExplore(const ExploreOptions& options) {
     const auto writable = CheckOutput(options.out, {options.file}, "found.raft", setup_script);
     if (!writable.ok()) return Error{writable.error()};
     for (const auto& [bound, limit] : options.bounds) query.bounds.*bound = limit;
-    if (!options.target.empty()) query.sought = options.target;
+    if (!options.target.empty()) query.target = options.target;
     query.cycles = query.cycles && options.target.empty();
     query.retry_with_fewer_messages = false;
     query.shard = {options.shard, options.shards};

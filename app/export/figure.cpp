@@ -639,7 +639,7 @@ views::FigurePreview PreviewFigure(session::Session& session, const views::UiSta
     return {figure.value().drawing};
 }
 
-Figure DrawFigure(const raft::verify::ExperimentRunner& study, raft::Language language,
+Figure DrawFigure(const raft::verify::ExperimentRunner& runner, raft::Language language,
                   double width, bool serif) {
     constexpr float kMargin = 4;
     const auto wide = static_cast<float>(width * kPointsInMillimetre / kUnit);
@@ -649,16 +649,16 @@ Figure DrawFigure(const raft::verify::ExperimentRunner& study, raft::Language la
     Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
                   .width = width,
                   .serif = serif,
-                  .title = RowOf(study.plan().measure).axis.In(language),
-                  .description = "raftarium " + study.line(),
-                  .csv = CsvOf(study)};
+                  .title = RowOf(runner.plan().metric).axis.In(language),
+                  .description = "raftarium " + runner.line(),
+                  .csv = CsvOf(runner)};
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
     const render::UiContext ui_context{theme, imgui.fonts()};
     imgui.Frame([&] {
-        const Rect area{
-            {},
-            {wide, views::ExperimentChartsHeight(ui_context, study, language, wide - 2 * kMargin)}};
-        views::DrawExperimentCharts(ui_context, *figure.drawing, study, language,
+        const Rect area{{},
+                        {wide, views::ExperimentChartsHeight(ui_context, runner, language,
+                                                             wide - 2 * kMargin)}};
+        views::DrawExperimentCharts(ui_context, *figure.drawing, runner, language,
                                     area.Inset(kMargin));
         figure.drawing->set_area(area);
     });

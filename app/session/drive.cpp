@@ -135,11 +135,11 @@ Json ExperimentAnswer(TokenReader& reader) {
     };
     Json all = Json::array();
     for (const raft::verify::Series& series : experiment.series()) {
-        Json one = {{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
+        Json one = {{"setting", series.config.TextRelativeTo({}).erase(0, 1)},
                     {"values", Json::array()}};
         for (const raft::verify::TrialResult& run : series.runs)
             one["values"].push_back(number(run.value));
-        if (plan.measure == raft::verify::Metric::kAdvice) {
+        if (plan.metric == raft::verify::Metric::kAdvice) {
             one["elections_a_day"] = number(ForecastOf(series).elections_per_day);
             one["seconds_a_month"] = number(ForecastOf(series).leaderless_seconds_per_month);
         }

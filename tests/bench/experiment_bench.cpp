@@ -15,10 +15,10 @@ BENCHMARK(ThousandElections)->Unit(benchmark::kMillisecond);
 
 void FaultFreeLikeEtcd(benchmark::State& state) {
     const auto plan = raft::verify::ParseValidPlan("advice like etcd servers 3 loss 1%");
-    const auto setup = TrialSetupOf(plan.settings.front());
+    const auto setup = TrialSetupOf(plan.configs.front());
     std::uint32_t seed = 0;
     raft::Micros crash_free_time = 0;
-    for (auto _ : state) crash_free_time += RunTrial(plan.measure, setup, ++seed).crash_free_time;
+    for (auto _ : state) crash_free_time += RunTrial(plan.metric, setup, ++seed).crash_free_time;
     state.counters["virtual_seconds"] = benchmark::Counter(
         static_cast<double>(crash_free_time) / raft::kSecond, benchmark::Counter::kIsRate);
 }

@@ -6,34 +6,34 @@
 namespace raft::sim::figure_16_test {
 
 TEST_CASE("figure 16: the simulated distributions match the paper's") {
-    verify::ExperimentRunner study(verify::ParseValidPlan("figure-16"));
-    study.Finish();
-    REQUIRE(study.series().size() == 11);
-    for (const verify::Series& series : study.series()) {
+    verify::ExperimentRunner runner(verify::ParseValidPlan("figure-16"));
+    runner.Finish();
+    REQUIRE(runner.series().size() == 11);
+    for (const verify::Series& series : runner.series()) {
         CAPTURE(series.value);
         REQUIRE(series.paper.size() == 100);
         // Without randomness the paper has only 100 trials, whose sampling error alone is 0.13.
         CHECK(series.DistanceFromPaper() < (series.value == "150ms..150ms" ? 0.07 : 0.05));
     }
     // The median that the paper's text gives.
-    CHECK(study.series()[2].paper[50].time == doctest::Approx(287'000).epsilon(0.01));
-    CHECK(study.series()[2].Median() == doctest::Approx(287'000).epsilon(0.02));
-    CHECK(study.series()[0].runs.size() == study.plan().runs / 10);
-    CHECK(verify::GroupLabel(study, 1).english() == "election-timeout 12–24ms … 150–300ms");
+    CHECK(runner.series()[2].paper[50].time == doctest::Approx(287'000).epsilon(0.01));
+    CHECK(runner.series()[2].Median() == doctest::Approx(287'000).epsilon(0.02));
+    CHECK(runner.series()[0].runs.size() == runner.plan().runs / 10);
+    CHECK(verify::GroupLabel(runner, 1).english() == "election-timeout 12–24ms … 150–300ms");
 }
 
 TEST_CASE("figure 16: the distributions differ from the paper's if all logs are equal") {
-    verify::ExperimentRunner study(
+    verify::ExperimentRunner runner(
         verify::ParseValidPlan("figure-16 logs equal election-timeout 150ms..300ms runs 500"));
-    study.Finish();
-    CHECK(study.series().front().DistanceFromPaper() > 0.1);
+    runner.Finish();
+    CHECK(runner.series().front().DistanceFromPaper() > 0.1);
 }
 
 TEST_CASE("figure 16: without clock drift, equal timeouts never elect a leader") {
-    verify::ExperimentRunner study(
+    verify::ExperimentRunner runner(
         verify::ParseValidPlan("figure-16 clock-drift 0% election-timeout 150ms..150ms"));
-    study.Finish();
-    CHECK(study.series().front().runs.front().value == verify::kTimedOutValue);
+    runner.Finish();
+    CHECK(runner.series().front().runs.front().value == verify::kTimedOutValue);
 }
 
 }  // namespace raft::sim::figure_16_test

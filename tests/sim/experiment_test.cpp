@@ -12,9 +12,9 @@ namespace raft::sim::experiment_test {
 namespace {
 
 verify::ExperimentRunner Finished(const std::string& line) {
-    verify::ExperimentRunner study(verify::ParseValidPlan(line));
-    study.Finish();
-    return study;
+    verify::ExperimentRunner runner(verify::ParseValidPlan(line));
+    runner.Finish();
+    return runner;
 }
 
 double Median(const std::string& line) {
@@ -52,11 +52,11 @@ TEST_CASE("experiment: with a fixed latency, results match values computed by ha
 }
 
 TEST_CASE("experiment: a failover is the earliest of four timeouts, less half a heartbeat") {
-    const verify::ExperimentRunner study = Finished("failover latency 0ms fsync 0ms runs 400");
+    const verify::ExperimentRunner runner = Finished("failover latency 0ms fsync 0ms runs 400");
     double sum = 0;
-    for (const verify::TrialResult& run : study.series().front().runs) sum += run.value;
+    for (const verify::TrialResult& run : runner.series().front().runs) sum += run.value;
     CHECK(sum / 400 == doctest::Approx(150'000 + 150'000 / 5.0 - 25'000).epsilon(0.025));
-    CHECK(study.series().front().FractionWithSplitVote() == 0);
+    CHECK(runner.series().front().FractionWithSplitVote() == 0);
     CHECK(Median("split-votes election-timeout 150ms..152ms latency 5ms runs 9") > 1);
     CHECK(Finished("failover servers 2").series().front().runs.size() == 100);
 }
@@ -70,11 +70,11 @@ TEST_CASE("experiment: the script of a run reproduces that run") {
           "read-latency read follower-lease loss 20%", "throughput load 100/s",
           "advice servers 3 loss 0%,20%"}) {
         CAPTURE(line);
-        const verify::ExperimentRunner study = Finished(std::string(line) + " runs 2");
-        const verify::Series& series = study.series().back();
-        const verify::TrialResult& run = verify::WorstRun(study.plan().measure, series);
+        const verify::ExperimentRunner runner = Finished(std::string(line) + " runs 2");
+        const verify::Series& series = runner.series().back();
+        const verify::TrialResult& run = verify::WorstRun(runner.plan().metric, series);
         const Script script =
-            std::get<Script>(ParseScript(verify::ScriptOfRun(study, series, run)));
+            std::get<Script>(ParseScript(verify::ScriptOfRun(runner, series, run)));
         Cluster cluster;
         std::vector<Micros> said_at;
         // Events of the default cluster, before the script's `cluster` command.
@@ -100,13 +100,13 @@ TEST_CASE("experiment: slicing does not change results, and earlier runs are reu
 }
 
 TEST_CASE("experiment: advice is the shortest timeout that outlasts the pauses") {
-    const verify::ExperimentRunner study =
+    const verify::ExperimentRunner runner =
         Finished("advice servers 3 pause 500ms every 10s runs 2");
-    REQUIRE(study.Recommended(0) != nullptr);
-    CHECK(study.Recommended(0)->value == "600ms..1.2s");
-    CHECK(verify::ForecastOf(study.series().front()).elections_per_day > 8640 / 2);
+    REQUIRE(runner.Recommended(0) != nullptr);
+    CHECK(runner.Recommended(0)->value == "600ms..1.2s");
+    CHECK(verify::ForecastOf(runner.series().front()).elections_per_day > 8640 / 2);
     // A stable leader is paused for a twentieth of the time.
-    CHECK(verify::ForecastOf(*study.Recommended(0)).leaderless_seconds_per_month ==
+    CHECK(verify::ForecastOf(*runner.Recommended(0)).leaderless_seconds_per_month ==
           doctest::Approx(30 * 86'400 / 20.0).epsilon(0.1));
     CHECK(Finished("advice servers 2 runs 1").Recommended(0) == nullptr);
 }
@@ -141,9 +141,9 @@ TEST_CASE("experiment: a plan round-trips through text, and an invalid one gives
 }
 
 TEST_CASE("experiment: a run terminates even with extreme options") {
-    const verify::ExperimentRunner study =
+    const verify::ExperimentRunner runner =
         Finished("advice heartbeat 100us election-timeout 3600s load 100000/s servers 1,2 runs 1");
-    for (const verify::Series& series : study.series()) {
+    for (const verify::Series& series : runner.series()) {
         CHECK(series.runs.front().events < 1'300'000);
         CHECK(series.runs.front().waited < 10 * kSecond);
     }

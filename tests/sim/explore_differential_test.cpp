@@ -326,10 +326,10 @@ void CheckScriptOf(verify::Counterexample found, const Run& start, const std::st
 bool Compare(const Run& first, const Cluster& later, const std::string& goal, Tally& tally) {
     const Cluster& start = first.cluster;
     const verify::Bounds bounds = BoundsOf(start, later);
-    const verify::SearchTarget sought =
+    const verify::SearchTarget target =
         std::get<verify::SearchTarget>(verify::ParseSearchTarget(goal, start));
-    if (sought.HoldsIn(start)) return true;
-    verify::ModelCheckJob check_job({.cluster = start, .sought = goal, .bounds = bounds}, 8);
+    if (target.HoldsIn(start)) return true;
+    verify::ModelCheckJob check_job({.cluster = start, .target = goal, .bounds = bounds}, 8);
     check_job.Finish();
     INFO(goal, "\n", verify::BoundsText(bounds, Language::kEnglish), "\n",
          check_job.Headline().english());
@@ -344,7 +344,7 @@ bool Compare(const Run& first, const Cluster& later, const std::string& goal, Ta
         CHECK(verify::ExecuteLines(replay, check_job.found().value().before).ok());
         for (const auto& step : check_job.found()->steps)
             CHECK(verify::ExecuteLines(replay, step.lines).ok());
-        CHECK(sought.HoldsIn(replay));
+        CHECK(target.HoldsIn(replay));
         CHECK(verify::ExecuteLines(replay, check_job.found()->after).ok());
         CheckScriptOf(*check_job.found(), first, goal);
         tally.found += 1;

@@ -335,7 +335,7 @@ TEST_CASE("explore: each safety bug has a shortest counterexample, with no redun
               (row.first.starts_with("forget-") ? 2 : 1));
         const auto marked =
             std::ranges::find_if(told.steps, &verify::Counterexample::Step::diverges);
-        CHECK(marked->wrong.english().find("timer") == std::string::npos);
+        CHECK(marked->buggy_event.english().find("timer") == std::string::npos);
         Cluster again = After(query.set_up);
         CHECK(verify::ExecuteLines(again, told.Lines(false)).ok());
         CHECK(again.violations().size() == told.outcome.size());
@@ -388,7 +388,7 @@ TEST_CASE("explore: snapshots and transfers happen within their bounds, and thei
     for (const Case& one : cases) {
         CAPTURE(one.goal);
         verify::ModelCheckQuery query{
-            .cluster = After(one.lines), .sought = one.goal, .bounds = one.bounds};
+            .cluster = After(one.lines), .target = one.goal, .bounds = one.bounds};
         const verify::ModelCheckJob check_job = Asked(query);
         REQUIRE_MESSAGE(check_job.found(), check_job.Headline().english());
         CHECK(std::ranges::count(check_job.found()->Lines(false), one.line) == 1);
@@ -404,7 +404,7 @@ TEST_CASE("explore: a transfer times out, but only in a clock jump if the rules 
     verify::ScriptLines lines{"cluster 2",   "timeout S1", "run 90ms",
                               "transfer S2", "drop all",   "run 1ms"};
     verify::ModelCheckQuery query{.cluster = After(lines),
-                                  .sought = "S1 holds 1:key1=1",
+                                  .target = "S1 holds 1:key1=1",
                                   .bounds = {.terms = 0, .commands = 1}};
     const verify::Counterexample found = Asked(query).found().value();
     CHECK(found.steps.size() == 2);
@@ -532,7 +532,7 @@ TEST_CASE("explore: searches from the middle of a run, with a cut, a pause and a
     for (const auto& row : answers) {
         CAPTURE(row.first);
         const verify::ModelCheckJob check_job =
-            Asked({.cluster = here, .sought = row.first, .bounds = {.terms = 1}});
+            Asked({.cluster = here, .target = row.first, .bounds = {.terms = 1}});
         REQUIRE(check_job.answer() == row.second);
         if (row.second != Answer::kYes) continue;
         Cluster later = here;
@@ -578,7 +578,7 @@ TEST_CASE(
         Cluster here = After({"cluster 3", "timeout S1", "run 100ms"});
         REQUIRE(verify::ExecuteLines(here, one.lines).ok());
         const verify::ModelCheckJob check_job =
-            Asked({.cluster = here, .sought = one.goal, .bounds = one.bounds});
+            Asked({.cluster = here, .target = one.goal, .bounds = one.bounds});
         CHECK_MESSAGE(check_job.answer() == one.answer, check_job.Headline().english());
         if (!check_job.found()) continue;
         Cluster later = here;
@@ -611,7 +611,7 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
         Cluster here = After({"cluster 2", "timeout S1", "run 100ms"});
         REQUIRE(verify::ExecuteLines(here, lines).ok());
         const std::uint32_t steps = lines.front() == "set sessions 1" ? 9 : 2;
-        return Asked({.cluster = here, .sought = "term 9", .bounds = {.terms = 0, .steps = steps}});
+        return Asked({.cluster = here, .target = "term 9", .bounds = {.terms = 0, .steps = steps}});
     };
     for (const auto& row : cases) {
         CAPTURE(row.first);
@@ -630,7 +630,7 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
 
 TEST_CASE("explore: a pre-candidate can be found in the last term that the bounds allow") {
     const Cluster here = After({"cluster 3", "set prevote log-only", "timeout S1", "run 100ms"});
-    CHECK(Asked({.cluster = here, .sought = "S2 precandidate", .bounds = {.terms = 0}}).answer() ==
+    CHECK(Asked({.cluster = here, .target = "S2 precandidate", .bounds = {.terms = 0}}).answer() ==
           Answer::kYes);
 }
 
@@ -639,7 +639,7 @@ TEST_CASE(
     const Cluster here =
         After({"cluster 3", "break apply-when-appended", "timeout S1", "run 100ms", "drop all"});
     const verify::Bounds bounds{.terms = 0, .crashes = 1};
-    CHECK(Asked({.cluster = here, .sought = "not S1 applied 1", .bounds = bounds}).answer() ==
+    CHECK(Asked({.cluster = here, .target = "not S1 applied 1", .bounds = bounds}).answer() ==
           Answer::kYes);
 }
 

@@ -198,16 +198,16 @@ void ReadParams(sim::TokenReader& reader, ExperimentPlan& plan, std::size_t firs
                 CheckConfig(
                     reader, at,
                     {param.values.empty() ? std::vector<ExperimentParam>{} : std::vector{param}});
-            for (std::size_t i = first; i < plan.settings.size(); ++i) plan.settings[i].Set(param);
+            for (std::size_t i = first; i < plan.configs.size(); ++i) plan.configs[i].Set(param);
         }
     }
-    for (const ExperimentConfig& config : plan.settings) CheckConfig(reader, begin, config);
+    for (const ExperimentConfig& config : plan.configs) CheckConfig(reader, begin, config);
 }
 
 ExperimentPlan DefaultPlan(Metric metric) {
     ExperimentPlan plan{metric, {ExperimentConfig{}}, RowOf(metric).runs};
     sim::TokenReader params(RowOf(metric).params, {});
-    while (!params.AtEnd()) plan.settings.front().Set(ReadParam(params));
+    while (!params.AtEnd()) plan.configs.front().Set(ReadParam(params));
     return plan;
 }
 
@@ -273,12 +273,12 @@ std::string ExperimentPlan::Text() const {
     };
     if (paper && metric == Metric::kFailover) {
         const ExperimentPlan figure = ParseValidPlan(kFigure16Line);
-        if (settings == figure.settings) return "figure-16" + runs_after(figure) + plot_flags;
+        if (configs == figure.configs) return "figure-16" + runs_after(figure) + plot_flags;
     }
     const ExperimentPlan defaults = DefaultPlan(metric);
-    std::string text = NameOf(metric) + settings.front().TextRelativeTo(defaults.settings.front());
-    for (std::size_t i = 1; i < settings.size(); ++i)
-        text += " vs" + settings[i].TextRelativeTo(settings.front());
+    std::string text = NameOf(metric) + configs.front().TextRelativeTo(defaults.configs.front());
+    for (std::size_t i = 1; i < configs.size(); ++i)
+        text += " vs" + configs[i].TextRelativeTo(configs.front());
     return text + runs_after(defaults) + plot_flags + (paper ? " paper" : "");
 }
 
@@ -292,11 +292,11 @@ ExperimentPlan ReadPlan(sim::TokenReader& reader) {
                               : ParseValidPlan(kFigure16Line);
     ReadParams(reader, plan, 0);
     while (reader.TakeWord("vs")) {
-        if (plan.settings.size() == kSettingsMax)
+        if (plan.configs.size() == kConfigsMax)
             reader.Fail(reader.Offset(), FormatText(_("at most {most} variants can be compared"),
-                                                    {{"most", kSettingsMax}}));
-        plan.settings.push_back(plan.settings.front());
-        ReadParams(reader, plan, plan.settings.size() - 1);
+                                                    {{"most", kConfigsMax}}));
+        plan.configs.push_back(plan.configs.front());
+        ReadParams(reader, plan, plan.configs.size() - 1);
     }
     return plan;
 }

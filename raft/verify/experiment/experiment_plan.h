@@ -57,12 +57,12 @@ struct ExperimentConfig {
 // `config`.
 [[nodiscard]] TrialSetup TrialSetupOf(const ExperimentConfig& config);
 
-constexpr std::size_t kSettingsMax = 3;
+constexpr std::size_t kConfigsMax = 3;
 
 struct ExperimentPlan {
     Metric metric = Metric::kFailover;
-    std::vector<ExperimentConfig> settings{};  // 1 to `kSettingsMax` elements.
-    std::uint32_t runs = 0;                    // Trials per series, with seeds 1, 2, ...
+    std::vector<ExperimentConfig> configs{};  // 1 to `kConfigsMax` elements.
+    std::uint32_t runs = 0;                   // Trials per series, with seeds 1, 2, ...
     bool medians = false;  // Plot medians and spread instead of whole distributions.
     bool linear = false;   // If false, time axes are logarithmic.
     bool paper = false;    // Also plot the curves of the paper's Figure 16.

@@ -83,7 +83,7 @@ std::string ShortValue(std::string value) {
 }
 
 LocalizedText GroupLabel(const ExperimentRunner& runner, std::size_t group) {
-    const std::vector<ExperimentConfig>& configs = runner.plan().settings;
+    const std::vector<ExperimentConfig>& configs = runner.plan().configs;
     if (configs.size() == 1) return {};
     std::string text;
     // Used only as a fallback, because the series labels already show these values.
@@ -105,7 +105,7 @@ LocalizedText GroupLabel(const ExperimentRunner& runner, std::size_t group) {
 }
 
 std::vector<Statistic> StatisticsOf(const ExperimentRunner& runner, const Series& series) {
-    const Metric metric = runner.plan().measure;
+    const Metric metric = runner.plan().metric;
     if (metric == Metric::kAdvice) {
         const AvailabilityForecast forecast = ForecastOf(series);
         return {
@@ -141,8 +141,8 @@ std::vector<Statistic> StatisticsOf(const ExperimentRunner& runner, const Series
 
 std::vector<LocalizedText> AdviceOf(const ExperimentRunner& runner) {
     std::vector<LocalizedText> sentences;
-    if (runner.plan().measure != Metric::kAdvice) return sentences;
-    for (std::size_t group = 0; group < runner.plan().settings.size(); ++group) {
+    if (runner.plan().metric != Metric::kAdvice) return sentences;
+    for (std::size_t group = 0; group < runner.plan().configs.size(); ++group) {
         const LocalizedText label = GroupLabel(runner, group);
         const LocalizedText advice = AdviceForGroup(runner, group);
         sentences.push_back(label.empty() ? advice
@@ -154,7 +154,7 @@ std::vector<LocalizedText> AdviceOf(const ExperimentRunner& runner) {
 
 std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& runner) {
     std::vector<LocalizedText> caveats;
-    const Metric metric = runner.plan().measure;
+    const Metric metric = runner.plan().metric;
     if (runner.plan().paper)
         caveats.emplace_back(
             _("The paper's curves: Diego Ongaro, Consensus: Bridging Theory and Practice (2014), "
@@ -186,7 +186,7 @@ std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& runner) {
 }
 
 std::string CsvOf(const ExperimentRunner& runner) {
-    const Metric metric = runner.plan().measure;
+    const Metric metric = runner.plan().metric;
     const bool is_advice = metric == Metric::kAdvice;
     const MetricSpec& spec = RowOf(is_advice ? Metric::kFailover : metric);
     const bool has_crash = is_advice || metric == Metric::kFailover;
@@ -200,7 +200,7 @@ std::string CsvOf(const ExperimentRunner& runner) {
     text += is_advice ? ",calm_ms,needless_elections,leaderless_ms\n" : "\n";
     for (const Series& series : runner.series()) {
         const std::string first_columns =
-            series.setting.TextRelativeTo({}).erase(0, 1) + "," + series.value + ",";
+            series.config.TextRelativeTo({}).erase(0, 1) + "," + series.value + ",";
         for (const TrialResult& run : series.runs) {
             text += first_columns + std::to_string(run.seed) + ",";
             if (run.value != kTimedOutValue)
@@ -239,7 +239,7 @@ LocalizedText SummaryOfRun(Metric metric, const TrialResult& run) {
 
 std::string ScriptOfRun(const ExperimentRunner& runner, const Series& series,
                         const TrialResult& run) {
-    const Metric metric = runner.plan().measure;
+    const Metric metric = runner.plan().metric;
     std::vector<sim::Command> commands;
     const TrialResult rerun = RunTrial(metric, series.setup, run.seed, &commands);
     commands.emplace_back(

@@ -57,7 +57,7 @@ double Series::FractionWithSplitVote() const {
 double Series::DistanceFromPaper() const {
     double distance = 0;
     for (const PaperPoint& point : paper)
-        distance = std::max(distance, std::abs(FractionUpTo(point.time) - point.share));
+        distance = std::max(distance, std::abs(FractionUpTo(point.time) - point.fraction));
     return distance;
 }
 
@@ -79,28 +79,27 @@ AvailabilityForecast ForecastOf(const Series& series) {
 ExperimentRunner::ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* previous,
                                    SeedShard seeds)
     : plan_(std::move(plan)), line_("experiment " + plan_.Text()), seeds_(seeds) {
-    for (std::size_t group = 0; group < plan_.settings.size(); ++group) {
-        const ExperimentConfig& config = plan_.settings[group];
+    for (std::size_t group = 0; group < plan_.configs.size(); ++group) {
+        const ExperimentConfig& config = plan_.configs[group];
         const ExperimentParam varied = config.varied() != nullptr ? *config.varied()
-                                       : plan_.measure == Metric::kAdvice
+                                       : plan_.metric == Metric::kAdvice
                                            ? TimeoutsToTry(config)
                                            : ExperimentParam{"", {""}};
         for (const std::string& value : varied.values) {
             series_.push_back({group, varied.name, value, config});
-            if (!value.empty()) series_.back().setting.Set({varied.name, {value}});
+            if (!value.empty()) series_.back().config.Set({varied.name, {value}});
         }
     }
-    const bool can_reuse = previous != nullptr && previous->plan_.measure == plan_.measure &&
+    const bool can_reuse = previous != nullptr && previous->plan_.metric == plan_.metric &&
                            previous->plan_.runs <= plan_.runs &&
                            previous->plan_.FewestRuns() <= plan_.FewestRuns();
     for (Series& series : series_) {
-        series.setup = TrialSetupOf(series.setting);
+        series.setup = TrialSetupOf(series.config);
         const NodeOptions& node = series.setup.options.node;
-        if (plan_.paper && plan_.measure == Metric::kFailover)
+        if (plan_.paper && plan_.metric == Metric::kFailover)
             series.paper = PaperCurve({node.election_timeout_min, node.election_timeout_max});
         if (can_reuse) {
-            const auto same =
-                std::ranges::find(previous->series_, series.setting, &Series::setting);
+            const auto same = std::ranges::find(previous->series_, series.config, &Series::config);
             if (same != previous->series_.end()) series.runs = same->runs;
         }
         if (series.runs.empty()) series.runs.push_back(NthTrial(series, 0));
@@ -108,7 +107,7 @@ ExperimentRunner::ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* 
 }
 
 TrialResult ExperimentRunner::NthTrial(const Series& series, std::size_t n) const {
-    return RunTrial(plan_.measure, series.setup,
+    return RunTrial(plan_.metric, series.setup,
                     seeds_.first + seeds_.step * static_cast<std::uint32_t>(n));
 }
 

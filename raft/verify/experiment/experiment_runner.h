@@ -17,7 +17,7 @@ namespace raft::verify {
 // The trials of one configuration with one value of its varied parameter: one curve in a chart. All
 // member functions require at least one trial.
 struct Series {
-    std::size_t group = 0;  // Index into `ExperimentPlan::settings`.
+    std::size_t group = 0;  // Index into `ExperimentPlan::configs`.
     std::string varied{};   // Name of the varied parameter; empty if there is none.
     std::string value{};    // Its value in this series; empty if there is none.
     ExperimentConfig config{};

@@ -204,10 +204,11 @@ class Recovery {
     }
 
     [[nodiscard]] const sim::Request* UnservedRead() const {
-        const auto found = std::ranges::find_if(cluster_.requests(), [&](const sim::Request& request) {
-            return request.status != sim::RequestStatus::kDone && request.read.has_value() &&
-                   request.client == kProbeClient && request.asked_at >= since_;
-        });
+        const auto found =
+            std::ranges::find_if(cluster_.requests(), [&](const sim::Request& request) {
+                return request.status != sim::RequestStatus::kDone && request.read.has_value() &&
+                       request.client == kProbeClient && request.asked_at >= since_;
+            });
         return found == cluster_.requests().end() ? nullptr : &*found;
     }
 
@@ -384,8 +385,9 @@ std::string KnownDeviationBehind(const FuzzScript& script) {
         std::string faults;
         for (const sim::SetOption& option : options) {
             faults += (faults.empty() ? "\"" : " and \"") + sim::Print(option) + "\"";
-            patched.commands.insert(patched.commands.begin() + (use_profile - script.commands.begin()) + 1,
-                                    {use_profile->at, sim::SetOption{option.name}});
+            patched.commands.insert(
+                patched.commands.begin() + (use_profile - script.commands.begin()) + 1,
+                {use_profile->at, sim::SetOption{option.name}});
         }
         if (ReplayFuzzScript(patched).has_value()) continue;
         const sim::Profile& system = sim::Profiles()[profile];

@@ -67,7 +67,8 @@ void Explorer::Expand(Task& task) const {
     std::uint32_t state = task.block->first;
     for (const Task::Parent& parent : task.parents) {
         for (std::uint32_t i = parent.first; i < parent.last; ++i) {
-            task.by_shard[ShardOf(successors[i].fingerprint)].push_back({successors[i].fingerprint, i});
+            task.by_shard[ShardOf(successors[i].fingerprint)].push_back(
+                {successors[i].fingerprint, i});
             if (successors[i].is_target && !task.found) task.found = {state, i - parent.first};
         }
         state += 1;
@@ -80,8 +81,9 @@ void Explorer::Deduplicate(std::size_t shard, std::size_t tasks) {
         auto& candidates = tasks_[i].by_shard[shard];
         for (const Task::Candidate& candidate : tasks_[std::min(i + 1, tasks - 1)].by_shard[shard])
             visited.Prefetch(candidate.fingerprint);
-        std::erase_if(candidates,
-                      [&](const Task::Candidate& candidate) { return !visited.Add(candidate.fingerprint); });
+        std::erase_if(candidates, [&](const Task::Candidate& candidate) {
+            return !visited.Add(candidate.fingerprint);
+        });
     }
 }
 
@@ -96,8 +98,8 @@ void Explorer::Collect(const Task& task) {
     for (const Task::Parent& parent : task.parents) {
         for (std::uint32_t i = parent.first; i < parent.last; ++i) {
             if (is_new[i] != 0)
-                Enqueue(&successors.rows[successors.all[i].row], successors.all[i].arrival, {state, i - parent.first},
-                        depth_ + 1);
+                Enqueue(&successors.rows[successors.all[i].row], successors.all[i].arrival,
+                        {state, i - parent.first}, depth_ + 1);
         }
         state += 1;
     }
@@ -153,7 +155,9 @@ void Explorer::ExpandFrontier(std::size_t blocks, const ForEachTask& for_each) {
 Explorer::Status Explorer::Work(std::size_t blocks, const ForEachTask& for_each) {
     if (status_ != Status::kSearching) return status_;
     std::size_t blocks_left = 0;
-    while (blocks_left < std::min(blocks, frontier_.size()) && frontier_[blocks_left].depth == depth_) ++blocks_left;
+    while (blocks_left < std::min(blocks, frontier_.size()) &&
+           frontier_[blocks_left].depth == depth_)
+        ++blocks_left;
     most_blocks_ = std::max(most_blocks_, blocks_left);
     // On a single thread, small batches keep the successors in the CPU cache.
     constexpr std::size_t kBlocksPerBatch = 4;

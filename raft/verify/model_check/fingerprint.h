@@ -36,8 +36,8 @@ class Fingerprint {
     explicit Fingerprint(const IdPermutation& permutation = kIdentityPermutation)
         : permutation_(permutation) {}
 
-    template <class... Each>
-    Fingerprint& Add(const Values&... each) {
+    template <class... Values>
+    Fingerprint& Add(const Values&... values) {
         (Put(values), ...);
         return *this;
     }

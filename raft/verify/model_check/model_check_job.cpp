@@ -49,10 +49,10 @@ ModelCheckQuery QueryOfText(std::string_view text, const sim::Cluster& here) {
     ModelCheckQuery query{.cluster = here,
                           .bounds = DefaultBoundsFor(here.options().node),
                           .retry_with_fewer_messages = true};
-    if (!words.empty()) query.sought = text;
+    if (!words.empty()) query.target = text;
     // Heartbeats multiply the states of larger clusters, but targets that need progress require
     // them.
-    const auto target = ParseSearchTarget(query.sought, here);
+    const auto target = ParseSearchTarget(query.target, here);
     const bool seeks_violation_or_loss =
         std::holds_alternative<SearchTarget>(target) &&
         std::get<SearchTarget>(target).kind != SearchTarget::Kind::kFacts;
@@ -67,7 +67,7 @@ ModelCheckJob::ModelCheckJob(ModelCheckQuery query, std::size_t blocks, ForEachT
         Conclude(Answer::kRefused, status.error());
         return;
     }
-    const auto target = ParseSearchTarget(query_.sought, query_.cluster);
+    const auto target = ParseSearchTarget(query_.target, query_.cluster);
     const auto prepared = PrepareForSearch(query_.cluster, query_.bounds);
     for (const LocalizedText* why :
          {std::get_if<LocalizedText>(&target), std::get_if<LocalizedText>(&prepared)}) {

@@ -17,7 +17,7 @@ namespace raft::verify {
 struct ModelCheckQuery {
     sim::Cluster cluster{};
     ScriptLines set_up{};              // Executed on `cluster` before the search.
-    std::string sought = "violation";  // The target, in the syntax of `ParseSearchTarget`.
+    std::string target = "violation";  // The target, in the syntax of `ParseSearchTarget`.
     Bounds bounds{};
     std::uint64_t memory = std::uint64_t{256} << 20U;
     bool retry_with_fewer_messages =

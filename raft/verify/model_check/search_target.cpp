@@ -120,11 +120,12 @@ std::uint32_t SearchTarget::ContributionOf(const Node& node, bool up) const {
     return contribution;
 }
 
-bool SearchTarget::Holds(std::span<const std::uint32_t> contributions, ViolationMask violations) const {
+bool SearchTarget::Holds(std::span<const std::uint32_t> contributions,
+                         ViolationMask violations) const {
     if (kind == Kind::kViolation) return (violations & violated) != 0;
     const auto count = [&](std::uint32_t bit) {
-        return static_cast<std::uint64_t>(
-            std::ranges::count_if(contributions, [&](std::uint32_t contribution) { return (contribution & bit) != 0; }));
+        return static_cast<std::uint64_t>(std::ranges::count_if(
+            contributions, [&](std::uint32_t contribution) { return (contribution & bit) != 0; }));
     };
     if (kind == Kind::kLost) return count(kHoldsEntry) == 0 || count(kCommitsOther) > 0;
     for (std::size_t i = 0; i < facts.size(); ++i) {
@@ -173,8 +174,8 @@ std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view tex
             return LossOfEntry(*index, cluster);
     }
     const std::string condition_text = has_form("two leaders") ? "leaders 2"
-                              : has_form("* leads")   ? "leader " + std::string(words[0])
-                                                : std::string(text);
+                                       : has_form("* leads")   ? "leader " + std::string(words[0])
+                                                               : std::string(text);
     sim::TokenReader reader(condition_text, sim::ParseContext{});
     const sim::Condition condition = sim::ReadCondition(reader);
     reader.TakeEnd();

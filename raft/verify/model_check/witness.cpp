@@ -38,7 +38,7 @@ LocalizedText WhyNoSearch(const sim::Cluster& cluster) {
 
 // Returns the oldest message in flight that equals the model's message `number`, or 0.
 sim::MessageId FindMessageInFlight(const sim::Cluster& cluster, const StateSpace& space,
-                          std::uint32_t number) {
+                                   std::uint32_t number) {
     const auto fingerprint_of = [&](Message message) {
         // The simulation has its own numbers for the reads that the search adds.
         const auto unify = [&](std::uint64_t& read) {
@@ -157,26 +157,28 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const sim::Cluster
     PreparedCluster prepared{cluster};
     prepared.cluster.SetRecording(true);
     sim::Status status;
-    const auto prepare = [&](bool needed, const std::string& line, const std::string& restore_line = "") {
+    const auto prepare = [&](bool needed, const std::string& line,
+                             const std::string& restore_line = "") {
         if (!needed || !status.ok()) return;
         status = ExecuteLines(prepared.cluster, {line});
         prepared.prepare_lines.push_back(line);
-        if (!restore_line.empty()) prepared.restore_lines.insert(prepared.restore_lines.begin(), restore_line);
+        if (!restore_line.empty())
+            prepared.restore_lines.insert(prepared.restore_lines.begin(), restore_line);
     };
     const sim::ClusterOptions& options = cluster.options();
     // First, so that no client reacts to what the following lines let the servers finish.
     const bool clients_active = cluster.simulation().clients.in_transit() > 0 ||
                                 std::ranges::any_of(cluster.requests(), &sim::Request::waiting);
     prepare(clients_active && options.requests == sim::DriveMode::kAuto, "set requests manual",
-         "set requests auto");
+            "set requests auto");
     prepare(options.delivery == sim::DriveMode::kAuto, "set delivery manual", "set delivery auto");
     prepare(options.clock == sim::DriveMode::kAuto, "set clock manual", "set clock auto");
     prepare(options.persist == sim::DriveMode::kManual, "set persist auto", "set persist manual");
     prepare(options.apply == sim::DriveMode::kManual, "set apply auto", "set apply manual");
     prepare(options.snapshot_every != 0, "set snapshot-every 0",
-         "set snapshot-every " + std::to_string(options.snapshot_every));
+            "set snapshot-every " + std::to_string(options.snapshot_every));
     prepare(bounds.retries > 0 && !options.client_sessions, "set client-sessions on",
-         "set client-sessions off");
+            "set client-sessions off");
     prepare(!cluster.network().cuts().empty(), "heal");
     prepare(cluster.simulation().stepping_by_stages, "run 0ms");
     for (const sim::Server& server : prepared.cluster.servers()) {
@@ -202,8 +204,9 @@ std::optional<Witness> ReplayMoves(const sim::Cluster& start, const StateSpace& 
         if (move.kind == Move::Kind::kTimeout &&
             !TimerCanFire(witness.end.servers()[move.server].node()))
             return std::nullopt;
-        delivered.push_back(
-            move.kind == Move::Kind::kDeliver ? FindMessageInFlight(witness.end, space, move.number) : 0);
+        delivered.push_back(move.kind == Move::Kind::kDeliver
+                                ? FindMessageInFlight(witness.end, space, move.number)
+                                : 0);
         ScriptLines lines = LinesOfInput(witness.end, space.workload(), move, delivered.back());
         const bool new_request = move.kind == Move::Kind::kCommand ||
                                  move.kind == Move::Kind::kRetry || move.kind == Move::Kind::kRead;

@@ -84,12 +84,12 @@ struct ChartContent {
 
 std::vector<ChartContent> ChartsOf(const verify::ExperimentRunner& experiment) {
     const verify::ExperimentPlan& plan = experiment.plan();
-    if (plan.measure == verify::Metric::kAdvice)
+    if (plan.metric == verify::Metric::kAdvice)
         return {{ChartKind::kElections}, {ChartKind::kDowntime}};
     if (plan.medians) return {{ChartKind::kMedians}};
-    if (experiment.series().size() == plan.settings.size()) return {{ChartKind::kDistribution}};
+    if (experiment.series().size() == plan.configs.size()) return {{ChartKind::kDistribution}};
     std::vector<ChartContent> charts;
-    for (std::size_t group = 0; group < plan.settings.size(); ++group)
+    for (std::size_t group = 0; group < plan.configs.size(); ++group)
         charts.push_back({ChartKind::kDistribution, group});
     return charts;
 }
@@ -101,7 +101,7 @@ class ExperimentChart {
         : theme_(theme),
           canvas_(canvas),
           experiment_(experiment),
-          metric_(experiment.plan().measure),
+          metric_(experiment.plan().metric),
           language_(language),
           content_(content),
           plotted_(plotted),
@@ -282,7 +282,7 @@ class ExperimentChart {
     }
 
     void DrawColumns() {
-        const std::size_t groups = experiment_.plan().settings.size();
+        const std::size_t groups = experiment_.plan().configs.size();
         const bool advice = metric_ == verify::Metric::kAdvice;
         for (std::size_t n = 0; n < groups; ++n)
             AddToLegend(GroupLabel(experiment_, n).In(language_), StrokeOf(n));

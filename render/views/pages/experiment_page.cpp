@@ -190,7 +190,7 @@ class ExperimentPage {
         }
         DrawNumbers();
         for (const ParameterSlider& slider : kParameterSliders) {
-            if ((slider.metrics & MeasureBit(experiment().plan().measure)) != 0) DrawSlider(slider);
+            if ((slider.metrics & MeasureBit(experiment().plan().metric)) != 0) DrawSlider(slider);
         }
         EndColumn();
         const bool changed = plan_ != experiment().plan();
@@ -205,13 +205,13 @@ class ExperimentPage {
     void Follow() {
         if (const auto& current = view_.app_state.analyses.experiment;
             current != state_.experiment) {
-            const auto& settings = current->plan().settings;
-            state_ = {current, TrialSetupOf(settings.front()),
-                      current->series().size() / settings.size() / 2};
+            const auto& configs = current->plan().configs;
+            state_ = {current, TrialSetupOf(configs.front()),
+                      current->series().size() / configs.size() / 2};
         }
         if (state_.saving.empty() || !experiment().done()) return;
         const std::string name =
-            experiment().plan().paper ? "figure-16" : NameOf(experiment().plan().measure);
+            experiment().plan().paper ? "figure-16" : NameOf(experiment().plan().metric);
         view_.PostIntent(SaveFigure{{.width = 180, .experiment = state_.experiment},
                                     name,
                                     {std::exchange(state_.saving, {})}});
@@ -278,7 +278,7 @@ class ExperimentPage {
             plan_ = verify::ParseValidPlan("figure-16");
         for (std::size_t i = 0; i < std::size(kFirstExperiments); ++i) {
             const auto metric = static_cast<Metric>(i);
-            if (NextButton(RowOf(metric).name, {.on = !shown.paper && shown.measure == metric}))
+            if (NextButton(RowOf(metric).name, {.on = !shown.paper && shown.metric == metric}))
                 plan_ = verify::ParseValidPlan(kFirstExperiments[i]);
         }
         NextRow(theme_.space.small);
@@ -298,7 +298,7 @@ class ExperimentPage {
         state_.selected_series = static_cast<std::size_t>(series - experiment().series().data());
         canvas.Arc(at, theme_.space.small, {}, {theme_.ink, theme_.line});
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-        const std::string lines[] = {SummaryOfRun(experiment().plan().measure, *run).In(language),
+        const std::string lines[] = {SummaryOfRun(experiment().plan().metric, *run).In(language),
                                      view_.Say(_("Click to replay this run"))};
         DrawTooltip({theme_, view_.fonts}, lines);
         if (!clicked) return;
@@ -309,15 +309,14 @@ class ExperimentPage {
 
     void DrawButtons() {
         NextRow(theme_.space.small);
-        std::vector<verify::ExperimentConfig>& settings = plan_.settings;
-        if (NextButton(_("Pin these settings"),
-                       {.enabled = settings.size() < verify::kSettingsMax}))
-            settings.push_back(settings.front());
-        if (NextButton(_("Unpin"), {.enabled = settings.size() > 1})) settings.pop_back();
-        const bool advice = plan_.measure == Metric::kAdvice;
+        std::vector<verify::ExperimentConfig>& configs = plan_.configs;
+        if (NextButton(_("Pin these settings"), {.enabled = configs.size() < verify::kConfigsMax}))
+            configs.push_back(configs.front());
+        if (NextButton(_("Unpin"), {.enabled = configs.size() > 1})) configs.pop_back();
+        const bool advice = plan_.metric == Metric::kAdvice;
         if (!advice && NextButton(_("Medians"), {.on = plan_.medians}))
             plan_.medians = !plan_.medians;
-        if ((advice || RowOf(plan_.measure).is_time) &&
+        if ((advice || RowOf(plan_.metric).is_time) &&
             NextButton(_("Log scale"), {.on = !plan_.linear}))
             plan_.linear = !plan_.linear;
         if (NextButton(_("More runs"), {.enabled = plan_.runs < sim::kCountMax}))
@@ -357,7 +356,7 @@ class ExperimentPage {
         std::string title = series.varied.empty()
                                 ? GroupLabel(experiment(), series.group).In(view_.ui.language)
                                 : series.varied + " " + verify::ShortValue(series.value);
-        if (title.empty()) title = view_.Say(RowOf(experiment().plan().measure).name);
+        if (title.empty()) title = view_.Say(RowOf(experiment().plan().metric).name);
         DrawEllipsized(canvas, {left_, NextRow(row_).center().y}, title,
                        {theme_.ink, theme_.type.body, FontKind::kSemiBold}, width_);
         // Use a fixed height, or the sliders below would move under the pointer.
@@ -372,7 +371,7 @@ class ExperimentPage {
     }
 
     void DrawSlider(const ParameterSlider& slider) {
-        const verify::ExperimentConfig& shown = experiment().plan().settings.front();
+        const verify::ExperimentConfig& shown = experiment().plan().configs.front();
         const std::vector<std::string> steps = SliderSteps(slider);
         const std::string value = SliderValue(slider, shown, state_.setup);
         const bool varied = shown.varied() != nullptr && shown.varied()->name == slider.knob;
@@ -412,7 +411,7 @@ class ExperimentPage {
             if (step != "default" && !too_many)
                 knob.values.push_back(KnobValueAt(slider, step, state_.setup));
         }
-        plan_.settings.front().Set(knob);
+        plan_.configs.front().Set(knob);
     }
 
     const View& view_;
