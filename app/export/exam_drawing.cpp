@@ -16,8 +16,8 @@ namespace exam_layout {
 namespace {
 
 using raft::course::Exam;
-using raft::course::ExamQuestion;
 using raft::course::LetterAt;
+using raft::course::Question;
 using raft::course::ServerTable;
 using render::Align;
 using render::Canvas;
@@ -80,14 +80,15 @@ std::shared_ptr<DisplayList> TableDrawing(Canvas& metrics, const ServerTable& ta
     }
     float x = 52;
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
-        float width = width_of(table.columns[column]);
+        float width = width_of(table.columns[column].In(language));
         for (const ServerTable::Row& row : table.rows) {
-            width = std::max(width, metrics.MeasureText(row.values[column], kBody).x);
+            width = std::max(width, metrics.MeasureText(row.values[column].In(language), kBody).x);
         }
-        drawing->Text({x + width / 2, kHeading / 2}, table.columns[column],
+        drawing->Text({x + width / 2, kHeading / 2}, table.columns[column].In(language),
                       Aligned(kSmall, Align::kCenter));
         for (std::size_t row = 0; row < table.rows.size(); ++row) {
-            drawing->Text({x + width / 2, top_of(row) + cell.y / 2}, table.rows[row].values[column],
+            drawing->Text({x + width / 2, top_of(row) + cell.y / 2},
+                          table.rows[row].values[column].In(language),
                           Aligned(kBody, Align::kCenter));
         }
         x += width + 26;
@@ -121,8 +122,8 @@ std::shared_ptr<DisplayList> TableDrawing(Canvas& metrics, const ServerTable& ta
 // A piece of a page that is never split. Its content is added from top to bottom.
 class Block {
   public:
-    Block(Canvas& metrics, const render::UiFonts& fonts, float width)
-        : drawing_(metrics), fonts_(fonts), width_(width) {}
+    Block(Canvas& metrics, const render::UiFonts& fonts, float width, raft::Language language)
+        : drawing_(metrics), fonts_(fonts), width_(width), language_(language) {}
 
     void Skip(float height) { height_ += height; }
     // Draws one line beside whatever is added next.
@@ -157,6 +158,7 @@ class Block {
     }
 
     [[nodiscard]] DisplayList& canvas() { return drawing_; }
+    [[nodiscard]] raft::Language language() const { return language_; }
     [[nodiscard]] float width() const { return width_; }
     [[nodiscard]] float height() const { return height_; }
 
@@ -164,6 +166,7 @@ class Block {
     DisplayList drawing_;
     const render::UiFonts& fonts_;
     const float width_;
+    const raft::Language language_;
     float height_ = 0;
 };
 
@@ -182,7 +185,7 @@ class PageFlow {
     // Calls `fill` with an empty block, and places it `space` below the previous one.
     template <class Fill>
     void Add(float space, const Fill& fill) {
-        Block block(metrics_, fonts_, size_.x - 2 * kPageMargin);
+        Block block(metrics_, fonts_, size_.x - 2 * kPageMargin, language_);
         fill(block);
         y_ += space;
         if (section_pages() == 0 || y_ + block.height() > size_.y - kPageMargin) NewPage();
@@ -253,12 +256,12 @@ void AddExamHeading(Block& block, const Exam& exam, std::size_t variant) {
                     kBody);
 }
 
-void AddChoices(Block& block, const ExamQuestion& question) {
+void AddChoices(Block& block, const Question& question) {
     constexpr float kTextLeft = 58;
     DisplayList& canvas = block.canvas();
     float widest = 0;
     for (const auto& choice : question.choices) {
-        widest = std::max(widest, canvas.MeasureText(choice.text, kBody).x);
+        widest = std::max(widest, canvas.MeasureText(choice.text.In(block.language()), kBody).x);
     }
     const Vec2 cell{kTextLeft + widest + 36, 34};
     block.Grid(question.choices.size(), cell, kIndent, [&](std::size_t i, Vec2 corner) {
@@ -269,14 +272,15 @@ void AddChoices(Block& block, const ExamQuestion& question) {
             canvas.Arc(center, 10, {}, kRule);
         }
         canvas.Text(corner + Vec2{27, cell.y / 2}, LetterAt(i) + ")", kStrong);
-        canvas.Text(corner + Vec2{kTextLeft, cell.y / 2}, question.choices[i].text, kBody);
+        canvas.Text(corner + Vec2{kTextLeft, cell.y / 2},
+                    question.choices[i].text.In(block.language()), kBody);
     });
 }
 
-void AddQuestion(Block& block, std::size_t number, const ExamQuestion& question,
+void AddQuestion(Block& block, std::size_t number, const Question& question,
                  const DisplayList& figure) {
     block.Label(kIndent - 10, std::to_string(number) + ".", Aligned(kStrong, Align::kRight));
-    block.Paragraph(question.text, kBody, kIndent);
+    block.Paragraph(question.text.In(block.language()), kBody, kIndent);
     const Vec2 size = figure.Bounds().max;
     const float scale = std::min(1.0F, (block.width() - kIndent) / size.x);
     figure.DrawOn(block.canvas(), {kIndent, block.height() + 4}, scale);
@@ -284,7 +288,7 @@ void AddQuestion(Block& block, std::size_t number, const ExamQuestion& question,
     AddChoices(block, question);
 }
 
-void AddAnswerGrid(Block& block, const std::vector<ExamQuestion>& questions) {
+void AddAnswerGrid(Block& block, const std::vector<Question>& questions) {
     constexpr Vec2 kCell{156, 34};
     block.Grid(questions.size(), kCell, 0, [&](std::size_t i, Vec2 corner) {
         DisplayList& canvas = block.canvas();
@@ -295,17 +299,17 @@ void AddAnswerGrid(Block& block, const std::vector<ExamQuestion>& questions) {
     });
 }
 
-void AddExplanation(Block& block, std::size_t number, const ExamQuestion& question) {
+void AddExplanation(Block& block, std::size_t number, const Question& question) {
     std::string answer;
     for (std::size_t i = 0; i < question.choices.size(); ++i) {
         if (question.choices[i].correct) {
-            answer += LetterAt(i) + ") " + question.choices[i].text + "    ";
+            answer += LetterAt(i) + ") " + question.choices[i].text.In(block.language()) + "    ";
         }
     }
     block.Label(kIndent - 10, std::to_string(number) + ".", Aligned(kStrong, Align::kRight));
     block.Paragraph(answer, kStrong, kIndent);
-    block.Paragraph(question.explanation, kBody, kIndent);
-    block.Paragraph("raftarium " + question.exercise, {kSoftInk, 21, FontKind::kMono}, kIndent);
+    block.Paragraph(question.explanation.In(block.language()), kBody, kIndent);
+    block.Paragraph("raftarium " + question.scenario, {kSoftInk, 21, FontKind::kMono}, kIndent);
 }
 
 }  // namespace
@@ -329,7 +333,7 @@ std::string_view ExamPainter::MissingGlyph(std::string_view text) {
 
 Figure ExamPainter::DrawTable(const raft::course::ServerTable& table) {
     Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics_),
-                  .description = table.description};
+                  .description = table.description.In(language_)};
     imgui_.Frame([&] {
         const auto drawing = exam_layout::TableDrawing(metrics_, table, language_);
         const render::Vec2 size = drawing->Bounds().max;
@@ -349,7 +353,7 @@ std::vector<Figure> ExamPainter::DrawQuestions(const raft::course::Exam& exam, P
         for (std::size_t variant = 0; variant < exam.variants.size(); ++variant) {
             flow.Add(0, [&](Block& block) { AddExamHeading(block, exam, variant); });
             std::size_t number = 0;
-            for (const ExamQuestion& question : exam.variants[variant]) {
+            for (const Question& question : exam.variants[variant]) {
                 const auto figure = TableDrawing(metrics_, question.figure, language_);
                 flow.Add(26,
                          [&](Block& block) { AddQuestion(block, ++number, question, *figure); });
@@ -388,7 +392,7 @@ std::vector<Figure> ExamPainter::DrawKey(const raft::course::Exam& exam, PaperSi
                                 kSmall);
             });
             std::size_t number = 0;
-            for (const ExamQuestion& question : exam.variants[variant]) {
+            for (const Question& question : exam.variants[variant]) {
                 flow.Add(16, [&](Block& block) { AddExplanation(block, ++number, question); });
             }
             flow.EndSection(VariantName(exam, variant));
@@ -397,7 +401,7 @@ std::vector<Figure> ExamPainter::DrawKey(const raft::course::Exam& exam, PaperSi
     return flow.TakePages();
 }
 
-std::string AnswerLetters(const raft::course::ExamQuestion& question) {
+std::string AnswerLetters(const raft::course::Question& question) {
     std::string letters;
     for (std::size_t i = 0; i < question.choices.size(); ++i) {
         if (!question.choices[i].correct) continue;

@@ -47,7 +47,7 @@ class ExamPainter {
 };
 
 // Returns the letters of the correct choices: "B", or "A C".
-[[nodiscard]] std::string AnswerLetters(const raft::course::ExamQuestion& question);
+[[nodiscard]] std::string AnswerLetters(const raft::course::Question& question);
 // Returns "TITLE · Variant B", or only the title if the exam has one variant.
 [[nodiscard]] std::string VariantTitle(const raft::course::Exam& exam, std::size_t variant);
 

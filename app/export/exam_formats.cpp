@@ -24,17 +24,23 @@ namespace app::exports {
 namespace exam_encoding {
 namespace {
 
+using raft::Language;
 using raft::course::Exam;
-using raft::course::ExamChoice;
-using raft::course::ExamQuestion;
 using raft::course::LetterAt;
+using raft::course::Question;
 using raft::course::ServerTable;
 using raft::course::practice::FormatLine;
 using render::EscapeXml;
 
 // ---- JSON ----
 
-Json TableJson(const ServerTable& table, ExamPainter& painter) {
+Json TextsJson(const std::vector<raft::LocalizedText>& texts, Language language) {
+    Json array = Json::array();
+    for (const raft::LocalizedText& text : texts) array.push_back(text.In(language));
+    return array;
+}
+
+Json TableJson(const ServerTable& table, Language language, ExamPainter& painter) {
     Json rows = Json::array();
     for (const ServerTable::Row& row : table.rows) {
         Json log = Json::array();
@@ -42,25 +48,32 @@ Json TableJson(const ServerTable& table, ExamPainter& painter) {
             log.push_back({{"term", cell.term}});
             if (!cell.command.empty()) log.back()["command"] = cell.command;
         }
-        rows.push_back({{"server", row.server}, {"values", row.values}, {"log", std::move(log)}});
+        rows.push_back({{"server", row.server},
+                        {"values", TextsJson(row.values, language)},
+                        {"log", std::move(log)}});
     }
-    return {{"columns", table.columns},
+    return {{"columns", TextsJson(table.columns, language)},
             {"rows", std::move(rows)},
-            {"description", table.description},
+            {"description", table.description.In(language)},
             {"svg", SvgOf(painter.DrawTable(table))}};
 }
 
-Json QuestionJson(const ExamQuestion& question, ExamPainter& painter) {
+Json QuestionJson(const Question& question, Language language, ExamPainter& painter) {
     Json choices = Json::array();
     Json answer = Json::array();
     for (std::size_t i = 0; i < question.choices.size(); ++i) {
-        choices.push_back({{"label", LetterAt(i)}, {"text", question.choices[i].text}});
+        choices.push_back(
+            {{"label", LetterAt(i)}, {"text", question.choices[i].text.In(language)}});
         if (question.choices[i].correct) answer.push_back(LetterAt(i));
     }
-    return {{"topic", RowOf(question.topic).id}, {"exercise", question.exercise},
-            {"question", question.text},         {"figure", TableJson(question.figure, painter)},
-            {"multiple", question.multiple},     {"choices", std::move(choices)},
-            {"answer", std::move(answer)},       {"explanation", question.explanation}};
+    return {{"topic", question.topic},
+            {"exercise", question.scenario},
+            {"question", question.text.In(language)},
+            {"figure", TableJson(question.figure, language, painter)},
+            {"multiple", question.multiple},
+            {"choices", std::move(choices)},
+            {"answer", std::move(answer)},
+            {"explanation", question.explanation.In(language)}};
 }
 
 // ---- Shared by Moodle and QTI ----
@@ -71,9 +84,11 @@ constexpr std::string_view kXmlDeclaration = "<?xml version=\"1.0\" encoding=\"U
 // under the same identifier, so it differs between exams. Students can see it, so it hashes only
 // what they see anyway.
 std::string IdOfExam(const Exam& exam) {
+    const Language language = exam.plan.language;
     std::uint64_t hash = raft::Fnv1a(exam.plan.title);
-    for (const ExamQuestion& question : exam.variants.front()) {
-        hash = raft::Fnv1a(question.text + question.figure.description, hash);
+    for (const Question& question : exam.variants.front()) {
+        hash = raft::Fnv1a(question.text.In(language) + question.figure.description.In(language),
+                           hash);
     }
     return "raft" + std::to_string(hash % 10'000'000'000);
 }
@@ -95,7 +110,8 @@ struct WebQuestion {
 // `image_folder` precedes the figure's file name in its URL.
 WebQuestion MakeWebQuestion(const Exam& exam, std::size_t variant, std::size_t index,
                             const std::string& image_folder, ExamPainter& painter) {
-    const ExamQuestion& question = exam.variants[variant][index];
+    const Question& question = exam.variants[variant][index];
+    const Language language = exam.plan.language;
     const std::string number =
         PaddedNumber(exam, index) + (exam.variants.size() > 1 ? LetterAt(variant) : "");
     const std::string id = IdOfExam(exam) + "_" + number;
@@ -103,13 +119,13 @@ WebQuestion MakeWebQuestion(const Exam& exam, std::size_t variant, std::size_t i
     // Figures are encoded at 300 dpi. Half of that keeps an exam within common upload limits.
     const long css_pixels = std::lround(figure.width / 25.4 * 96 * 1.1);
     figure.width /= 2;
-    return {id, EscapeXml(number + " " + RowOf(question.topic).title.In(exam.plan.language)),
+    return {id, EscapeXml(number + " " + question.title.In(language)),
             FormatLine("<p>{text}</p>\n"
                        "<p><img src=\"{src}.png\" alt=\"{alt}\" width=\"{width}\"/></p>\n"
                        "<p><small>{instructions}</small></p>\n",
-                       {{"text", EscapeXml(question.text)},
+                       {{"text", EscapeXml(question.text.In(language))},
                         {"src", image_folder + id},
-                        {"alt", EscapeXml(question.figure.description)},
+                        {"alt", EscapeXml(question.figure.description.In(language))},
                         {"width", css_pixels},
                         {"instructions", EscapeXml(exam.instructions)}}),
             EncodeFigure(figure, FigureFormat::kPng)};
@@ -132,20 +148,21 @@ std::string MoodleCategory(const std::vector<std::string>& path) {
 
 // Returns the choice's share of the mark in percent. Selecting every choice of a question with
 // several answers scores 0. Moodle accepts only certain shares, among them 1/n for n up to 10.
-std::string MoodleFraction(const ExamQuestion& question, const ExamChoice& choice) {
+std::string MoodleFraction(const Question& question, const Question::Choice& choice) {
     if (!question.multiple) return choice.correct ? "100" : "0";
-    const auto alike = std::ranges::count(question.choices, choice.correct, &ExamChoice::correct);
+    const auto alike =
+        std::ranges::count(question.choices, choice.correct, &Question::Choice::correct);
     const std::string digits = std::to_string((10'000'000 + alike / 2) / alike);
     return (choice.correct ? "" : "-") + digits.substr(0, digits.size() - 5) + "." +
            digits.substr(digits.size() - 5);
 }
 
-std::string MoodleQuestion(const ExamQuestion& question, const WebQuestion& web) {
-    const auto html_text = [](const std::string& text) {
-        return EscapeXml("<p>" + EscapeXml(text) + "</p>");
+std::string MoodleQuestion(const Question& question, const WebQuestion& web, Language language) {
+    const auto html_text = [&](const raft::LocalizedText& text) {
+        return EscapeXml("<p>" + EscapeXml(text.In(language)) + "</p>");
     };
     std::string answers;
-    for (const ExamChoice& choice : question.choices) {
+    for (const Question::Choice& choice : question.choices) {
         answers += FormatLine(
             "  <answer fraction=\"{fraction}\" format=\"html\"><text>{text}</text></answer>\n",
             {{"fraction", MoodleFraction(question, choice)}, {"text", html_text(choice.text)}});
@@ -238,12 +255,12 @@ constexpr std::string_view kQtiManifest =
 </manifest>
 )";
 
-std::string QtiItem(const ExamQuestion& question, const WebQuestion& web, raft::Language language) {
+std::string QtiItem(const Question& question, const WebQuestion& web, Language language) {
     std::string choices;
     std::string correct;
     for (std::size_t i = 0; i < question.choices.size(); ++i) {
         choices += "  <simpleChoice identifier=\"" + LetterAt(i) + "\">" +
-                   EscapeXml(question.choices[i].text) + "</simpleChoice>\n";
+                   EscapeXml(question.choices[i].text.In(language)) + "</simpleChoice>\n";
         if (question.choices[i].correct) correct += "<value>" + LetterAt(i) + "</value>";
     }
     return std::string(kXmlDeclaration) +
@@ -257,7 +274,7 @@ std::string QtiItem(const ExamQuestion& question, const WebQuestion& web, raft::
                        {"xhtml", web.xhtml},
                        {"most", question.multiple ? question.choices.size() : 1},
                        {"choices", choices},
-                       {"explanation", EscapeXml(question.explanation)}});
+                       {"explanation", EscapeXml(question.explanation.In(language))}});
 }
 
 // Returns the manifest's entry for the file ID.xml. `kind` is "item" or "test".
@@ -278,9 +295,9 @@ std::optional<std::string> EncodeExamJson(const raft::course::Exam& exam,
     std::size_t done = 0;
     for (const auto& variant : exam.variants) {
         Json questions = Json::array();
-        for (const raft::course::ExamQuestion& question : variant) {
+        for (const raft::course::Question& question : variant) {
             if (!progress(done++)) return std::nullopt;
-            questions.push_back(exam_encoding::QuestionJson(question, painter));
+            questions.push_back(exam_encoding::QuestionJson(question, exam.plan.language, painter));
         }
         const std::string name = raft::course::LetterAt(variants.size());
         variants.push_back({{"name", name}, {"questions", std::move(questions)}});
@@ -307,9 +324,9 @@ std::optional<std::string> EncodeMoodleXml(const raft::course::Exam& exam,
         }
         for (std::size_t variant = 0; variant < exam.variants.size(); ++variant) {
             if (!progress(done++)) return std::nullopt;
-            xml +=
-                MoodleQuestion(exam.variants[variant][index],
-                               MakeWebQuestion(exam, variant, index, "@@PLUGINFILE@@/", painter));
+            xml += MoodleQuestion(exam.variants[variant][index],
+                                  MakeWebQuestion(exam, variant, index, "@@PLUGINFILE@@/", painter),
+                                  exam.plan.language);
         }
     }
     return xml + "</quiz>\n";

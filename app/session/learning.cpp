@@ -56,7 +56,6 @@ static void NoteAnswers(const Session& session, views::UiState& ui) {
 // Chooses an exercise and a level for the student. The seed comes from the clock, so repeats are
 // rare.
 static std::string FittingExercise(const std::string& wished, const views::UiState& ui) {
-    using raft::course::Exercise;
     const std::string kind = KindIn(wished);
     if (wished.size() > kPracticePrefix.size() + kind.size())
         return wished;  // It already names a seed.
@@ -66,10 +65,8 @@ static std::string FittingExercise(const std::string& wished, const views::UiSta
     if (const auto due = ui.knowledge.Due(ui.today); kind.empty() && !due.empty()) {
         return std::string(raft::course::kRulePuzzlePrefix).append(due.front()->id) + ":" + seed;
     }
-    auto exercise = raft::course::NextExercise(ui.answers);
-    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
-        if (RowOf(static_cast<Exercise>(i)).id == kind) exercise = Exercise(i);
-    }
+    const auto exercise =
+        raft::course::FindExercise(kind).value_or(raft::course::NextExercise(ui.answers));
     return std::string(kPracticePrefix) + RowOf(exercise).id + ":" + seed + ":" +
            std::to_string(raft::course::LevelOf(ui.answers, exercise));
 }

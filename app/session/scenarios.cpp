@@ -3,7 +3,6 @@
 #include "app/session/scenarios.h"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <ctime>
 #include <filesystem>
@@ -20,7 +19,6 @@
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/course/referee.h"
-#include "raft/course/review_state.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
@@ -414,37 +412,6 @@ OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
                          .how_much = HowMuch(lines, wrong == nullptr || IsCutOff(text, *wrong))};
 }
 
-namespace {
-
-// Generates the script for an id like "practice:who-can-win:7:2" (seed 7, level 2; both optional).
-std::optional<std::string> ExerciseNamed(std::string_view source) {
-    if (!source.starts_with(kPracticePrefix)) return std::nullopt;
-    const raft::course::RuleCard* const card = raft::course::CardOfPuzzle(source);
-    source.remove_prefix(kPracticePrefix.size());
-    const std::size_t end = std::min(source.find(':'), source.size());
-    std::uint64_t seed = 1;
-    std::size_t level = 2;
-    std::string_view rest = source.substr(end);
-    const auto take = [&](auto& number) {
-        if (rest.empty()) return true;
-        const char* const last = rest.data() + rest.size();
-        const auto read = std::from_chars(rest.data() + 1, last, number);
-        rest.remove_prefix(static_cast<std::size_t>(read.ptr - rest.data()));
-        return read.ec == std::errc() && (rest.empty() || rest.front() == ':');
-    };
-    if (!take(seed) || !take(level) || !rest.empty()) return std::nullopt;
-    if (level < 1 || level > raft::course::kLevels) return std::nullopt;
-    if (card != nullptr) return "# lesson: practice\n" + raft::course::MakePuzzle(*card, seed);
-    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
-        const auto exercise = static_cast<raft::course::Exercise>(i);
-        if (source.substr(0, end) != RowOf(exercise).id) continue;
-        return "# lesson: practice\n" + raft::course::MakeExercise(exercise, seed, level);
-    }
-    return std::nullopt;
-}
-
-}  // namespace
-
 // ", did you mean "figure-8"?", or nothing.
 static raft::LocalizedText NearestTo(const std::string& source) {
     std::vector<const char*> ids;
@@ -479,7 +446,8 @@ std::span<const raft::course::SystemsGuideSection> FieldGuide() {
 Result<LoadedScript> LoadBuiltin(const std::string& id) {
     if (const auto scenario = FindScenario(id))
         return LoadScriptText(raft::course::CurrentScenarioId(id), *scenario);
-    if (const auto exercise = ExerciseNamed(id)) return LoadScriptText(id, *exercise);
+    if (const auto question = raft::course::FindQuestion(id))
+        return LoadScriptText(id, question->script);
     if (id.starts_with(raft::course::kProfileScenarioPrefix)) {
         if (const auto scenario = raft::course::SystemsGuideScript(FieldGuide(), id))
             return LoadScriptText(scenario->id, scenario->script);

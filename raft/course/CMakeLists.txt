@@ -18,8 +18,9 @@ raftarium_library(raft_course
     practice/election_exercises.cpp
     practice/log_exercises.cpp
     practice/puzzles.cpp
+    practice/question_writer.cpp
     practice/script_draft.cpp)
 target_link_libraries(raft_course PUBLIC raft_verify)
 if(NOT EMSCRIPTEN)
-    target_sources(raft_course PRIVATE exam.cpp exam_questions.cpp)
+    target_sources(raft_course PRIVATE exam.cpp)
 endif()

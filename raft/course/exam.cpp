@@ -18,21 +18,23 @@ class QuestionPicker {
     explicit QuestionPicker(const Exam& exam) : exam_(exam), rng_(exam.plan.seed) {}
 
     // Returns the next question of the exam's last variant, or nullopt if none is found.
-    std::optional<ExamQuestion> Next(Exercise topic) {
+    std::optional<Question> Next(Exercise topic) {
         constexpr std::size_t kExerciseSeeds = 1'000'000;  // Short enough to type.
         constexpr int kAttempts = 1000;
         constexpr int kRepeatsBeforeSharing = 5;
         constexpr int kMissesBeforeAnyCase = 500;
         const std::size_t variant = exam_.variants.size() - 1;
+        // With three servers, the answer about timers would always be one of two.
+        const std::size_t level =
+            std::max<std::size_t>(exam_.plan.level, topic == Exercise::kWhoseTimer ? 2 : 1);
         int repeats = 0;
         int misses = 0;
         for (int attempt = 0; attempt < kAttempts; ++attempt) {
-            auto question = MakeExamQuestion(topic, rng_.Below(kExerciseSeeds), exam_.plan.level,
-                                             exam_.plan.language);
-            if (!question) continue;
-            if (!HasWantedCase(*question) && ++misses <= kMissesBeforeAnyCase) continue;
-            const auto [last, fresh] =
-                used_.emplace(question->text + question->figure.description, variant);
+            Question question = MakeQuestion(topic, rng_.Below(kExerciseSeeds), level);
+            if (question.choices.empty()) continue;
+            if (!HasWantedCase(question) && ++misses <= kMissesBeforeAnyCase) continue;
+            const auto [last, fresh] = used_.emplace(
+                question.text.english() + question.figure.description.english(), variant);
             if (!fresh && (last->second == variant || ++repeats <= kRepeatsBeforeSharing)) continue;
             last->second = variant;
             return question;
@@ -41,13 +43,13 @@ class QuestionPicker {
     }
 
   private:
-    [[nodiscard]] bool HasWantedCase(const ExamQuestion& question) const {
-        const std::vector<ExamQuestion>& first = exam_.variants.front();
+    [[nodiscard]] bool HasWantedCase(const Question& question) const {
+        const std::vector<Question>& first = exam_.variants.front();
         if (exam_.variants.size() > 1) {
             return question.rule_case == first[exam_.variants.back().size()].rule_case;
         }
         std::vector<std::size_t> uses(question.rule_cases);
-        for (const ExamQuestion& each : first) {
+        for (const Question& each : first) {
             if (each.topic == question.topic) uses[each.rule_case] += 1;
         }
         return uses[question.rule_case] == std::ranges::min(uses);
@@ -69,7 +71,7 @@ std::optional<Exam> MakeExam(const ExamPlan& plan, const ExamProgress& progress)
     Exam exam{.plan = plan, .instructions = kInstructions.In(plan.language)};
     QuestionPicker picker(exam);
     for (std::size_t variant = 0; variant < plan.variants; ++variant) {
-        std::vector<ExamQuestion>& questions = exam.variants.emplace_back();
+        std::vector<Question>& questions = exam.variants.emplace_back();
         for (std::size_t i = 0; i < plan.questions; ++i) {
             if (!progress(variant * plan.questions + i)) return std::nullopt;
             auto question = picker.Next(plan.topics[i % plan.topics.size()]);

@@ -32,11 +32,7 @@ std::string_view AboutWhat(std::string_view answer) {
 
 // Returns nullopt for an answer given in a lesson.
 std::optional<Exercise> ExerciseOf(std::string_view answer) {
-    for (std::size_t i = 0; i < kExercises; ++i) {
-        const auto exercise = static_cast<Exercise>(i);
-        if (AboutWhat(answer) == RowOf(exercise).id) return exercise;
-    }
-    return std::nullopt;
+    return FindExercise(AboutWhat(answer));
 }
 
 // The latest result for a misconception or a kind of exercise.

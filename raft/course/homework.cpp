@@ -45,19 +45,6 @@ void TakeNumber(std::string_view text, Homework& work) {
     work.in_sandbox = !text.empty();
 }
 
-// Answers are matched by their prompt. A submission contains its lesson's own prompts, but those of
-// `be` come from quiz.cpp, so each rewording there needs a row here.
-std::string_view CurrentQuizPrompt(std::string_view saved) {
-    constexpr std::pair<std::string_view, std::string_view> kReworded[] = {
-        {"What do you answer, and why?", "How do you reply, and why?"},
-        {"What does your election timer do?", "What happens to your election timer?"},
-    };
-    for (const auto& [former, current] : kReworded) {
-        if (saved == former) return current;
-    }
-    return saved;
-}
-
 void TakeAnswered(std::string_view text, Homework& work) {
     AnswerRecord one;
     const std::string_view line = TakeUpTo(text, ' ');
@@ -68,7 +55,7 @@ void TakeAnswered(std::string_view text, Homework& work) {
     }
     one.right = TakeUpTo(text, ' ') == "right";
     one.choice = sim::ParseExactNumber<std::size_t>(TakeUpTo(text, ' '));
-    one.prompt = LocalizedText(std::string(one.message > 0 ? CurrentQuizPrompt(text) : text));
+    one.prompt = LocalizedText(std::string(text));
     work.answered.push_back(std::move(one));
 }
 

@@ -326,24 +326,24 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run) {
         if (!history.Do(sim::GoBack{}).ok()) continue;
         // Stop just before the message is delivered.
         if (history.now() + 1 < at) history.RunUntil(at - 1);
-        for (const Quiz& quiz : QuizAbout(history.cluster(), message)) {
-            const bool again =
-                std::find(ahead.known.begin(), ahead.known.end(), quiz.reason) != ahead.known.end();
-            if (quiz.general && again) continue;
-            ahead.known.push_back(quiz.reason);
+        for (const Question& question : QuizAbout(history.cluster(), message)) {
+            const bool repeated =
+                std::ranges::find(ahead.known, question.explanation) != ahead.known.end();
+            if (question.generic && repeated) continue;
+            ahead.known.push_back(question.explanation);
             Page page{.cluster = cluster_,
                       .cursor = history.cursor(),
                       .kind = Page::Kind::kAsks,
                       .line = runner.next_line(history),
-                      .prompt = quiz.question,
+                      .prompt = question.text,
                       .you = ahead.server,
                       .message = message,
-                      .judged = quiz.reason};
-            for (std::size_t k = 0; k < quiz.choices.size(); ++k) {
-                page.choices.push_back({.text = quiz.choices[k].text,
-                                        .verdict = k == quiz.right ? sim::Choice::Verdict::kRight
-                                                                   : sim::Choice::Verdict::kWrong});
-                page.details.push_back(quiz.choices[k].detail);
+                      .judged = question.explanation};
+            for (const Question::Choice& choice : question.choices) {
+                page.choices.push_back({.text = choice.text,
+                                        .verdict = choice.correct ? sim::Choice::Verdict::kRight
+                                                                  : sim::Choice::Verdict::kWrong});
+                page.details.push_back(choice.detail);
             }
             page.tried.resize(page.choices.size());
             ahead.asks.push_back(std::move(page));

@@ -1,4 +1,4 @@
-// Generates practice exercises: short lessons determined by a kind, a seed and a level.
+// Generates the questions of exercises and exams. A kind, a seed and a level determine each.
 //
 // Each situation comes from a simulated run with faults, and the correct answer is what the
 // protocol then does. Each wrong answer leads to a scene that refutes it on the same logs.
@@ -6,9 +6,11 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <string>
+#include <optional>
+#include <string_view>
 
 #include "raft/base/i18n.h"
+#include "raft/course/question.h"
 
 namespace raft::course {
 
@@ -39,11 +41,16 @@ struct ExerciseSpec {
     const char* beliefs;  // Misconception codes, as in a lesson's "covers:": "M8 M12".
 };
 [[nodiscard]] ExerciseSpec RowOf(Exercise exercise);
+// Returns the kind with this id, or nullopt.
+[[nodiscard]] std::optional<Exercise> FindExercise(std::string_view id);
 
-// Returns the exercise as script text for `ParseScript`. Deterministic in its arguments on all
-// platforms.
+// Returns a question that has an interactive form. It has a multiple-choice form too, unless it is
+// a task or would be ambiguous or too easy on paper. Deterministic on all platforms.
 // REQUIRES: 1 <= level <= kLevels.
-[[nodiscard]] std::string MakeExercise(Exercise exercise, std::uint64_t seed,
-                                       std::size_t level = 2);
+[[nodiscard]] Question MakeQuestion(Exercise exercise, std::uint64_t seed, std::size_t level = 2);
+
+// Generates the exercise or puzzle whose `Question::scenario` is `id`. The seed and the level are
+// optional, and default to 1 and 2. Returns nullopt for any other id.
+[[nodiscard]] std::optional<Question> FindQuestion(std::string_view id);
 
 }  // namespace raft::course

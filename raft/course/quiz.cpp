@@ -24,10 +24,10 @@ struct Handled {
     Node after;
     Ready ready{};  // The output of handling it, including the events.
 
-    template <typename Noted>
-    [[nodiscard]] const Noted* Find() const {
+    template <typename EventType>
+    [[nodiscard]] const EventType* Find() const {
         for (const raft::NodeEvent& event : ready.events) {
-            if (const auto* const noted = std::get_if<Noted>(&event)) return noted;
+            if (const auto* const found = std::get_if<EventType>(&event)) return found;
         }
         return nullptr;
     }
@@ -38,8 +38,8 @@ struct Handled {
 // Runs the message through a copy of its receiver. Returns nullopt if it will not be handled.
 std::optional<Handled> HandledBy(const sim::Cluster& cluster, const sim::InFlightMessage& flight) {
     const Message& message = flight.message;
-    const bool dies = flight.will_be_lost && flight.due().has_value();
-    if (dies || !cluster.Has(message.to)) return std::nullopt;
+    const bool lost = flight.will_be_lost && flight.due().has_value();
+    if (lost || !cluster.Has(message.to)) return std::nullopt;
     if (cluster.network().IsCut(message.from, message.to)) return std::nullopt;
     const sim::Server& server = cluster.server(message.to);
     if (!server.up() || server.paused()) return std::nullopt;
@@ -48,10 +48,10 @@ std::optional<Handled> HandledBy(const sim::Cluster& cluster, const sim::InFligh
     // leader last heard long ago would still be a reason to reject a vote.
     Node node = server.node();
     const Micros arrives = std::max(cluster.now(), flight.due().value_or(0));
-    const auto left = server.UntilTimer(arrives);
-    if (left.has_value()) node.Tick(std::max<Micros>(0, *node.UntilTimer() - *left));
-    Ready earlier;
-    node.TakeReady(earlier);
+    const auto remaining = server.UntilTimer(arrives);
+    if (remaining.has_value()) node.Tick(std::max<Micros>(0, *node.UntilTimer() - *remaining));
+    Ready discarded;
+    node.TakeReady(discarded);
 
     Handled handled{message, node, std::move(node)};
     handled.after.Step(message);
@@ -59,28 +59,21 @@ std::optional<Handled> HandledBy(const sim::Cluster& cluster, const sim::InFligh
     return handled;
 }
 
-LocalizedText LeadsNow(NodeId leader, NodeId self) {
+LocalizedText SayWhoLeads(NodeId leader, NodeId self) {
     if (leader == self) return _("I am the leader");
     return FormatText(_("{leader} is the leader"), {{"leader", PrintServer(leader)}});
 }
 
-// The right choice comes first, until MixChoices.
-Quiz MakeQuiz(const MsgId& question, QuizChoice right, const std::vector<QuizChoice>& wrong,
-              LocalizedText reason, const char* source) {
-    Quiz quiz{question, {std::move(right)}, 0, std::move(reason), source};
-    for (const QuizChoice& choice : wrong) {
-        const bool known =
-            std::find(quiz.choices.begin(), quiz.choices.end(), choice) != quiz.choices.end();
-        if (!known && quiz.choices.size() <= kWrongChoicesMax) quiz.choices.push_back(choice);
+// The correct choice comes first, until `QuizAbout` shuffles the choices.
+Question MakeQuiz(const MsgId& text, Question::Choice correct,
+                  const std::vector<Question::Choice>& wrong, LocalizedText explanation) {
+    std::vector<Question::Choice> choices = {std::move(correct)};
+    for (const Question::Choice& choice : wrong) {
+        const bool known = std::ranges::find(choices, choice) != choices.end();
+        if (!known && choices.size() <= kWrongChoicesMax) choices.push_back(choice);
     }
-    return quiz;
-}
-
-void MixChoices(Quiz& quiz, std::uint64_t seed) {
-    const QuizChoice right = quiz.choices[quiz.right];
-    Rng(seed).Shuffle(quiz.choices);
-    const auto now = std::find(quiz.choices.begin(), quiz.choices.end(), right);
-    quiz.right = static_cast<std::size_t>(now - quiz.choices.begin());
+    choices.front().correct = true;
+    return {.text = text, .choices = std::move(choices), .explanation = std::move(explanation)};
 }
 
 }  // namespace
@@ -99,17 +92,17 @@ class VoteChoices {
           own_(judged.ballot.last_log),
           higher_(judged.candidacy.term > handled.before.current_term()) {}
 
-    [[nodiscard]] QuizChoice Right() const;
-    [[nodiscard]] std::vector<QuizChoice> Wrong() const {
+    [[nodiscard]] Question::Choice Right() const;
+    [[nodiscard]] std::vector<Question::Choice> Wrong() const {
         return judged_.verdict == VoteVerdict::kGranted ? WrongWhenGranted() : WrongWhenRefused();
     }
 
   private:
-    [[nodiscard]] QuizChoice Vote(const LocalizedText& why) const {
+    [[nodiscard]] Question::Choice Vote(const LocalizedText& why) const {
         return {FormatText(_("I vote for {candidate}"), {{"candidate", handled_.sender()}}), why};
     }
     // A rejection. If the candidate's term is higher, says whether the voter adopts it.
-    [[nodiscard]] QuizChoice Refuse(const LocalizedText& why, bool adopts = true) const {
+    [[nodiscard]] Question::Choice Refuse(const LocalizedText& why, bool adopts = true) const {
         if (!higher_) return {_("I reject"), why};
         if (adopts) {
             return {FormatText(_("I reject, but move to term {term}"),
@@ -124,8 +117,8 @@ class VoteChoices {
     [[nodiscard]] LocalizedText WhyRefused() const;
     // REQUIRES: the voter had voted in the term that it was in.
     [[nodiscard]] LocalizedText VotedBefore() const;
-    [[nodiscard]] std::vector<QuizChoice> WrongWhenGranted() const;
-    [[nodiscard]] std::vector<QuizChoice> WrongWhenRefused() const;
+    [[nodiscard]] std::vector<Question::Choice> WrongWhenGranted() const;
+    [[nodiscard]] std::vector<Question::Choice> WrongWhenRefused() const;
 
     const Handled& handled_;
     const VoteJudged& judged_;
@@ -181,13 +174,13 @@ LocalizedText VoteChoices::WhyRefused() const {
                       {{"own", own_.term}, {"theirs", theirs_.term}});
 }
 
-QuizChoice VoteChoices::Right() const {
+Question::Choice VoteChoices::Right() const {
     if (judged_.verdict == VoteVerdict::kGranted) return Vote(WhyGranted());
     return Refuse(WhyRefused(), handled_.after.current_term() == handled_.message.term);
 }
 
-std::vector<QuizChoice> VoteChoices::WrongWhenGranted() const {
-    std::vector<QuizChoice> wrong;
+std::vector<Question::Choice> VoteChoices::WrongWhenGranted() const {
+    std::vector<Question::Choice> wrong;
     const bool voted = handled_.before.voted_for().has_value();
     if (!higher_) {
         wrong.push_back(Vote(_("its term is higher than mine")));
@@ -205,15 +198,15 @@ std::vector<QuizChoice> VoteChoices::WrongWhenGranted() const {
     if (voted) wrong.push_back(Refuse(VotedBefore()));
     const auto leader = handled_.before.leader();
     LocalizedText why = _("its term differs from mine");
-    if (leader.has_value()) why = LeadsNow(*leader, handled_.before.id());
+    if (leader.has_value()) why = SayWhoLeads(*leader, handled_.before.id());
     wrong.push_back(Refuse(why, false));
     return wrong;
 }
 
-std::vector<QuizChoice> VoteChoices::WrongWhenRefused() const {
+std::vector<Question::Choice> VoteChoices::WrongWhenRefused() const {
     const bool behind = theirs_ < own_;
     const bool for_log = judged_.verdict == VoteVerdict::kLogBehind;
-    std::vector<QuizChoice> wrong;
+    std::vector<Question::Choice> wrong;
     if (theirs_.index > own_.index) {
         wrong.push_back(Vote(_("its log is longer")));
     } else if (!behind) {
@@ -246,7 +239,7 @@ std::vector<QuizChoice> VoteChoices::WrongWhenRefused() const {
 LocalizedText ReasonOfVote(const Handled& handled, const VoteJudged& judged) {
     const bool again = judged.ballot.voted_for.has_value();
     const bool adopted = handled.Find<TermChanged>() != nullptr;
-    const FormatArgs gaps = {{"server", handled.server()},
+    const FormatArgs args = {{"server", handled.server()},
                              {"candidate", handled.sender()},
                              {"term", judged.ballot.current_term}};
     switch (judged.verdict) {
@@ -254,91 +247,71 @@ LocalizedText ReasonOfVote(const Handled& handled, const VoteJudged& judged) {
             if (again) {
                 return FormatText(_("This is still a single vote: {server} grants it to "
                                     "{candidate} again, and to no other candidate in term {term}."),
-                                  gaps);
+                                  args);
             }
             return FormatText(_("{server} has not voted in term {term}, and {candidate}'s log is "
                                 "at least as up-to-date as its own."),
-                              gaps);
+                              args);
         case VoteVerdict::kStaleTerm:
             return FormatText(
-                _("{server} is in term {term}, and rejects requests from earlier terms."), gaps);
+                _("{server} is in term {term}, and rejects requests from earlier terms."), args);
         case VoteVerdict::kAlreadyVoted:
             return FormatText(_("A server votes for one candidate per term, and {server} has "
                                 "already voted in term {term}."),
-                              gaps);
+                              args);
         case VoteVerdict::kLogBehind:
             if (!adopted) break;
             return FormatText(
                 _("{server} adopts term {term}, but rejects the request because its own log is "
                   "more up-to-date. Last terms are compared first, then lengths."),
-                gaps);
+                args);
         case VoteVerdict::kLogShorter:
             return FormatText(_("{server} rejects the request: in this variant, the candidate's "
                                 "log must also be at least as long as the voter's."),
-                              gaps);
+                              args);
         case VoteVerdict::kLeaderNamed:
         case VoteVerdict::kLeaderHeard:
             return FormatText(_("While {server} has a current leader, it rejects vote requests and "
                                 "stays in term {term}."),
-                              gaps);
+                              args);
         case VoteVerdict::kLeads:
             return FormatText(_("While a majority replies to it, {server} remains leader and stays "
                                 "in term {term}."),
-                              gaps);
+                              args);
         case VoteVerdict::kRestarted:
             return FormatText(_("A leader's lease may depend on a reply that {server} sent before "
                                 "it restarted. It therefore grants no vote for one election "
                                 "timeout, and stays in term {term}."),
-                              gaps);
+                              args);
     }
     return FormatText(_("{server} rejects the request because its own log is more up-to-date. Last "
                         "terms are compared first, then lengths."),
-                      gaps);
-}
-
-const char* SourceOfVote(const Handled& handled, const VoteJudged& judged) {
-    switch (judged.verdict) {
-        case VoteVerdict::kGranted:
-            return "§5.2, §5.4.1";
-        case VoteVerdict::kStaleTerm:
-            return "§5.1";
-        case VoteVerdict::kAlreadyVoted:
-            return "§5.2";
-        case VoteVerdict::kLogShorter:
-        case VoteVerdict::kLogBehind:
-            return handled.Find<TermChanged>() != nullptr ? "§5.1, §5.4.1" : "§5.4.1";
-        case VoteVerdict::kLeaderHeard:
-        case VoteVerdict::kLeaderNamed:
-        case VoteVerdict::kLeads:
-            return "§6";
-        case VoteVerdict::kRestarted:
-            return "§8";
-    }
-    return "";
+                      args);
 }
 
 // Leaders and non-voters have no election timer.
-void AskAboutTimer(const Handled& handled, std::vector<Quiz>& asked) {
+void AskAboutTimer(const Handled& handled, std::vector<Question>& questions) {
     if (!handled.before.election_timer_runs()) return;
-    QuizChoice afresh{_("It is reset"), {}};
-    QuizChoice on{_("It keeps running"), {}};
+    Question::Choice correct{_("It is reset"), {}};
+    Question::Choice wrong{_("It keeps running"), {}};
     const bool restarted = handled.Find<TimerRestarted>() != nullptr;
-    if (!restarted) std::swap(afresh, on);
+    if (!restarted) std::swap(correct, wrong);
     const MsgId reason =
         restarted
             ? _("Granting a vote resets the election timer, which gives the candidate time to win.")
             : _("A follower resets its election timer when it grants a vote or hears from the "
                 "current leader, but not when it rejects a vote.");
-    asked.push_back(
-        MakeQuiz(_("What happens to your election timer?"), afresh, {on}, reason, "§5.2"));
-    asked.back().general = true;
+    questions.push_back(
+        MakeQuiz(_("What happens to your election timer?"), correct, {wrong}, reason));
+    questions.back().generic = true;
 }
 
-void AskAboutVote(const Handled& handled, const VoteJudged& judged, std::vector<Quiz>& asked) {
+void AskAboutVote(const Handled& handled, const VoteJudged& judged,
+                  std::vector<Question>& questions) {
     const VoteChoices choices(handled, judged);
-    asked.push_back(MakeQuiz(_("How do you reply, and why?"), choices.Right(), choices.Wrong(),
-                             ReasonOfVote(handled, judged), SourceOfVote(handled, judged)));
-    AskAboutTimer(handled, asked);
+    questions.push_back(MakeQuiz(_("How do you reply, and why?"), choices.Right(), choices.Wrong(),
+                                 ReasonOfVote(handled, judged)));
+    AskAboutTimer(handled, questions);
 }
 
 }  // namespace
@@ -347,17 +320,18 @@ void AskAboutVote(const Handled& handled, const VoteJudged& judged, std::vector<
 
 namespace {
 
-void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::vector<Quiz>& asked) {
+void AskAboutRefusal(const Handled& handled, const AppendJudged& judged,
+                     std::vector<Question>& questions) {
     const bool stale = judged.verdict == AppendVerdict::kStaleTerm;
     const Term term = handled.after.current_term();
     const MsgId accept = _("I accept");
     const MsgId refuse = _("I reject");
-    const LocalizedText over = FormatText(_("term {old} is stale, and I am in term {term}"),
-                                          {{"old", judged.term}, {"term", term}});
-    const LocalizedText ends =
+    const LocalizedText stale_term = FormatText(_("term {old} is stale, and I am in term {term}"),
+                                                {{"old", judged.term}, {"term", term}});
+    const LocalizedText too_short =
         FormatText(_("my log ends before entry {index}"), {{"index", judged.prev_log.index}});
 
-    std::vector<QuizChoice> wrong;
+    std::vector<Question::Choice> wrong;
     if (judged.entries == 0) wrong.push_back({accept, _("the request has no entries")});
     if (stale && handled.before.log().Matches(judged.prev_log)) {
         wrong.push_back({accept, _("our logs match")});
@@ -365,16 +339,16 @@ void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::ve
     if (judged.verdict == AppendVerdict::kConflict) {
         wrong.push_back({accept, _("my log is long enough")});
     }
-    wrong.push_back({accept, LeadsNow(handled.message.from, handled.before.id())});
+    wrong.push_back({accept, SayWhoLeads(handled.message.from, handled.before.id())});
     if (wrong.size() == kWrongChoicesMax) wrong.pop_back();
     // A rejection for a reason that does not apply.
     if (judged.verdict == AppendVerdict::kTooShort) {
         wrong.push_back({refuse, _("its term is stale")});
     } else if (judged.prev_log.index <= judged.own_last) {
-        wrong.push_back({refuse, ends});
+        wrong.push_back({refuse, too_short});
     }
 
-    LocalizedText why = stale ? over : ends;
+    LocalizedText why = stale ? stale_term : too_short;
     if (judged.verdict == AppendVerdict::kConflict) {
         why = FormatText(_("my entry {index} has term {own}, not {theirs}"),
                          {{"index", judged.prev_log.index},
@@ -390,8 +364,7 @@ void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::ve
                          {{"index", judged.prev_log.index},
                           {"term", judged.prev_log.term},
                           {"server", handled.server()}});
-    asked.push_back(MakeQuiz(_("How do you reply, and why?"), {refuse, why}, wrong, reason,
-                             stale ? "§5.1" : "§5.3"));
+    questions.push_back(MakeQuiz(_("How do you reply, and why?"), {refuse, why}, wrong, reason));
 }
 
 std::vector<Entry> EntriesFrom(const Log& log, Index first) {
@@ -401,13 +374,14 @@ std::vector<Entry> EntriesFrom(const Log& log, Index first) {
 }
 
 // "[1:x=1 2:y=2]"; "[… 2:y=2]" when there are entries before.
-QuizChoice ChoiceOfLog(const std::vector<Entry>& log, bool goes_before) {
-    std::string text = goes_before ? "[…" : "[";
+Question::Choice ChoiceOfLog(const std::vector<Entry>& log, bool abbreviated) {
+    std::string text = abbreviated ? "[…" : "[";
     for (const Entry& entry : log) text += (text == "[" ? "" : " ") + sim::PrintEntry(entry);
     return {LocalizedText(text + "]"), {}};
 }
 
-void AskAboutLog(const Handled& handled, const AppendJudged& judged, std::vector<Quiz>& asked) {
+void AskAboutLog(const Handled& handled, const AppendJudged& judged,
+                 std::vector<Question>& questions) {
     // A longer log is shown from prevLogIndex on. If that is still too long, do not ask.
     constexpr std::size_t kEntriesShown = 7;
     const Log& log = handled.before.log();
@@ -419,11 +393,11 @@ void AskAboutLog(const Handled& handled, const AppendJudged& judged, std::vector
     if (log.last_index() + 1 - first + judged.entries > kEntriesShown) return;
 
     const std::vector<Entry> own = EntriesFrom(log, first);
-    const auto [cut, replaced, added] = MisconceivedAppends(
+    const auto [truncated, overwritten, appended] = MisconceivedAppends(
         own, prev + 1 - first, std::get<AppendEntries>(handled.message.body).entries);
-    std::vector<QuizChoice> wrong;
-    for (const std::vector<Entry>& belief : {cut, replaced, added, own}) {
-        wrong.push_back(ChoiceOfLog(belief, first > 1));
+    std::vector<Question::Choice> wrong;
+    for (const std::vector<Entry>& entries : {truncated, overwritten, appended, own}) {
+        wrong.push_back(ChoiceOfLog(entries, first > 1));
     }
     LocalizedText reason =
         _("A follower deletes entries only if one conflicts with a new entry, and here none does.");
@@ -433,45 +407,48 @@ void AskAboutLog(const Handled& handled, const AppendJudged& judged, std::vector
                               "is deleted with all entries after it."),
                             {{"index", changed->first_changed}});
     }
-    asked.push_back(MakeQuiz(_("What is in your log afterwards?"),
-                             ChoiceOfLog(EntriesFrom(handled.after.log(), first), first > 1), wrong,
-                             reason, "§5.3"));
+    questions.push_back(MakeQuiz(_("What is in your log afterwards?"),
+                                 ChoiceOfLog(EntriesFrom(handled.after.log(), first), first > 1),
+                                 wrong, reason));
 }
 
-void AskAboutCommit(const Handled& handled, const AppendJudged& judged, std::vector<Quiz>& asked) {
-    const Index leaders = std::get<AppendEntries>(handled.message.body).leader_commit;
-    const Index before = handled.before.commit_index();
-    const Index right = handled.after.commit_index();
+void AskAboutCommit(const Handled& handled, const AppendJudged& judged,
+                    std::vector<Question>& questions) {
+    const Index leader_commit = std::get<AppendEntries>(handled.message.body).leader_commit;
+    const Index commit_before = handled.before.commit_index();
+    const Index commit_after = handled.after.commit_index();
     // Even if leaderCommit is not new, newly appended entries make a plausible wrong answer.
-    if (leaders <= before && (leaders == 0 || judged.appended == 0)) return;
+    if (leader_commit <= commit_before && (leader_commit == 0 || judged.appended == 0)) return;
 
-    const auto up_to = [&](Index index) -> QuizChoice {
-        if (index <= before) return {_("No further than before"), {}};
+    const auto up_to = [&](Index index) -> Question::Choice {
+        if (index <= commit_before) return {_("No further than before"), {}};
         return {FormatText(_("Up to entry {index}"), {{"index", index}}), {}};
     };
-    const Index own = handled.after.log().last_index();
+    const Index last_index = handled.after.log().last_index();
     // A heartbeat that commits the whole log is too easy.
-    if (leaders == right && own == right && judged.entries == 0) return;
+    if (leader_commit == commit_after && last_index == commit_after && judged.entries == 0) return;
     const bool refused = judged.verdict != AppendVerdict::kAccepted;
     const MsgId reason = refused ? _("The request is rejected, so commitIndex does not change.")
                                  : _("A follower advances commitIndex to leaderCommit, but not "
                                      "beyond the last entry that this request has verified.");
-    asked.push_back(MakeQuiz(_("How far may you commit?"), up_to(right),
-                             {up_to(leaders), up_to(own), up_to(before)}, reason, "§5.3"));
+    questions.push_back(MakeQuiz(_("How far may you commit?"), up_to(commit_after),
+                                 {up_to(leader_commit), up_to(last_index), up_to(commit_before)},
+                                 reason));
 }
 
-void AskAboutAppend(const Handled& handled, const AppendJudged& judged, std::vector<Quiz>& asked) {
+void AskAboutAppend(const Handled& handled, const AppendJudged& judged,
+                    std::vector<Question>& questions) {
     switch (judged.verdict) {
         case AppendVerdict::kAccepted:
-            AskAboutLog(handled, judged, asked);
-            return AskAboutCommit(handled, judged, asked);
+            AskAboutLog(handled, judged, questions);
+            return AskAboutCommit(handled, judged, questions);
         case AppendVerdict::kTooShort:
         case AppendVerdict::kConflict:
-            AskAboutRefusal(handled, judged, asked);
-            return AskAboutCommit(handled, judged, asked);
+            AskAboutRefusal(handled, judged, questions);
+            return AskAboutCommit(handled, judged, questions);
         case AppendVerdict::kStaleTerm:
-            AskAboutRefusal(handled, judged, asked);
-            return AskAboutTimer(handled, asked);
+            AskAboutRefusal(handled, judged, questions);
+            return AskAboutTimer(handled, questions);
         case AppendVerdict::kBelowCommit: {
             // This implementation defers new entries to the next message, unlike the paper's. That
             // is also correct, but not a fair question.
@@ -480,7 +457,7 @@ void AskAboutAppend(const Handled& handled, const AppendJudged& judged, std::vec
             const bool all_known =
                 entries.empty() || log.Matches({entries[entries.size() - 1].term,
                                                 judged.prev_log.index + entries.size()});
-            if (all_known) AskAboutLog(handled, judged, asked);
+            if (all_known) AskAboutLog(handled, judged, questions);
             return;
         }
         case AppendVerdict::kUnchecked:
@@ -493,35 +470,37 @@ void AskAboutAppend(const Handled& handled, const AppendJudged& judged, std::vec
 
 }  // namespace
 
-MisconceivedLogs MisconceivedAppends(const std::vector<Entry>& own, std::size_t agreed,
+MisconceivedLogs MisconceivedAppends(const std::vector<Entry>& own, std::size_t prev_index,
                                      const Entries& sent) {
-    const auto behind = own.begin() + static_cast<std::ptrdiff_t>(agreed);
-    MisconceivedLogs logs{{own.begin(), behind}, {}, own};
+    const auto after_prev = own.begin() + static_cast<std::ptrdiff_t>(prev_index);
+    MisconceivedLogs logs{{own.begin(), after_prev}, {}, own};
     for (const Entry& entry : sent) {
-        logs.cut.push_back(entry);
-        logs.added.push_back(entry);
+        logs.truncated.push_back(entry);
+        logs.appended.push_back(entry);
     }
-    logs.replaced = logs.cut;
-    for (std::size_t i = logs.cut.size(); i < own.size(); ++i) logs.replaced.push_back(own[i]);
+    logs.overwritten = logs.truncated;
+    for (std::size_t i = logs.truncated.size(); i < own.size(); ++i)
+        logs.overwritten.push_back(own[i]);
     return logs;
 }
 
-std::vector<Quiz> QuizAbout(const sim::Cluster& before, sim::MessageId message) {
+std::vector<Question> QuizAbout(const sim::Cluster& before, sim::MessageId message) {
     const sim::InFlightMessage* const flight = before.network().Find(message);
     if (flight == nullptr) return {};
     const auto handled = HandledBy(before, *flight);
     // Do not teach the behavior of a broken rule.
     if (!handled.has_value() || !handled->before.options().bugs.empty()) return {};
 
-    std::vector<Quiz> asked;
+    std::vector<Question> questions;
     const auto* const vote = handled->Find<VoteJudged>();
     // A server without a timer is not a voter.
     const bool votes = handled->before.UntilTimer().has_value();
-    if (vote != nullptr && !vote->pre && votes) AskAboutVote(*handled, *vote, asked);
+    if (vote != nullptr && !vote->pre && votes) AskAboutVote(*handled, *vote, questions);
     const auto* const append = handled->Find<AppendJudged>();
-    if (append != nullptr) AskAboutAppend(*handled, *append, asked);
-    for (std::size_t i = 0; i < asked.size(); ++i) MixChoices(asked[i], 2 * message + i);
-    return asked;
+    if (append != nullptr) AskAboutAppend(*handled, *append, questions);
+    for (std::size_t i = 0; i < questions.size(); ++i)
+        Rng(2 * message + i).Shuffle(questions[i].choices);
+    return questions;
 }
 
 }  // namespace raft::course

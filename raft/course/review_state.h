@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "raft/course/homework.h"
+#include "raft/course/question.h"
 
 namespace raft::sim {
 struct Script;
@@ -46,9 +47,9 @@ constexpr std::string_view kRulePuzzlePrefix = "practice:rule-";
 [[nodiscard]] const RuleCard* CardOfPuzzle(std::string_view name);
 // The scenario id "rule:majority" opens the lesson page that teaches that rule.
 constexpr std::string_view kRuleLessonPrefix = "rule:";
-// Returns the script of the card's puzzle: a lesson with one constructed answer. Deterministic in
-// `seed` on all platforms.
-[[nodiscard]] std::string MakePuzzle(const RuleCard& card, std::uint64_t seed);
+// Returns the card's puzzle. Its answer is constructed, so it has only an interactive form.
+// Deterministic in `seed` on all platforms.
+[[nodiscard]] Question MakePuzzle(const RuleCard& card, std::uint64_t seed);
 
 // Days since 1970 in the student's time zone.
 using Day = std::uint32_t;

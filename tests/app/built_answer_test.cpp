@@ -28,7 +28,7 @@ struct Asked {
     std::vector<std::string> before{};  // The lines up to the question.
 
     Asked(std::string_view rule, std::uint64_t seed, bool rule_restored = false) {
-        const auto parsed = ParseScript(course::MakePuzzle(*course::FindCard(rule), seed));
+        const auto parsed = ParseScript(course::MakePuzzle(*course::FindCard(rule), seed).script);
         if (const auto* wrong = std::get_if<SyntaxError>(&parsed)) FAIL(wrong->error.english());
         const Script& script = std::get<Script>(parsed);
         std::size_t line = 0;
@@ -212,7 +212,7 @@ TEST_CASE("built answers: every variant of every puzzle is solvable, and has no 
                 asked.question.Judge(asked.cluster, asked.question.Solution(asked.cluster));
             CHECK_MESSAGE(judged.right, seed << ": " << judged.why.english());
             if (!judged.right) break;
-            variants.insert(course::MakePuzzle(card, seed));
+            variants.insert(course::MakePuzzle(card, seed).script);
         }
         CHECK(variants.size() > 20);
         const Asked asked(card.id, 1);

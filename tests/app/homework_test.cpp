@@ -304,20 +304,12 @@ TEST_CASE(
     CHECK_FALSE(after.narration().outdated);
 }
 
-TEST_CASE("homework: answers to generated questions count under their former wording") {
+TEST_CASE("homework: answers to generated questions are graded") {
     session::Session session = Told(
         "# lesson: X\nseed 7\ncluster 3\nbe S2\ntimeout S1\nrun until leader S1\ndone\n"
         "say \"That was all.\"\n");
     ReadOn(session, State::kEnds);
-    std::string text = session::SessionText(session);
-    for (const auto& [current, former] :
-         {std::pair<std::string, std::string>{"How do you reply, and why?",
-                                              "What do you answer, and why?"},
-          {"What happens to your election timer?", "What does your election timer do?"}}) {
-        const std::size_t at = text.find(current);
-        REQUIRE(at != std::string::npos);
-        text.replace(at, current.size(), former);
-    }
+    const std::string text = session::SessionText(session);
     const TempDir folder;
     folder.Write("a.raft", text);
     const auto all = cli::GradeFiles({folder.At("a.raft")});

@@ -17,6 +17,8 @@
 #include <variant>
 #include <vector>
 
+#include "raft/course/exam.h"
+#include "raft/course/review_state.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -47,7 +49,7 @@ void Play(Cluster& cluster, const std::vector<Script::Line>& lines, std::size_t 
 
 // Consecutive seeds have different levels.
 std::string ExerciseText(course::Exercise exercise, std::uint64_t seed) {
-    return course::MakeExercise(exercise, seed, 1 + seed % course::kLevels);
+    return course::MakeQuestion(exercise, seed, 1 + seed % course::kLevels).script;
 }
 
 struct Played {
@@ -650,6 +652,49 @@ TEST_CASE("exercises: the same seed gives the same text, ten seeds give ten") {
     }
 }
 
+// Returns the texts that the multiple-choice form must have as its correct choices.
+std::vector<std::string> AnswerOnPaper(const Choice& right) {
+    if (!right.things.entries.empty()) return {std::to_string(right.things.entries[0].index)};
+    if (right.things.servers.empty()) return {right.text.english()};
+    std::vector<std::string> servers;
+    for (const NodeId id : right.things.servers) servers.push_back(PrintServer(id));
+    return servers;
+}
+
+TEST_CASE("exercises: the multiple-choice form has the answer of the script") {
+    for (const course::Exercise exercise : course::kExamTopics) {
+        std::size_t compared = 0;
+        for (std::uint64_t seed = 0; compared <= Scaled(20); ++seed) {
+            const course::Question question =
+                course::MakeQuestion(exercise, seed, 1 + seed % course::kLevels);
+            CAPTURE(question.scenario);
+            REQUIRE(seed < 1000);
+            if (question.choices.empty()) continue;
+            std::vector<std::string> correct;
+            for (const course::Question::Choice& choice : question.choices) {
+                const std::string text = choice.text.english();
+                if (choice.correct) correct.push_back(text.substr(0, text.find(", whoever")));
+            }
+            CHECK(correct == AnswerOnPaper(PlayAll(exercise, seed).right()));
+            ++compared;
+        }
+    }
+}
+
+TEST_CASE("exercises: a question's scenario id finds it, and a malformed id finds nothing") {
+    for (const course::Question& question :
+         {course::MakeQuestion(course::Exercise::kWhoMustAgree, 7, 3),
+          course::MakePuzzle(*course::FindCard("majority"), 7)}) {
+        CHECK(course::FindQuestion(question.scenario).value().script == question.script);
+    }
+    CHECK(course::FindQuestion("practice:who-must-agree").value().scenario ==
+          "practice:who-must-agree:1:2");
+    for (const std::string ending : {"s", ":", ":x", ":1x", ":-1", ":1:0", ":1:4", ":1:2:3"}) {
+        CAPTURE(ending);
+        CHECK_FALSE(course::FindQuestion("practice:who-must-agree" + ending).has_value());
+    }
+}
+
 TEST_CASE("exercises: every text exists in both languages") {
     for (std::size_t kind = 0; kind < course::kExercises; ++kind) {
         for (std::uint64_t seed = 0; seed < Scaled(40); ++seed) {
@@ -668,7 +713,8 @@ TEST_CASE("exercises: every text exists in both languages") {
                 if (const auto* hint = line.command.As<Hint>()) said = hint->text;
                 if (const auto* choice = line.command.As<Choice>()) {
                     // A log alone reads the same in every language.
-                    const bool words = HasChinese(choice->text.In(kChinese));
+                    const bool words =
+                        !choice->text.empty() && !choice->text.english().starts_with('[');
                     said = words ? choice->text : choice->says;
                 }
                 if (said.empty()) continue;

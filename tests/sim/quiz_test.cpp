@@ -25,20 +25,25 @@ constexpr const char* kTimer = "What happens to your election timer?";
 constexpr const char* kLog = "What is in your log afterwards?";
 constexpr const char* kCommit = "How far may you commit?";
 
-std::string ChoiceText(const course::QuizChoice& choice) {
+std::string ChoiceText(const course::Question::Choice& choice) {
     const std::string detail = choice.detail.english();
     return choice.text.english() + (detail.empty() ? "" : " / " + detail);
 }
 
-std::string RightOf(const course::Quiz& quiz) {
-    return ChoiceText(quiz.choices.at(quiz.right));
+std::size_t RightIndex(const course::Question& quiz) {
+    const auto right = std::ranges::find(quiz.choices, true, &course::Question::Choice::correct);
+    return static_cast<std::size_t>(right - quiz.choices.begin());
+}
+
+std::string RightOf(const course::Question& quiz) {
+    return ChoiceText(quiz.choices.at(RightIndex(quiz)));
 }
 
 // Returns the correct answer to `question`, or nullopt if it is not asked.
-std::optional<std::string> Answer(const std::vector<course::Quiz>& asked,
+std::optional<std::string> Answer(const std::vector<course::Question>& asked,
                                   std::string_view question) {
-    for (const course::Quiz& quiz : asked) {
-        if (quiz.question.english() == question) return RightOf(quiz);
+    for (const course::Question& quiz : asked) {
+        if (quiz.text.english() == question) return RightOf(quiz);
     }
     return std::nullopt;
 }
@@ -67,7 +72,7 @@ std::string WhyForLeader(VoteVerdict verdict) {
 
 // "RequestVote RPC".
 void JudgeVote(const Node& voter, const Message& message, const std::string& for_leader,
-               const std::vector<course::Quiz>& asked) {
+               const std::vector<course::Question>& asked) {
     const EntryId theirs = std::get<RequestVote>(message.body).last_log;
     const EntryId own = voter.log().last();
     const Term term = voter.current_term();
@@ -113,7 +118,7 @@ void JudgeVote(const Node& voter, const Message& message, const std::string& for
     CHECK(Answer(asked, kWhy).value_or("") == right);
 
     // No wrong choice may give a reason that is true.
-    for (const course::QuizChoice& choice : asked.front().choices) {
+    for (const course::Question::Choice& choice : asked.front().choices) {
         if (choice.text.english() != text) continue;
         const std::string why = choice.detail.english();
         if (why == "my log is more up-to-date") CHECK(good);
@@ -154,7 +159,7 @@ std::string WhyRefused(const Node& follower, const Message& message) {
 }
 
 void JudgeRefused(const Node& follower, const Message& message,
-                  const std::vector<course::Quiz>& asked) {
+                  const std::vector<course::Question>& asked) {
     const bool stale = message.term < follower.current_term();
     const Index leaders = std::get<AppendEntries>(message.body).leader_commit;
     const bool tempts = !stale && leaders > follower.commit_index();
@@ -163,7 +168,7 @@ void JudgeRefused(const Node& follower, const Message& message,
     CHECK(Answer(asked, kCommit).value_or("") == (tempts ? "No further than before" : ""));
     // No wrong choice may give a reason that is true.
     const EntryId prev = std::get<AppendEntries>(message.body).prev_log;
-    for (const course::QuizChoice& choice : asked.front().choices) {
+    for (const course::Question::Choice& choice : asked.front().choices) {
         const std::string why = choice.detail.english();
         if (why == "our logs match") CHECK(follower.log().TermAt(prev.index) == prev.term);
         if (!why.starts_with("my log ends before") || why == WhyRefused(follower, message))
@@ -175,7 +180,7 @@ void JudgeRefused(const Node& follower, const Message& message,
 }
 
 void JudgeAccepted(const Node& follower, const Message& message,
-                   const std::vector<course::Quiz>& asked) {
+                   const std::vector<course::Question>& asked) {
     const auto& request = std::get<AppendEntries>(message.body);
     const Log& log = follower.log();
     const Index prev = request.prev_log.index;
@@ -219,17 +224,17 @@ void JudgeAccepted(const Node& follower, const Message& message,
 
 // ---- Checks for every question ----
 
-void CheckForm(const std::vector<course::Quiz>& asked) {
+void CheckForm(const std::vector<course::Question>& asked) {
     CHECK(asked.size() <= 2);
-    for (const course::Quiz& quiz : asked) {
-        const std::string question = quiz.question.english();
+    for (const course::Question& quiz : asked) {
+        const std::string question = quiz.text.english();
         CAPTURE(question);
-        REQUIRE(quiz.right < quiz.choices.size());
+        REQUIRE(std::ranges::count(quiz.choices, true, &course::Question::Choice::correct) == 1);
         CHECK(quiz.choices.size() >= 2);
         CHECK(quiz.choices.size() <= 4);
-        CHECK(quiz.source.starts_with("§"));
-        std::vector<std::string> texts = {question, quiz.reason.english()};
-        for (const course::QuizChoice& choice : quiz.choices) texts.push_back(ChoiceText(choice));
+        std::vector<std::string> texts = {question, quiz.explanation.english()};
+        for (const course::Question::Choice& choice : quiz.choices)
+            texts.push_back(ChoiceText(choice));
         for (const std::string& text : texts) {
             CHECK_FALSE(text.empty());
             CHECK_FALSE(HasPlaceholder(text));
@@ -295,13 +300,13 @@ class Run {
     void Judge(const Cluster& next, const MessageEvent& arriving, Seen& seen) {
         const Message& message = arriving.message;
         const Node& node = cluster_.server(message.to).node();
-        const std::vector<course::Quiz> asked = course::QuizAbout(cluster_, arriving.id);
+        const std::vector<course::Question> asked = course::QuizAbout(cluster_, arriving.id);
         const std::string type = NameOf(TypeOf(message));
         CAPTURE(type);
         CAPTURE(arriving.id);
         CheckForm(asked);
-        for (const course::Quiz& quiz : asked) {
-            if (quiz.choices.size() == 4) seen.places.at(quiz.right) += 1;
+        for (const course::Question& quiz : asked) {
+            if (quiz.choices.size() == 4) seen.places.at(RightIndex(quiz)) += 1;
         }
         if (TypeOf(message) == MessageType::kRequestVote) {
             const auto judged = AllNodeEvents<VoteJudged>(next);
@@ -345,11 +350,12 @@ class Played {
             next.StepEvent();
             const auto arriving = Arriving(next);
             if (arriving.has_value() && arriving->message.to == self_) {
-                const std::vector<course::Quiz> asked = course::QuizAbout(cluster_, arriving->id);
+                const std::vector<course::Question> asked =
+                    course::QuizAbout(cluster_, arriving->id);
                 CheckForm(asked);
                 last_ = asked;
                 answers.emplace_back();
-                for (const course::Quiz& quiz : asked) answers.back().push_back(RightOf(quiz));
+                for (const course::Question& quiz : asked) answers.back().push_back(RightOf(quiz));
             }
             cluster_ = std::move(next);
         }
@@ -359,22 +365,22 @@ class Played {
     // Returns the wrong choices of a question about the last message, sorted.
     [[nodiscard]] std::vector<std::string> Wrong(std::size_t question) const {
         std::vector<std::string> wrong;
-        const course::Quiz& quiz = last_.at(question);
+        const course::Question& quiz = last_.at(question);
         for (std::size_t i = 0; i < quiz.choices.size(); ++i) {
-            if (i != quiz.right) wrong.push_back(ChoiceText(quiz.choices[i]));
+            if (!quiz.choices[i].correct) wrong.push_back(ChoiceText(quiz.choices[i]));
         }
         std::sort(wrong.begin(), wrong.end());
         return wrong;
     }
 
     [[nodiscard]] std::string Reason(std::size_t question) const {
-        return last_.at(question).reason.english() + " " + last_.at(question).source;
+        return last_.at(question).explanation.english();
     }
 
   private:
     NodeId self_;
     Cluster cluster_{};
-    std::vector<course::Quiz> last_{};
+    std::vector<course::Question> last_{};
 };
 
 using Answers = std::vector<std::vector<std::string>>;
@@ -434,10 +440,10 @@ TEST_CASE("lesson 9: six requests for a vote, and what each does to the timer") 
                                    "I vote for S1 / its term is higher"});
     CHECK(lesson.Reason(0) ==
           "S2 adopts term 9, but rejects the request because its own log is more up-to-date. Last "
-          "terms are compared first, then lengths. §5.1, §5.4.1");
+          "terms are compared first, then lengths.");
     CHECK(lesson.Reason(1) ==
           "A follower resets its election timer when it grants a vote or hears from the current "
-          "leader, but not when it rejects a vote. §5.2");
+          "leader, but not when it rejects a vote.");
     CHECK(asks("S4") == Answers{{"I vote for S4 / the last terms are equal, and its log is longer",
                                  "It is reset"}});
 }
@@ -454,7 +460,7 @@ TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed dup
                                    "I reject / my log ends before entry 4"});
     CHECK(lesson.Reason(0) ==
           "The consistency check requires an entry with term 3 at index 4, and S2 has no such "
-          "entry. §5.3");
+          "entry.");
     lesson.Then("duplicate AppendEntries S1 -> S2");
     lesson.Then("delay AppendEntries S1 -> S2 last 60ms");
     CHECK(lesson.Run(30 * kMillisecond) == Answers{{"[1:a=1 1:b=1 3:c=3 3:d=3]"}});
@@ -463,15 +469,14 @@ TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed dup
                                    "[1:a=1 1:b=1 3:c=3 3:d=3 2:e=2]"});
     CHECK(lesson.Reason(0) ==
           "Entry 3 is the first that conflicts with the leader's, so it is deleted with all "
-          "entries after it. §5.3");
+          "entries after it.");
     // Between a plain append and a plain heartbeat, about which there is nothing to ask.
     lesson.Then("put e 5 to S1 no-session");
     CHECK(lesson.Run(80 * kMillisecond) == Answers{{}, {"[1:a=1 1:b=1 3:c=3 3:d=3 5:e=5]"}});
     CHECK(lesson.Wrong(0) ==
           Texts{"[1:a=1 1:b=1 3:c=3 3:d=3 5:e=5 3:c=3 3:d=3]", "[1:a=1 1:b=1 3:c=3 3:d=3]"});
     CHECK(lesson.Reason(0) ==
-          "A follower deletes entries only if one conflicts with a new entry, and here none does. "
-          "§5.3");
+          "A follower deletes entries only if one conflicts with a new entry, and here none does.");
     lesson.Then("heartbeat S1");
     CHECK(lesson.Run(30 * kMillisecond) == Answers{{}});
 }

@@ -1,12 +1,10 @@
-// Exercise generators about state lost in a crash, unanswered requests and stale reads.
+// Question generators about state lost in a crash, unanswered requests and stale reads.
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -22,17 +20,17 @@ namespace raft::course::practice {
 namespace {
 
 // A server's state after a restart, actual or as a student might expect it.
-struct Remembered {
+struct ServerState {
     std::optional<NodeId> vote{};
     Index commit = 0;
     std::vector<Entry> log{};
 };
 
-Remembered MemoryOf(const ScriptDraft& draft, NodeId id) {
+ServerState StateOf(const ScriptDraft& draft, NodeId id) {
     return {draft.Of(id).voted_for(), draft.Of(id).commit_index(), EntriesOf(draft.LogOf(id))};
 }
 
-void CrashAndReturn(ScriptDraft& draft, NodeId server) {
+void CrashAndRestart(ScriptDraft& draft, NodeId server) {
     draft.Do(sim::Crash{server})
         .Run(20)
         .Do(sim::SetServerFsync{server, {kMillisecond, kMillisecond}})
@@ -41,23 +39,23 @@ void CrashAndReturn(ScriptDraft& draft, NodeId server) {
 
 // Scene: the server forgets its vote and a rival wins the same term. nullopt if no rival can.
 std::optional<ScriptDraft> PlayVoteForgotten(const ScriptDraft& asked, NodeId server, NodeId leader,
-                                             const std::vector<NodeId>& far) {
+                                             const std::vector<NodeId>& minority) {
     const Term term = asked.Of(leader).current_term();
     ScriptDraft scene = asked.Fork();
-    CrashAndReturn(scene, server);
+    CrashAndRestart(scene, server);
     scene.Do(sim::Pause{server}).Do("edit {F} vote none", {{"F", server}}).Do(sim::Resume{server});
-    std::vector<NodeId> side = far;
+    std::vector<NodeId> side = minority;
     side.push_back(server);
     PartitionOff(scene, side);
-    for (const NodeId rival : far) {
+    for (const NodeId rival : minority) {
         ScriptDraft next = scene;
         while (next.Of(rival).current_term() < term) next.Do(sim::FireTimeout{rival}).Run(30);
         if (!next.Leads(rival) || next.Of(rival).current_term() != term) continue;
         next.Do("expect violation \"Election Safety\"")
             .Do("focus {L} {C}", {{"L", leader}, {"C", rival}})
-            .Do(SayScriptLine(_("Suppose that, unlike in Raft, {F} forgot its vote. It votes "
-                                "again, and term {t} has two leaders.")),
-                {{"F", server}, {"t", term}});
+            .Say(_("Suppose that, unlike in Raft, {F} forgot its vote. It votes "
+                   "again, and term {t} has two leaders."),
+                 {{"F", server}, {"t", term}});
         return next;
     }
     return std::nullopt;
@@ -66,14 +64,13 @@ std::optional<ScriptDraft> PlayVoteForgotten(const ScriptDraft& asked, NodeId se
 // Scene: the server loses commitIndex and learns it again from the leader.
 ScriptDraft PlayCommitForgotten(const ScriptDraft& asked, NodeId server, NodeId leader) {
     ScriptDraft scene = asked.Fork();
-    const DraftArgs args = {
-        {"F", server}, {"L", leader}, {"c", asked.Of(leader).commit_index()}, {"none", 1}};
-    CrashAndReturn(scene, server);
-    scene.Do("expect not {F} commit {none}", args)
+    const DraftArgs args = {{"F", server}, {"L", leader}, {"c", asked.Of(leader).commit_index()}};
+    CrashAndRestart(scene, server);
+    scene.Do("expect not {F} commit 1", args)
         .Do("focus {F}", args)
-        .Do(SayScriptLine(_("{F} has restarted. Its commitIndex was volatile and is lost.")), args)
+        .Say(_("{F} has restarted. Its commitIndex was volatile and is lost."), args)
         .Do("run until {F} commit {c}", args)
-        .Do(SayScriptLine(_("That is safe: it learns the commitIndex again from {L}.")), args);
+        .Say(_("That is safe: it learns the commitIndex again from {L}."), args);
     return scene;
 }
 
@@ -81,172 +78,181 @@ ScriptDraft PlayCommitForgotten(const ScriptDraft& asked, NodeId server, NodeId 
 ScriptDraft PlayLogKept(const ScriptDraft& asked, NodeId server) {
     ScriptDraft scene = asked.Fork();
     const Log& log = asked.LogOf(server);
-    CrashAndReturn(scene, server);
+    CrashAndRestart(scene, server);
     const bool lost = scene.LogOf(server).last_index() < log.last_index();
     const DraftArgs args = {{"F", server},
                             {"log", TermsOf(EntriesOf(scene.LogOf(server)))},
                             {"e", EntryAsProse(log.At(log.last_index()))}};
     scene.Do("expect log {F} {log}", args)
         .Do("focus {F}", args)
-        .Do(lost ? SayScriptLine(
-                       _("The entry {e} never reached the disk, so {F} restarts without it."))
-                 : SayScriptLine(_("{F} still has {e}. The log is persistent, whether or not its "
-                                   "entries are committed.")),
-            args);
+        .Say(lost ? _("The entry {e} never reached the disk, so {F} restarts without it.")
+                  : _("{F} still has {e}. The log is persistent, whether or not its "
+                      "entries are committed."),
+             args);
     return scene;
 }
 
 // Each of the three fields is right in two choices, so the answer cannot be guessed by counting.
-void WriteMemories(ScriptDraft& draft, Rng& rng, const Remembered& back,
-                   const Remembered& believed) {
-    const auto choice = [](const Remembered& each, std::string_view verdict) {
-        const DraftArgs args = {{"V", each.vote ? PrintServer(*each.vote) : ""},
-                                {"c", each.commit},
-                                {"log", TermsOf(each.log)},
-                                {"verdict", std::string(verdict)}};
-        return FormatLine(each.vote ? LocalizedLine("choice {text} {verdict}",
-                                                    _("votedFor {V}, commitIndex {c}, log {log}"))
-                                    : LocalizedLine("choice {text} {verdict}",
-                                                    _("votedFor none, commitIndex {c}, log {log}")),
-                          args);
+std::vector<TextChoice> StateChoices(const ServerState& restarted, const ServerState& believed) {
+    const auto describe = [](const ServerState& state) {
+        return Localize(state.vote ? _("votedFor {V}, commitIndex {c}, log {log}")
+                                   : _("votedFor none, commitIndex {c}, log {log}"),
+                        {{"V", state.vote ? PrintServer(*state.vote) : ""},
+                         {"c", state.commit},
+                         {"log", TermsOf(state.log)}});
     };
-    std::vector<std::string> lines = {
-        choice(back, "right"),
-        choice({std::nullopt, believed.commit, back.log}, "wrong shows \"what is committed\""),
-        choice({back.vote, believed.commit, believed.log}, "wrong shows \"the log\""),
-        choice({std::nullopt, back.commit, believed.log}, "wrong shows \"the vote\""),
-    };
-    rng.Shuffle(lines);
-    for (const std::string& line : lines) draft.Do(line);
+    return {{describe(restarted)},
+            {describe({std::nullopt, believed.commit, restarted.log}), "what is committed"},
+            {describe({restarted.vote, believed.commit, believed.log}), "the log"},
+            {describe({std::nullopt, restarted.commit, believed.log}), "the vote"}};
+}
+
+// `last` is the index of the server's last entry, and `lost` whether the crash loses it.
+void WriteWhatACrashLoses(QuestionWriter& writer, NodeId server, Index last, bool lost) {
+    const DraftArgs args = {{"F", server}, {"k", last}};
+    writer.Ask(lost ? _("{F} has just received entry {k}, and has neither written it to disk nor "
+                        "acknowledged it. It has replied to all earlier requests.")
+                    : _("{F} has replied to every request that it has received."),
+               args);
+    writer.Ask(_("It now crashes and restarts. What is its state before it receives any message?"));
+    writer.Show({server},
+                {Column::kRole, Column::kCurrentTerm, Column::kVotedFor, Column::kCommitIndex});
+    writer.Explain(
+        _("currentTerm, votedFor and the log are written to disk before a server replies, "
+          "whether or not the entries are committed. commitIndex is volatile and restarts "
+          "at 0 (Figure 2, State)."));
+    writer.SetCase(lost ? 1U : 0U, 2);
+    if (lost) writer.Explain(_("Entry {k} never reached the disk and is lost."), args);
 }
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhatACrashLoses(Rng& rng, ExerciseParams params) {
+std::optional<Question> AskWhatACrashLoses(Rng& rng, ExerciseParams params) {
     ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), 1 + params.level));
-    std::vector<NodeId> near = draft.Ids();
-    rng.Shuffle(near);
-    const auto majority = static_cast<std::ptrdiff_t>(MajorityOf(near.size()));
-    const std::vector<NodeId> far(near.begin() + majority, near.end());
-    near.resize(static_cast<std::size_t>(majority));
-    const NodeId leader = near[0];
-    const NodeId server = near[1];
-    PartitionOff(draft, near);
+    std::vector<NodeId> majority = draft.Ids();
+    rng.Shuffle(majority);
+    const auto majority_size = static_cast<std::ptrdiff_t>(MajorityOf(majority.size()));
+    const std::vector<NodeId> minority(majority.begin() + majority_size, majority.end());
+    majority.resize(static_cast<std::size_t>(majority_size));
+    const NodeId leader = majority[0];
+    const NodeId server = majority[1];
+    PartitionOff(draft, majority);
     if (!CampaignAndWin(draft, leader)) return std::nullopt;
     draft.Run(150);
-    const bool slow = params.outcome % 2 == 0;  // The entry has not reached the disk yet.
-    if (slow) {
+    const bool slow_disk = params.outcome % 2 == 0;  // The entry has not reached the disk yet.
+    if (slow_disk) {
         draft.Do(sim::SetServerFsync{server, {60 * kSecond, 60 * kSecond}});
         ProposeWrites(draft, leader, 1);
         draft.Run(40);
     }
-    const Remembered now = MemoryOf(draft, server);
+    const ServerState before = StateOf(draft, server);
     ScriptDraft later = draft.Fork();
-    CrashAndReturn(later, server);
-    const Remembered back = MemoryOf(later, server);
-    Remembered believed = now;
-    if (!slow) believed.log.resize(now.commit);  // As if only committed entries survived.
-    const bool worth = draft.Of(leader).commit_index() > 0 && now.commit > 0 &&
-                       now.vote == leader && believed.log.size() != back.log.size();
-    const auto vote = PlayVoteForgotten(draft, server, leader, far);
-    if (!worth || !vote) return std::nullopt;
+    CrashAndRestart(later, server);
+    const ServerState restarted = StateOf(later, server);
+    ServerState believed = before;
+    if (!slow_disk) believed.log.resize(before.commit);  // As if only committed entries survived.
+    const bool suitable = draft.Of(leader).commit_index() > 0 && before.commit > 0 &&
+                          before.vote == leader && believed.log.size() != restarted.log.size();
+    const auto vote_scene = PlayVoteForgotten(draft, server, leader, minority);
+    if (!suitable || !vote_scene) return std::nullopt;
 
     const DraftArgs args = {{"F", server},
                             {"L", leader},
-                            {"c", now.commit},
-                            {"e", EntryAsProse(now.log.back())},
-                            {"log", TermsOf(back.log)},
-                            {"none", 1}};
+                            {"c", before.commit},
+                            {"e", EntryAsProse(before.log.back())},
+                            {"log", TermsOf(restarted.log)}};
     draft.Do("show ring logs links terms commit")
         .Do("focus {F}", args)
-        .Do(slow ? SayScriptLine(_("{F} voted for {L}, and its commitIndex is {c}. The entry {e} "
-                                   "is not on its disk yet."))
-                 : SayScriptLine(_("{F} voted for {L}, and its commitIndex is {c}. It has no "
-                                   "pending disk writes.")),
-            args)
-        .Do(AskScriptLine(_("{F} now crashes and restarts. What is its state afterwards?")), args);
+        .Say(slow_disk ? _("{F} voted for {L}, and its commitIndex is {c}. The entry {e} "
+                           "is not on its disk yet.")
+                       : _("{F} voted for {L}, and its commitIndex is {c}. It has no "
+                           "pending disk writes."),
+             args)
+        .Ask(_("{F} now crashes and restarts. What is its state afterwards?"), args);
     draft.Scene("what is committed", PlayCommitForgotten(draft, server, leader));
     draft.Scene("the log", PlayLogKept(draft, server));
-    draft.Scene("the vote", *vote);
-    WriteMemories(draft, rng, back, believed);
-    CrashAndReturn(draft, server);
+    draft.Scene("the vote", *vote_scene);
+    std::vector<TextChoice> choices = StateChoices(restarted, believed);
+    rng.Shuffle(choices);
+    QuestionWriter writer(draft);
+    writer.OfferTexts(choices);
+    WriteWhatACrashLoses(writer, server, before.log.size(),
+                         restarted.log.size() < before.log.size());
+    CrashAndRestart(draft, server);
     draft.Do("expect log {F} {log}", args)
         .Do("expect {F} voted {L}", args)
-        .Do("expect not {F} commit {none}", args)
+        .Do("expect not {F} commit 1", args)
         .Do("focus {F}", args)
-        .Do(SayScriptLine(_("It keeps its vote and the entries that reached its disk. It gets the "
-                            "rest from {L}.")),
-            args);
-    return draft;
+        .Say(_("It keeps its vote and the entries that reached its disk. It gets the "
+               "rest from {L}."),
+             args);
+    return writer.Finish();
 }
 
-// ---- No answer came. Is it done? ----
+// ---- Is a write without a reply committed? ----
 
 namespace {
 
 // A command whose leader crashed before it could answer.
-struct Order {
+struct PendingWrite {
     Entry entry{};
     Index index = 0;
 };
 
 // The servers that can win the next election, with and without the entry.
-struct Heirs {
+struct Successors {
+    std::vector<NodeId> all{};
     std::vector<NodeId> with{};
     std::vector<NodeId> without{};
 };
 
-bool HasOrder(const ScriptDraft& draft, NodeId id, const Order& order) {
-    return draft.LogOf(id).Matches({order.entry.term, order.index});
+bool HasWrite(const ScriptDraft& draft, NodeId id, const PendingWrite& write) {
+    return draft.LogOf(id).Matches({write.entry.term, write.index});
 }
 
-Heirs HeirsIn(const ScriptDraft& asked, const Order& order) {
-    Heirs heirs;
-    for (const NodeId id : asked.Ids()) {
-        ScriptDraft next = asked.Fork();
-        if (!asked.Up(id) || !CampaignAndWin(next, id)) continue;
-        (HasOrder(asked, id, order) ? heirs.with : heirs.without).push_back(id);
+Successors SuccessorsIn(const ScriptDraft& asked, const PendingWrite& write) {
+    Successors successors{PossibleLeaders(asked)};
+    for (const NodeId id : successors.all) {
+        (HasWrite(asked, id, write) ? successors.with : successors.without).push_back(id);
     }
-    return heirs;
+    return successors;
 }
 
-void Elect(ScriptDraft& draft, NodeId heir, const Order& order) {
-    const bool has_it = HasOrder(draft, heir, order);
-    const DraftArgs args = {{"H", heir},
-                            {"k", order.index},
-                            {"entry", sim::PrintEntry(order.entry)},
-                            {"e", EntryAsProse(order.entry)}};
-    CampaignAndWin(draft, heir);
+void Elect(ScriptDraft& draft, NodeId successor, const PendingWrite& write) {
+    const bool has_write = HasWrite(draft, successor, write);
+    const DraftArgs args = {{"H", successor},
+                            {"k", write.index},
+                            {"entry", sim::PrintEntry(write.entry)},
+                            {"e", EntryAsProse(write.entry)}};
+    CampaignAndWin(draft, successor);
     draft.Run(60).Do("expect {H} leader", args).Do("focus {H}", args);
-    if (has_it) {
+    if (has_write) {
         draft.Do("expect {H} holds {entry} and {H} commit {k}", args)
-            .Do(SayScriptLine(_("{H} is elected and has {e}. The entry is committed, although C1 "
-                                "got no reply.")),
-                args);
+            .Say(_("{H} is elected and has {e}. The entry is committed, although C1 "
+                   "got no reply."),
+                 args);
     } else {
         draft.Do("expect not {H} holds {entry}", args)
-            .Do(SayScriptLine(_("{H} is elected and does not have {e}, so the write is lost.")),
-                args);
+            .Say(_("{H} is elected and does not have {e}, so the write is lost."), args);
     }
 }
 
 // Scene: a server without the entry campaigns and loses.
-ScriptDraft PlayVainAttempt(const ScriptDraft& asked, NodeId server, const Order& order) {
+ScriptDraft PlayLostElection(const ScriptDraft& asked, NodeId server, const PendingWrite& write) {
     ScriptDraft scene = asked.Fork();
-    const DraftArgs args = {{"S", server}, {"e", EntryAsProse(order.entry)}};
+    const DraftArgs args = {{"S", server}, {"e", EntryAsProse(write.entry)}};
     CampaignAndWin(scene, server);
     scene.Do("expect not {S} leader", args)
         .Do("focus {S}", args)
-        .Do(SayScriptLine(_("{S} lacks {e} and cannot be elected, because the servers that have it "
-                            "reject {S}.")),
-            args);
+        .Say(_("{S} lacks {e} and cannot be elected, because the servers that have it "
+               "reject {S}."),
+             args);
     return scene;
 }
 
 // The leader replicates a command to some followers and crashes before their replies arrive.
-Order LoseTheAnswer(ScriptDraft& draft, Rng& rng, NodeId leader) {
-    std::vector<NodeId> others = draft.Ids();
-    std::erase(others, leader);
+PendingWrite CrashBeforeReply(ScriptDraft& draft, Rng& rng, NodeId leader) {
+    std::vector<NodeId> others = draft.IdsExcept(leader);
     rng.Shuffle(others);
     ProposeWrites(draft, leader, 1);
     draft.Do("run until sent AppendEntries {L}", {{"L", leader}});
@@ -256,43 +262,69 @@ Order LoseTheAnswer(ScriptDraft& draft, Rng& rng, NodeId leader) {
         draft.Do("drop AppendEntries {L} -> {S} all", {{"L", leader}, {"S", id}});
     }
     const Index last = draft.LogOf(leader).last_index();
-    Order order{draft.LogOf(leader).At(last), last};
+    PendingWrite write{draft.LogOf(leader).At(last), last};
     draft.Run(14).Do(sim::Crash{leader}).Run(60);
-    return order;
+    return write;
 }
 
-void WriteFates(ScriptDraft& draft, const Order& order, const Heirs& heirs) {
-    const ScriptDraft asked = draft;
-    const auto play = [&](const std::vector<NodeId>& some, const char* name) {
-        if (some.empty()) return;
-        ScriptDraft scene = asked.Fork();
-        Elect(scene, some.front(), order);
+// Adds the scenes that refute the wrong answers, and returns the choices.
+std::vector<TextChoice> OutcomeChoices(ScriptDraft& draft, const PendingWrite& write,
+                                       const Successors& successors) {
+    const auto elect = [&](const std::vector<NodeId>& winners, const char* name) {
+        if (winners.empty()) return;
+        ScriptDraft scene = draft.Fork();
+        Elect(scene, winners.front(), write);
         draft.Scene(name, scene);
     };
-    std::array<std::string, 3> verdicts = {"wrong shows \"without it\"", "wrong shows \"with it\"",
-                                           "right"};
-    if (heirs.without.empty()) {
-        verdicts = {"right", "wrong shows \"with it\"", "wrong shows \"with it\""};
-        for (const NodeId id : asked.Ids()) {
-            if (!asked.Up(id) || HasOrder(asked, id, order)) continue;
-            verdicts[2] = "wrong shows \"in vain\"";
-            draft.Scene("in vain", PlayVainAttempt(asked, id, order));
+    TextChoice yes{_("Yes"), successors.without.empty() ? "" : "without it"};
+    TextChoice no{_("No"), successors.with.empty() ? "" : "with it"};
+    TextChoice depends{_("It depends on who is elected")};
+    if (successors.with.empty()) depends.scene = "without it";
+    if (successors.without.empty()) {
+        depends.scene = "with it";
+        for (const NodeId id : draft.Ids()) {
+            if (!draft.Up(id) || HasWrite(draft, id, write)) continue;
+            depends.scene = "in vain";
+            draft.Scene("in vain", PlayLostElection(draft, id, write));
             break;
         }
-    } else if (heirs.with.empty()) {
-        verdicts = {"wrong shows \"without it\"", "right", "wrong shows \"without it\""};
     }
-    play(heirs.with, "with it");
-    play(heirs.without, "without it");
-    draft.Do(LocalizedLine("choice {text} {verdict}", _("Yes")), {{"verdict", verdicts[0]}})
-        .Do(LocalizedLine("choice {text} {verdict}", _("No")), {{"verdict", verdicts[1]}})
-        .Do(LocalizedLine("choice {text} {verdict}", _("It depends on who is elected")),
-            {{"verdict", verdicts[2]}});
+    elect(successors.with, "with it");
+    elect(successors.without, "without it");
+    return {std::move(yes), std::move(no), std::move(depends)};
+}
+
+void WriteWhetherItIsDone(QuestionWriter& writer, const ScriptDraft& asked, NodeId leader,
+                          const Successors& successors, std::uint64_t seed) {
+    const EntryId write = asked.LogOf(leader).last();
+    writer.Ask(
+        _("{L}, the leader of term {t}, appended a client's write at index {k} and crashed "
+          "before it could reply. No server crashes or restarts from now on. The next leader "
+          "commits an entry of its own term. Is the write then committed?"),
+        {{"L", leader}, {"t", write.term}, {"k", write.index}});
+    writer.Show(asked.Ids(), {Column::kRole});
+    const bool yes = successors.without.empty();
+    const bool no = successors.with.empty();
+    std::vector<Question::Choice> choices = {
+        {.text = _("Yes, whoever is elected"), .correct = yes},
+        {.text = _("No, whoever is elected"), .correct = no},
+        {.text = _("It depends on who is elected"), .correct = !yes && !no}};
+    Rng(seed).Shuffle(choices);  // Otherwise all variants of an exam would have the same letter.
+    writer.ReplaceChoices(std::move(choices));
+    writer.Explain(
+        _("The write is committed with the new leader's entry if that leader has it "
+          "(§5.4.2), and is lost otherwise."));
+    writer.Explain(_("The election restriction (§5.4.1) allows only {heirs} to win."),
+                   {{"heirs", successors.all}});
+    writer.Explain(yes  ? _("Every possible winner has the write.")
+                   : no ? _("No possible winner has the write.")
+                        : _("Among them, the write is only on {with}."),
+                   {{"with", successors.with}});
 }
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhetherItIsDone(Rng& rng, ExerciseParams params) {
+std::optional<Question> AskWhetherItIsDone(Rng& rng, ExerciseParams params) {
     ScriptDraft draft = BeginAfter(SimulatePast(rng, 5, params.level));
     const NodeId leader = rng.Pick(draft.Ids());
     if (!CampaignAndWin(draft, leader)) return std::nullopt;
@@ -300,34 +332,34 @@ std::optional<ScriptDraft> AskWhetherItIsDone(Rng& rng, ExerciseParams params) {
     draft.Run(150).Do("set noop on");
     // With three servers left, the vote must be unanimous, so only one outcome is possible.
     if (params.level == 3 && params.outcome % 3 < 2) {
-        std::vector<NodeId> others = draft.Ids();
-        std::erase(others, leader);
+        std::vector<NodeId> others = draft.IdsExcept(leader);
         draft.Do(sim::Crash{rng.Pick(others)});
     }
-    const Order order = LoseTheAnswer(draft, rng, leader);
-    const Heirs heirs = HeirsIn(draft, order);
-    const std::size_t outcome = heirs.with.empty() ? 0 : heirs.without.empty() ? 1 : 2;
-    if (outcome != params.outcome % 3 || heirs.with.size() + heirs.without.size() == 0) return {};
+    const PendingWrite write = CrashBeforeReply(draft, rng, leader);
+    const Successors successors = SuccessorsIn(draft, write);
+    const std::size_t outcome = successors.with.empty() ? 0 : successors.without.empty() ? 1 : 2;
+    if (outcome != params.outcome % 3 || successors.all.empty()) return std::nullopt;
 
-    const DraftArgs args = {{"L", leader}, {"e", EntryAsProse(order.entry)}};
+    const DraftArgs args = {{"L", leader}, {"e", EntryAsProse(write.entry)}};
     draft.Do("show ring logs links terms clients")
         .Do("focus {L}", args)
-        .Do(SayScriptLine(_("C1 asks {L} to write {e}. {L} crashes before it can reply.")), args)
-        .Do(AskScriptLine(
-                _("{L} stays down, and another server is elected. Will {e} be committed?")),
-            args);
-    WriteFates(draft, order, heirs);
-    const bool open = outcome == 2;
-    Elect(draft, heirs.with.empty() ? heirs.without.front() : heirs.with.front(), order);
-    if (!open) return draft;
-    draft.Do("focus {K}", {{"K", heirs.without.front()}})
-        .Do(SayScriptLine(
-                _("{K} could also have been elected, and then {e} would have been lost.")),
-            {{"K", heirs.without.front()}, {"e", EntryAsProse(order.entry)}});
-    return draft;
+        .Say(_("C1 asks {L} to write {e}. {L} crashes before it can reply."), args)
+        .Ask(_("{L} stays down, and another server is elected. Will {e} be committed?"), args);
+    QuestionWriter writer(draft);
+    writer.OfferTexts(OutcomeChoices(draft, write, successors));
+    writer.SetCase(outcome, 3);
+    WriteWhetherItIsDone(writer, draft, leader, successors, params.seed);
+    Elect(draft, successors.with.empty() ? successors.without.front() : successors.with.front(),
+          write);
+    if (outcome == 2) {
+        draft.Do("focus {K}", {{"K", successors.without.front()}})
+            .Say(_("{K} could also have been elected, and then {e} would have been lost."),
+                 {{"K", successors.without.front()}, {"e", EntryAsProse(write.entry)}});
+    }
+    return writer.Finish();
 }
 
-// ---- Who answers with an old value? ----
+// ---- Who returns a stale value? ----
 
 namespace {
 
@@ -340,103 +372,122 @@ std::string ValueIn(const ScriptDraft& draft, NodeId id) {
 }
 
 // Sends the leader's commitIndex to a random subset of the followers.
-void TellSome(ScriptDraft& draft, Rng& rng, NodeId leader) {
+void AnnounceCommitToSome(ScriptDraft& draft, Rng& rng, NodeId leader) {
     draft.Do(sim::SendHeartbeats{leader});
     for (const NodeId id : draft.Ids()) {
-        const bool heard = id == leader || draft.cluster().network().IsCut(leader, id);
-        if (heard || rng.Below(2) == 0) continue;
+        const bool skipped = id == leader || draft.cluster().network().IsCut(leader, id);
+        if (skipped || rng.Below(2) == 0) continue;
         draft.Do("drop AppendEntries {L} -> {S} all", {{"L", leader}, {"S", id}});
     }
     draft.Run(60);
 }
 
 // Reads x from the server's local state.
-void Ask(ScriptDraft& scene, NodeId server, const std::string& done) {
+void ReadLocally(ScriptDraft& scene, NodeId server, const std::string& latest) {
     const std::string value = ValueIn(scene, server);
-    const DraftArgs args = {{"S", server}, {"u", value}, {"v", done}};
+    const DraftArgs args = {{"S", server}, {"u", value}, {"v", latest}};
     scene.Do("get x from {S} as C2 mode local", args)
         .Run(30)
         .Do("expect read C2 x={u}", args)
         .Do("focus {S}", args)
-        .Do(value == done
-                ? SayScriptLine(_("{S} returns {u}, because it has applied x = {v}."))
-                : SayScriptLine(
-                      _("{S} returns {u}, because it does not know that x = {v} is committed.")),
-            args);
+        .Say(value == latest
+                 ? _("{S} returns {u}, because it has applied x = {v}.")
+                 : _("{S} returns {u}, because it does not know that x = {v} is committed."),
+             args);
 }
 
 // Returns the most plausible stale server: a leader, or else the one with the most up-to-date log.
-NodeId MostTempting(const ScriptDraft& draft, const std::vector<NodeId>& old) {
-    return *std::max_element(old.begin(), old.end(), [&](NodeId a, NodeId b) {
-        const auto trust = [&](NodeId id) {
+NodeId MostPlausible(const ScriptDraft& draft, const std::vector<NodeId>& stale) {
+    return *std::max_element(stale.begin(), stale.end(), [&](NodeId a, NodeId b) {
+        const auto rank = [&](NodeId id) {
             return std::pair(draft.Leads(id), draft.LogOf(id).last());
         };
-        return trust(a) < trust(b);
+        return rank(a) < rank(b);
     });
+}
+
+// `committer` has committed the latest write.
+void WriteWhoAnswersOld(QuestionWriter& writer, const ScriptDraft& asked, NodeId committer,
+                        const std::vector<NodeId>& stale) {
+    const auto applied = [&](NodeId id) {
+        return EntryAsProse(asked.LogOf(id).At(asked.Of(id).commit_index()));
+    };
+    writer.Ask(
+        _("Each server has applied its log up to its commitIndex. Suppose that it answers a "
+          "read of x from its own state machine, without contacting other servers. Which "
+          "servers return a stale value, that is, not the latest committed one?"));
+    writer.Show(asked.Ids(), {Column::kRole, Column::kCurrentTerm, Column::kCommitIndex}, true);
+    writer.Explain(_("The latest committed write is {e}, at index {k}."),
+                   {{"e", applied(committer)}, {"k", asked.Of(committer).commit_index()}});
+    for (const NodeId id : stale) {
+        writer.Explain(_("{S} still has {e}."), {{"S", id}, {"e", applied(id)}});
+    }
+    writer.Explain(
+        _("Neither storing an entry nor being in the leader state guarantees an up-to-date "
+          "state machine (§8)."));
 }
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhoAnswersOld(Rng& rng, ExerciseParams params) {
+std::optional<Question> AskWhoAnswersOld(Rng& rng, ExerciseParams params) {
     ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), params.level));
-    std::vector<NodeId> order = draft.Ids();
-    rng.Shuffle(order);
-    const NodeId first = order.back();
-    order.pop_back();
-    const NodeId second = order.front();
-    if (!CampaignAndWin(draft, first)) return std::nullopt;
-    ProposeWrites(draft, first, 1);
+    std::vector<NodeId> others = draft.Ids();
+    rng.Shuffle(others);
+    const NodeId old_leader = others.back();
+    others.pop_back();
+    const NodeId new_leader = others.front();
+    if (!CampaignAndWin(draft, old_leader)) return std::nullopt;
+    ProposeWrites(draft, old_leader, 1);
     draft.Run(200).Do("set heartbeat 10s").Run(100);
     // Either the new leader writes, or the old one has just committed a write and the new one does
     // not know that yet.
     const bool replaced = params.outcome % 3 > 0;
     if (!replaced) {
-        ProposeWrites(draft, first, 1);
+        ProposeWrites(draft, old_leader, 1);
         draft.Run(60);
-        TellSome(draft, rng, first);
+        AnnounceCommitToSome(draft, rng, old_leader);
     }
-    order.resize(MajorityOf(draft.servers().size()));
-    PartitionOff(draft, order);
-    if (!CampaignAndWin(draft, second)) return std::nullopt;
+    others.resize(MajorityOf(draft.servers().size()));
+    PartitionOff(draft, others);
+    if (!CampaignAndWin(draft, new_leader)) return std::nullopt;
     if (replaced) {
-        if (params.level > 1) ProposeWrites(draft, first, 1);  // Is never replicated.
-        ProposeWrites(draft, second, 1 + rng.Below(2));
+        if (params.level > 1) ProposeWrites(draft, old_leader, 1);  // Is never replicated.
+        ProposeWrites(draft, new_leader, 1 + rng.Below(2));
         draft.Run(60);
-        TellSome(draft, rng, second);
+        AnnounceCommitToSome(draft, rng, new_leader);
     }
     draft.Run(60);
 
-    const NodeId writer = replaced ? second : first;
-    const std::string done = ValueIn(draft, writer);
-    std::vector<ServerChoice> parts;
+    const NodeId committer = replaced ? new_leader : old_leader;
+    const std::string latest = ValueIn(draft, committer);
+    std::vector<ServerChoice> choices;
     for (const NodeId id : draft.Ids()) {
         if (ValueIn(draft, id).empty()) return std::nullopt;
-        ServerChoice part{
-            .server = id, .belongs = ValueIn(draft, id) != done, .scene = draft.Fork()};
-        Ask(part.scene, id, done);
-        parts.push_back(std::move(part));
+        ServerChoice choice{
+            .server = id, .correct = ValueIn(draft, id) != latest, .scene = draft.Fork()};
+        ReadLocally(choice.scene, id, latest);
+        choices.push_back(std::move(choice));
     }
-    const std::vector<NodeId> old = CorrectServers(parts);
-    if (old.empty()) return std::nullopt;
+    const std::vector<NodeId> stale = CorrectServers(choices);
+    if (stale.empty()) return std::nullopt;
 
-    const DraftArgs args = {{"W", writer}, {"N", second}, {"v", done}, {"old", old}};
+    const DraftArgs args = {{"W", committer}, {"N", new_leader}, {"v", latest}, {"old", stale}};
     draft.Do("show ring logs links terms commit")
         .Do("focus {W}", args)
-        .Do(replaced
-                ? SayScriptLine(
-                      _("{N} is the new leader. It has acknowledged a client's write of x = {v}."))
-                : SayScriptLine(
-                      _("{W} acknowledged a client's write of x = {v}. Then {N} became leader.")),
-            args)
-        .Do(AskScriptLine(_("Each server answers a read of x from its own state machine. Which "
-                            "servers return a stale value? Select all that apply.")));
-    WriteChoicesOfSets(draft, rng, parts);
-    Ask(draft, MostTempting(draft, old), done);
-    draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = old})}})
-        .Do(SayScriptLine(_("A server returns a stale value until it learns of the commit. Here "
-                            "that applies to {old}.")),
-            args);
-    return draft;
+        .Say(replaced ? _("{N} is the new leader. It has acknowledged a client's write of x = {v}.")
+                      : _("{W} acknowledged a client's write of x = {v}. Then {N} became leader."),
+             args)
+        .Ask(_("Each server answers a read of x from its own state machine. Which "
+               "servers return a stale value? Select all that apply."));
+    QuestionWriter writer(draft);
+    writer.OfferServers(rng, choices);
+    WriteWhoAnswersOld(writer, draft, committer, stale);
+    ReadLocally(draft, MostPlausible(draft, stale), latest);
+    draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = stale})}})
+        .Say(_("A server returns a stale value until it learns of the commit. Here "
+               "that applies to {old}."),
+             args);
+    return writer.Finish();
 }
 
 }  // namespace raft::course::practice

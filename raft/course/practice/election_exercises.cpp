@@ -1,4 +1,4 @@
-// Exercise generators about elections: who can win, and whose election timer is reset.
+// Question generators about elections: who can win, and whose election timer is reset.
 
 #include <algorithm>
 #include <cstddef>
@@ -9,6 +9,7 @@
 #include "raft/base/check.h"
 #include "raft/course/practice/exercise_generators.h"
 #include "raft/protocol/configuration.h"
+#include "raft/protocol/vote.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/protocol_commands.h"
@@ -30,19 +31,15 @@ std::optional<NodeId> RefuserOf(ScriptDraft& scene, NodeId candidate) {
 
 void SayWhyRefused(ScriptDraft& scene, NodeId candidate, NodeId voter) {
     const EntryId last = scene.LogOf(candidate).last();
-    const EntryId better = scene.LogOf(voter).last();
-    const DraftArgs args = {{"V", voter},        {"S", candidate}, {"i", last.index},
-                            {"j", better.index}, {"s", last.term}, {"t", better.term}};
+    const EntryId voter_last = scene.LogOf(voter).last();
+    const DraftArgs args = {{"V", voter},      {"S", candidate},
+                            {"i", last.index}, {"j", voter_last.index},
+                            {"s", last.term},  {"t", voter_last.term}};
     scene.Do("expect refused {V} {S} because log", args).Do("focus log {S} {i} log {V} {j}", args);
-    if (better.term > last.term) {
-        scene.Do(SayScriptLine(
-                     _("{V} rejects {S}, because its own last log term, {t}, is higher than {s}.")),
-                 args);
-    } else {
-        scene.Do(SayScriptLine(_(
-                     "{V} rejects {S}, because the last terms are equal and {V}'s log is longer.")),
-                 args);
-    }
+    scene.Say(voter_last.term > last.term
+                  ? _("{V} rejects {S}, because its own last log term, {t}, is higher than {s}.")
+                  : _("{V} rejects {S}, because the last terms are equal and {V}'s log is longer."),
+              args);
 }
 
 // Starts an election, and a second one if the first term was stale or its votes were taken.
@@ -51,30 +48,28 @@ void AskForVotes(ScriptDraft& scene, NodeId server, bool wins) {
     scene.Do("timeout {S}", args).Run(30);
     if (wins ? scene.Leads(server) : RefuserOf(scene, server).has_value()) return;
     scene.Do("focus {S}", args)
-        .Do(SayScriptLine(_("{S} does not win term {t}, and starts another election.")), args)
+        .Say(_("{S} does not win term {t}, and starts another election."), args)
         .Do("timeout {S}", args)
         .Run(30);
 }
 
 // Lets one server campaign and records the outcome as its scene.
-ServerChoice AttemptOf(const ScriptDraft& asked, NodeId server) {
-    ServerChoice attempt{.server = server, .scene = asked.Fork()};
+ServerChoice AttemptOf(const ScriptDraft& asked, NodeId server, bool wins) {
+    ServerChoice attempt{.server = server, .correct = wins, .scene = asked.Fork()};
     ScriptDraft& scene = attempt.scene;
     const DraftArg name = {"S", server};
     if (!asked.Up(server)) {
         scene.Do("focus {S}", {name})
             .Run(20)
             .Do("expect {S} crashed", {name})
-            .Do(SayScriptLine(_("{S} is down, so it cannot request votes.")), {name});
+            .Say(_("{S} is down, so it cannot request votes."), {name});
         return attempt;
     }
-    ScriptDraft judge = asked.Fork();
-    attempt.belongs = CampaignAndWin(judge, server);
-    AskForVotes(scene, server, attempt.belongs);
-    if (attempt.belongs) {
+    AskForVotes(scene, server, wins);
+    if (wins) {
         scene.Do("expect {S} leader", {name})
             .Do("focus {S}", {name})
-            .Do(SayScriptLine(_("{S} can also be elected.")), {name});
+            .Say(_("{S} can also be elected."), {name});
     } else {
         scene.Do("expect not {S} leader", {name});
         // Nobody loses for another reason.
@@ -86,16 +81,11 @@ ServerChoice AttemptOf(const ScriptDraft& asked, NodeId server) {
 }
 
 // Explains who wins, who else could, and why the longest losing log loses.
-void SayWhoWins(ScriptDraft& draft, const std::vector<ServerChoice>& attempts, NodeId winner,
-                NodeId loser) {
+void SayWhoWins(ScriptDraft& draft, std::vector<NodeId> others, NodeId winner, NodeId loser) {
     const EntryId last = draft.LogOf(winner).last();
-    std::vector<NodeId> others;
-    bool as_good = true;
-    for (const ServerChoice& each : attempts) {
-        if (!each.belongs || each.server == winner) continue;
-        others.push_back(each.server);
-        as_good = as_good && draft.LogOf(each.server).last() >= last;
-    }
+    std::erase(others, winner);
+    const bool up_to_date =
+        std::ranges::all_of(others, [&](NodeId id) { return draft.LogOf(id).last() >= last; });
     const DraftArgs args = {{"W", winner},
                             {"L", loser},
                             {"w", last.index},
@@ -105,62 +95,82 @@ void SayWhoWins(ScriptDraft& draft, const std::vector<ServerChoice>& attempts, N
     AskForVotes(draft, winner, true);
     draft.Do("expect {W} leader", args)
         .Do("focus {W}", args)
-        .Do(SayScriptLine(_("{W} requests votes, and a majority grants them.")), args);
-    if (!others.empty()) {
-        draft.Do("focus {all}", args)
-            .Do(as_good
-                    ? SayScriptLine(others.size() > 1 ? _("{others} could also win, because their "
-                                                          "logs are at least as up-to-date.")
-                                                      : _("{others} could also win, because its "
-                                                          "log is at least as up-to-date."))
-                    : SayScriptLine(others.size() > 1
-                                        ? _("{others} could also win, because their logs are at "
-                                            "least as up-to-date as those of a majority.")
-                                        : _("{others} could also win, because its log is at least "
-                                            "as up-to-date as those of a majority.")),
-                args);
+        .Say(_("{W} requests votes, and a majority grants them."), args);
+    const bool several = others.size() > 1;
+    if (!others.empty()) draft.Do("focus {all}", args);
+    if (!others.empty() && up_to_date) {
+        draft.Say(several
+                      ? _("{others} could also win, because their logs are at least as up-to-date.")
+                      : _("{others} could also win, because its log is at least as up-to-date."),
+                  args);
+    } else if (!others.empty()) {
+        draft.Say(several ? _("{others} could also win, because their logs are at least as "
+                              "up-to-date as those of a majority.")
+                          : _("{others} could also win, because its log is at least as up-to-date "
+                              "as those of a majority."),
+                  args);
     }
     draft.Do("focus log {W} {w} log {L} {l}", args)
-        .Do(SayScriptLine(_("Voters compare the last terms first and then the lengths, so {W}'s "
-                            "log is more up-to-date than {L}'s.")),
-            args);
+        .Say(_("Voters compare the last terms first and then the lengths, so {W}'s "
+               "log is more up-to-date than {L}'s."),
+             args);
+}
+
+void WriteWhoCanWin(QuestionWriter& writer, const ScriptDraft& asked) {
+    const std::vector<NodeId> ids = asked.Ids();
+    writer.Ask(
+        _("The figure shows all {n} servers of a cluster without a leader. No server crashes or "
+          "restarts from now on. Which servers could become the next leader, possibly after "
+          "several election timeouts?"),
+        {{"n", ids.size()}});
+    writer.Show(ids, {Column::kRole, Column::kCurrentTerm});
+    writer.Explain(
+        _("A server votes only for a candidate whose log is at least as up-to-date as its "
+          "own: the later last term wins, and with equal last terms the longer log wins "
+          "(§5.4.1). A candidate needs {m} votes, including its own."),
+        {{"m", MajorityOf(ids.size())}});
+    for (const NodeId id : ids) {
+        const std::vector<NodeId> voters = PossibleVoters(asked, id);
+        writer.Explain(asked.Up(id) ? _("{S} can get {k} ({voters}).") : _("{S} is down."),
+                       {{"S", id}, {"k", voters.size()}, {"voters", voters}});
+    }
 }
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhoCanWin(Rng& rng, ExerciseParams params) {
+std::optional<Question> AskWhoCanWin(Rng& rng, ExerciseParams params) {
     const std::size_t servers = params.servers();
     ScriptDraft draft = BeginAfter(SimulatePast(rng, servers, 1 + params.level + rng.Below(2)));
     if (AnyLogEmpty(draft)) return std::nullopt;
     std::vector<NodeId> order = draft.Ids();
     rng.Shuffle(order);
-    const std::size_t off = rng.Below(servers - MajorityOf(draft.servers().size()) + 1);
-    for (std::size_t i = 0; i < off; ++i) draft.Do(sim::Crash{order[i]});
+    const std::size_t crashed = rng.Below(servers - MajorityOf(draft.servers().size()) + 1);
+    for (std::size_t i = 0; i < crashed; ++i) draft.Do(sim::Crash{order[i]});
 
-    std::vector<ServerChoice> attempts;
-    for (const NodeId id : draft.Ids()) attempts.push_back(AttemptOf(draft, id));
-    const auto length = [&](const ServerChoice& each) {
-        return draft.LogOf(each.server).last_index();
-    };
-    const ServerChoice* winner = nullptr;  // The one with the shortest log.
-    const ServerChoice* loser = nullptr;   // The one with the longest.
-    for (const ServerChoice& each : attempts) {
-        if (each.belongs && (winner == nullptr || length(each) < length(*winner))) winner = &each;
-        if (each.belongs || !draft.Up(each.server)) continue;
-        if (loser == nullptr || length(each) > length(*loser)) loser = &each;
-    }
-    if (winner == nullptr || loser == nullptr) return std::nullopt;
-    // Prefer cases in which the log length is misleading.
-    if (length(*loser) <= length(*winner) && params.outcome % 4 > 0) return std::nullopt;
+    const std::vector<NodeId> winners = PossibleLeaders(draft);
+    std::vector<NodeId> losers = draft.Ids();
+    std::erase_if(losers, [&](NodeId id) { return !draft.Up(id) || Contains(winners, id); });
+    if (winners.empty() || losers.empty()) return std::nullopt;
+    const auto length = [&](NodeId id) { return draft.LogOf(id).last_index(); };
+    const NodeId winner = std::ranges::min(winners, {}, length);
+    const NodeId loser = std::ranges::max(losers, {}, length);
+    const bool length_misleads = length(loser) > length(winner);
+    if (!length_misleads && params.outcome % 4 > 0) return std::nullopt;
 
+    std::vector<ServerChoice> choices;
+    for (const NodeId id : draft.Ids())
+        choices.push_back(AttemptOf(draft, id, Contains(winners, id)));
     draft.Do("show ring logs terms")
-        .Do(AskScriptLine(_("Which servers can be elected next? Select all that apply.")));
-    WriteChoicesOfSets(draft, rng, attempts);
-    SayWhoWins(draft, attempts, winner->server, loser->server);
-    return draft;
+        .Ask(_("Which servers can be elected next? Select all that apply."));
+    QuestionWriter writer(draft);
+    writer.OfferServers(rng, choices);
+    writer.SetCase(length_misleads ? 1U : 0U, 2);
+    WriteWhoCanWin(writer, draft);
+    SayWhoWins(draft, winners, winner, loser);
+    return writer.Finish();
 }
 
-// ---- Whose timer starts afresh? ----
+// ---- Whose election timer is reset? ----
 
 namespace {
 
@@ -169,80 +179,116 @@ struct VoteCampaign {
     Term term = 0;
 };
 
+// Returns how `voter` has judged the candidate's RequestVote in `scene`.
+VoteVerdict VerdictIn(ScriptDraft& scene, NodeId candidate, NodeId voter) {
+    const DraftArgs args = {{"V", voter}, {"C", candidate}};
+    if (scene.Succeeds("expect {V} voted {C}", args)) return VoteVerdict::kGranted;
+    if (scene.Succeeds("expect refused {V} {C} because log", args)) return VoteVerdict::kLogBehind;
+    return scene.Succeeds("expect refused {V} {C} because vote", args) ? VoteVerdict::kAlreadyVoted
+                                                                       : VoteVerdict::kStaleTerm;
+}
+
 // Describes the voter's reply to the RequestVote and the effect on its election timer.
-void SayReaction(ScriptDraft& scene, const VoteCampaign& appeal, NodeId voter) {
+void SayReaction(ScriptDraft& scene, const VoteCampaign& campaign, NodeId voter) {
     const DraftArgs args = {{"V", voter},
-                            {"C", appeal.candidate},
-                            {"t", appeal.term},
+                            {"C", campaign.candidate},
+                            {"t", campaign.term},
                             {"u", scene.Of(voter).current_term()}};
-    scene.Do("focus {V}", args);
-    if (voter == appeal.candidate) {
-        scene.Do("expect {V} timer 900ms", args)
-            .Do(SayScriptLine(_("{C} reset its timer when it started the election.")), args);
-        return;
-    }
-    if (scene.Succeeds("expect {V} voted {C}", args)) {
-        scene.Do("expect {V} timer 900ms", args)
-            .Do(SayScriptLine(_("{V} votes for {C} and resets its election timer, which gives {C} "
-                                "time to win.")),
-                args);
-        return;
-    }
-    scene.Do("expect not {V} timer 900ms", args);
-    if (scene.Succeeds("expect refused {V} {C} because log", args)) {
-        SayWhyRefused(scene, appeal.candidate, voter);
-        scene.Do("focus {V}", args)
-            .Do(SayScriptLine(_("{V}'s election timer therefore keeps running.")), args);
-    } else if (scene.Succeeds("expect refused {V} {C} because vote", args)) {
-        scene.Do(SayScriptLine(_("{V} has already voted in term {t}. It rejects the request, and "
-                                 "its timer keeps running.")),
-                 args);
+    const VoteVerdict verdict = VerdictIn(scene, campaign.candidate, voter);
+    const bool reset = voter == campaign.candidate || verdict == VoteVerdict::kGranted;
+    scene.Do("focus {V}", args)
+        .Do(reset ? "expect {V} timer 900ms" : "expect not {V} timer 900ms", args);
+    if (voter == campaign.candidate) {
+        scene.Say(_("{C} reset its timer when it started the election."), args);
+    } else if (verdict == VoteVerdict::kGranted) {
+        scene.Say(
+            _("{V} votes for {C} and resets its election timer, which gives {C} time to win."),
+            args);
+    } else if (verdict == VoteVerdict::kLogBehind) {
+        SayWhyRefused(scene, campaign.candidate, voter);
+        scene.Do("focus {V}", args).Say(_("{V}'s election timer therefore keeps running."), args);
+    } else if (verdict == VoteVerdict::kAlreadyVoted) {
+        scene.Say(
+            _("{V} has already voted in term {t}. It rejects the request, and its timer keeps "
+              "running."),
+            args);
     } else {
-        scene.Do(SayScriptLine(_("{V} is already in term {u}. It rejects the request, and its "
-                                 "timer keeps running.")),
-                 args);
+        scene.Say(
+            _("{V} is already in term {u}. It rejects the request, and its timer keeps running."),
+            args);
     }
 }
 
 // Lets an earlier candidate collect the votes of a minority.
-void SpendVotes(ScriptDraft& draft, const std::vector<NodeId>& near) {
-    PartitionOff(draft, near);
-    draft.Do(sim::FireTimeout{near.front()}).Run(30).Do("heal");
+void CollectMinorityVotes(ScriptDraft& draft, const std::vector<NodeId>& minority) {
+    PartitionOff(draft, minority);
+    draft.Do(sim::FireTimeout{minority.front()}).Run(30).Do("heal");
 }
 
 // Returns the servers other than the candidate that have already voted in its term.
-std::vector<NodeId> SpentIn(const ScriptDraft& draft, const VoteCampaign& appeal) {
-    std::vector<NodeId> spent = draft.Ids();
-    std::erase_if(spent, [&](NodeId id) {
+std::vector<NodeId> AlreadyVoted(const ScriptDraft& draft, const VoteCampaign& campaign) {
+    std::vector<NodeId> already_voted = draft.Ids();
+    std::erase_if(already_voted, [&](NodeId id) {
         const Node& node = draft.Of(id);
-        const bool voted = node.current_term() == appeal.term && node.voted_for().has_value();
-        return !voted || id == appeal.candidate;
+        const bool voted = node.current_term() == campaign.term && node.voted_for().has_value();
+        return !voted || id == campaign.candidate;
     });
-    return spent;
+    return already_voted;
 }
 
-void AskWhoElseWaits(ScriptDraft& draft, const VoteCampaign& appeal) {
-    const std::vector<NodeId> spent = SpentIn(draft, appeal);
-    const DraftArgs args = {{"C", appeal.candidate}, {"t", appeal.term}, {"spent", spent}};
+void AskWhoElseResets(ScriptDraft& draft, const VoteCampaign& campaign) {
+    const std::vector<NodeId> already_voted = AlreadyVoted(draft, campaign);
+    const DraftArgs args = {
+        {"C", campaign.candidate}, {"t", campaign.term}, {"spent", already_voted}};
     draft.Do("show ring logs timers links terms").Do("focus {C}", args);
-    if (spent.empty()) {
-        draft.Do(
-            SayScriptLine(
-                _("{C} requests votes for term {t}. No other server has voted in that term yet.")),
-            args);
-    } else {
-        draft.Do(SayScriptLine(
-                     _("{C} requests votes for term {t}. {spent} already voted in that term.")),
-                 args);
+    draft.Say(
+        already_voted.empty()
+            ? _("{C} requests votes for term {t}. No other server has voted in that term yet.")
+            : _("{C} requests votes for term {t}. {spent} already voted in that term."),
+        args);
+    draft.Ask(_("{C} has reset its election timer. Which other servers will reset "
+                "theirs? Select all that apply."),
+              args);
+}
+
+MsgId ExplainVote(VoteVerdict verdict, bool same_last_term) {
+    if (verdict == VoteVerdict::kGranted) return _("{V} grants its vote.");
+    if (verdict == VoteVerdict::kStaleTerm) return _("{V} refuses: it is in a later term.");
+    if (verdict == VoteVerdict::kAlreadyVoted) {
+        return _("{V} refuses: it has already voted in term {t}.");
     }
-    draft.Do(AskScriptLine(_("{C} has reset its election timer. Which other servers will reset "
-                             "theirs? Select all that apply.")),
-             args);
+    return same_last_term ? _("{V} refuses: the last terms are equal, and its log is longer.")
+                          : _("{V} refuses: its log ends in a later term.");
+}
+
+// `delivered` is `asked` after the RequestVotes have arrived.
+void WriteWhoseTimer(QuestionWriter& writer, const ScriptDraft& asked, ScriptDraft& delivered,
+                     const VoteCampaign& campaign) {
+    writer.Ask(
+        _("{C} has just started an election for term {t}. Its RequestVote is the next message "
+          "that each other server receives. Which servers reset their election timers because "
+          "of it?"),
+        {{"C", campaign.candidate}, {"t", campaign.term}});
+    writer.Show(asked.Ids(), {Column::kRole, Column::kCurrentTerm, Column::kVotedFor});
+    writer.Explain(
+        _("A RequestVote resets the timer only if the vote is granted (Figure 2). A higher term "
+          "clears votedFor, but does not itself reset the timer."));
+    const Term last_term = asked.LogOf(campaign.candidate).last().term;
+    for (const NodeId id : asked.IdsExcept(campaign.candidate)) {
+        const Node& voter = asked.Of(id);
+        const VoteVerdict verdict = VerdictIn(delivered, campaign.candidate, id);
+        // The paper does not say what happens to the timer of a candidate that only steps down.
+        const bool steps_down =
+            voter.role() != Role::kFollower && voter.current_term() < campaign.term;
+        if (steps_down && verdict != VoteVerdict::kGranted) return writer.OmitMultipleChoice();
+        writer.Explain(ExplainVote(verdict, voter.log().last().term == last_term),
+                       {{"V", id}, {"t", campaign.term}});
+    }
 }
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhoseTimer(Rng& rng, ExerciseParams params) {
+std::optional<Question> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), 1 + params.level));
     if (AnyLogEmpty(draft)) return std::nullopt;
     std::vector<NodeId> order = draft.Ids();
@@ -251,46 +297,43 @@ std::optional<ScriptDraft> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     const NodeId candidate = order.back();
     order.pop_back();
     order.resize(MajorityOf(draft.servers().size()) - 1);
-    if (params.outcome % 3 > 0) SpendVotes(draft, order);
+    if (params.outcome % 3 > 0) CollectMinorityVotes(draft, order);
     draft.Run(500).Do(sim::FireTimeout{candidate}).Run(6);
-    const VoteCampaign appeal{candidate, draft.Of(candidate).current_term()};
+    const VoteCampaign campaign{candidate, draft.Of(candidate).current_term()};
 
-    std::vector<ServerChoice> parts;
+    ScriptDraft delivered = draft.Fork();
+    delivered.Run(15);
+    std::vector<ServerChoice> choices;
     for (const NodeId id : draft.Ids()) {
-        ServerChoice part{.server = id, .scene = draft.Fork()};
-        part.scene.Run(15);
-        part.belongs =
-            id != candidate && part.scene.Succeeds("expect {V} timer 900ms", {{"V", id}});
-        SayReaction(part.scene, appeal, id);
-        parts.push_back(std::move(part));
+        const bool reset = delivered.Succeeds("expect {V} timer 900ms", {{"V", id}});
+        choices.push_back({.server = id,
+                           .correct = reset && id != candidate,
+                           .listed = id != candidate,
+                           .scene = delivered});
+        SayReaction(choices.back().scene, campaign, id);
     }
-    const std::vector<NodeId> waiting = CorrectServers(parts);
-    if (waiting.empty() || waiting.size() + 1 == parts.size()) return std::nullopt;
+    const std::vector<NodeId> granters = CorrectServers(choices);
+    if (granters.empty() || granters.size() + 1 == choices.size()) return std::nullopt;
     // Servers named as having voted are easy. Higher levels need one that rejects for another
     // reason.
-    const std::vector<NodeId> spent = SpentIn(draft, appeal);
-    const auto refuses = [&](const ServerChoice& part) {
-        return !part.belongs && part.server != candidate && !Contains(spent, part.server);
-    };
-    auto refuser = std::find_if(parts.begin(), parts.end(), refuses);
-    if (refuser == parts.end() && params.level > 1) return std::nullopt;
-    if (refuser == parts.end()) {
-        refuser = std::find_if(parts.begin(), parts.end(), [&](const ServerChoice& part) {
-            return part.server == spent.front();
-        });
-    }
+    const std::vector<NodeId> already_voted = AlreadyVoted(draft, campaign);
+    std::vector<NodeId> refusers = draft.IdsExcept(candidate);
+    std::erase_if(refusers,
+                  [&](NodeId id) { return Contains(granters, id) || Contains(already_voted, id); });
+    if (refusers.empty() && params.level > 1) return std::nullopt;
 
-    AskWhoElseWaits(draft, appeal);
-    WriteChoicesOfSets(draft, rng, parts);
+    AskWhoElseResets(draft, campaign);
+    QuestionWriter writer(draft);
+    writer.OfferServers(rng, choices);
+    WriteWhoseTimer(writer, draft, delivered, campaign);
     draft.Run(15);
-    for (const NodeId id : waiting) draft.Do("expect {V} timer 900ms", {{"V", id}});
-    const bool one = waiting.size() == 1;
-    draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = waiting})}})
-        .Do(SayScriptLine(one ? _("{names} votes for {C} and resets its timer.")
-                              : _("{names} vote for {C} and reset their timers.")),
-            {{"names", waiting}, {"C", candidate}});
-    SayReaction(draft, appeal, refuser->server);
-    return draft;
+    for (const NodeId id : granters) draft.Do("expect {V} timer 900ms", {{"V", id}});
+    draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = granters})}})
+        .Say(granters.size() == 1 ? _("{names} votes for {C} and resets its timer.")
+                                  : _("{names} vote for {C} and reset their timers."),
+             {{"names", granters}, {"C", candidate}});
+    SayReaction(draft, campaign, refusers.empty() ? already_voted.front() : refusers.front());
+    return writer.Finish();
 }
 
 }  // namespace raft::course::practice

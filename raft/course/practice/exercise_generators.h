@@ -1,35 +1,37 @@
-// The exercise generators, one for each `Exercise` in raft/course/practice.h.
+// The question generators, one for each `Exercise` in raft/course/practice.h.
 //
-// Each returns nullopt if its random history does not make a good question; the caller retries.
+// Each simulates a random history, finds the answer by running the protocol on copies of the
+// cluster, and writes both forms of the question from that answer. It returns nullopt if the
+// history does not make a good question; the caller retries.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <optional>
 
-#include "raft/course/practice/script_draft.h"
+#include "raft/course/practice/question_writer.h"
 
 namespace raft::course::practice {
 
-// ---- election_exercises.cpp ----
-std::optional<ScriptDraft> AskWhoCanWin(Rng& rng, ExerciseParams params);
-// Whose election timer is reset by a RequestVote.
-std::optional<ScriptDraft> AskWhoseTimer(Rng& rng, ExerciseParams params);
+// The requirements for a question. They stay fixed while the generator is retried.
+struct ExerciseParams {
+    // Selects the kind of correct answer, so that rare ones are not starved.
+    std::size_t outcome = 0;
+    std::size_t level = 1;   // 1 to kLevels: more servers, more terms, longer logs.
+    std::uint64_t seed = 0;  // For the choices that only the multiple-choice form has.
 
-// ---- commit_exercises.cpp ----
-std::optional<ScriptDraft> AskWhatMayBeApplied(Rng& rng, ExerciseParams params);
-std::optional<ScriptDraft> AskWhatSurvives(Rng& rng, ExerciseParams params);
-std::optional<ScriptDraft> AskForOldLeadersCommit(Rng& rng, ExerciseParams params);
-// During joint consensus, whose replica of an entry would complete its commit.
-std::optional<ScriptDraft> AskWhoMustAgree(Rng& rng, ExerciseParams params);
+    [[nodiscard]] std::size_t servers() const { return level == 1 ? 3 : 5; }
+};
 
-// ---- log_exercises.cpp ----
-std::optional<ScriptDraft> AskWhichLogCanExist(Rng& rng, ExerciseParams params);
-// What a follower replies to an AppendEntries.
-std::optional<ScriptDraft> AskWhatItAnswers(Rng& rng, ExerciseParams params);
+using Generator = std::optional<Question>(Rng& rng, ExerciseParams params);
 
-// ---- crash_exercises.cpp ----
-std::optional<ScriptDraft> AskWhatACrashLoses(Rng& rng, ExerciseParams params);
-std::optional<ScriptDraft> AskWhetherItIsDone(Rng& rng, ExerciseParams params);
-// Which servers would serve a stale read.
-std::optional<ScriptDraft> AskWhoAnswersOld(Rng& rng, ExerciseParams params);
+// election_exercises.cpp
+Generator AskWhoCanWin, AskWhoseTimer;
+// commit_exercises.cpp
+Generator AskWhatMayBeApplied, AskWhatSurvives, AskForOldLeadersCommit, AskWhoMustAgree;
+// log_exercises.cpp
+Generator AskWhichLogCanExist, AskWhatItAnswers;
+// crash_exercises.cpp
+Generator AskWhatACrashLoses, AskWhetherItIsDone, AskWhoAnswersOld;
 
 }  // namespace raft::course::practice

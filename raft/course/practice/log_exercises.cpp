@@ -1,4 +1,4 @@
-// Exercise generators about Log Matching and a follower's handling of AppendEntries.
+// Question generators about Log Matching and a follower's handling of AppendEntries.
 
 #include <algorithm>
 #include <cstddef>
@@ -16,12 +16,12 @@
 
 namespace raft::course::practice {
 
-// ---- Which log can it have held? ----
+// ---- Which log is possible? ----
 
 namespace {
 
 // Returns the entry with this index and term from any log, or a new one that writes `value`.
-Entry EntryThere(const ScriptDraft& past, Index index, Term term, std::uint64_t value) {
+Entry FindOrMakeEntry(const ScriptDraft& past, Index index, Term term, std::uint64_t value) {
     for (const NodeId id : past.Ids()) {
         if (past.LogOf(id).Matches({term, index})) return past.LogOf(id).At(index);
     }
@@ -30,140 +30,189 @@ Entry EntryThere(const ScriptDraft& past, Index index, Term term, std::uint64_t 
 }
 
 // Returns a prefix of a real log in which one entry may have a different term.
-std::vector<Entry> Forged(ScriptDraft& past, Rng& rng) {
+std::vector<Entry> ForgeLog(ScriptDraft& past, Rng& rng) {
     std::vector<Entry> log = EntriesOf(past.LogOf(rng.Pick(past.Ids())));
     if (log.size() < 2) return log;
     log.resize(2 + rng.Below(log.size() - 1));
     const std::size_t position = rng.Below(log.size() - 1);
-    const Term least = position == 0 ? 1 : log[position - 1].term;
-    const Term term = least + rng.Below(log[position + 1].term - least + 1);
+    const Term term_min = position == 0 ? 1 : log[position - 1].term;
+    const Term term = term_min + rng.Below(log[position + 1].term - term_min + 1);
     if (term != log[position].term)
-        log[position] = EntryThere(past, position + 1, term, past.NewValue());
+        log[position] = FindOrMakeEntry(past, position + 1, term, past.NewValue());
     return log;
 }
 
-// A Log Matching violation: two logs agree at index `same` but not at `different`, just before it.
-struct Clashing {
-    NodeId other{};
-    Index same = 0;
-    Index different = 0;
+// A violation of Log Matching: a log agrees with `server` at `index`, but not just before it.
+struct Mismatch {
+    NodeId server{};
+    Index index = 0;
 };
 
-std::optional<Clashing> ClashIn(const ScriptDraft& draft, NodeId lost) {
-    const Log& log = draft.LogOf(lost);
-    for (const NodeId other : draft.Ids()) {
-        const Log& theirs = draft.LogOf(other);
-        for (Index index = 2; index <= std::min(log.last_index(), theirs.last_index()); ++index) {
-            const bool same = log.TermAt(index) == theirs.TermAt(index);
-            if (!same || log.TermAt(index - 1) == theirs.TermAt(index - 1)) continue;
-            return Clashing{other, index, index - 1};
+// Compares `log`, as the log of `hidden`, with those of the other servers.
+std::optional<Mismatch> FindMismatch(const ScriptDraft& past, NodeId hidden,
+                                     const std::vector<Entry>& log) {
+    for (const NodeId id : past.IdsExcept(hidden)) {
+        const auto same = [&](Index i) { return past.LogOf(id).Matches({log[i - 1].term, i}); };
+        for (Index index = 2; index <= log.size(); ++index) {
+            if (same(index) && !same(index - 1)) return Mismatch{id, index};
         }
     }
     return std::nullopt;
 }
 
-// Recreates the servers of `past`, giving `log` to `lost`. `leader`, if any, becomes leader.
-void BeginWithLog(ScriptDraft& draft, const ScriptDraft& past, NodeId lost,
+// Recreates the servers of `past`, giving `log` to `hidden`. `leader`, if any, becomes leader.
+void BeginWithLog(ScriptDraft& draft, const ScriptDraft& past, NodeId hidden,
                   const std::vector<Entry>& log, std::optional<NodeId> leader = {}) {
     BeginWith(draft, past.servers().size());
     for (const NodeId id : past.Ids()) {
-        WriteGiven(draft, past, id, id == lost ? log : EntriesOf(past.LogOf(id)), id == leader);
+        WriteGiven(draft, past, id, id == hidden ? log : EntriesOf(past.LogOf(id)), id == leader);
     }
 }
 
 // An impossible log, offered as a wrong answer.
 struct Forgery {
     std::vector<Entry> log{};
-    Clashing mismatch{};
+    Mismatch mismatch{};
     ScriptDraft scene{};
 };
 
 // Scene: with this log, the cluster never repairs the difference. Returns nullopt if no State
 // Machine Safety violation results.
-std::optional<Forgery> PlayForged(const ScriptDraft& past, NodeId lost,
+std::optional<Forgery> PlayForged(const ScriptDraft& past, NodeId hidden,
                                   const std::vector<Entry>& log) {
-    ScriptDraft beginning;
-    BeginWithLog(beginning, past, lost, log);
-    const auto mismatch = ClashIn(beginning, lost);
-    if (!beginning.Succeeds("expect violation \"Log Matching\"") || !mismatch) return std::nullopt;
+    ScriptDraft initial;
+    BeginWithLog(initial, past, hidden, log);
+    const auto mismatch = FindMismatch(past, hidden, log);
+    if (!initial.Succeeds("expect violation \"Log Matching\"") || !mismatch) return std::nullopt;
     for (const NodeId leader : past.Ids()) {
-        if (ScriptDraft trial = beginning; !CampaignAndWin(trial, leader)) continue;
-        const DraftArgs args = {{"S", lost},
-                                {"T", mismatch->other},
+        if (ScriptDraft trial = initial; !CampaignAndWin(trial, leader)) continue;
+        const DraftArgs args = {{"S", hidden},
+                                {"T", mismatch->server},
                                 {"L", leader},
-                                {"i", mismatch->same},
-                                {"j", mismatch->different}};
+                                {"i", mismatch->index},
+                                {"j", mismatch->index - 1}};
         ScriptDraft scene;
         scene.TakeValuesOf(past);
-        BeginWithLog(scene, past, lost, log, leader);
+        BeginWithLog(scene, past, hidden, log, leader);
         scene.Do("show logs terms")
             .Do("expect violation \"Log Matching\"")
             .Do("focus log {S} {i} log {T} {i}", args)
-            .Do(SayScriptLine(_("In that case, {S} and {T} would share entry {i} but not entry "
-                                "{j}, which violates Log Matching.")),
-                args);
+            .Say(_("In that case, {S} and {T} would share entry {i} but not entry "
+                   "{j}, which violates Log Matching."),
+                 args);
         ProposeWrites(scene, leader, 1);
         scene.Run(100);
         if (!scene.Succeeds("expect violation \"State Machine Safety\"")) continue;
-        if (scene.LogOf(lost).TermAt(mismatch->different) ==
-            scene.LogOf(mismatch->other).TermAt(mismatch->different)) {
+        if (scene.LogOf(hidden).TermAt(mismatch->index - 1) ==
+            scene.LogOf(mismatch->server).TermAt(mismatch->index - 1)) {
             continue;
         }
         scene.Do("expect violation \"State Machine Safety\"")
             .Do("focus log {S} {j} log {T} {j}", args)
-            .Do(SayScriptLine(_("The leader {L} would never check the earlier entries, so entry "
-                                "{j} would stay different.")),
-                args);
+            .Say(_("The leader {L} would never check the earlier entries, so entry "
+                   "{j} would stay different."),
+                 args);
         return Forgery{log, *mismatch, scene};
     }
     return std::nullopt;
 }
 
 // Shows the real log and refutes the longest, and so most plausible, wrong answer.
-void SayWhyItExists(ScriptDraft& draft, const ScriptDraft& past, NodeId lost,
+void SayWhyItExists(ScriptDraft& draft, const ScriptDraft& past, NodeId hidden,
                     const std::vector<Forgery>& forgeries) {
-    const std::vector<Entry> real = EntriesOf(past.LogOf(lost));
-    const Forgery& tempting = *std::max_element(
+    const std::vector<Entry> real = EntriesOf(past.LogOf(hidden));
+    const Forgery& longest = *std::max_element(
         forgeries.begin(), forgeries.end(),
         [](const Forgery& a, const Forgery& b) { return a.log.size() < b.log.size(); });
-    const DraftArgs args = {{"S", lost},
-                            {"T", tempting.mismatch.other},
-                            {"i", tempting.mismatch.same},
-                            {"j", tempting.mismatch.different},
+    const DraftArgs args = {{"S", hidden},
+                            {"T", longest.mismatch.server},
+                            {"i", longest.mismatch.index},
+                            {"j", longest.mismatch.index - 1},
                             {"real", TermsOf(real)},
-                            {"wrong", TermsOf(tempting.log)}};
-    BeginWithLog(draft, past, lost, real);
+                            {"wrong", TermsOf(longest.log)}};
+    BeginWithLog(draft, past, hidden, real);
     draft.Do("show logs terms")
         .Do("expect log {S} {real}", args)
         .Do("focus {S}", args)
-        .Do(SayScriptLine(
-            _("By Log Matching, two logs share no entry after their first difference.")))
+        .Say(_("By Log Matching, two logs share no entry after their first difference."))
         .Do("focus log {T} {j} log {T} {i}", args)
-        .Do(SayScriptLine(_("The log {wrong} would share entry {i} with {T}, but not entry {j}.")),
-            args);
+        .Say(_("The log {wrong} would share entry {i} with {T}, but not entry {j}."), args);
+}
+
+// Returns all logs of this length that end in the term `last`, and whose terms never decrease.
+std::vector<std::vector<Entry>> LogsEndingIn(Term last, std::size_t length) {
+    if (length == 1) return {std::vector<Entry>{Entry{last}}};
+    std::vector<std::vector<Entry>> logs;
+    for (Term before = 1; before <= last; ++before) {
+        for (std::vector<Entry>& log : LogsEndingIn(before, length - 1)) {
+            log.push_back({last});
+            logs.push_back(std::move(log));
+        }
+    }
+    return logs;
+}
+
+void WriteWhichLogCanExist(QuestionWriter& writer, const ScriptDraft& past, NodeId hidden,
+                           std::uint64_t seed) {
+    const std::vector<Entry> real = EntriesOf(past.LogOf(hidden));
+    // Unlike the exercise's wrong choices, these have the length and the last term of the right
+    // one, which would otherwise stand out.
+    auto logs = LogsEndingIn(real.back().term, real.size());
+    std::erase_if(logs, [&](const auto& log) { return !FindMismatch(past, hidden, log); });
+    Rng rng(seed);
+    rng.Shuffle(logs);
+    // Nor may it be the only one with its first term.
+    const auto starts_alike = [&](const auto& log) {
+        return log.front().term == real.front().term;
+    };
+    std::stable_partition(logs.begin(), logs.end(), starts_alike);
+    if (logs.size() < 3 || !starts_alike(logs.front())) return writer.OmitMultipleChoice();
+    logs.resize(3);
+    logs.push_back(real);
+    rng.Shuffle(logs);
+    writer.Ask(
+        _("The figure shows two of the three servers of a cluster. Which of these could be the "
+          "log of {S} at the same time?"),
+        {{"S", hidden}});
+    writer.Show(past.IdsExcept(hidden), {});
+    writer.Explain(
+        _("If two logs have an entry with the same index and term, they are identical up to that "
+          "entry (Log Matching, §5.3)."));
+    std::vector<Question::Choice> choices;
+    for (const std::vector<Entry>& log : logs) {
+        const auto mismatch = FindMismatch(past, hidden, log);
+        choices.push_back({.text = LocalizedText(TermsOf(log)), .correct = !mismatch});
+        if (!mismatch) continue;
+        writer.Explain(_("{log} matches {S} at index {i}, but not at index {j}."),
+                       {{"log", TermsOf(log)},
+                        {"S", mismatch->server},
+                        {"i", mismatch->index},
+                        {"j", mismatch->index - 1}});
+    }
+    writer.ReplaceChoices(std::move(choices));
 }
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhichLogCanExist(Rng& rng, ExerciseParams params) {
+std::optional<Question> AskWhichLogCanExist(Rng& rng, ExerciseParams params) {
     ScriptDraft past = SimulatePast(rng, 3, 2 + params.level);
-    const NodeId lost = rng.Pick(past.Ids());
-    const std::vector<Entry> real = EntriesOf(past.LogOf(lost));
+    const NodeId hidden = rng.Pick(past.Ids());
+    const std::vector<Entry> real = EntriesOf(past.LogOf(hidden));
     if (AnyLogEmpty(past) || real.size() < 2) return std::nullopt;
-    for (const NodeId id : past.Ids()) {
+    for (const NodeId id : past.IdsExcept(hidden)) {
         // A prefix of another log would be too easy.
-        const bool like = CommonPrefixLength(past.LogOf(id), past.LogOf(lost)) == real.size();
-        if (id != lost && like) return std::nullopt;
+        if (CommonPrefixLength(past.LogOf(id), past.LogOf(hidden)) == real.size())
+            return std::nullopt;
     }
     RestartNonFollowers(past);
 
     std::vector<std::string> texts = {TermsOf(real)};
     std::vector<Forgery> forgeries;
     for (int tries = 0; tries < 8 && forgeries.size() < 3; ++tries) {
-        const std::vector<Entry> log = Forged(past, rng);
+        const std::vector<Entry> log = ForgeLog(past, rng);
         const bool known = std::find(texts.begin(), texts.end(), TermsOf(log)) != texts.end();
         if (log.size() < 2 || known) continue;
-        auto forgery = PlayForged(past, lost, log);
+        auto forgery = PlayForged(past, hidden, log);
         if (!forgery) continue;
         texts.push_back(TermsOf(log));
         forgeries.push_back(*std::move(forgery));
@@ -172,30 +221,28 @@ std::optional<ScriptDraft> AskWhichLogCanExist(Rng& rng, ExerciseParams params) 
 
     ScriptDraft draft;
     BeginWith(draft, past.servers().size());
-    for (const NodeId id : past.Ids()) {
-        if (id != lost) WriteGiven(draft, past, id, EntriesOf(past.LogOf(id)));
-    }
-    const DraftArg name = {"S", lost};
+    for (const NodeId id : past.IdsExcept(hidden))
+        WriteGiven(draft, past, id, EntriesOf(past.LogOf(id)));
+    const DraftArg name = {"S", hidden};
     draft.Do("crash {S}", {name})
         .Do("show logs terms")
         .Do("focus {S}", {name})
-        .Do(SayScriptLine(_("{S} is down, and its log is hidden.")), {name})
-        .Do(AskScriptLine(_("Which of these could be its log?")));
-    rng.Shuffle(texts);
-    for (const std::string& text : texts) {
-        const bool right = text == TermsOf(real);
-        draft.Do(
-            right ? "choice \"{log}\" right" : "choice \"{log}\" wrong shows \"suppose {log}\"",
-            {{"log", text}});
-    }
+        .Say(_("{S} is down, and its log is hidden."), {name})
+        .Ask(_("Which of these could be its log?"));
+    std::vector<TextChoice> choices = {{LocalizedText(TermsOf(real))}};
     for (const Forgery& forgery : forgeries) {
-        draft.Scene("suppose " + TermsOf(forgery.log), forgery.scene);
+        choices.push_back({LocalizedText(TermsOf(forgery.log)), "suppose " + TermsOf(forgery.log)});
+        draft.Scene(choices.back().scene, forgery.scene);
     }
-    SayWhyItExists(draft, past, lost, forgeries);
-    return draft;
+    rng.Shuffle(choices);
+    QuestionWriter writer(draft);
+    writer.OfferTexts(choices);
+    WriteWhichLogCanExist(writer, past, hidden, params.seed);
+    SayWhyItExists(draft, past, hidden, forgeries);
+    return writer.Finish();
 }
 
-// ---- What does it answer? ----
+// ---- How does the follower reply? ----
 
 namespace {
 
@@ -209,222 +256,290 @@ struct InFlightAppend {
 
 // The follower's reply and its resulting log.
 struct Response {
-    bool yes = false;
+    bool success = false;
     std::vector<Entry> log{};
+
+    [[nodiscard]] LocalizedText Text() const {
+        return Localize(success ? _("Success; log {log}") : _("Failure; log {log}"),
+                        {{"log", TermsOf(log)}});
+    }
+};
+
+// The cases of the receiver's rules. The last three are accepted.
+enum class AppendCase : std::uint8_t { kTooShort, kConflict, kAppended, kReplaced, kDuplicate };
+constexpr std::size_t kAppendCases = 5;
+
+// What the follower really does.
+struct AppendOutcome {
+    Response response{};
+    AppendCase rule_case{};
+    Index kept = 0;  // How many of its entries it keeps.
 };
 
 // Returns the AppendEntries in flight, or nullopt unless it is the only message between the two.
-std::optional<InFlightAppend> PostBetween(const ScriptDraft& draft, NodeId leader,
-                                          NodeId follower) {
-    std::optional<InFlightAppend> post;
+std::optional<InFlightAppend> AppendBetween(const ScriptDraft& draft, NodeId leader,
+                                            NodeId follower) {
+    std::optional<InFlightAppend> request;
     for (const sim::InFlightMessage* const flight : draft.cluster().network().InFlight()) {
         const Message& message = flight->message;
-        const bool there = message.from == leader && message.to == follower;
-        if (!there && (message.from != follower || message.to != leader)) continue;
+        const bool to_follower = message.from == leader && message.to == follower;
+        if (!to_follower && (message.from != follower || message.to != leader)) continue;
         const auto* const append = std::get_if<AppendEntries>(&message.body);
-        if (!there || post || append == nullptr) return std::nullopt;
-        post = InFlightAppend{leader, follower, message.term, *append};
+        if (!to_follower || request || append == nullptr) return std::nullopt;
+        request = InFlightAppend{leader, follower, message.term, *append};
     }
     // With prevLogIndex 0 there is no consistency check to ask about.
-    return post && post->append.prev_log.index > 0 ? post : std::nullopt;
+    return request && request->append.prev_log.index > 0 ? request : std::nullopt;
 }
 
-void LetArrive(ScriptDraft& draft, const InFlightAppend& post) {
-    draft.Do("run until delivered AppendEntries {L} {F}", {{"L", post.from}, {"F", post.to}})
+void DeliverAppend(ScriptDraft& draft, const InFlightAppend& request) {
+    draft.Do("run until delivered AppendEntries {L} {F}", {{"L", request.from}, {"F", request.to}})
         .Run(3);  // Its disk write takes 1 ms.
 }
 
-std::optional<Response> ResponseTo(const ScriptDraft& draft, const InFlightAppend& post) {
+std::optional<AppendOutcome> OutcomeOf(const ScriptDraft& draft, const InFlightAppend& request) {
     ScriptDraft later = draft.Fork();
-    LetArrive(later, post);
+    DeliverAppend(later, request);
     for (const sim::InFlightMessage* const flight : later.cluster().network().InFlight()) {
         const auto* const reply = std::get_if<AppendEntriesReply>(&flight->message.body);
-        if (reply == nullptr || flight->message.from != post.to) continue;
-        return Response{reply->success, EntriesOf(later.LogOf(post.to))};
+        if (reply == nullptr || flight->message.from != request.to) continue;
+        const Log& before = draft.LogOf(request.to);
+        const Log& after = later.LogOf(request.to);
+        const Index kept = CommonPrefixLength(before, after);
+        using enum AppendCase;
+        AppendCase rule_case = kept < after.last_index() ? kAppended : kDuplicate;
+        if (kept < before.last_index()) rule_case = kReplaced;
+        if (!reply->success)
+            rule_case = before.last_index() < request.append.prev_log.index ? kTooShort : kConflict;
+        return AppendOutcome{{reply->success, EntriesOf(after)}, rule_case, kept};
     }
     return std::nullopt;
 }
 
 // Returns the responses that common misconceptions predict.
-std::vector<Response> BeliefsAbout(const ScriptDraft& draft, const InFlightAppend& post,
-                                   bool refused) {
-    const std::vector<Entry> own = EntriesOf(draft.LogOf(post.to));
-    const std::size_t prev = std::min<std::size_t>(post.append.prev_log.index, own.size());
-    const auto [cut, replaced, added] = MisconceivedAppends(own, prev, post.append.entries);
-    std::vector<Response> beliefs = {
+std::vector<Response> MisconceivedResponses(const ScriptDraft& draft, const InFlightAppend& request,
+                                            bool refused) {
+    const std::vector<Entry> own = EntriesOf(draft.LogOf(request.to));
+    const std::size_t prev = std::min<std::size_t>(request.append.prev_log.index, own.size());
+    const auto [truncated, overwritten, appended] =
+        MisconceivedAppends(own, prev, request.append.entries);
+    std::vector<Response> misconceptions = {
         {false, own},  // It rejects anything unexpected.
         {true, own},   // It accepts but keeps its log unchanged.
-        {true, cut},  {true, added}, {true, replaced},
+        {true, truncated}, {true, appended}, {true, overwritten},
     };
     // It rejects and truncates its log.
     if (refused) {
         const auto kept = static_cast<std::ptrdiff_t>(std::max<std::size_t>(prev, 1) - 1);
-        beliefs.push_back({false, {own.begin(), own.begin() + kept}});
+        misconceptions.push_back({false, {own.begin(), own.begin() + kept}});
     }
-    return beliefs;
+    return misconceptions;
 }
 
-// Scene: the follower accepts and has the log of `belief`. Returns nullopt if nothing goes wrong.
-std::optional<ScriptDraft> PlayYes(const ScriptDraft& asked, const InFlightAppend& post,
-                                   const Response& belief) {
-    const DraftArgs args = {{"L", post.from},
-                            {"F", post.to},
-                            {"log", LogAsScript(belief.log)},
-                            {"terms", TermsOf(belief.log)}};
+// Scene: the follower accepts and has the log of `misconception`. Returns nullopt if nothing goes
+// wrong.
+std::optional<ScriptDraft> PlayWrongSuccess(const ScriptDraft& asked, const InFlightAppend& request,
+                                            const Response& misconception) {
+    const DraftArgs args = {{"L", request.from},
+                            {"F", request.to},
+                            {"log", LogAsScript(misconception.log)},
+                            {"terms", TermsOf(misconception.log)}};
     ScriptDraft scene = asked.Fork();
     scene.Do("drop AppendEntries {L} -> {F} all", args);
-    if (TermsOf(belief.log) != TermsOf(EntriesOf(asked.LogOf(post.to)))) {
+    if (TermsOf(misconception.log) != TermsOf(EntriesOf(asked.LogOf(request.to)))) {
         scene.Do("pause {F}", args).Do("edit {F} log {log}", args).Do("resume {F}", args);
     }
     AppendEntriesReply reply;
     reply.success = true;
-    reply.prev_log_index = post.append.prev_log.index;
-    reply.match_index = reply.prev_log_index + post.append.entries.size();
-    reply.last_log_index = belief.log.size();
-    reply.round = post.append.round;
-    scene.Do(sim::Print(sim::Inject{Message{post.to, post.from, post.term, reply}}))
+    reply.prev_log_index = request.append.prev_log.index;
+    reply.match_index = reply.prev_log_index + request.append.entries.size();
+    reply.last_log_index = misconception.log.size();
+    reply.round = request.append.round;
+    scene.Do(sim::Print(sim::Inject{Message{request.to, request.from, request.term, reply}}))
         .Do("focus {F}", args)
-        .Do(SayScriptLine(_(
-                "Suppose that, unlike in Raft, {F} replies with success and its log is {terms}.")),
-            args)
+        .Say(_("Suppose that, unlike in Raft, {F} replies with success and its log is {terms}."),
+             args)
         .Do("deliver AppendEntriesReply {F} -> {L}", args);
-    ProposeWrites(scene, post.from, 1);
+    ProposeWrites(scene, request.from, 1);
     scene.Run(50).Do("heartbeat {L}", args).Run(20);
     if (!scene.valid()) return std::nullopt;
     if (scene.Succeeds("expect violation \"State Machine Safety\"")) {
         scene.Do("expect violation \"State Machine Safety\"")
             .Do("focus {L} {F}", args)
-            .Do(SayScriptLine(_("{L} concludes that the logs match, and the two servers apply "
-                                "different entries.")),
-                args);
+            .Say(_("{L} concludes that the logs match, and the two servers apply "
+                   "different entries."),
+                 args);
         return scene;
     }
-    const std::string terms = TermsOf(EntriesOf(scene.LogOf(post.to)));
+    const std::string terms = TermsOf(EntriesOf(scene.LogOf(request.to)));
     ScriptDraft later = scene.Fork();
     later.Run(200);
-    if (TermsOf(EntriesOf(later.LogOf(post.to))) != terms) return std::nullopt;
-    if (TermsOf(EntriesOf(later.LogOf(post.from))) == terms) return std::nullopt;
-    scene.Do("expect log {F} {terms}", {{"F", post.to}, {"terms", terms}})
+    if (TermsOf(EntriesOf(later.LogOf(request.to))) != terms) return std::nullopt;
+    if (TermsOf(EntriesOf(later.LogOf(request.from))) == terms) return std::nullopt;
+    scene.Do("expect log {F} {terms}", {{"F", request.to}, {"terms", terms}})
         .Do("focus {L} {F}", args)
-        .Do(SayScriptLine(
-                _("{L} concludes that the logs match, so {F} never receives the missing entries.")),
-            args);
+        .Say(_("{L} concludes that the logs match, so {F} never receives the missing entries."),
+             args);
     return scene;
 }
 
 // Scene: the message arrives, and the follower does not reject it in the way that was claimed.
-ScriptDraft PlayNo(const ScriptDraft& asked, const InFlightAppend& post, const Response& right) {
+ScriptDraft PlayWrongFailure(const ScriptDraft& asked, const InFlightAppend& request,
+                             const Response& correct) {
     ScriptDraft scene = asked.Fork();
     const DraftArgs args = {
-        {"F", post.to}, {"p", post.append.prev_log.index}, {"terms", TermsOf(right.log)}};
-    LetArrive(scene, post);
+        {"F", request.to}, {"p", request.append.prev_log.index}, {"terms", TermsOf(correct.log)}};
+    DeliverAppend(scene, request);
     scene.Do("expect log {F} {terms}", args).Do("focus {F}", args);
-    if (right.yes) {
-        scene.Do(
-            SayScriptLine(
-                _("The logs match up to entry {p}, so there is no reason to reject the request.")),
-            args);
-    } else {
-        scene.Do(SayScriptLine(_("{F} rejects the request and deletes nothing. It does not know "
-                                 "yet where the logs diverge.")),
-                 args);
-    }
+    scene.Say(
+        correct.success
+            ? _("The logs match up to entry {p}, so there is no reason to reject the request.")
+            : _("{F} rejects the request and deletes nothing. It does not know yet where "
+                "the logs diverge."),
+        args);
     return scene;
 }
 
 // What the message says, and the question.
-void AskForResponse(ScriptDraft& draft, const InFlightAppend& post) {
+void AskForResponse(ScriptDraft& draft, const InFlightAppend& request) {
     const DraftArgs args = {
-        {"L", post.from},
-        {"F", post.to},
-        {"p", post.append.prev_log.index},
-        {"t", post.append.prev_log.term},
-        {"sent", TermsOf({post.append.entries.begin(), post.append.entries.end()})}};
+        {"L", request.from},
+        {"F", request.to},
+        {"p", request.append.prev_log.index},
+        {"t", request.append.prev_log.term},
+        {"sent", TermsOf({request.append.entries.begin(), request.append.entries.end()})}};
     draft.Do("show ring logs links terms").Do("focus AppendEntries {L} -> {F}", args);
-    if (post.append.entries.empty()) {
-        draft.Do(SayScriptLine(
-                     _("{L} sends {F} a heartbeat with prevLogIndex {p} and prevLogTerm {t}.")),
-                 args);
-    } else {
-        draft.Do(SayScriptLine(_("{L} sends {F} AppendEntries with prevLogIndex {p}, prevLogTerm "
-                                 "{t} and the entries {sent}.")),
-                 args);
-    }
-    draft.Do(AskScriptLine(_("How does {F} reply, and what is its log afterwards?")), args);
+    draft.Say(request.append.entries.empty()
+                  ? _("{L} sends {F} a heartbeat with prevLogIndex {p} and prevLogTerm {t}.")
+                  : _("{L} sends {F} AppendEntries with prevLogIndex {p}, prevLogTerm {t} and the "
+                      "entries {sent}."),
+              args);
+    draft.Ask(_("How does {F} reply, and what is its log afterwards?"), args);
 }
 
-void SayResponse(ScriptDraft& draft, const InFlightAppend& post, const Response& right) {
-    const Log own = draft.LogOf(post.to);
-    const EntryId prev = post.append.prev_log;
-    LetArrive(draft, post);
-    const Index agreed = CommonPrefixLength(own, draft.LogOf(post.to));
-    const DraftArgs args = {{"F", post.to},
+// The texts about one `AppendCase`.
+struct AppendCaseTexts {
+    MsgId narration;    // In the exercise.
+    MsgId explanation;  // In the multiple-choice form.
+};
+constexpr AppendCaseTexts kAppendCaseTexts[kAppendCases] = {
+    {_("{F} rejects the request, because it has no entry {p}. Its log is unchanged."),
+     _("The follower has no entry at index {p}.")},
+    {_("{F} rejects the request, because its entry {p} has term {t}. Its log is unchanged."),
+     _("The follower's entry at index {p} has term {t}, not {q}.")},
+    {_("{F} accepts the request, because entry {p} matches. Its log grows by {more}."),
+     _("No entry conflicts, and it appends those that it lacks (Figure 2, AppendEntries, step "
+       "4).")},
+    {_("{F} accepts the request. The logs match up to entry {a}, and it replaces the rest."),
+     _("Its entry at index {i} conflicts with a new one, so it deletes its entries from there on "
+       "and appends the new ones (Figure 2, AppendEntries, steps 3 and 4).")},
+    {_("{F} accepts the request. It contains nothing new, so the log is unchanged."),
+     _("The request is a delayed duplicate. No entry conflicts, so nothing may be deleted "
+       "(Figure 2, AppendEntries, step 3).")},
+};
+
+// Explains the outcome in both forms of the question. The script delivers the message for that.
+void ExplainOutcome(QuestionWriter& writer, ScriptDraft& draft, const InFlightAppend& request,
+                    const AppendOutcome& outcome) {
+    const EntryId prev = request.append.prev_log;
+    const DraftArgs args = {{"F", request.to},
                             {"p", prev.index},
-                            {"t", own.TermAt(prev.index).value_or(0)},
-                            {"a", agreed},
-                            {"more", draft.LogOf(post.to).last_index() - agreed},
-                            {"log", TermsOf(right.log)}};
-    draft.Do("expect log {F} {log}", args).Do("focus {F}", args);
-    if (!right.yes && own.last_index() < prev.index) {
-        draft.Do(
-            SayScriptLine(
-                _("{F} rejects the request, because it has no entry {p}. Its log is unchanged.")),
-            args);
-    } else if (!right.yes) {
-        draft.Do(SayScriptLine(_("{F} rejects the request, because its entry {p} has term {t}. Its "
-                                 "log is unchanged.")),
-                 args);
-    } else if (agreed < own.last_index()) {
-        draft.Do(SayScriptLine(_("{F} accepts the request. The logs match up to entry {a}, and it "
-                                 "replaces the rest.")),
-                 args);
-    } else if (agreed < draft.LogOf(post.to).last_index()) {
-        draft.Do(
-            SayScriptLine(
-                _("{F} accepts the request, because entry {p} matches. Its log grows by {more}.")),
-            args);
-    } else {
-        draft.Do(SayScriptLine(_(
-                     "{F} accepts the request. It contains nothing new, so the log is unchanged.")),
-                 args);
+                            {"q", prev.term},
+                            {"t", draft.LogOf(request.to).TermAt(prev.index).value_or(0)},
+                            {"a", outcome.kept},
+                            {"i", outcome.kept + 1},
+                            {"more", outcome.response.log.size() - outcome.kept},
+                            {"log", TermsOf(outcome.response.log)}};
+    const auto rule_case = static_cast<std::size_t>(outcome.rule_case);
+    writer.SetCase(rule_case, kAppendCases);
+    if (outcome.response.success) {
+        writer.Explain(
+            _("The follower's entry at index {p} has term {q}, so it accepts the request."), args);
     }
+    writer.Explain(kAppendCaseTexts[rule_case].explanation, args);
+    if (!outcome.response.success) {
+        writer.Explain(
+            _("It rejects the request and deletes nothing (Figure 2, AppendEntries, step 2)."));
+    }
+    DeliverAppend(draft, request);
+    draft.Do("expect log {F} {log}", args)
+        .Do("focus {F}", args)
+        .Say(kAppendCaseTexts[rule_case].narration, args);
 }
 
-std::optional<ScriptDraft> WriteResponses(ScriptDraft draft, Rng& rng, const InFlightAppend& post) {
-    const auto right = ResponseTo(draft, post);
-    if (!right || right->log.empty() || post.append.entries.size() > 2) return std::nullopt;
-    AskForResponse(draft, post);
-    const ScriptDraft asked = draft;
-    const auto said = [](const Response& each) {
-        return FormatLine(each.yes ? LocalizedLine("{text}", _("Success; log {log}"))
-                                   : LocalizedLine("{text}", _("Failure; log {log}")),
-                          {{"log", TermsOf(each.log)}});
-    };
-    std::vector<Response> beliefs = BeliefsAbout(draft, post, !right->yes);
-    rng.Shuffle(beliefs);
-    std::vector<std::string> texts = {said(*right)};
-    std::vector<std::string> lines = {texts.front() + " right"};
-    for (const Response& belief : beliefs) {
-        const std::string text = said(belief);
-        const bool known = std::find(texts.begin(), texts.end(), text) != texts.end();
-        if (known || belief.log.empty() || texts.size() == 4) continue;
-        const auto scene = belief.yes ? PlayYes(asked, post, belief) : PlayNo(asked, post, *right);
-        if (!scene) continue;
-        const std::string name =
-            (belief.yes ? "suppose yes: " : "suppose no: ") + TermsOf(belief.log);
-        texts.push_back(text);
-        lines.push_back(text + " wrong shows " + sim::PrintText(name));
-        draft.Scene(name, *scene);
+void WriteWhatItAnswers(QuestionWriter& writer, const ScriptDraft& asked,
+                        const InFlightAppend& request, const Response& correct,
+                        std::uint64_t seed) {
+    const AppendEntries& append = request.append;
+    const std::vector<Entry> own = EntriesOf(asked.LogOf(request.to));
+    if (own.empty()) return writer.OmitMultipleChoice();
+    writer.Ask(append.entries.empty()
+                   ? _("{F} receives an AppendEntries from {L} with term {t}, prevLogIndex {p}, "
+                       "prevLogTerm {q} and no entries.")
+                   : _("{F} receives an AppendEntries from {L} with term {t}, prevLogIndex {p}, "
+                       "prevLogTerm {q} and the entries {sent}."),
+               {{"L", request.from},
+                {"F", request.to},
+                {"t", request.term},
+                {"p", append.prev_log.index},
+                {"q", append.prev_log.term},
+                {"sent", TermsOf({append.entries.begin(), append.entries.end()})}});
+    writer.Ask(_("How does {F} reply, and what is its log afterwards?"), {{"F", request.to}});
+    // The leader's log would give the answer away.
+    writer.Show({request.to}, {Column::kRole, Column::kCurrentTerm});
+
+    // Each reply occurs in two choices, so that counting them does not reveal the right one.
+    const std::size_t prev = std::min<std::size_t>(append.prev_log.index, own.size());
+    const MisconceivedLogs wrong = MisconceivedAppends(own, prev, append.entries);
+    const auto before_prev = own.begin() + static_cast<std::ptrdiff_t>(prev - 1);
+    std::vector<Response> responses = {
+        {false, own}, {false, {own.begin(), before_prev}}, {true, wrong.truncated}};
+    for (const auto& log : {correct.success ? correct.log : wrong.truncated, wrong.overwritten,
+                            wrong.appended, own}) {
+        if (responses.size() == 3 && TermsOf(log) != TermsOf(wrong.truncated))
+            responses.push_back({true, log});
     }
-    if (lines.size() < 3) return std::nullopt;
-    rng.Shuffle(lines);
-    for (const std::string& line : lines) draft.Do("choice " + line);
-    SayResponse(draft, post, *right);
-    return draft;
+    if (responses.size() < 4) return writer.OmitMultipleChoice();
+    Rng(seed).Shuffle(responses);
+    std::vector<Question::Choice> choices;
+    for (const Response& response : responses) {
+        choices.push_back({.text = response.Text(), .correct = response.Text() == correct.Text()});
+    }
+    writer.ReplaceChoices(std::move(choices));
+}
+
+std::optional<Question> AskAboutResponse(ScriptDraft& draft, Rng& rng,
+                                         const InFlightAppend& request, std::uint64_t seed) {
+    const auto outcome = OutcomeOf(draft, request);
+    if (!outcome || outcome->response.log.empty() || request.append.entries.size() > 2)
+        return std::nullopt;
+    const Response& correct = outcome->response;
+    AskForResponse(draft, request);
+    std::vector<Response> misconceptions = MisconceivedResponses(draft, request, !correct.success);
+    rng.Shuffle(misconceptions);
+    std::vector<TextChoice> choices = {{correct.Text()}};
+    for (const Response& misconception : misconceptions) {
+        const bool known = std::ranges::count(choices, misconception.Text(), &TextChoice::text) > 0;
+        if (known || misconception.log.empty() || choices.size() == 4) continue;
+        const auto scene = misconception.success ? PlayWrongSuccess(draft, request, misconception)
+                                                 : PlayWrongFailure(draft, request, correct);
+        if (!scene) continue;
+        choices.push_back(
+            {misconception.Text(), (misconception.success ? "suppose yes: " : "suppose no: ") +
+                                       TermsOf(misconception.log)});
+        draft.Scene(choices.back().scene, *scene);
+    }
+    if (choices.size() < 3) return std::nullopt;
+    rng.Shuffle(choices);
+    QuestionWriter writer(draft);
+    writer.OfferTexts(choices);
+    WriteWhatItAnswers(writer, draft, request, correct, seed);
+    ExplainOutcome(writer, draft, request, *outcome);
+    return writer.Finish();
 }
 
 // Delays a duplicate AppendEntries until the follower has later entries.
-void LetOneComeLate(ScriptDraft& draft, Rng& rng, NodeId leader, NodeId follower) {
+void DelayDuplicate(ScriptDraft& draft, Rng& rng, NodeId leader, NodeId follower) {
     const DraftArgs args = {{"L", leader}, {"F", follower}};
     draft.Run(150);
     ProposeWrites(draft, leader, 1);
@@ -437,42 +552,28 @@ void LetOneComeLate(ScriptDraft& draft, Rng& rng, NodeId leader, NodeId follower
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhatItAnswers(Rng& rng, ExerciseParams params) {
-    enum class Wanted : std::uint8_t { kTooShort, kConflict, kAdded, kReplaced, kLate };
-    const auto wanted = static_cast<Wanted>(params.outcome % 5);
+std::optional<Question> AskWhatItAnswers(Rng& rng, ExerciseParams params) {
+    const auto wanted = static_cast<AppendCase>(params.outcome % kAppendCases);
     ScriptDraft draft = BeginAfter(SimulatePast(rng, 3, 1 + params.level));
     draft.Do("set heartbeat 10s").Do("set reorder on");
     const NodeId leader = rng.Pick(draft.Ids());
     if (!CampaignAndWin(draft, leader)) return std::nullopt;
-    std::vector<NodeId> followers = draft.Ids();
-    std::erase(followers, leader);
+    std::vector<NodeId> followers = draft.IdsExcept(leader);
     rng.Shuffle(followers);
-    if (wanted == Wanted::kLate) {
-        LetOneComeLate(draft, rng, leader, followers.front());
-        const auto post = PostBetween(draft, leader, followers.front());
-        return post ? WriteResponses(std::move(draft), rng, *post) : std::nullopt;
+    if (wanted == AppendCase::kDuplicate) {
+        DelayDuplicate(draft, rng, leader, followers.front());
+        const auto request = AppendBetween(draft, leader, followers.front());
+        return request ? AskAboutResponse(draft, rng, *request, params.seed) : std::nullopt;
     }
     ProposeWrites(draft, leader, rng.Below(3));
     ScriptDraft ahead = draft.Fork();
-    for (Micros length = 0; length <= 60; length += 6) {
+    for (Micros elapsed = 0; elapsed <= 60; elapsed += 6) {
         for (const NodeId follower : followers) {
-            const auto post = PostBetween(ahead, leader, follower);
-            const auto response = post ? ResponseTo(ahead, *post) : std::nullopt;
-            if (!response) continue;
-            const Log& own = ahead.LogOf(follower);
-            ScriptDraft then = ahead.Fork();
-            LetArrive(then, *post);
-            const Log& log = then.LogOf(follower);
-            const bool keeps = CommonPrefixLength(own, log) == own.last_index();
-            if (response->yes && log.last_index() == own.last_index() && keeps) continue;  // Easy.
-            Wanted found = keeps ? Wanted::kAdded : Wanted::kReplaced;
-            if (!response->yes) {
-                const bool missing = own.last_index() < post->append.prev_log.index;
-                found = missing ? Wanted::kTooShort : Wanted::kConflict;
-            }
-            if (found != wanted) continue;
-            if (length > 0) draft.Run(length);
-            return WriteResponses(std::move(draft), rng, *post);
+            const auto request = AppendBetween(ahead, leader, follower);
+            const auto outcome = request ? OutcomeOf(ahead, *request) : std::nullopt;
+            if (!outcome || outcome->rule_case != wanted) continue;
+            if (elapsed > 0) draft.Run(elapsed);
+            return AskAboutResponse(draft, rng, *request, params.seed);
         }
         ahead.Run(6);
     }

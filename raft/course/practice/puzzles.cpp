@@ -29,43 +29,44 @@ class Puzzle {
     void Begin(std::uint32_t voters, std::uint32_t spare = 0) {
         term = 3 + rng.Below(4);
         value_ = 2 + rng.Below(8);
-        for (std::uint32_t i = 1; i <= voters; ++i) cast.push_back(NodeId{i});
-        rng.Shuffle(cast);
-        while (cast.size() < std::max(voters + spare, 5U))
-            cast.push_back(NodeId{static_cast<std::uint32_t>(cast.size()) + 1});
+        for (std::uint32_t i = 1; i <= voters; ++i) roles.push_back(NodeId{i});
+        rng.Shuffle(roles);
+        while (roles.size() < std::max(voters + spare, 5U))
+            roles.push_back(NodeId{static_cast<std::uint32_t>(roles.size()) + 1});
         Do("cluster {n} spare {m}; set noop off; set election-timeout 1000s..2000s; set latency "
            "5ms; set heartbeat 30ms",
            {{"n", voters}, {"m", spare}});
     }
-    // Likewise, with one committed entry on all voters. {A} is the leader if `led`.
-    void BeginAlike(std::uint32_t voters, bool led, std::uint32_t spare = 0) {
+    // Likewise, with one committed entry on all voters. {A} leads if `has_leader`.
+    void BeginWithEqualLogs(std::uint32_t voters, bool has_leader, std::uint32_t spare = 0) {
         Begin(voters, spare);
         for (std::uint32_t i = 0; i < voters; ++i) {
             Do("given {S} term {t} vote {A} log [{t}:x=1] commit 1 role {role}",
-               {{"S", cast[i]}, {"role", led && i == 0 ? "leader" : "follower"}});
+               {{"S", roles[i]}, {"role", has_leader && i == 0 ? "leader" : "follower"}});
         }
         Do("show ring logs links terms votes commit clients");
     }
     void Do(std::string_view commands, DraftArgs args = {}) {
         for (const std::string& line : Lines(commands, args)) text_ += line + "\n";
     }
-    void Do(const LocalizedLine& line, DraftArgs args = {}) {
-        text_ += Cast(FormatLine(line, args)) + "\n";
+    void Say(const MsgId& text, DraftArgs args = {}) {
+        text_ += "say " + FillIn(Phrase(text, args)) + "\n";
     }
-    void Break(Bug bug, const MsgId& suppose) {
+    void Ask(const MsgId& text) { text_ += "ask " + FillIn(Phrase(text)) + "\n"; }
+    void Break(Bug bug, const MsgId& supposition) {
         Do("break {bug}", {{"bug", sim::BugName(bug)}});
-        Do(SayScriptLine(suppose));
+        Say(supposition);
     }
 
     // Adds a piece: a step that the student can choose, which runs `commands`.
     void Offer(const MsgId& text, std::string_view commands, DraftArgs args = {}) {
-        std::string line = Cast(FormatLine(LocalizedLine("piece {text} does", text), args));
+        std::string line = "piece " + FillIn(Phrase(text, args)) + " does";
         for (const std::string& command : Lines(commands, args))
             line += " " + sim::PrintText(command);
         pieces_.push_back(line);
     }
     // The pieces below connect only the named servers and then let the cluster settle.
-    void OfferMeeting(const char* one, const char* other) {
+    void OfferLink(const char* one, const char* other) {
         Offer(_("{one} can reach {other}"), "partition {{one} {other}}; run 120ms",
               {{"one", one}, {"other", other}});
     }
@@ -87,38 +88,38 @@ class Puzzle {
 
     // Writes the question. The first `needed` pieces, in order, are the solution. If there are no
     // others, the student orders them; otherwise the student looks for the shortest sequence.
-    void Ask(const MsgId& goal, std::size_t needed, std::string_view until) {
-        std::vector<std::size_t> shown(pieces_.size());
-        for (std::size_t i = 0; i < shown.size(); ++i) shown[i] = i;
-        while (std::ranges::is_sorted(shown)) rng.Shuffle(shown);
-        std::string line = needed == shown.size() ? "build order like" : "build steps like";
+    void AskForSteps(const MsgId& goal, std::size_t needed, std::string_view until) {
+        std::vector<std::size_t> order(pieces_.size());
+        for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
+        while (std::ranges::is_sorted(order)) rng.Shuffle(order);
+        std::string line = needed == order.size() ? "build order like" : "build steps like";
         for (std::size_t i = 0; i < needed; ++i)
-            line += " " + std::to_string(std::ranges::find(shown, i) - shown.begin() + 1);
-        Do(AskScriptLine(goal));
+            line += " " + std::to_string(std::ranges::find(order, i) - order.begin() + 1);
+        Ask(goal);
         Do(line + " until " + std::string(until));
-        for (const std::size_t i : shown) text_ += pieces_[i] + "\n";
+        for (const std::size_t i : order) text_ += pieces_[i] + "\n";
     }
 
     [[nodiscard]] const std::string& text() const { return text_; }
 
     Rng rng;
-    std::vector<NodeId> cast{};  // {A} first.
+    std::vector<NodeId> roles{};  // {A} first.
     Term term = 0;
 
   private:
-    [[nodiscard]] std::string Cast(std::string_view line) const {
-        return FormatLine(line, {{"A", cast[0]},
-                                 {"B", cast[1]},
-                                 {"C", cast[2]},
-                                 {"D", cast[3]},
-                                 {"E", cast[4]},
+    [[nodiscard]] std::string FillIn(std::string_view line) const {
+        return FormatLine(line, {{"A", roles[0]},
+                                 {"B", roles[1]},
+                                 {"C", roles[2]},
+                                 {"D", roles[3]},
+                                 {"E", roles[4]},
                                  {"s", term - 1},
                                  {"t", term},
                                  {"u", term + 1},
                                  {"v", value_}});
     }
     [[nodiscard]] std::vector<std::string> Lines(std::string_view commands, DraftArgs args) const {
-        const std::string all = Cast(FormatLine(commands, args)) + "; ";
+        const std::string all = FillIn(FormatLine(commands, args)) + "; ";
         std::vector<std::string> lines;
         for (std::size_t from = 0, to = 0; (to = all.find("; ", from)) != all.npos; from = to + 2)
             lines.push_back(all.substr(from, to - from));
@@ -135,14 +136,14 @@ namespace {
 constexpr MsgId kLoseEntry = _("Elect a leader that lacks a committed entry.");
 constexpr std::string_view kEntryLost = "violation \"Leader Completeness\"";
 constexpr MsgId kGetTwoLeaders = _("Elect two leaders in one term.");
-constexpr std::string_view kTwoLed = "violation \"Election Safety\"";
-constexpr MsgId kGetOldValue = _("Cause a stale read.");
-constexpr std::string_view kWrongAnswer = "violation \"Linearizability\"";
+constexpr std::string_view kTwoLeaders = "violation \"Election Safety\"";
+constexpr MsgId kCauseStaleRead = _("Cause a stale read.");
+constexpr std::string_view kNotLinearizable = "violation \"Linearizability\"";
 constexpr MsgId kClientWrites = _("A client asks {A} to write x = {v}");
 constexpr std::string_view kWriteAtA = "expect {A} leader; put x {v} to {A} no-session; run 120ms";
-constexpr MsgId kClientAsksA = _("A client reads x from {A}");
-constexpr MsgId kTimeRunsOut = _("{S} times out");
-constexpr MsgId kSwitchOff = _("{S} crashes");
+constexpr MsgId kClientReads = _("A client reads x from {A}");
+constexpr MsgId kTimesOut = _("{S} times out");
+constexpr MsgId kCrashes = _("{S} crashes");
 
 using LogTerms = std::vector<Term>;
 
@@ -164,31 +165,31 @@ LogTerms Continued(LogTerms terms, std::size_t kept, std::size_t more = 0, Term 
 }
 
 // Asks for the commit index of a leader of five with `old` entries from earlier terms. Each
-// follower has a prefix of its log and, unless `late`, has acknowledged all of it.
-void AskLeadersLine(Puzzle& p, std::size_t old, bool late) {
+// follower has a prefix of its log and, unless `lagging`, has acknowledged all of it.
+void AskLeaderCommitIndex(Puzzle& p, std::size_t old, bool lagging) {
     p.Begin(5);
     const LogTerms log = Continued(LogTerms(old, p.term - 2), old,
                                    old > 0 ? 1 + p.rng.Below(2) : 5 + p.rng.Below(3), p.term);
     p.Do("given {A} term {t} role leader log {log}", {{"log", LogOfTerms(log)}});
-    std::string receipts = "isolate {A}";
+    std::string replies = "isolate {A}";
     for (std::size_t i = 1; i < 5; ++i) {
         // The last one has led in between, as in Figure 8.
-        const bool led = old > 0 && i == 4;
-        const std::size_t has = led ? 1 : log.size() - p.rng.Below(old > 0 ? 3 : log.size());
+        const bool was_leader = old > 0 && i == 4;
+        const std::size_t length =
+            was_leader ? 1 : log.size() - p.rng.Below(old > 0 ? 3 : log.size());
         const DraftArgs args = {
-            {"S", p.cast[i]},
-            {"log", LogOfTerms(Continued(log, has, led ? 1 : 0, p.term - 1))},
-            {"match", late ? has - p.rng.Below(std::min<std::size_t>(has, 4)) : has}};
+            {"S", p.roles[i]},
+            {"log", LogOfTerms(Continued(log, length, was_leader ? 1 : 0, p.term - 1))},
+            {"match", lagging ? length - p.rng.Below(std::min<std::size_t>(length, 4)) : length}};
         p.Do("given {S} term {t} log {log}", args);
-        receipts += FormatLine(
+        replies += FormatLine(
             "; heal {S} -> {A}; inject AppendEntriesReply {S} -> {A} term={t} success=true "
             "match={match}; deliver {S} -> {A}",
             args);
     }
-    p.Do(receipts + "; drop all; show logs terms progress");
-    p.Do(SayScriptLine(
-        _("{A} is the leader of term {t}. The marks show its matchIndex for each follower.")));
-    p.Do(AskScriptLine(_("How far may {A} commit? Drag its commitIndex.")));
+    p.Do(replies + "; drop all; show logs terms progress");
+    p.Say(_("{A} is the leader of term {t}. The marks show its matchIndex for each follower."));
+    p.Ask(_("How far may {A} commit? Drag its commitIndex."));
     p.Do("build commit {A}");
 }
 
@@ -197,83 +198,86 @@ void AskLeadersLine(Puzzle& p, std::size_t old, bool late) {
 // ---- Elections ----
 
 void ElectionPuzzle(Puzzle& p) {
-    constexpr MsgId kStarts = _("{S} restarts");
-    p.BeginAlike(5, false);
+    constexpr MsgId kRestarts = _("{S} restarts");
+    p.BeginWithEqualLogs(5, false);
     p.Do("crash {C}; crash {D}; crash {E}");
-    p.Offer(kStarts, "restart {S}", {{"S", "{C}"}});
-    p.Offer(kTimeRunsOut, "timeout {S}; run 120ms", {{"S", "{A}"}});
+    p.Offer(kRestarts, "restart {S}", {{"S", "{C}"}});
+    p.Offer(kTimesOut, "timeout {S}; run 120ms", {{"S", "{A}"}});
     p.Offer(kClientWrites, kWriteAtA);
-    p.Offer(kStarts, "restart {S}", {{"S", "{D}"}});
-    p.Offer(kTimeRunsOut, "timeout {S}; run 120ms", {{"S", "{B}"}});
-    p.Ask(_("Three of five servers are down, and there is no leader. Get a client's write "
-            "acknowledged."),
-          3, "answered");
+    p.Offer(kRestarts, "restart {S}", {{"S", "{D}"}});
+    p.Offer(kTimesOut, "timeout {S}; run 120ms", {{"S", "{B}"}});
+    p.AskForSteps(_("Three of five servers are down, and there is no leader. Get a client's write "
+                    "acknowledged."),
+                  3, "answered");
 }
 
 void OneVotePuzzle(Puzzle& p) {
-    p.BeginAlike(3, false);
+    p.BeginWithEqualLogs(3, false);
     p.Break(Bug::kVoteForAll,
             _("Suppose that, unlike in Raft, a server may vote twice in a term."));
     p.OfferElection("{A}", "{C}");
     p.OfferElection("{B}", "{C}");
     p.OfferElection("{C}", "{A}");
-    p.OfferMeeting("{A}", "{B}");
+    p.OfferLink("{A}", "{B}");
     p.OfferWrite("{A}", "{C}", "y");
-    p.Ask(kGetTwoLeaders, 2, kTwoLed);
+    p.AskForSteps(kGetTwoLeaders, 2, kTwoLeaders);
 }
 
 void TimingPuzzle(Puzzle& p) {
-    const std::size_t trip = 100 * (1 + p.rng.Below(4));
-    const auto wait = [&](std::size_t least) {
+    const std::size_t round_trip = 100 * (1 + p.rng.Below(4));
+    const auto offer_timeout = [&](std::size_t least) {
         p.Offer(_("Election timeout {least} to {most} ms"),
                 "set election-timeout {least}ms..{most}ms",
                 {{"least", least}, {"most", 2 * least}});
     };
-    p.BeginAlike(3, false);
-    p.Do("set latency {n}ms; set heartbeat {n}ms; crash S1; crash S2; crash S3", {{"n", trip / 2}});
-    p.Do(SayScriptLine(_("A round trip takes {n} ms.")), {{"n", trip}});
-    wait(10 * trip);
+    p.BeginWithEqualLogs(3, false);
+    p.Do("set latency {n}ms; set heartbeat {n}ms; crash S1; crash S2; crash S3",
+         {{"n", round_trip / 2}});
+    p.Say(_("A round trip takes {n} ms."), {{"n", round_trip}});
+    offer_timeout(10 * round_trip);
     p.Offer(_("All servers start, and {n} s pass"), "restart S1; restart S2; restart S3; run {n}s",
-            {{"n", trip / 20}});
-    for (const std::size_t least : {trip / 5, 2 * trip / 5, 100 * trip}) wait(least);
-    p.Ask(_("Choose an election timeout with which a leader is elected in time."), 2, "leader");
+            {{"n", round_trip / 20}});
+    for (const std::size_t least : {round_trip / 5, 2 * round_trip / 5, 100 * round_trip})
+        offer_timeout(least);
+    p.AskForSteps(_("Choose an election timeout with which a leader is elected in time."), 2,
+                  "leader");
 }
 
 void TermsPuzzle(Puzzle& p) {
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.OfferWrite("{A}", "", "y");
     p.OfferElection("{B}", "{C}");
     p.OfferWrite("{B}", "{C}", "z");
-    p.OfferMeeting("{A}", "{B}");
-    p.Ask(_("Let {A} append y = {v}, and have it overwritten with z = {v}."), 4,
-          "{A} holds {u}:z={v}");
+    p.OfferLink("{A}", "{B}");
+    p.AskForSteps(_("Let {A} append y = {v}, and have it overwritten with z = {v}."), 4,
+                  "{A} holds {u}:z={v}");
 }
 
 void QuorumPuzzle(Puzzle& p) {
     const auto servers = static_cast<std::uint32_t>(4 + p.rng.Below(3));
     const std::uint32_t needed = (servers + 1) / 2;
-    p.BeginAlike(servers, true);
+    p.BeginWithEqualLogs(servers, true);
     for (std::uint32_t i = 1; i < servers; ++i) {
-        p.Offer(kSwitchOff, "crash {S}", {{"S", p.cast[i]}});
+        p.Offer(kCrashes, "crash {S}", {{"S", p.roles[i]}});
         if (i == needed) p.Offer(kClientWrites, kWriteAtA);
     }
-    p.Ask(_("Make a client's write hang."), needed + 1, "waiting 100ms");
+    p.AskForSteps(_("Make a client's write hang."), needed + 1, "waiting 100ms");
 }
 
 void UpToDatePuzzle(Puzzle& p) {
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.Break(Bug::kLongerLogWins,
             _("Suppose that, unlike in Raft, voters compare only the lengths of logs."));
     p.OfferWrite("{A}", "", "y");
     p.OfferElection("{B}", "{C}");
     p.OfferWrite("{B}", "{C}", "z");
     p.OfferElection("{A}", "{C}");
-    p.OfferMeeting("{A}", "{B}");
-    p.Ask(kLoseEntry, 4, kEntryLost);
+    p.OfferLink("{A}", "{B}");
+    p.AskForSteps(kLoseEntry, 4, kEntryLost);
 }
 
 void CompletenessPuzzle(Puzzle& p) {
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.Break(Bug::kVoteWithoutLogCheck,
             _("Suppose that, unlike in Raft, voters do not compare logs."));
     p.OfferWrite("{A}", "{B}", "y");
@@ -281,21 +285,21 @@ void CompletenessPuzzle(Puzzle& p) {
     p.OfferElection("{B}", "{C}");
     p.OfferWrite("{A}", "", "z");
     p.OfferRestart("{A}");
-    p.Ask(kLoseEntry, 2, kEntryLost);
+    p.AskForSteps(kLoseEntry, 2, kEntryLost);
 }
 
 // ---- Logs and commits ----
 
 void MajorityPuzzle(Puzzle& p) {
-    AskLeadersLine(p, 0, false);
+    AskLeaderCommitIndex(p, 0, false);
 }
 
 void ProgressPuzzle(Puzzle& p) {
-    AskLeadersLine(p, 0, true);
+    AskLeaderCommitIndex(p, 0, true);
 }
 
 void NoOpPuzzle(Puzzle& p) {
-    AskLeadersLine(p, 3 + p.rng.Below(3), false);
+    AskLeaderCommitIndex(p, 3 + p.rng.Below(3), false);
 }
 
 void MatchingPuzzle(Puzzle& p) {
@@ -308,9 +312,9 @@ void MatchingPuzzle(Puzzle& p) {
     const std::size_t upper = p.rng.Below(2);
     p.Do("given S1 term 4 log {one}; given S2 term 4 log {other}; crash S3; show logs terms",
          {{"one", LogOfTerms(logs[upper])}, {"other", LogOfTerms(logs[1 - upper])}});
-    p.Do(
-        AskScriptLine(_("Give S3 a log whose terms never decrease, but which violates Log Matching "
-                        "with one of these two.")));
+    p.Ask(
+        _("Give S3 a log whose terms never decrease, but which violates Log Matching "
+          "with one of these two."));
     std::string line = "build log S3 like";
     for (const Term term : Continued(first, shared - 1, 2, later))
         line += " " + std::to_string(term);
@@ -331,11 +335,11 @@ void ConflictPuzzle(Puzzle& p) {
             "heal {A} -> {B}; inject AppendEntries {A} -> {B} term={t} entries=[{s}:x=1]; deliver "
             "{A} -> {B} last; isolate {A}; run 20ms");
     p.OfferElection("{C}", "{B}");
-    p.Ask(kLoseEntry, 3, kEntryLost);
+    p.AskForSteps(kLoseEntry, 3, kEntryLost);
 }
 
 void OwnTermPuzzle(Puzzle& p) {
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.Break(Bug::kCountOldTerms, _("Suppose that, unlike in Raft, a leader also counts replicas "
                                    "for entries of earlier terms."));
     p.OfferWrite("{A}", "", "y");
@@ -343,17 +347,17 @@ void OwnTermPuzzle(Puzzle& p) {
     p.OfferWrite("{C}", "", "z");
     p.OfferElection("{A}", "{B}");
     p.OfferElection("{C}", "{B}");
-    p.Ask(kLoseEntry, 5, kEntryLost);
+    p.AskForSteps(kLoseEntry, 5, kEntryLost);
 }
 
 void FollowPuzzle(Puzzle& p) {
     p.Begin(3);
     const std::size_t shared = 2 + p.rng.Below(4);
     const LogTerms log = Continued(LogTerms(shared, p.term - 2), shared, 2, p.term);
-    const std::size_t compared = shared - p.rng.Below(2);
+    const std::size_t prev_index = shared - p.rng.Below(2);
     const DraftArgs args = {{"log", LogOfTerms(log)},
                             {"own", LogOfTerms(Continued(log, shared, 2, p.term - 1))},
-                            {"prev", compared},
+                            {"prev", prev_index},
                             {"r", p.term - 2},
                             {"commit", 1 + p.rng.Below(log.size())}};
     p.Do(
@@ -361,15 +365,15 @@ void FollowPuzzle(Puzzle& p) {
         "given {B} term {t} log {own}; inject AppendEntries {A} -> {B} term={t} prev_index={prev} "
         "prev_term={r} commit={commit}; deliver; show logs terms",
         args);
-    p.Do(SayScriptLine(_("{B} receives a heartbeat with prevLogIndex {prev}, prevLogTerm {r} and "
-                         "leaderCommit {commit}.")),
-         args);
-    p.Do(AskScriptLine(_("How far may {B} commit? Drag its commitIndex.")));
+    p.Say(_("{B} receives a heartbeat with prevLogIndex {prev}, prevLogTerm {r} and "
+            "leaderCommit {commit}."),
+          args);
+    p.Ask(_("How far may {B} commit? Drag its commitIndex."));
     p.Do("build commit {B}");
 }
 
 void OldLeaderPuzzle(Puzzle& p) {
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.Offer(_("{A} replicates y = {v} to {B}, whose reply is delayed"),
             "partition {{A} {B}}; run 45ms; expect {A} leader; hold {B} -> {A}; put y {v} to {A} "
             "no-session; run 14ms");
@@ -378,25 +382,25 @@ void OldLeaderPuzzle(Puzzle& p) {
             "expect leaders 2; heal {B} -> {A}; deliver AppendEntriesReply {B} -> {A}; run 10ms");
     p.OfferElection("{C}", "{B}");
     p.OfferWrite("{A}", "", "z");
-    p.Ask(_("Make {A} acknowledge a write after it has been replaced."), 3,
-          "leaders 2 and answered");
+    p.AskForSteps(_("Make {A} acknowledge a write after it has been replaced."), 3,
+                  "leaders 2 and answered");
 }
 
 // ---- Disks, clients, reads ----
 
 void VoteOnDiskPuzzle(Puzzle& p) {
-    p.BeginAlike(3, false);
+    p.BeginWithEqualLogs(3, false);
     p.Break(Bug::kForgetVote, _("Suppose that, unlike in Raft, votedFor is not persisted."));
     p.OfferElection("{A}", "{C}");
     p.OfferRestart("{C}");
     p.OfferElection("{B}", "{C}");
     p.OfferRestart("{A}");
     p.OfferRestart("{B}");
-    p.Ask(kGetTwoLeaders, 3, kTwoLed);
+    p.AskForSteps(kGetTwoLeaders, 3, kTwoLeaders);
 }
 
 void LogOnDiskPuzzle(Puzzle& p) {
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.Do("fsync {B} 100s");
     p.Break(Bug::kAnswerBeforeDisk, _("Suppose that, unlike in Raft, {B} acknowledges entries "
                                       "before they reach its slow disk."));
@@ -406,11 +410,11 @@ void LogOnDiskPuzzle(Puzzle& p) {
     p.OfferElection("{C}", "{B}");
     p.OfferRestart("{A}");
     p.OfferWrite("{A}", "{C}", "z");
-    p.Ask(kLoseEntry, 3, kEntryLost);
+    p.AskForSteps(kLoseEntry, 3, kEntryLost);
 }
 
 void OncePuzzle(Puzzle& p) {
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.Break(Bug::kRetryWithoutSession,
             _("Suppose that clients use no sessions or serial numbers."));
     p.Offer(_("C1 asks {A} to add {v}; {A} replicates it and crashes"),
@@ -419,18 +423,18 @@ void OncePuzzle(Puzzle& p) {
     p.Offer(_("C1 retries with {B}"), "retry C1 to {B}; run 60ms");
     p.Offer(_("C1 asks {A} to add {v}; {A} crashes at once"),
             "increment n {v} to {A}; crash {A}; run 20ms");
-    p.Ask(_("Make one command execute twice."), 3, kWrongAnswer);
+    p.AskForSteps(_("Make one command execute twice."), 3, kNotLinearizable);
 }
 
 void SnapshotPuzzle(Puzzle& p) {
     constexpr MsgId kCompacts = _("{S} takes a snapshot and compacts its log");
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.OfferWrite("{A}", "{B}", "y");
     p.Offer(kCompacts, "snapshot {S}; run 2ms", {{"S", "{A}"}});
-    p.OfferMeeting("{A}", "{C}");
+    p.OfferLink("{A}", "{C}");
     p.Offer(kCompacts, "snapshot {S}; run 2ms", {{"S", "{C}"}});
     p.OfferRestart("{C}");
-    p.Ask(_("Make {A} send a snapshot to {C}."), 3, "delivered InstallSnapshot {A} {C}");
+    p.AskForSteps(_("Make {A} send a snapshot to {C}."), 3, "delivered InstallSnapshot {A} {C}");
 }
 
 // A client must write the old value, since a value set by `given` has no place in the linearization
@@ -438,36 +442,36 @@ void SnapshotPuzzle(Puzzle& p) {
 constexpr std::string_view kWriteOldValue = "put x 0 to {A} no-session; run 120ms";
 
 void ReadPuzzle(Puzzle& p) {
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.Do(kWriteOldValue);
     p.Break(Bug::kReadOwnState, _("Suppose that, unlike in Raft, a leader serves reads without "
                                   "confirming its leadership."));
     p.OfferElection("{B}", "{C}");
     p.OfferWrite("{B}", "{C}", "x");
-    p.Offer(kClientAsksA, "get x from {A} as C2; run 60ms");
-    p.OfferMeeting("{A}", "{C}");
+    p.Offer(kClientReads, "get x from {A} as C2; run 60ms");
+    p.OfferLink("{A}", "{C}");
     p.OfferWrite("{A}", "", "x");
-    p.Ask(kGetOldValue, 3, kWrongAnswer);
+    p.AskForSteps(kCauseStaleRead, 3, kNotLinearizable);
 }
 
 void LeasePuzzle(Puzzle& p) {
-    p.BeginAlike(3, true);
+    p.BeginWithEqualLogs(3, true);
     p.Do(kWriteOldValue);
     p.Do(
         "set checkquorum on; set election-timeout 200ms..400ms; timer {B} 250ms; timer {C} 400ms; "
         "run 105ms");
-    p.Do(SayScriptLine(_("{A} serves reads locally while its lease is valid.")));
+    p.Say(_("{A} serves reads locally while its lease is valid."));
     p.Offer(_("The clock of {A} nearly stops"), "clock {A} 0.01");
     p.Offer(_("{A} is isolated for half a second"), "isolate {A}; run 500ms");
     p.OfferWrite("{B}", "{C}", "x");
-    p.Offer(kClientAsksA, "get x from {A} as C2 mode lease; run 60ms");
-    p.Ask(kGetOldValue, 4, kWrongAnswer);
+    p.Offer(kClientReads, "get x from {A} as C2 mode lease; run 60ms");
+    p.AskForSteps(kCauseStaleRead, 4, kNotLinearizable);
 }
 
 // ---- Members ----
 
 void JointPuzzle(Puzzle& p) {
-    p.BeginAlike(3, true, 2);
+    p.BeginWithEqualLogs(3, true, 2);
     p.Do(
         "put x 0 to {A} no-session; run 120ms; add S4 learner; run 120ms; add S5 learner; run "
         "120ms");
@@ -476,18 +480,18 @@ void JointPuzzle(Puzzle& p) {
     constexpr MsgId kChanges = _("{A} replicates the new configuration to {near}");
     constexpr std::string_view kChange =
         "partition {{A} {one} S5}; change {S1 S2 S3 S4 S5} via {A}; run 120ms";
-    p.Offer(kChanges, kChange, {{"one", "S4"}, {"near", std::vector{p.cast[3], p.cast[4]}}});
+    p.Offer(kChanges, kChange, {{"one", "S4"}, {"near", std::vector{p.roles[3], p.roles[4]}}});
     p.OfferElection("{B}", "{C}");
-    p.Offer(kChanges, kChange, {{"one", "{C}"}, {"near", std::vector{p.cast[2], p.cast[4]}}});
-    p.OfferMeeting("{A}", "{B}");
-    p.Ask(kLoseEntry, 2, kEntryLost);
+    p.Offer(kChanges, kChange, {{"one", "{C}"}, {"near", std::vector{p.roles[2], p.roles[4]}}});
+    p.OfferLink("{A}", "{B}");
+    p.AskForSteps(kLoseEntry, 2, kEntryLost);
 }
 
 void OneChangePuzzle(Puzzle& p) {
     constexpr MsgId kAsksTwo = _("{one} requests the votes of {other} and {D}");
     constexpr std::string_view kAskTwo =
         "partition {{one} {other} {D}}; run 120ms; timeout {one}; run 120ms";
-    p.BeginAlike(4, true, 1);
+    p.BeginWithEqualLogs(4, true, 1);
     p.Do("set membership single");
     p.Break(Bug::kChangeBeforeCommit, _("Suppose that a new leader may change the membership "
                                         "before it commits an entry of its term."));
@@ -497,39 +501,43 @@ void OneChangePuzzle(Puzzle& p) {
     p.Offer(_("{B} removes {A}, and can reach only {C}"),
             "partition {{B} {C}}; remove {A} via {B}; run 120ms");
     p.Offer(kAsksTwo, kAskTwo, {{"one", "{A}"}, {"other", "S5"}});
-    p.Ask(kLoseEntry, 4, kEntryLost);
+    p.AskForSteps(kLoseEntry, 4, kEntryLost);
 }
 
 void LeavingPuzzle(Puzzle& p) {
-    p.BeginAlike(2, true);
+    p.BeginWithEqualLogs(2, true);
     p.Do("set membership single; isolate {A}");
     p.Offer(_("{A} appends its own removal while isolated"),
             "isolate {A}; remove {A} via {A}; run 20ms");
-    p.OfferMeeting("{A}", "{B}");
-    p.Offer(kSwitchOff, "crash {S}", {{"S", "{A}"}});
-    p.Offer(kTimeRunsOut, "timeout {S}; run 120ms", {{"S", "{B}"}});
-    p.Ask(_("Retire {A}: it must end up shut down, with {B} as leader."), 4,
-          "{A} crashed and leader {B}");
+    p.OfferLink("{A}", "{B}");
+    p.Offer(kCrashes, "crash {S}", {{"S", "{A}"}});
+    p.Offer(kTimesOut, "timeout {S}; run 120ms", {{"S", "{B}"}});
+    p.AskForSteps(_("Retire {A}: it must end up shut down, with {B} as leader."), 4,
+                  "{A} crashed and leader {B}");
 }
 
 void DisruptionPuzzle(Puzzle& p) {
-    constexpr MsgId kAsksAll = _("The network heals, and {S} times out");
-    p.BeginAlike(3, true);
+    constexpr MsgId kHealsAndTimesOut = _("The network heals, and {S} times out");
+    p.BeginWithEqualLogs(3, true);
     p.Offer(_("{A} removes the isolated {C}"), "isolate {C}; remove {C} via {A}; run 120ms");
-    p.Offer(kAsksAll, "heal; timeout {S}; run 120ms", {{"S", "{C}"}});
-    p.Offer(kAsksAll, "heal; timeout {S}; run 120ms", {{"S", "{B}"}});
+    p.Offer(kHealsAndTimesOut, "heal; timeout {S}; run 120ms", {{"S", "{C}"}});
+    p.Offer(kHealsAndTimesOut, "heal; timeout {S}; run 120ms", {{"S", "{B}"}});
     p.Offer(_("Pre-vote is turned on"), "set prevote on");
-    p.Ask(_("Leave the cluster without a leader, although all servers are running."), 2,
-          "no leader");
+    p.AskForSteps(_("Leave the cluster without a leader, although all servers are running."), 2,
+                  "no leader");
 }
 
 }  // namespace practice
 
-std::string MakePuzzle(const RuleCard& card, std::uint64_t seed) {
+Question MakePuzzle(const RuleCard& card, std::uint64_t seed) {
     practice::Puzzle puzzle(seed);
     card.puzzle(puzzle);
-    return HeaderComments("title", card.name) + HeaderComments("learned", card.rule) +
-           puzzle.text();
+    const std::string id = std::string(kRulePuzzlePrefix).append(card.id);
+    return {.topic = id.substr(kPracticePrefix.size()),
+            .title = card.name,
+            .scenario = id + ":" + std::to_string(seed),
+            .script = "# lesson: practice\n" + HeaderComments("title", card.name) +
+                      HeaderComments("learned", card.rule) + puzzle.text()};
 }
 
 }  // namespace raft::course

@@ -17,7 +17,7 @@ namespace raft::course::practice {
 
 // ---- Building a script ----
 
-static std::string Listed(const std::vector<NodeId>& servers, Language language) {
+static std::string ListServers(const std::vector<NodeId>& servers, Language language) {
     constexpr MsgId kComma = _(", ", "between servers");
     constexpr MsgId kAnd = _(" and ", "between servers");
     std::string text;
@@ -28,31 +28,44 @@ static std::string Listed(const std::vector<NodeId>& servers, Language language)
     return text;
 }
 
+DraftArg::DraftArg(std::string_view placeholder, const std::vector<NodeId>& servers)
+    : name(placeholder),
+      text(InEachLanguage([&](Language language) { return ListServers(servers, language); })) {}
+
 std::string FormatLine(std::string_view pattern, DraftArgs args, Language language) {
     std::string text;
     while (!pattern.empty()) {
-        const auto blank = std::find_if(args.begin(), args.end(), [&](const DraftArg& each) {
+        const auto* const arg = std::find_if(args.begin(), args.end(), [&](const DraftArg& each) {
             return pattern.front() == '{' && pattern.substr(1).starts_with(each.name) &&
                    pattern.substr(each.name.size() + 1).starts_with('}');
         });
-        if (blank == args.end()) {
+        if (arg == args.end()) {
             text += pattern.front();
             pattern.remove_prefix(1);
         } else {
-            text += blank->text + Listed(blank->servers, language);
-            pattern.remove_prefix(blank->name.size() + 2);
+            text += arg->text.In(language);
+            pattern.remove_prefix(arg->name.size() + 2);
         }
     }
     return text;
 }
 
-std::string FormatLine(const LocalizedLine& line, DraftArgs args) {
+LocalizedText InEachLanguage(const std::function<std::string(Language)>& render) {
     LocalizedText text;
     for (const std::string_view code : Languages()) {
         const Language language = *LanguageOf(code);
-        text.Write(language, FormatLine(line.words.In(language), args, language));
+        text.Write(language, render(language));
     }
-    return FormatLine(FormatLine(line.pattern, args), {{"text", sim::PrintPhrase(text)}});
+    return text;
+}
+
+LocalizedText Localize(const MsgId& pattern, DraftArgs args) {
+    return InEachLanguage(
+        [&](Language language) { return FormatLine(pattern.In(language), args, language); });
+}
+
+std::string Phrase(const MsgId& pattern, DraftArgs args) {
+    return sim::PrintPhrase(Localize(pattern, args));
 }
 
 ScriptDraft ScriptDraft::Fork() const {
@@ -91,6 +104,12 @@ void ScriptDraft::Scene(std::string_view name, const ScriptDraft& scene) {
 std::vector<NodeId> ScriptDraft::Ids() const {
     std::vector<NodeId> ids;
     for (const sim::Server& server : servers()) ids.push_back(server.id());
+    return ids;
+}
+
+std::vector<NodeId> ScriptDraft::IdsExcept(NodeId id) const {
+    std::vector<NodeId> ids = Ids();
+    std::erase(ids, id);
     return ids;
 }
 
@@ -151,15 +170,14 @@ bool CampaignAndWin(ScriptDraft& draft, NodeId candidate) {
     return draft.Leads(candidate);
 }
 
-void PartitionOff(ScriptDraft& draft, const std::vector<NodeId>& near) {
-    std::vector<NodeId> far = draft.Ids();
-    std::erase_if(far,
-                  [&](NodeId id) { return std::find(near.begin(), near.end(), id) != near.end(); });
+void PartitionOff(ScriptDraft& draft, const std::vector<NodeId>& side) {
+    std::vector<NodeId> rest = draft.Ids();
+    std::erase_if(rest, [&](NodeId id) { return std::ranges::count(side, id) > 0; });
     draft.Do("heal");
-    if (far.empty()) return;
-    std::vector<NodeId> sorted = near;
+    if (rest.empty()) return;
+    std::vector<NodeId> sorted = side;
     std::sort(sorted.begin(), sorted.end());
-    draft.Do("partition {near} {far}", {{"near", PrintSet(sorted)}, {"far", PrintSet(far)}});
+    draft.Do("partition " + PrintSet(sorted) + " " + PrintSet(rest));
 }
 
 void ProposeWrites(ScriptDraft& draft, NodeId leader, std::size_t entries) {
@@ -169,21 +187,21 @@ void ProposeWrites(ScriptDraft& draft, NodeId leader, std::size_t entries) {
 }
 
 void SimulateTerm(ScriptDraft& draft, Rng& rng, NodeId leader, bool alone) {
-    constexpr Index kLongest = 4;
-    std::vector<NodeId> near = draft.Ids();
-    rng.Shuffle(near);
-    std::iter_swap(near.begin(), std::find(near.begin(), near.end(), leader));
+    constexpr Index kLogLengthMax = 4;
+    std::vector<NodeId> side = draft.Ids();
+    rng.Shuffle(side);
+    std::iter_swap(side.begin(), std::find(side.begin(), side.end(), leader));
     const std::size_t majority = MajorityOf(draft.servers().size());
-    near.resize(majority + rng.Below(near.size() - majority + 1));
-    PartitionOff(draft, near);
+    side.resize(majority + rng.Below(side.size() - majority + 1));
+    PartitionOff(draft, side);
     const Index before = draft.LogOf(leader).last_index();
     if (!CampaignAndWin(draft, leader)) return;
-    if (!alone && before < kLongest)
+    if (!alone && before < kLogLengthMax)
         ProposeWrites(draft, leader, rng.Below(3) + (before == 0 ? 1 : 0));
     draft.Run(45);
-    if ((alone || rng.Below(3) > 0) && draft.LogOf(leader).last_index() < kLongest) {
-        near.resize(alone ? 1 : 1 + rng.Below(majority - 1));
-        PartitionOff(draft, near);
+    if ((alone || rng.Below(3) > 0) && draft.LogOf(leader).last_index() < kLogLengthMax) {
+        side.resize(alone ? 1 : 1 + rng.Below(majority - 1));
+        PartitionOff(draft, side);
         ProposeWrites(draft, leader, 1 + rng.Below(2));
         draft.Run(45);
     }
@@ -234,63 +252,24 @@ ScriptDraft BeginAfter(ScriptDraft past) {
     return draft;
 }
 
-// ---- Questions whose answer is a set of servers ----
+// ---- The next election ----
 
-std::vector<NodeId> CorrectServers(const std::vector<ServerChoice>& parts) {
-    std::vector<NodeId> servers;
-    for (const ServerChoice& part : parts) {
-        if (part.belongs) servers.push_back(part.server);
-    }
-    return servers;
+std::vector<NodeId> PossibleLeaders(const ScriptDraft& draft) {
+    std::vector<NodeId> leaders = draft.Ids();
+    std::erase_if(leaders, [&](NodeId id) {
+        if (!draft.Up(id)) return true;
+        ScriptDraft trial = draft.Fork();
+        return !CampaignAndWin(trial, id);
+    });
+    return leaders;
 }
 
-namespace {
-
-std::string SceneAbout(const ServerChoice& part) {
-    return "what about " + PrintServer(part.server);
-}
-
-}  // namespace
-
-void WriteChoicesOfSets(ScriptDraft& draft, Rng& rng, const std::vector<ServerChoice>& parts) {
-    const std::size_t count = parts.size();
-    std::vector<std::vector<std::string>> sets(count);  // Indexed by the scene that they show.
-    std::string right;
-    for (std::size_t chosen = 1; chosen < (std::size_t{1} << count); ++chosen) {
-        std::string names;
-        std::optional<std::size_t> shown;
-        bool too_many = false;
-        for (std::size_t i = 0; i < count; ++i) {
-            const bool in = (chosen >> i & 1U) != 0;
-            if (in) names += PrintServer(parts[i].server) + " ";
-            if (in == parts[i].belongs || (shown && (too_many || !in))) continue;
-            shown = i;
-            too_many = in;
-        }
-        if (shown) {
-            sets[*shown].push_back(names);
-        } else {
-            right = names;
-        }
-    }
-    // The most common scene is covered by `choice other`.
-    const auto most = std::max_element(
-        sets.begin(), sets.end(), [](const auto& a, const auto& b) { return a.size() < b.size(); });
-    std::vector<std::string> lines = {FormatLine("choice {names}right", {{"names", right}})};
-    for (std::size_t i = 0; i < count; ++i) {
-        if (&sets[i] == &*most) continue;
-        for (const std::string& names : sets[i]) {
-            lines.push_back(FormatLine("choice {names}wrong shows \"{scene}\"",
-                                       {{"names", names}, {"scene", SceneAbout(parts[i])}}));
-        }
-    }
-    rng.Shuffle(lines);
-    for (const std::string& line : lines) draft.Do(line);
-    draft.Do("choice other wrong shows \"{scene}\"",
-             {{"scene", SceneAbout(parts[static_cast<std::size_t>(most - sets.begin())])}});
-    for (std::size_t i = 0; i < count; ++i) {
-        if (!sets[i].empty()) draft.Scene(SceneAbout(parts[i]), parts[i].scene);
-    }
+std::vector<NodeId> PossibleVoters(const ScriptDraft& draft, NodeId candidate) {
+    std::vector<NodeId> voters = draft.Ids();
+    std::erase_if(voters, [&](NodeId id) {
+        return !draft.Up(id) || draft.LogOf(id).last() > draft.LogOf(candidate).last();
+    });
+    return voters;
 }
 
 }  // namespace raft::course::practice

@@ -4,8 +4,8 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -18,51 +18,36 @@
 
 namespace raft::course::practice {
 
-// The requirements for an exercise. They stay fixed while the generator is retried.
-struct ExerciseParams {
-    // Selects the kind of correct answer, so that rare ones are not starved.
-    std::size_t outcome = 0;
-    std::size_t level = 1;  // 1 to kLevels: more servers, more terms, longer logs.
-
-    [[nodiscard]] std::size_t servers() const { return level == 1 ? 3 : 5; }
-};
-
 // ---- Building a script ----
 
-// The value of a {placeholder} in a script line.
+// The value of a {placeholder} in a script line or a sentence. Unlike `FormatArg`, it can be a
+// server or a list of servers, and is never abbreviated.
 struct DraftArg {
     std::string_view name;
-    std::string text;
-    std::vector<NodeId> servers{};  // Instead of `text`; rendered per language: "S1, S2 and S4".
+    LocalizedText text;
 
-    DraftArg(std::string_view gap, std::string each) : name(gap), text(std::move(each)) {}
-    DraftArg(std::string_view gap, std::vector<NodeId> listed)
-        : name(gap), servers(std::move(listed)) {}
-    DraftArg(std::string_view gap, NodeId server) : DraftArg(gap, PrintServer(server)) {}
-    DraftArg(std::string_view gap, std::integral auto number)
-        : DraftArg(gap, std::to_string(number)) {}
+    DraftArg(std::string_view placeholder, LocalizedText value)
+        : name(placeholder), text(std::move(value)) {}
+    DraftArg(std::string_view placeholder, std::string value)
+        : name(placeholder), text(std::move(value)) {}
+    DraftArg(std::string_view placeholder, NodeId server)
+        : DraftArg(placeholder, PrintServer(server)) {}
+    DraftArg(std::string_view placeholder, std::integral auto number)
+        : DraftArg(placeholder, std::to_string(number)) {}
+    // "S1, S2 and S4".
+    DraftArg(std::string_view placeholder, const std::vector<NodeId>& servers);
 };
 using DraftArgs = std::initializer_list<DraftArg>;
-
-// A script line with a translatable message, which replaces its {text} in all languages.
-struct LocalizedLine {
-    LocalizedLine(std::string_view line, const MsgId& text) : pattern(line), words(text) {}
-
-    std::string_view pattern;
-    MsgId words;
-};
-// Return a `say` or an `ask` line.
-[[nodiscard]] inline LocalizedLine SayScriptLine(const MsgId& words) {
-    return {"say {text}", words};
-}
-[[nodiscard]] inline LocalizedLine AskScriptLine(const MsgId& words) {
-    return {"ask {text}", words};
-}
 
 // Substitutes the placeholders. Braces that match no argument are kept.
 [[nodiscard]] std::string FormatLine(std::string_view pattern, DraftArgs args,
                                      Language language = Language::kEnglish);
-[[nodiscard]] std::string FormatLine(const LocalizedLine& line, DraftArgs args);
+// Returns a text with the literal `render(language)` for each language.
+[[nodiscard]] LocalizedText InEachLanguage(const std::function<std::string(Language)>& render);
+// Substitutes the placeholders in each translation of `pattern`.
+[[nodiscard]] LocalizedText Localize(const MsgId& pattern, DraftArgs args);
+// Likewise, and returns the result in script syntax, as it follows `say` or `hint`.
+[[nodiscard]] std::string Phrase(const MsgId& pattern, DraftArgs args = {});
 
 // Builds a script while executing each line on its own cluster. Later lines can thus depend on the
 // effects of earlier ones, and playing the script reproduces the same run.
@@ -74,12 +59,15 @@ class ScriptDraft {
 
     // Executes a line and appends it. If the cluster rejects it, the draft becomes invalid.
     ScriptDraft& Do(std::string_view pattern, DraftArgs args = {});
-    ScriptDraft& Do(const LocalizedLine& line, DraftArgs args = {}) {
-        return Do(FormatLine(line, args));
-    }
     // Likewise for a parsed command.
     ScriptDraft& Do(const sim::Command& command);
     ScriptDraft& Run(Micros milliseconds) { return Do(sim::RunFor{milliseconds * kMillisecond}); }
+    ScriptDraft& Say(const MsgId& text, DraftArgs args = {}) {
+        return Do("say " + Phrase(text, args));
+    }
+    ScriptDraft& Ask(const MsgId& text, DraftArgs args = {}) {
+        return Do("ask " + Phrase(text, args));
+    }
     // Executes a line, such as an `expect`, without appending it. Returns false if it is rejected.
     bool Succeeds(std::string_view line);
     bool Succeeds(std::string_view pattern, DraftArgs args) {
@@ -101,6 +89,7 @@ class ScriptDraft {
     [[nodiscard]] bool Up(NodeId id) const { return cluster_.server(id).up(); }
     [[nodiscard]] bool Leads(NodeId id) const { return Up(id) && Of(id).role() == Role::kLeader; }
     [[nodiscard]] std::vector<NodeId> Ids() const;
+    [[nodiscard]] std::vector<NodeId> IdsExcept(NodeId id) const;
     // Returns a value that has not been written before, so that entries can be told apart.
     std::uint64_t NewValue() { return ++last_value_; }
     // Continues the value sequence of `other`.
@@ -134,8 +123,8 @@ class ScriptDraft {
 void BeginWith(ScriptDraft& draft, std::size_t servers);
 // Starts an election, and a second one if the first fails. Returns whether `candidate` is leader.
 bool CampaignAndWin(ScriptDraft& draft, NodeId candidate);
-// Heals the network, then partitions the servers in `near` from the rest.
-void PartitionOff(ScriptDraft& draft, const std::vector<NodeId>& near);
+// Heals the network, then partitions the servers in `side` from the rest.
+void PartitionOff(ScriptDraft& draft, const std::vector<NodeId>& side);
 // Sends `entries` writes of new values to `leader`.
 void ProposeWrites(ScriptDraft& draft, NodeId leader, std::size_t entries);
 // Simulates one term: `leader` is elected if possible, appends entries, and may be partitioned. If
@@ -152,19 +141,11 @@ void WriteGiven(ScriptDraft& draft, const ScriptDraft& past, NodeId id,
 // Returns a new draft that starts from the servers' state in `past`. Messages in flight are lost.
 [[nodiscard]] ScriptDraft BeginAfter(ScriptDraft past);
 
-// ---- Questions whose answer is a set of servers ----
+// ---- The next election ----
 
-// One selectable server, and the scene shown if the student is wrong about it.
-struct ServerChoice {
-    NodeId server{};
-    bool belongs = false;  // Whether it is in the correct answer.
-    ScriptDraft scene{};
-};
-// Returns the servers in the correct answer.
-[[nodiscard]] std::vector<NodeId> CorrectServers(const std::vector<ServerChoice>& parts);
-// Appends choices covering every non-empty set of servers. A wrong set shows the scene of an extra
-// or a missing server.
-// REQUIRES: `parts` has one element per server, and at least one belongs.
-void WriteChoicesOfSets(ScriptDraft& draft, Rng& rng, const std::vector<ServerChoice>& parts);
+// Returns the servers that win if they campaign next, by trying each on a copy of the cluster.
+[[nodiscard]] std::vector<NodeId> PossibleLeaders(const ScriptDraft& draft);
+// Returns the running servers whose logs allow them to vote for `candidate`, including itself.
+[[nodiscard]] std::vector<NodeId> PossibleVoters(const ScriptDraft& draft, NodeId candidate);
 
 }  // namespace raft::course::practice

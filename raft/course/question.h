@@ -1,0 +1,73 @@
+// A generated question, and the figure that goes with it.
+//
+// Three functions generate questions, and all take the answer from a run of the protocol:
+// `MakeQuestion` (practice.h), `MakePuzzle` (review_state.h) and `QuizAbout` (quiz.h).
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/protocol/types.h"
+
+namespace raft::course {
+
+// The figure of a question: one row per server, with some of its variables and its log.
+struct ServerTable {
+    struct LogCell {
+        Term term = 0;
+        std::string command{};  // Such as "x=4"; empty if the question does not depend on it.
+    };
+    struct Row {
+        std::string server{};                 // "S3".
+        std::vector<LocalizedText> values{};  // One per column.
+        std::vector<LogCell> log{};           // Starts at index 1.
+    };
+
+    std::vector<LocalizedText> columns{};  // Headings, such as "currentTerm".
+    std::vector<Row> rows{};
+    LocalizedText description{};  // The same information as text, for screen readers.
+};
+
+// A question has an interactive form, a multiple-choice form, or both. In that case they share the
+// situation and the answer.
+struct Question {
+    struct Choice {
+        LocalizedText text{};    // "I reject, but move to term 5".
+        LocalizedText detail{};  // The reason that goes with it, if any: "my log is longer".
+        bool correct = false;
+
+        bool operator==(const Choice&) const = default;
+    };
+
+    // ---- The interactive form: an exercise, or the puzzle of a review card ----
+    //
+    // These are empty for a question about a message, which is asked within a lesson.
+
+    std::string topic{};  // "who-can-win".
+    LocalizedText title{};
+    std::string scenario{};  // The id that opens `script`: "practice:who-can-win:7:2".
+    // A lesson for `ParseScript` that sets up the situation, asks, and refutes each wrong answer.
+    std::string script{};
+
+    // ---- The multiple-choice form: an exam item, or a "be the server" page ----
+    //
+    // There is none if `choices` is empty.
+
+    LocalizedText text{};
+    // With `text`, states everything that the answer depends on. Empty for a question about a
+    // message, whose cluster is on the screen.
+    ServerTable figure{};
+    std::vector<Choice> choices{};  // At least one is correct.
+    bool multiple = false;          // "Select all that apply"; otherwise exactly one is correct.
+    LocalizedText explanation{};
+    // Which of the topic's `rule_cases` applies, such as "the logs conflict" or "the log is too
+    // short". The cases differ in difficulty.
+    std::size_t rule_case = 0;
+    std::size_t rule_cases = 1;
+    // The question hardly depends on its situation, so a lesson asks it once per `explanation`.
+    bool generic = false;
+};
+
+}  // namespace raft::course
