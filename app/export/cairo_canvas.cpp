@@ -43,23 +43,24 @@ class Faces {
     template <class Run>
     void EachRun(std::string_view text, const Run& run) const {
         std::size_t from = 0;
-        std::size_t before = 0;
+        std::size_t previous_face = 0;
         for (std::size_t at = 0; at < text.size();) {
             const raft::Utf8Char character = raft::FirstUtf8Char(text.substr(at));
             const std::size_t face = FaceFor(character.code);
-            if (face != before && at > from) {
-                run(faces_[before].cairo, text.substr(from, at - from));
+            if (face != previous_face && at > from) {
+                run(faces_[previous_face].cairo, text.substr(from, at - from));
                 from = at;
             }
-            before = face;
+            previous_face = face;
             at += character.bytes.size();
         }
-        if (!faces_.empty() && from < text.size()) run(faces_[before].cairo, text.substr(from));
+        if (!faces_.empty() && from < text.size())
+            run(faces_[previous_face].cairo, text.substr(from));
     }
 
   private:
     struct Face {
-        FT_Face letters{};
+        FT_Face freetype{};
         cairo_font_face_t* cairo{};
     };
 
@@ -74,13 +75,13 @@ class Faces {
         if (face.cairo != nullptr || !bytes) return face;
         const auto* const data = reinterpret_cast<const FT_Byte*>(bytes->data());
         const auto size = static_cast<FT_Long>(bytes->size());
-        if (FT_New_Memory_Face(library, data, size, 0, &face.letters) == 0)
-            face.cairo = cairo_ft_font_face_create_for_ft_face(face.letters, FT_LOAD_NO_HINTING);
+        if (FT_New_Memory_Face(library, data, size, 0, &face.freetype) == 0)
+            face.cairo = cairo_ft_font_face_create_for_ft_face(face.freetype, FT_LOAD_NO_HINTING);
         return face;
     }
     [[nodiscard]] std::size_t FaceFor(FT_ULong code) const {
         for (std::size_t i = 0; i < faces_.size(); ++i) {
-            if (FT_Get_Char_Index(faces_[i].letters, code) != 0) return i;
+            if (FT_Get_Char_Index(faces_[i].freetype, code) != 0) return i;
         }
         return 0;
     }
@@ -113,7 +114,7 @@ class CairoCanvas final : public render::Canvas {
         Polyline(points, stroke);
     }
     void Polyline(std::span<const Vec2> points, const Stroke& stroke) override {
-        Way(points);
+        Path(points);
         Draw(stroke);
     }
     void FillRect(const Rect& rect, float corner_radius, Color fill) override {
@@ -125,16 +126,16 @@ class CairoCanvas final : public render::Canvas {
         Draw(stroke);
     }
     void Polygon(std::span<const Vec2> points, Color fill) override {
-        Way(points);
+        Path(points);
         Fill(fill);
     }
     void Text(Vec2 at, std::string_view text, const render::TextStyle& style) override {
         if (text.empty()) return;
         at.x -= MeasureText(text, style).x * render::AlignFraction(style.align);
         const render::FontMetrics line = render::FontMetricsOf(style.font, serif_);
-        const float letters = style.size / line.height;
-        Ink(style.color);
-        cairo_move_to(cairo_, at.x, at.y - style.size / 2 + line.ascent * letters);
+        const float font_size = style.size / line.height;
+        SetColor(style.color);
+        cairo_move_to(cairo_, at.x, at.y - style.size / 2 + line.ascent * font_size);
         const Faces& faces = style.font == FontKind::kMono       ? mono_
                              : style.font == FontKind::kSemiBold ? semibold_
                                                                  : regular_;
@@ -146,7 +147,7 @@ class CairoCanvas final : public render::Canvas {
         const std::string printable = render::PrintableText(text);
         faces.EachRun(printable, [&](cairo_font_face_t* face, std::string_view part) {
             cairo_set_font_face(cairo_, face);
-            cairo_set_font_size(cairo_, letters);
+            cairo_set_font_size(cairo_, font_size);
             (outlines ? cairo_text_path : cairo_show_text)(cairo_, std::string(part).c_str());
         });
         if (outlines) cairo_fill(cairo_);
@@ -172,16 +173,16 @@ class CairoCanvas final : public render::Canvas {
     static constexpr const char* kSerif = "fonts/Serif-Regular.ttf";
     static constexpr const char* kStrongSerif = "fonts/Serif-Bold.ttf";
 
-    void Ink(Color color) {
+    void SetColor(Color color) {
         cairo_set_source_rgba(cairo_, color.r / 255.0, color.g / 255.0, color.b / 255.0,
                               color.a / 255.0);
     }
     void Fill(Color color) {
-        Ink(color);
+        SetColor(color);
         cairo_fill(cairo_);
     }
     void Draw(const Stroke& stroke) {
-        Ink(stroke.color);
+        SetColor(stroke.color);
         cairo_set_line_width(cairo_, stroke.width);
         const std::array<double, 2> dashes{stroke.dash, stroke.gap};
         cairo_set_dash(cairo_, dashes.data(), stroke.dash > 0 ? 2 : 0, 0);
@@ -192,7 +193,7 @@ class CairoCanvas final : public render::Canvas {
         cairo_arc(cairo_, center.x, center.y, std::max(radius, 0.0F), (turns.from - 0.25) * kTurn,
                   (turns.to - 0.25) * kTurn);
     }
-    void Way(std::span<const Vec2> points) {
+    void Path(std::span<const Vec2> points) {
         cairo_new_path(cairo_);
         for (const Vec2 point : points) cairo_line_to(cairo_, point.x, point.y);
     }
@@ -242,51 +243,51 @@ void AddDensity(std::string& png) {
     if (png.size() > kHeader) png.insert(kHeader, kChunk);
 }
 
-cairo_surface_t* SurfaceOf(const CairoTarget& paper, std::string* file) {
+cairo_surface_t* SurfaceOf(const CairoTarget& target, std::string* file) {
     constexpr double kDotsInPoint = 300.0 / 72;
-    const double width = paper.area.width() * paper.unit;
-    const double height = paper.area.height() * paper.unit;
-    if (paper.kind == CairoFormat::kPng) {
+    const double width = target.area.width() * target.unit;
+    const double height = target.area.height() * target.unit;
+    if (target.kind == CairoFormat::kPng) {
         return cairo_image_surface_create(CAIRO_FORMAT_ARGB32,
                                           static_cast<int>(std::ceil(width * kDotsInPoint)),
                                           static_cast<int>(std::ceil(height * kDotsInPoint)));
     }
-    if (paper.kind == CairoFormat::kSvgOfPaths) {
+    if (target.kind == CairoFormat::kSvgOfPaths) {
         return cairo_svg_surface_create_for_stream(Append, file, width, height);
     }
     cairo_surface_t* const pdf = cairo_pdf_surface_create_for_stream(Append, file, width, height);
     const std::string date = DateOfSource();
     cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_TITLE,
-                                   render::PrintableText(paper.title).c_str());
+                                   render::PrintableText(target.title).c_str());
     cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_SUBJECT,
-                                   render::PrintableText(paper.description).c_str());
+                                   render::PrintableText(target.description).c_str());
     cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_CREATE_DATE, date.c_str());
     return pdf;
 }
 
 }  // namespace
 
-std::string RenderWithCairo(const CairoTarget& paper, std::span<const CairoPage> pages) {
+std::string RenderWithCairo(const CairoTarget& target, std::span<const CairoPage> pages) {
     std::string file;
-    cairo_surface_t* const surface = SurfaceOf(paper, &file);
+    cairo_surface_t* const surface = SurfaceOf(target, &file);
     cairo_t* const cairo = cairo_create(surface);
-    double scale = paper.unit;
-    if (paper.kind == CairoFormat::kPng) {
-        scale = cairo_image_surface_get_width(surface) / static_cast<double>(paper.area.width());
+    double scale = target.unit;
+    if (target.kind == CairoFormat::kPng) {
+        scale = cairo_image_surface_get_width(surface) / static_cast<double>(target.area.width());
         cairo_set_source_rgb(cairo, 1, 1, 1);
         cairo_paint(cairo);
     }
     cairo_scale(cairo, scale, scale);
-    cairo_translate(cairo, -paper.area.min.x, -paper.area.min.y);
+    cairo_translate(cairo, -target.area.min.x, -target.area.min.y);
     {
-        CairoCanvas canvas(cairo, *pages.front().drawing, paper.serif);
+        CairoCanvas canvas(cairo, *pages.front().drawing, target.serif);
         for (const CairoPage& page : pages) {
             if (&page != &pages.front()) cairo_show_page(cairo);
             canvas.set_metrics(*page.drawing);
             page.drawing->DrawOn(canvas, page.offset);
         }
         cairo_destroy(cairo);
-        if (paper.kind == CairoFormat::kPng) {
+        if (target.kind == CairoFormat::kPng) {
             cairo_surface_write_to_png_stream(surface, Append, &file);
             AddDensity(file);
         }

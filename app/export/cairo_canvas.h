@@ -28,7 +28,7 @@ struct CairoPage {
 
 // Returns the file's contents. The output is reproducible: a PDF's date is SOURCE_DATE_EPOCH, or
 // else 1970-01-01. REQUIRES: there is one page, or for a PDF at least one.
-[[nodiscard]] std::string RenderWithCairo(const CairoTarget& paper,
+[[nodiscard]] std::string RenderWithCairo(const CairoTarget& target,
                                           std::span<const CairoPage> pages);
 
 }  // namespace app::exports

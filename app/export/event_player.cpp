@@ -16,13 +16,13 @@ using raft::sim::Micros;
 // Short enough for smooth motion when `--length` slows a video down tenfold.
 constexpr Micros kTick = 2 * raft::sim::kMillisecond;
 // Longer than the pacer shows any moment.
-constexpr Micros kPatience = 3 * raft::sim::kSecond;
+constexpr Micros kFastForwardDelay = 3 * raft::sim::kSecond;
 
 // Returns the pacer's budget for one tick, `idle` after the latest moment. It grows with the cube
 // of the time, so that two minutes of heartbeats take about eight seconds, and five hours twenty.
 Micros BudgetOfTick(Micros idle) {
     constexpr Micros kGrowsForMs = 20'000;
-    const Micros ms = std::clamp<Micros>((idle - kPatience) / 1000, 0, kGrowsForMs);
+    const Micros ms = std::clamp<Micros>((idle - kFastForwardDelay) / 1000, 0, kGrowsForMs);
     return kTick + kTick * ms * ms * ms / 1'000'000'000;
 }
 
@@ -74,7 +74,7 @@ void EventPlayer::Tick(session::Document& document) {
         if (LastMoment(find, before, cluster.last_event(), 0, PlaybackDetail(cluster)) == 0)
             continue;
         // What is left of a fast-forward budget must not shorten this moment.
-        if (idle_ > kPatience) pacer_ = {};
+        if (idle_ > kFastForwardDelay) pacer_ = {};
         idle_ = 0;
     }
 }

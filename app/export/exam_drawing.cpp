@@ -240,10 +240,10 @@ void AddExamHeading(Block& block, const Exam& exam, std::size_t variant) {
     block.Paragraph(VariantTitle(exam, variant), kTitle);
     block.Skip(30);
     const float half = block.width() / 2;
-    for (const auto& [x, words] :
+    for (const auto& [x, label] :
          {std::pair(0.0F, _("Name:")), std::pair(half, _("Student ID:"))}) {
-        block.Label(x, words.In(language), kBody);
-        const float from = x + block.canvas().MeasureText(words.In(language), kBody).x + 10;
+        block.Label(x, label.In(language), kBody);
+        const float from = x + block.canvas().MeasureText(label.In(language), kBody).x + 10;
         const float y = block.height() + kBody.size;
         block.canvas().Line({from, y}, {x + half - 24, y}, kRule);
     }

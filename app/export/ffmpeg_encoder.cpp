@@ -40,9 +40,9 @@ class Yuv420Image {
                 Channels sum{};
                 for (const int i : {x, x + 1, x + width, x + width + 1}) {
                     const auto color = static_cast<int>(source[i]);
-                    const Channels one{color >> 16, color >> 8 & 0xFF, color & 0xFF};
-                    luma[i] = Weigh(kLuma, one, 16, 16);
-                    sum = {sum[0] + one[0], sum[1] + one[1], sum[2] + one[2]};
+                    const Channels pixel{color >> 16, color >> 8 & 0xFF, color & 0xFF};
+                    luma[i] = Weigh(kLuma, pixel, 16, 16);
+                    sum = {sum[0] + pixel[0], sum[1] + pixel[1], sum[2] + pixel[2]};
                 }
                 blue[x / 2] = Weigh(kBlue, sum, 128, 18);
                 red[x / 2] = Weigh(kRed, sum, 128, 18);
@@ -77,7 +77,7 @@ std::string LastLine(std::string text) {
 
 std::vector<std::string> ArgumentsFor(PixelSize size, std::uint32_t fps, VideoFormat format,
                                       const std::string& output) {
-    std::vector<std::string> words{
+    std::vector<std::string> arguments{
         "ffmpeg", "-hide_banner", "-loglevel", "error", "-y",
         // The input format.
         "-f", "rawvideo", "-pixel_format", "yuv420p", "-video_size",
@@ -93,11 +93,11 @@ std::vector<std::string> ArgumentsFor(PixelSize size, std::uint32_t fps, VideoFo
     const std::vector<std::string> webm{"-c:v",    "libvpx-vp9", "-crf",     "30",        "-b:v",
                                         "0",       "-deadline",  "realtime", "-cpu-used", "6",
                                         "-row-mt", "1",          "-f",       "webm"};
-    const auto& rest = format == VideoFormat::kMp4 ? mp4 : webm;
-    words.insert(words.end(), rest.begin(), rest.end());
+    const auto& codec = format == VideoFormat::kMp4 ? mp4 : webm;
+    arguments.insert(arguments.end(), codec.begin(), codec.end());
     // ffmpeg seeks in its output at the end, so this must be a file, not a pipe.
-    words.push_back("file:" + output);
-    return words;
+    arguments.push_back("file:" + output);
+    return arguments;
 }
 
 class FfmpegProcess {
@@ -105,7 +105,7 @@ class FfmpegProcess {
     explicit FfmpegProcess(PixelSize size) : size_(size), image_(size) {}
 
     [[nodiscard]] Result<Done> Begin(std::uint32_t fps, VideoFormat format) {
-        if (auto made = folder_.Check(); !made.ok()) return made;
+        if (auto created = folder_.Check(); !created.ok()) return created;
         // Ctrl+C must reach only this process, which then kills ffmpeg.
         ffmpeg_.emplace(Subprocess::Options{
             .arguments = ArgumentsFor(size_, fps, format, folder_.PathOf(kOutputName)),
@@ -158,8 +158,8 @@ class FfmpegProcess {
 
 Result<VideoEncoder> MakeFfmpegEncoder(PixelSize size, std::uint32_t fps, VideoFormat format) {
     const auto video = std::make_shared<FfmpegProcess>(size);
-    const auto begun = video->Begin(fps, format);
-    if (!begun.ok()) return Error{begun.error()};
+    const auto started = video->Begin(fps, format);
+    if (!started.ok()) return Error{started.error()};
     return VideoEncoder{.add = [=](const VideoFrame& frame) { return video->Add(frame); },
                         .finish = [=] { return video->Finish(); }};
 }

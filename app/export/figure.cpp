@@ -47,28 +47,28 @@ struct Shot {
 };
 
 // Expands "bookmarks" to one entry per bookmark of the script.
-Result<std::vector<session::TimeSpec>> EachMoment(const raft::sim::Script& script,
-                                                  const std::vector<session::TimeSpec>& wanted) {
+Result<std::vector<session::TimeSpec>> ExpandBookmarks(
+    const raft::sim::Script& script, const std::vector<session::TimeSpec>& wanted) {
     constexpr std::size_t kLetters = 26;
-    std::vector<session::TimeSpec> moments;
-    for (const session::TimeSpec& moment : wanted) {
-        if (moment != session::TimeSpec{.kind = session::TimeSpec::Kind::kBookmark}) {
-            moments.push_back(moment);
+    std::vector<session::TimeSpec> times;
+    for (const session::TimeSpec& time : wanted) {
+        if (time != session::TimeSpec{.kind = session::TimeSpec::Kind::kBookmark}) {
+            times.push_back(time);
             continue;
         }
-        const std::size_t before = moments.size();
+        const std::size_t before = times.size();
         for (const auto& line : script.lines) {
             const std::string* const name = session::BookmarkIn(line);
-            if (name != nullptr) moments.push_back({.kind = moment.kind, .name = *name});
+            if (name != nullptr) times.push_back({.kind = time.kind, .name = *name});
         }
-        if (moments.size() > before) continue;
+        if (times.size() > before) continue;
         return Error{
             _("this script has no bookmarks; add one with a line such as bookmark \"S1 elected\"")};
     }
-    if (moments.size() <= kLetters) return moments;
+    if (times.size() <= kLetters) return times;
     return Error{raft::FormatText(_("a figure can show at most {most} points in time, not {n}; "
                                     "split it into several figures"),
-                                  {{"most", kLetters}, {"n", moments.size()}})};
+                                  {{"most", kLetters}, {"n", times.size()}})};
 }
 
 // Creates one session per time, stored in `sessions`. One would not do: a script may replace its
@@ -76,28 +76,29 @@ Result<std::vector<session::TimeSpec>> EachMoment(const raft::sim::Script& scrip
 Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions& options,
                                   std::deque<session::Session>& sessions) {
     const raft::sim::Script& script = session.script().script;
-    const auto moments = EachMoment(script, options.moments);
-    if (!moments.ok()) return Error{moments.error()};
+    const auto times = ExpandBookmarks(script, options.moments);
+    if (!times.ok()) return Error{times.error()};
     std::vector<Shot> shots;
-    for (const session::TimeSpec& moment : moments.value()) {
+    for (const session::TimeSpec& time : times.value()) {
         raft::sim::HistoryLimits limits;
-        limits.bytes /= moments.value().size();
-        session::Session& there = sessions.emplace_back(session.script(), limits);
-        if (const auto went = session::GoToTime(there, moment); !went.ok())
-            return Error{went.error()};
-        if (there.document().problem()) return Error{there.document().problem()->sentence};
-        if (there.history().full()) {
+        limits.bytes /= times.value().size();
+        session::Session& shot_session = sessions.emplace_back(session.script(), limits);
+        if (const auto reached = session::GoToTime(shot_session, time); !reached.ok())
+            return Error{reached.error()};
+        if (shot_session.document().problem())
+            return Error{shot_session.document().problem()->sentence};
+        if (shot_session.history().full()) {
             return Error{
                 _("reaching these points in time takes too many events; choose fewer or earlier "
                   "ones")};
         }
-        Shot& shot = shots.emplace_back(Shot{&there});
-        if (!moment.name.empty()) shot.annotations = AnnotationsBefore(script, moment.name);
-        if (moments.value().size() == 1) break;
+        Shot& shot = shots.emplace_back(Shot{&shot_session});
+        if (!time.name.empty()) shot.annotations = AnnotationsBefore(script, time.name);
+        if (times.value().size() == 1) break;
         const std::string letter(1, static_cast<char>('a' + shots.size() - 1));
-        const std::string name = moment.name.empty() || moment.offset != 0
-                                     ? raft::sim::TimeText(there.history().now())
-                                     : moment.name;
+        const std::string name = time.name.empty() || time.offset != 0
+                                     ? raft::sim::TimeText(shot_session.history().now())
+                                     : time.name;
         shot.heading = "(" + letter + ")" + (name == letter ? "" : " " + name);
     }
     if (shots.empty()) shots.push_back({&session});
@@ -173,45 +174,46 @@ class FigureLayout {
           settings_(views::FigureSettingsOf(shots.front().session->script().script, ui.language)),
           width_(static_cast<float>(options.width * kPointsInMillimetre / kUnit)),
           theme_(render::MakeTheme(ui.theme)),
-          imgui_({width_, kTallest}, options.serif),
+          imgui_({width_, kHeightMax}, options.serif),
           list_(ImGui::GetDrawListSharedData()),
           metrics_(list_, imgui_.fonts()) {}
 
     [[nodiscard]] Result<Figure> Draw() {
         const std::size_t columns = ChooseColumns();
-        const float wide = WidthOfOne(columns);
-        const auto sketch = std::make_unique<render::DisplayList>(metrics_);
+        const float panel_width = ColumnWidth(columns);
+        const auto combined = std::make_unique<render::DisplayList>(metrics_);
         std::size_t placed = 0;
         float top = 0;
         for (const Shot& shot : shots_) {
-            const auto panels = PanelsOf(shot, wide);
+            const auto panels = PanelsOf(shot, panel_width);
             if (!panels.ok()) return Error{panels.error()};
             // The views of one time start a new row and share a heading.
             if (panels.value().size() > 1) placed += (columns - placed % columns) % columns;
-            float head = 0;
+            float heading_height = 0;
             for (const auto& panel : panels.value()) {
                 const auto column = static_cast<float>(placed % columns);
                 if (placed++ > 0 && column == 0) {
-                    top = sketch->Bounds().max.y + kBetween;
-                    head = 0;
+                    top = combined->Bounds().max.y + kPanelGap;
+                    heading_height = 0;
                 }
-                const Vec2 corner{column * (wide + kBetween), top};
+                const Vec2 corner{column * (panel_width + kPanelGap), top};
                 if (panel == panels.value().front())
-                    head = DrawHeading(*sketch, shot, corner, wide);
-                panel->DrawOn(*sketch, corner + Vec2{0, head});
+                    heading_height = DrawHeading(*combined, shot, corner, panel_width);
+                panel->DrawOn(*combined, corner + Vec2{0, heading_height});
             }
         }
         const auto below = [&](views::DrawView draw) {
             views::FigurePanel panel{.logs = logs_};
             panel.logs.abridged = abridged_;
-            Print(shots_.back(), panel, draw, {std::max(sketch->Bounds().max.x, width_ * 0.8F), 28})
-                ->DrawOn(*sketch, {0, sketch->Bounds().max.y + theme_.space.hair});
+            RunView(shots_.back(), panel, draw,
+                    {std::max(combined->Bounds().max.x, width_ * 0.8F), 28})
+                ->DrawOn(*combined, {0, combined->Bounds().max.y + theme_.space.hair});
         };
         if (HasLogs()) below(&views::DrawLogsLegend);
         // A run with an injected bug must be marked as such. The ring view does that itself.
         if (std::ranges::count(options_.views, views::ViewById("ring")) == 0)
             below(&DrawBannerAlone);
-        return Finish(*sketch);
+        return Finish(*combined);
     }
 
     [[nodiscard]] Result<FigureSteps> DrawSteps(Vec2 logs_size) {
@@ -220,41 +222,41 @@ class FigureLayout {
         views::FigurePanel panel{.without = options_.without, .logs = {.slide = logs_size}};
         if (HasLogs()) {
             for (const Shot& shot : shots_)
-                Print(shot, panel, &views::DrawLogs, {width_, kTallest});
+                RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
             logs_ = panel.logs;
         }
         // The cluster chooses one layout for all steps, so it must have seen them all.
         if (std::ranges::count(options_.views, views::ViewById("ring")) > 0) {
             views::FigurePanel trial{.without = options_.without};
-            for (const Shot& shot : shots_) Print(shot, trial, &views::DrawRing, slide_size_);
+            for (const Shot& shot : shots_) RunView(shot, trial, &views::DrawRing, slide_size_);
         }
-        FigureSteps all;
+        FigureSteps result;
         for (const Shot& shot : shots_) {
             auto panels = PanelsOf(shot, width_);
             if (!panels.ok()) return Error{panels.error()};
-            FigureSteps::Step& step = all.steps.emplace_back();
+            FigureSteps::Step& step = result.steps.emplace_back();
             for (Drawing& drawing : panels.value()) step.views.push_back(std::move(drawing));
             // The ring names the bugs itself, except in a lesson.
             const bool named = std::ranges::count(options_.views, views::ViewById("ring")) > 0 &&
                                !shot.session->lesson().InLesson();
             step.banner = named ? std::make_unique<render::DisplayList>(metrics_)
-                                : Print(shot, panel, &DrawBannerAlone, {width_, 28});
+                                : RunView(shot, panel, &DrawBannerAlone, {width_, 28});
             step.description = AltTextOfShots({shot}, HasLogs(), left_out_, ui_.language);
         }
         panel.logs = logs_;
         panel.logs.abridged = abridged_;
-        all.legend = Print(shots_.back(), panel, &views::DrawLogsLegend, {kTallest, 28});
-        all.warnings = warnings_;
-        return all;
+        result.legend = RunView(shots_.back(), panel, &views::DrawLogsLegend, {kHeightMax, 28});
+        result.warnings = warnings_;
+        return result;
     }
 
   private:
     using Drawing = std::unique_ptr<render::DisplayList>;
 
-    static constexpr float kBetween = 14;
+    static constexpr float kPanelGap = 14;
     static constexpr float kLegendHeight =
         8;  // What the cluster can use of the strip below the logs.
-    static constexpr float kTallest = 8000;  // Maximum panel height, about two metres.
+    static constexpr float kHeightMax = 8000;  // Maximum panel height, about two metres.
 
     static void DrawBannerAlone(const views::View& view, const Rect& area) {
         views::DrawBugBanner(view, *view.paper, area);
@@ -262,8 +264,8 @@ class FigureLayout {
     [[nodiscard]] bool HasLogs() const {
         return std::ranges::count(options_.views, views::ViewById("logs")) > 0;
     }
-    [[nodiscard]] float WidthOfOne(std::size_t columns) const {
-        return (width_ + kBetween) / static_cast<float>(columns) - kBetween;
+    [[nodiscard]] float ColumnWidth(std::size_t columns) const {
+        return (width_ + kPanelGap) / static_cast<float>(columns) - kPanelGap;
     }
 
     // Log panels can be narrow and report when they are too crowded; other views need half a page.
@@ -271,14 +273,14 @@ class FigureLayout {
     std::size_t ChooseColumns() {
         const std::size_t panels = shots_.size() * options_.views.size();
         const bool logs_alone = HasLogs() && options_.views.size() == 1;
-        const float least = logs_alone ? 110 : 250;
+        const float width_min = logs_alone ? 110 : 250;
         std::size_t columns =
-            std::clamp<std::size_t>(static_cast<std::size_t>(width_ / least), 1,
+            std::clamp<std::size_t>(static_cast<std::size_t>(width_ / width_min), 1,
                                     logs_alone ? panels : std::min<std::size_t>(panels, 2));
         for (; HasLogs(); --columns) {
             views::FigurePanel panel{.without = options_.without};
             for (const Shot& shot : shots_)
-                Print(shot, panel, &views::DrawLogs, {WidthOfOne(columns), kTallest});
+                RunView(shot, panel, &views::DrawLogs, {ColumnWidth(columns), kHeightMax});
             logs_ = panel.logs;
             if (columns == 1 || (!panel.crowded && panel.fit_error.empty())) break;
         }
@@ -287,19 +289,20 @@ class FigureLayout {
         return (panels + rows - 1) / rows;
     }
 
-    [[nodiscard]] static float HeightOf(views::ViewKind view, const Shot& shot, float wide) {
+    [[nodiscard]] static float HeightOf(views::ViewKind view, const Shot& shot, float panel_width) {
         using views::ViewKind;
         const auto servers = static_cast<float>(shot.session->cluster().servers().size());
         if (view == views::ViewById("terms")) return 110 + servers * 20;
         if (view == views::ViewById("roles")) return 240 + servers * 4;
         if (view == views::ViewById("clients")) return 210;
-        if (view == views::ViewById("inside")) return std::max(wide, 700.0F);
-        if (view == views::ViewById("ring")) return wide * 0.85F + 55;  // With the message card.
+        if (view == views::ViewById("inside")) return std::max(panel_width, 700.0F);
+        if (view == views::ViewById("ring"))
+            return panel_width * 0.85F + 55;  // With the message card.
         // Other views draw from the top, and the unused space is cropped.
-        return kTallest;
+        return kHeightMax;
     }
 
-    Drawing Print(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
+    Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         ui_.session_view_state = {};
         panel.settings = &settings_;
         panel.beside_tally =
@@ -307,34 +310,35 @@ class FigureLayout {
         panel.slide = separate_;
         panel.annotations = AnnotationsIn(shot.annotations);
         const views::FigurePanel wanted = panel;
-        Drawing paper;
+        Drawing drawing;
         // The layout settles in the second frame; only the last frame is used.
         for (int frame = 0; frame < 3; ++frame) {
-            paper = std::make_unique<render::DisplayList>(metrics_);
+            drawing = std::make_unique<render::DisplayList>(metrics_);
             panel = wanted;
             imgui_.Frame([&] {
-                session::RunFigureView(*shot.session, ui_, KitFor(*paper), panel, draw, {{}, size});
+                session::RunFigureView(*shot.session, ui_, ContextFor(*drawing), panel, draw,
+                                       {{}, size});
             });
         }
-        return paper;
+        return drawing;
     }
-    [[nodiscard]] render::UiContext KitFor(render::DisplayList& paper) const {
+    [[nodiscard]] render::UiContext ContextFor(render::DisplayList& drawing) const {
         return {.theme = theme_,
                 .fonts = imgui_.fonts(),
                 .tooltips = false,
                 .controls = false,
-                .paper = &paper};
+                .paper = &drawing};
     }
 
     // Draws one panel, increasing its height until the view fits.
-    Result<Drawing> PanelOf(const Shot& shot, views::ViewKind view, float wide,
+    Result<Drawing> PanelOf(const Shot& shot, views::ViewKind view, float panel_width,
                             views::FigurePanel& panel) {
-        constexpr raft::sim::Micros kLast = 60 * raft::sim::kMillisecond;
+        constexpr raft::sim::Micros kDiagramSpan = 60 * raft::sim::kMillisecond;
         const raft::sim::Micros to =
             range_.to.value_or(std::max<raft::sim::Micros>(shot.session->history().now(), 1));
         const raft::sim::Micros from = range_.from.value_or(
             view == views::ViewById("diagram") && !shot.session->cluster().recorded()
-                ? std::max<raft::sim::Micros>(to - kLast, 0)
+                ? std::max<raft::sim::Micros>(to - kDiagramSpan, 0)
                 : 0);
         if (to <= from) {
             return Error{
@@ -346,24 +350,24 @@ class FigureLayout {
         const bool low = separate_ && view == views::ViewById("inside");
         // On a slide, the cluster has the scale of the logs, so that its text is as large.
         const bool fixed = separate_ && view == views::ViewById("ring");
-        if (fixed) wide = slide_size_.x;
-        for (float tall = fixed ? slide_size_.y
-                          : low ? wide / 2
-                                : HeightOf(view, shot, wide);
-             tall <= kTallest; tall *= 1.2F) {
+        if (fixed) panel_width = slide_size_.x;
+        for (float height = fixed ? slide_size_.y
+                            : low ? panel_width / 2
+                                  : HeightOf(view, shot, panel_width);
+             height <= kHeightMax; height *= 1.2F) {
             panel = {from,
                      to,
                      range_.from.has_value(),
                      options_.without,
                      separate_ || &shot == &shots_.front(),
                      logs_};
-            Drawing paper = Print(shot, panel, views::RowOf(view).draw, {wide, tall});
+            Drawing drawing = RunView(shot, panel, views::RowOf(view).draw, {panel_width, height});
             if (!panel.fit_error.empty()) return Error{panel.fit_error};
-            if (paper->overflows()) continue;
+            if (drawing->overflows()) continue;
             logs_ = panel.logs;
             abridged_ |= view == views::ViewById("logs") && panel.unlabelled > 0;
             unlabelled_ += panel.unlabelled;
-            return paper;
+            return drawing;
         }
         return Error{
             raft::FormatText(_("{view} is too tall for a figure; choose a shorter time range"),
@@ -371,27 +375,27 @@ class FigureLayout {
     }
 
     // Draws one panel per view. Each note goes on the first panel that shows its target.
-    Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float wide) {
+    Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float panel_width) {
         const auto hidden = [&](const raft::sim::Server& server) {
             return raft::Contains(settings_.hidden_servers, server.id());
         };
         if (std::ranges::all_of(shot.session->cluster().servers(), hidden))
             return Error{_("the script hides all servers; remove one from its hide commands")};
         std::vector<Drawing> panels;
-        AnnotationLines left = shot.annotations;
+        AnnotationLines unplaced = shot.annotations;
         for (const views::ViewKind view : options_.views) {
             views::FigurePanel panel;
-            auto drawn = PanelOf(shot, view, wide, panel);
+            auto drawn = PanelOf(shot, view, panel_width, panel);
             if (!drawn.ok()) return Error{drawn.error()};
-            render::DisplayList& paper = *panels.emplace_back(std::move(drawn.value()));
-            panel.annotations = AnnotationsIn(left);
-            const auto missed = views::Annotate(KitFor(paper), paper, wide, panel,
+            render::DisplayList& drawing = *panels.emplace_back(std::move(drawn.value()));
+            panel.annotations = AnnotationsIn(unplaced);
+            const auto missed = views::Annotate(ContextFor(drawing), drawing, panel_width, panel,
                                                 shot.session->cluster(), ui_.language);
-            std::erase_if(left, [&](const raft::sim::Script::Line* line) {
+            std::erase_if(unplaced, [&](const raft::sim::Script::Line* line) {
                 return std::ranges::count(missed, line->command.As<raft::sim::Annotation>()) == 0;
             });
         }
-        for (const auto* line : left) {
+        for (const auto* line : unplaced) {
             left_out_.push_back(line);
             warnings_.push_back(
                 raft::FormatText(_("line {line} annotates something that the figure does not show "
@@ -404,19 +408,19 @@ class FigureLayout {
     }
 
     // Returns the height of the longest heading, so that panels in a row stay level.
-    float DrawHeading(render::Canvas& paper, const Shot& shot, Vec2 corner, float wide) {
+    float DrawHeading(render::Canvas& drawing, const Shot& shot, Vec2 corner, float panel_width) {
         const render::TextStyle style{theme_.ink, theme_.type.small, render::FontKind::kSemiBold};
-        const auto lines = [&](const Shot& one) {
+        const auto lines = [&](const Shot& other) {
             return render::WrapLines(render::FontOf(imgui_.fonts(), style.font), style.size,
-                                     one.heading, wide);
+                                     other.heading, panel_width);
         };
         for (const std::string_view line : lines(shot)) {
-            paper.Text(corner + Vec2{0, style.size / 2}, line, style);
+            drawing.Text(corner + Vec2{0, style.size / 2}, line, style);
             corner.y += style.size;
         }
-        std::size_t most = 0;
-        for (const Shot& one : shots_) most = std::max(most, lines(one).size());
-        return static_cast<float>(most) * style.size + theme_.space.hair;
+        std::size_t lines_max = 0;
+        for (const Shot& other : shots_) lines_max = std::max(lines_max, lines(other).size());
+        return static_cast<float>(lines_max) * style.size + theme_.space.hair;
     }
 
     [[nodiscard]] Figure Finish(const render::DisplayList& panels) {
@@ -425,15 +429,15 @@ class FigureLayout {
         const float left = std::round((drawn.min.x + drawn.max.x - width_) / 2);
         const Rect area{{left, std::floor(drawn.min.y)},
                         {left + width_, std::ceil(drawn.max.y + 1)}};
-        const auto sketch = std::make_shared<render::DisplayList>(metrics_);
-        sketch->set_area(drawn.width() > width_ ? render::Union(area, drawn) : area);
+        const auto combined = std::make_shared<render::DisplayList>(metrics_);
+        combined->set_area(drawn.width() > width_ ? render::Union(area, drawn) : area);
         if (theme_.dark) {
             // Light text needs a dark background on a white page.
-            sketch->set_area(sketch->area().Inset(-theme_.space.small));
-            sketch->FillRect(sketch->area(), 0, theme_.panel);
+            combined->set_area(combined->area().Inset(-theme_.space.small));
+            combined->FillRect(combined->area(), 0, theme_.panel);
         }
-        panels.DrawOn(*sketch);
-        Figure figure{sketch,
+        panels.DrawOn(*combined);
+        Figure figure{combined,
                       options_.width,
                       options_.serif,
                       shots_.front().session->script().title.In(ui_.language),
@@ -564,9 +568,9 @@ static Result<Figure> DrawRule(const raft::course::RuleCard& card, raft::Languag
 }
 
 // Draws the student's review cards on A4 pages, stacked vertically.
-static Result<Figure> DrawKnowledge(const views::UiState& ui) {
-    constexpr float kWide = 820;
-    constexpr float kHigh = kWide * 297 / 210;
+static Result<Figure> DrawReviewSheets(const views::UiState& ui) {
+    constexpr float kPageWidth = 820;
+    constexpr float kPageHeight = kPageWidth * 297 / 210;
     constexpr float kMargin = 60;
     std::vector<views::ReviewCard> cards = views::ReviewCards(ui.knowledge, session::Scenarios());
     for (views::ReviewCard& card : cards) {
@@ -575,89 +579,90 @@ static Result<Figure> DrawKnowledge(const views::UiState& ui) {
         if (!picture.ok()) return picture;
         card.picture = picture.value().drawing;
     }
-    HeadlessImgui imgui({kWide, kHigh}, false);
+    HeadlessImgui imgui({kPageWidth, kPageHeight}, false);
     ImDrawList list(ImGui::GetDrawListSharedData());
     render::ImguiCanvas metrics(list, imgui.fonts());
     Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
                   .width = 210,
                   .title = _("Raft review").In(ui.language),
                   .description = views::ReviewSummary(ui).In(ui.language)};
-    render::DisplayList& paper = *figure.drawing;
+    render::DisplayList& drawing = *figure.drawing;
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
-    const render::UiContext ui_context{.theme = theme, .fonts = imgui.fonts(), .paper = &paper};
+    const render::UiContext ui_context{.theme = theme, .fonts = imgui.fonts(), .paper = &drawing};
     const std::string date = FormatUtc(std::int64_t{ui.today} * 86'400, "%Y-%m-%d");
     const std::string name = ui.student.data();
     imgui.Frame([&] {
-        paper.Text({kMargin, kMargin}, figure.title,
-                   {theme.ink, theme.type.title * 1.3F, render::FontKind::kSemiBold});
-        paper.Text({kMargin, kMargin + 28},
-                   name + (name.empty() ? "" : " · ") + date + " · " + figure.description,
-                   {theme.ink_soft, theme.type.small});
+        drawing.Text({kMargin, kMargin}, figure.title,
+                     {theme.ink, theme.type.title * 1.3F, render::FontKind::kSemiBold});
+        drawing.Text({kMargin, kMargin + 28},
+                     name + (name.empty() ? "" : " · ") + date + " · " + figure.description,
+                     {theme.ink_soft, theme.type.small});
         Vec2 at{kMargin, kMargin + 46};
         for (const views::ReviewCard& card : cards) {
-            const float tall = views::DrawReviewCard(ui_context, nullptr, card, ui.language, at,
-                                                     kWide - 2 * kMargin);
-            const float end = kHigh * static_cast<float>(figure.page_count);
-            if (at.y + tall > end - kMargin / 2) {
+            const float height = views::DrawReviewCard(ui_context, nullptr, card, ui.language, at,
+                                                       kPageWidth - 2 * kMargin);
+            const float end = kPageHeight * static_cast<float>(figure.page_count);
+            if (at.y + height > end - kMargin / 2) {
                 at.y = end + kMargin;
                 figure.page_count += 1;
             }
-            at.y += views::DrawReviewCard(ui_context, &paper, card, ui.language, at,
-                                          kWide - 2 * kMargin);
+            at.y += views::DrawReviewCard(ui_context, &drawing, card, ui.language, at,
+                                          kPageWidth - 2 * kMargin);
         }
     });
-    paper.set_area({{0, 0}, {kWide, kHigh * static_cast<float>(figure.page_count)}});
+    drawing.set_area({{0, 0}, {kPageWidth, kPageHeight * static_cast<float>(figure.page_count)}});
     return figure;
 }
 
-Result<Figure> DrawFigure(session::Session& session, const views::UiState& window,
-                          const views::FigureRequest& wish) {
-    if (wish.study) return DrawFigure(*wish.study, window.language, wish.width, false);
-    if (wish.knowledge) return DrawKnowledge(window);
-    if (const auto* const card = raft::course::FindCard(wish.rule))
-        return DrawRule(*card, window.language);
+Result<Figure> DrawFigure(session::Session& session, const views::UiState& window_ui,
+                          const views::FigureRequest& request) {
+    if (request.study) return DrawFigure(*request.study, window_ui.language, request.width, false);
+    if (request.knowledge) return DrawReviewSheets(window_ui);
+    if (const auto* const card = raft::course::FindCard(request.rule))
+        return DrawRule(*card, window_ui.language);
     views::UiState ui;
-    ui.language = window.language;
-    ui.class_names = window.class_names;
-    ui.selected = window.selected;
-    ui.show_state_machines = window.show_state_machines;
-    ui.show_disks = window.show_disks;
-    ui.arrangement = window.arrangement;
-    ui.places = window.places;
-    FigureOptions options{.views = {wish.view}, .width = wish.width};
-    if (wish.to > wish.from) {
-        options.from = session::TimeSpec{wish.from};
-        options.to = session::TimeSpec{wish.to};
+    ui.language = window_ui.language;
+    ui.class_names = window_ui.class_names;
+    ui.selected = window_ui.selected;
+    ui.show_state_machines = window_ui.show_state_machines;
+    ui.show_disks = window_ui.show_disks;
+    ui.arrangement = window_ui.arrangement;
+    ui.places = window_ui.places;
+    FigureOptions options{.views = {request.view}, .width = request.width};
+    if (request.to > request.from) {
+        options.from = session::TimeSpec{request.from};
+        options.to = session::TimeSpec{request.to};
     }
     return DrawShots({{&session}}, ui, options);
 }
 
-views::FigurePreview PreviewFigure(session::Session& session, const views::UiState& window,
+views::FigurePreview PreviewFigure(session::Session& session, const views::UiState& window_ui,
                                    const views::FigureRequest& request) {
-    const auto figure = DrawFigure(session, window, request);
+    const auto figure = DrawFigure(session, window_ui, request);
     if (!figure.ok()) return {.why_not = figure.error()};
     return {figure.value().drawing};
 }
 
-Figure DrawFigure(const raft::verify::ExperimentRunner& study, raft::Language language,
+Figure DrawFigure(const raft::verify::ExperimentRunner& experiment, raft::Language language,
                   double width, bool serif) {
     constexpr float kMargin = 4;
-    const auto wide = static_cast<float>(width * kPointsInMillimetre / kUnit);
-    HeadlessImgui imgui({wide, wide}, serif);
+    const auto width_in_units = static_cast<float>(width * kPointsInMillimetre / kUnit);
+    HeadlessImgui imgui({width_in_units, width_in_units}, serif);
     ImDrawList list(ImGui::GetDrawListSharedData());
     render::ImguiCanvas metrics(list, imgui.fonts());
     Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
                   .width = width,
                   .serif = serif,
-                  .title = RowOf(study.plan().measure).axis.In(language),
-                  .description = "raftarium " + study.line(),
-                  .csv = CsvOf(study)};
+                  .title = RowOf(experiment.plan().measure).axis.In(language),
+                  .description = "raftarium " + experiment.line(),
+                  .csv = CsvOf(experiment)};
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
     const render::UiContext ui_context{theme, imgui.fonts()};
     imgui.Frame([&] {
-        const Rect area{
-            {}, {wide, views::StudyHeight(ui_context, study, language, wide - 2 * kMargin)}};
-        views::DrawStudy(ui_context, *figure.drawing, study, language, area.Inset(kMargin));
+        const Rect area{{},
+                        {width_in_units, views::StudyHeight(ui_context, experiment, language,
+                                                            width_in_units - 2 * kMargin)}};
+        views::DrawStudy(ui_context, *figure.drawing, experiment, language, area.Inset(kMargin));
         figure.drawing->set_area(area);
     });
     return figure;

@@ -56,11 +56,11 @@ struct Figure {
 [[nodiscard]] Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
                                         const FigureOptions& options);
 // Draws the figure requested in the export dialog, with the window's language and layout.
-[[nodiscard]] Result<Figure> DrawFigure(session::Session& session, const views::UiState& window,
-                                        const views::FigureRequest& wish);
+[[nodiscard]] Result<Figure> DrawFigure(session::Session& session, const views::UiState& window_ui,
+                                        const views::FigureRequest& request);
 // The same, for display in the export dialog.
 [[nodiscard]] views::FigurePreview PreviewFigure(session::Session& session,
-                                                 const views::UiState& window,
+                                                 const views::UiState& window_ui,
                                                  const views::FigureRequest& request);
 
 // One step of a sequence of figures, such as slides.
@@ -94,7 +94,7 @@ struct FigureSteps {
                                                   render::Vec2 logs_size);
 
 // Draws the charts of an experiment, `width` millimetres wide.
-[[nodiscard]] Figure DrawFigure(const raft::verify::ExperimentRunner& study,
+[[nodiscard]] Figure DrawFigure(const raft::verify::ExperimentRunner& experiment,
                                 raft::Language language, double width, bool serif);
 
 // Returns the contents of an SVG file in which text remains text, not outlines.

@@ -48,49 +48,50 @@ std::string EncodePdf(std::span<const Figure> pages) {
 // ---- The export dialog ----
 
 // Draws the steps of the open script or, if it has no texts, the bookmarks of the current run.
-static Result<Deck> DrawDeckOf(session::Session& session, const views::UiState& window) {
-    const session::LoadedScript& open = session.script();
-    DeckPart part{open};
+static Result<Deck> DrawDeckOf(session::Session& session, const views::UiState& window_ui) {
+    const session::LoadedScript& open_script = session.script();
+    DeckPart part{open_script};
     const auto is_page = [](const raft::sim::Script::Line& line) {
         return line.command.Is<raft::sim::Say, raft::sim::Question, raft::sim::Task>();
     };
-    if (std::ranges::none_of(open.script.lines, is_page)) {
+    if (std::ranges::none_of(open_script.script.lines, is_page)) {
         auto run = session::LoadScriptText(
-            open.source, session::ReplayScriptText(session.history(), session.history().cursor(),
-                                                   "", session.document().runner()));
+            open_script.source,
+            session::ReplayScriptText(session.history(), session.history().cursor(), "",
+                                      session.document().runner()));
         if (!run.ok()) return Error{run.error()};
         part.script = std::move(run.value());
-        part.script.title = open.title;
+        part.script.title = open_script.title;
     }
     part.script.homework = {};  // The student's answers would change the steps.
-    part.script.class_names = window.class_names;
-    return DrawDeck({part}, {.language = window.language});
+    part.script.class_names = window_ui.class_names;
+    return DrawDeck({part}, {.language = window_ui.language});
 }
 
 static views::FigurePreview PreviewFigureOrSlides(session::Session& session,
-                                                  const views::UiState& window,
+                                                  const views::UiState& window_ui,
                                                   const views::FigureRequest& request) {
-    if (!request.slides) return PreviewFigure(session, window, request);
-    const auto deck = DrawDeckOf(session, window);
+    if (!request.slides) return PreviewFigure(session, window_ui, request);
+    const auto deck = DrawDeckOf(session, window_ui);
     if (!deck.ok()) return {.why_not = deck.error()};
     return {DrawDeckOverview(deck.value()).drawing};
 }
 
 static Result<std::vector<OutputFile>> SlideFilesOf(session::Session& session,
-                                                    const views::UiState& window,
+                                                    const views::UiState& window_ui,
                                                     const views::SaveFigure& request,
                                                     const std::string& stem) {
-    const auto deck = DrawDeckOf(session, window);
+    const auto deck = DrawDeckOf(session, window_ui);
     if (!deck.ok()) return Error{deck.error()};
     std::vector<OutputFile> files;
-    for (const std::string& ending : request.endings) {
-        if (ending == ".pdf") {
-            files.push_back({stem + ending, EncodePdf(DrawDeckPages(deck.value(), false))});
-        } else if (ending == ".pptx") {
+    for (const std::string& extension : request.endings) {
+        if (extension == ".pdf") {
+            files.push_back({stem + extension, EncodePdf(DrawDeckPages(deck.value(), false))});
+        } else if (extension == ".pptx") {
             if (const auto found = CheckPandoc(); !found.ok()) return Error{found.error()};
             const auto bytes = EncodePptx(deck.value(), [] { return false; });
             if (!bytes.ok()) return Error{bytes.error()};
-            files.push_back({stem + ending, bytes.value()});
+            files.push_back({stem + extension, bytes.value()});
         } else {
             std::ranges::move(MarkdownFiles(deck.value(), stem), std::back_inserter(files));
         }
@@ -99,44 +100,46 @@ static Result<std::vector<OutputFile>> SlideFilesOf(session::Session& session,
 }
 
 static Result<std::vector<OutputFile>> FigureFilesOf(session::Session& session,
-                                                     const views::UiState& window,
+                                                     const views::UiState& window_ui,
                                                      const views::SaveFigure& request,
                                                      const std::string& stem) {
-    const auto figure = DrawFigure(session, window, request.figure);
+    const auto figure = DrawFigure(session, window_ui, request.figure);
     if (!figure.ok()) return Error{figure.error()};
     std::vector<OutputFile> files;
-    for (const std::string& ending : request.endings) {
-        const FigureFormat format = ending == ".svg"   ? FigureFormat::kSvg
-                                    : ending == ".pdf" ? FigureFormat::kPdf
-                                    : ending == ".png" ? FigureFormat::kPng
-                                                       : FigureFormat::kCsv;
-        files.push_back({stem + ending, EncodeFigure(figure.value(), format)});
+    for (const std::string& extension : request.endings) {
+        const FigureFormat format = extension == ".svg"   ? FigureFormat::kSvg
+                                    : extension == ".pdf" ? FigureFormat::kPdf
+                                    : extension == ".png" ? FigureFormat::kPng
+                                                          : FigureFormat::kCsv;
+        files.push_back({stem + extension, EncodeFigure(figure.value(), format)});
     }
     return files;
 }
 
-void SaveFigure(session::Session& session, views::UiState& window,
+void SaveFigure(session::Session& session, views::UiState& window_ui,
                 const views::SaveFigure& request) {
-    window.figure_file.clear();
+    window_ui.figure_file.clear();
     std::string stem = session::FullPath(request.path, "");
-    for (const std::string_view ending : {".svg", ".pdf", ".png", ".csv", ".pptx"}) {
-        if (stem.ends_with(ending)) stem.resize(stem.size() - ending.size());
+    for (const std::string_view extension : {".svg", ".pdf", ".png", ".csv", ".pptx"}) {
+        if (stem.ends_with(extension)) stem.resize(stem.size() - extension.size());
     }
-    std::error_code problem;
-    const auto there = std::find_if(
-        request.endings.begin(), request.endings.end(),
-        [&](const std::string& ending) { return std::filesystem::exists(stem + ending, problem); });
-    if (there != request.endings.end() && !session.document().MayWrite(stem + *there)) return;
+    std::error_code error;
+    const auto existing = std::find_if(request.endings.begin(), request.endings.end(),
+                                       [&](const std::string& extension) {
+                                           return std::filesystem::exists(stem + extension, error);
+                                       });
+    if (existing != request.endings.end() && !session.document().MayWrite(stem + *existing)) return;
 
     const auto files =
-        (request.figure.slides ? SlideFilesOf : FigureFilesOf)(session, window, request, stem);
+        (request.figure.slides ? SlideFilesOf : FigureFilesOf)(session, window_ui, request, stem);
     const auto written = files.ok() ? WriteFilesTogether(files.value()) : Error{files.error()};
     if (!written.ok()) return session.Notify({written.error(), raft::sim::Tone::kBad});
     std::string names;
-    for (const std::string& ending : request.endings) {
-        if (names.empty()) window.figure_file = stem + ending;
+    for (const std::string& extension : request.endings) {
+        if (names.empty()) window_ui.figure_file = stem + extension;
         const std::string folder = std::filesystem::path(stem).filename().string();
-        names += names.empty() ? stem + ending : ", " + (ending.empty() ? folder + "/" : ending);
+        names += names.empty() ? stem + extension
+                               : ", " + (extension.empty() ? folder + "/" : extension);
     }
     session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(names)}}),
                     raft::sim::Tone::kGood});

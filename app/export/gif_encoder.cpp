@@ -26,8 +26,8 @@ class GifWriter {
           shown_(static_cast<std::size_t>(size.width * size.height), kUnchanged),
           changes_(shown_) {}
     ~GifWriter() {
-        int why = 0;
-        if (file_ != nullptr) EGifCloseFile(file_, &why);
+        int error = 0;
+        if (file_ != nullptr) EGifCloseFile(file_, &error);
     }
     GifWriter(const GifWriter&) = delete;
     GifWriter& operator=(const GifWriter&) = delete;
@@ -56,15 +56,15 @@ class GifWriter {
     GifFileType* file_ = nullptr;
     std::vector<std::uint8_t> shown_;      // The palette index of each pixel.
     std::vector<std::uint8_t> changes_;    // The same layout; all `kUnchanged` between frames.
-    std::vector<std::uint8_t> waiting_{};  // The pending pixels of `area_`, row by row.
+    std::vector<std::uint8_t> pending_{};  // The pending pixels of `area_`, row by row.
     PixelRect area_{};
-    std::size_t begun_ = 0;  // The frame at which the pending image starts.
-    std::size_t ended_ = 0;  // The number of frames so far.
+    std::size_t pending_start_ = 0;  // The frame at which the pending image starts.
+    std::size_t frame_count_ = 0;    // The number of frames so far.
 };
 
 bool GifWriter::Begin() {
-    int why = 0;
-    file_ = EGifOpen(this, Append, &why);
+    int error = 0;
+    file_ = EGifOpen(this, Append, &error);
     if (file_ == nullptr) return false;
     EGifSetGifVersion(file_, true);
     const std::vector<Rgb>& palette = palette_.colors();
@@ -109,27 +109,27 @@ bool GifWriter::Add(const VideoFrame& frame) {
     if (const PixelRect area = Quantize(frame); !area.empty()) {
         if (!Write()) return false;
         area_ = area;
-        waiting_.clear();
+        pending_.clear();
         for (int y = area.top; y < area.bottom; ++y) {
             std::uint8_t* const row = &changes_[frame.image.IndexOf(0, y)];
-            waiting_.insert(waiting_.end(), row + area.left, row + area.right);
+            pending_.insert(pending_.end(), row + area.left, row + area.right);
             std::fill(row + area.left, row + area.right, kUnchanged);
         }
-        begun_ = ended_;
+        pending_start_ = frame_count_;
     }
-    ended_ += frame.frames;
+    frame_count_ += frame.frames;
     return true;
 }
 
 bool GifWriter::Write() {
-    if (waiting_.empty()) return true;
+    if (pending_.empty()) return true;
     // In hundredths of a second, from absolute times so that rounding errors do not accumulate.
     const auto hundredths = [&](std::size_t frame) { return (frame * 100 + fps_ / 2) / fps_; };
-    const std::size_t stands = hundredths(ended_) - hundredths(begun_);
+    const std::size_t delay = hundredths(frame_count_) - hundredths(pending_start_);
     const GraphicsControlBlock control{
         .DisposalMode = DISPOSE_DO_NOT,
         .UserInputFlag = false,
-        .DelayTime = static_cast<int>(std::min<std::size_t>(stands, 0xFFFF)),
+        .DelayTime = static_cast<int>(std::min<std::size_t>(delay, 0xFFFF)),
         .TransparentColor = kUnchanged};
     std::array<GifByteType, 4> block{};
     EGifGCBToExtension(&control, block.data());
@@ -138,12 +138,12 @@ bool GifWriter::Write() {
     return EGifPutExtension(file_, GRAPHICS_EXT_FUNC_CODE, 4, block.data()) == GIF_OK &&
            EGifPutImageDesc(file_, area_.left, area_.top, width, height, false, nullptr) ==
                GIF_OK &&
-           EGifPutLine(file_, waiting_.data(), width * height) == GIF_OK;
+           EGifPutLine(file_, pending_.data(), width * height) == GIF_OK;
 }
 
 bool GifWriter::Finish() {
-    int why = 0;
-    return Write() && EGifCloseFile(std::exchange(file_, nullptr), &why) == GIF_OK;
+    int error = 0;
+    return Write() && EGifCloseFile(std::exchange(file_, nullptr), &error) == GIF_OK;
 }
 
 }  // namespace

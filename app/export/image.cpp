@@ -22,7 +22,7 @@ void FlushNothing(png_structp /*png*/) {}
 
 // libpng reports errors by longjmp to this function, so its locals must not need destructors.
 bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& image,
-               png_byte* row, const char* mark) {
+               png_byte* row, const char* comment_text) {
     // NOLINTNEXTLINE(cert-err52-cpp): libpng knows no other way.
     if (setjmp(png_jmpbuf(png)) != 0) return false;
     png_set_write_fn(png, file, AppendBytes, FlushNothing);
@@ -34,8 +34,8 @@ bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& 
     png_text comment{};
     std::array<char, 8> key{"Comment"};
     std::array<char, 64> text{};
-    if (mark != nullptr) {
-        std::snprintf(text.data(), text.size(), "%s", mark);
+    if (comment_text != nullptr) {
+        std::snprintf(text.data(), text.size(), "%s", comment_text);
         comment.compression = PNG_TEXT_COMPRESSION_NONE;
         comment.key = key.data();
         comment.text = text.data();
@@ -57,14 +57,15 @@ bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& 
 
 }  // namespace
 
-Result<std::string> EncodePng(const Image& image, const char* mark) {
+Result<std::string> EncodePng(const Image& image, const char* comment_text) {
     std::string file;
     png_structp png = png_create_write_struct(PNG_LIBPNG_VER_STRING, nullptr, nullptr, nullptr);
     png_infop info = png == nullptr ? nullptr : png_create_info_struct(png);
     std::vector<png_byte> row(static_cast<std::size_t>(image.size.width) * 3);
-    const bool drawn = info != nullptr && WriteRows(png, info, &file, image, row.data(), mark);
+    const bool written =
+        info != nullptr && WriteRows(png, info, &file, image, row.data(), comment_text);
     png_destroy_write_struct(&png, &info);
-    if (!drawn) return Error{"libpng ran out of memory"};
+    if (!written) return Error{"libpng ran out of memory"};
     return file;
 }
 

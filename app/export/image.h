@@ -42,9 +42,9 @@ struct Image {
 };
 
 // Returns `image` as an RGB PNG file. It uses compression level 3 without filtering, which is six
-// times faster than the default and barely larger for drawings. `mark`, if not null, is stored as a
-// comment of at most 63 bytes.
-[[nodiscard]] Result<std::string> EncodePng(const Image& image, const char* mark = nullptr);
+// times faster than the default and barely larger for drawings. `comment_text`, if not null, is
+// stored as a comment of at most 63 bytes.
+[[nodiscard]] Result<std::string> EncodePng(const Image& image, const char* comment_text = nullptr);
 // Encodes `image` and writes it atomically.
 [[nodiscard]] Result<Done> WritePng(const Image& image, const std::string& path);
 

@@ -43,9 +43,9 @@ class FileTransaction {
 
     Result<Done> Stage(const OutputFile& file) {
         const fs::path target = ResolvePath(file.path);
-        std::error_code problem = CreateFolder(target.parent_path());
-        if (problem) return CannotWriteOutput(file.path, problem);
-        const fs::file_status old = fs::status(target, problem);
+        std::error_code error = CreateFolder(target.parent_path());
+        if (error) return CannotWriteOutput(file.path, error);
+        const fs::file_status old = fs::status(target, error);
         if (fs::exists(old) && !fs::is_regular_file(old)) {
             const auto why =
                 fs::is_directory(old) ? std::errc::is_a_directory : std::errc::file_exists;
@@ -55,22 +55,22 @@ class FileTransaction {
         const auto sibling = [&] { return target.parent_path() / ("." + RandomFileName()); };
         const Staged& staged = files_.emplace_back(Staged{target, sibling(), sibling()});
         auto written = WriteFileAtomically(staged.fresh.string(), file.bytes);
-        if (fs::exists(old)) fs::permissions(staged.fresh, old.permissions(), problem);
+        if (fs::exists(old)) fs::permissions(staged.fresh, old.permissions(), error);
         return written;
     }
 
     Result<Done> Commit() {
-        std::error_code problem;
+        std::error_code error;
         for (Staged& file : files_) {
-            if (fs::exists(file.target, problem)) {
-                fs::rename(file.target, file.old, problem);
-                file.moved_aside = !problem;
+            if (fs::exists(file.target, error)) {
+                fs::rename(file.target, file.old, error);
+                file.moved_aside = !error;
             }
-            if (!problem) fs::rename(file.fresh, file.target, problem);
-            if (problem) return CannotWriteOutput(file.target.string(), problem);
+            if (!error) fs::rename(file.fresh, file.target, error);
+            if (error) return CannotWriteOutput(file.target.string(), error);
             file.placed = true;
         }
-        for (const Staged& file : files_) fs::remove(file.old, problem);
+        for (const Staged& file : files_) fs::remove(file.old, error);
         files_.clear();
         folders_.clear();
         return Done{};
@@ -87,11 +87,11 @@ class FileTransaction {
 
     // REQUIRES: `folder` is absolute.
     std::error_code CreateFolder(const fs::path& folder) {
-        std::error_code problem;
-        if (fs::exists(folder, problem) || !folder.has_relative_path()) return problem;
-        problem = CreateFolder(folder.parent_path());
-        if (!problem && fs::create_directory(folder, problem)) folders_.push_back(folder);
-        return problem;
+        std::error_code error;
+        if (fs::exists(folder, error) || !folder.has_relative_path()) return error;
+        error = CreateFolder(folder.parent_path());
+        if (!error && fs::create_directory(folder, error)) folders_.push_back(folder);
+        return error;
     }
 
     std::vector<Staged> files_{};
@@ -109,16 +109,16 @@ Result<Done> WriteFilesTogether(std::span<const OutputFile> files) {
 }
 
 TemporaryFolder::TemporaryFolder() {
-    std::error_code problem;
-    const fs::path folder = fs::temp_directory_path(problem) / RandomFileName();
-    if (!problem && !fs::create_directory(folder, problem) && !problem)
-        problem = std::make_error_code(std::errc::file_exists);
-    if (problem) {
-        why_not_ = problem.message();
+    std::error_code error;
+    const fs::path folder = fs::temp_directory_path(error) / RandomFileName();
+    if (!error && !fs::create_directory(folder, error) && !error)
+        error = std::make_error_code(std::errc::file_exists);
+    if (error) {
+        why_not_ = error.message();
         return;
     }
     path_ = folder.string();
-    fs::permissions(folder, fs::perms::owner_all, problem);
+    fs::permissions(folder, fs::perms::owner_all, error);
 }
 
 TemporaryFolder::~TemporaryFolder() {
@@ -138,21 +138,21 @@ std::string TemporaryFolder::PathOf(const std::string& name) const {
 }
 
 Result<std::string> TemporaryFolder::Read(const std::string& name) const {
-    std::error_code problem;
-    const auto size = fs::file_size(PathOf(name), problem);
-    std::string bytes(problem ? 0 : size, '\0');
+    std::error_code error;
+    const auto size = fs::file_size(PathOf(name), error);
+    std::string bytes(error ? 0 : size, '\0');
     std::ifstream file(PathOf(name), std::ios::binary);
-    if (!problem && file.read(bytes.data(), static_cast<std::streamsize>(size))) return bytes;
-    if (!problem) problem = std::make_error_code(std::errc::io_error);
+    if (!error && file.read(bytes.data(), static_cast<std::streamsize>(size))) return bytes;
+    if (!error) error = std::make_error_code(std::errc::io_error);
     return Error{raft::FormatText(_("cannot read {path}: {why}"),
-                                  {{"path", PathOf(name)}, {"why", problem.message()}})};
+                                  {{"path", PathOf(name)}, {"why", error.message()}})};
 }
 
 std::vector<std::string> TemporaryFolder::Names() const {
     std::vector<std::string> names;
-    std::error_code problem;
-    for (fs::directory_iterator entry(path_, problem), end; !problem && entry != end;
-         entry.increment(problem)) {
+    std::error_code error;
+    for (fs::directory_iterator entry(path_, error), end; !error && entry != end;
+         entry.increment(error)) {
         names.push_back(entry->path().filename().string());
     }
     return names;

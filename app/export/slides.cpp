@@ -239,24 +239,25 @@ std::string ChoicesText(const raft::course::Narration& page, raft::Language lang
 
 // A caption is as many whole sentences of the step's text as fit on two lines, and at least one.
 // A question or task is shown with its choices and its introduction, as far as these fit.
-std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& type,
+std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide_text,
                                    raft::Language language) {
     constexpr auto kLinesMax =
         static_cast<std::size_t>(kSlideCaptionBox.height() / kSlideCaptionSize);
     constexpr render::TextStyle kStyle{.size = kSlideCaptionSize};
     constexpr float kWidth = kSlideCaptionBox.width();
     const auto lines = [&](std::string_view text) {
-        return type.Wrap(text, kStyle, kWidth).size();
+        return slide_text.Wrap(text, kStyle, kWidth).size();
     };
     const raft::course::Narration page = step.session->narration();
-    std::string main = page.prompt.In(language);
-    const bool asks = !main.empty();
+    std::string main_text = page.prompt.In(language);
+    const bool asks = !main_text.empty();
     for (const std::size_t end : asks ? std::vector<std::size_t>() : SentenceEnds(step.text)) {
-        if (main.empty() || lines(step.text.substr(0, end)) <= 2) main = step.text.substr(0, end);
+        if (main_text.empty() || lines(step.text.substr(0, end)) <= 2)
+            main_text = step.text.substr(0, end);
     }
-    if (main.empty()) return {};
-    std::vector caption{type.Shorten(main, kStyle, kWidth, kLinesMax)};
-    std::size_t used = lines(main);
+    if (main_text.empty()) return {};
+    std::vector caption{slide_text.Shorten(main_text, kStyle, kWidth, kLinesMax)};
+    std::size_t used = lines(main_text);
     const auto add = [&](const std::string& text, bool before) {
         if (!asks || text.empty() || used + lines(text) > kLinesMax) return;
         used += lines(text);
@@ -342,12 +343,13 @@ bool StepShows(const SlideStep& step, ScreenPart part) {
            std::ranges::count(*page.parts, part) > 0;
 }
 
-// Whether the English text of one of the steps contains one of `words`.
-bool Mentions(std::span<const SlideStep> steps, std::initializer_list<std::string_view> words) {
+// Whether the English text of one of the steps contains one of `keywords`.
+bool Mentions(std::span<const SlideStep> steps, std::initializer_list<std::string_view> keywords) {
     return std::ranges::any_of(steps, [&](const SlideStep& step) {
         const std::string text = step.session->narration().text.english();
-        return std::ranges::any_of(
-            words, [&](std::string_view word) { return text.find(word) != std::string::npos; });
+        return std::ranges::any_of(keywords, [&](std::string_view keyword) {
+            return text.find(keyword) != std::string::npos;
+        });
     });
 }
 
@@ -419,25 +421,26 @@ void PlaceViews(std::span<ViewPlacement> placements, float width) {
     constexpr float kGapMin = 32;
     constexpr float kMargin = 10;  // Above and below.
     const auto count = static_cast<float>(placements.size());
-    const float room = std::max(width - (count - 1) * kGapMin, width / 2);
+    const float available_width = std::max(width - (count - 1) * kGapMin, width / 2);
     float used = 0;
-    for (float scale = count > 1 ? 2 : 2.6F; used == 0 || used > room; scale *= 0.98F) {
+    for (float scale = count > 1 ? 2 : 2.6F; used == 0 || used > available_width; scale *= 0.98F) {
         used = 0;
-        for (ViewPlacement& place : placements) {
-            const float tall = place.height - (place.logs ? 0 : 2 * kMargin);
-            place.scale = std::min(place.logs ? std::min(kLogsScale, 2 * scale) : scale,
-                                   tall / place.bounds.height());
-            used += place.bounds.width() * place.scale;
+        for (ViewPlacement& placement : placements) {
+            const float height = placement.height - (placement.logs ? 0 : 2 * kMargin);
+            placement.scale = std::min(placement.logs ? std::min(kLogsScale, 2 * scale) : scale,
+                                       height / placement.bounds.height());
+            used += placement.bounds.width() * placement.scale;
         }
     }
     // What is left beyond the minimum gaps is shared evenly, also with the margins.
-    const float spare = (room - used) / (count + 1);
+    const float spare = (available_width - used) / (count + 1);
     float left = spare;
-    for (ViewPlacement& place : placements) {
-        place.origin = Vec2{left, place.height / 2} -
-                       Vec2{place.bounds.min.x, place.bounds.center().y} * place.scale;
-        left +=
-            place.bounds.width() * place.scale + spare + (width - room) / std::max(count - 1, 1.0F);
+    for (ViewPlacement& placement : placements) {
+        placement.origin =
+            Vec2{left, placement.height / 2} -
+            Vec2{placement.bounds.min.x, placement.bounds.center().y} * placement.scale;
+        left += placement.bounds.width() * placement.scale + spare +
+                (width - available_width) / std::max(count - 1, 1.0F);
     }
 }
 
@@ -456,7 +459,8 @@ Rect BoundsAtAllSteps(const FigureSteps& drawn, std::size_t view) {
 // the logs, and the banner of an injected bug on the left. Unless `all_views`, the logs stay hidden
 // while a lesson hides them.
 std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const FigureSteps& drawn,
-                                   const FigureOptions& options, bool all_views, SlideText& type) {
+                                   const FigureOptions& options, bool all_views,
+                                   SlideText& slide_text) {
     constexpr Vec2 kSize{kSlideFigureBox.width(), kSlideFigureBox.height()};
     const bool banner = std::ranges::any_of(
         drawn.steps, [](const FigureSteps::Step& step) { return !step.banner->boxes().empty(); });
@@ -479,8 +483,8 @@ std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const Figur
     const auto draw_small = [&](Figure& figure, const render::DisplayList& item, float x,
                                 float bottom) {
         const Rect bounds = item.Bounds();
-        const float room = kSize.x * (banner ? 0.49F : 0.98F);
-        const float scale = std::min(kLogsScale, room / std::max(bounds.width(), 1.0F));
+        const float available_width = kSize.x * (banner ? 0.49F : 0.98F);
+        const float scale = std::min(kLogsScale, available_width / std::max(bounds.width(), 1.0F));
         const float width = bounds.width() * scale;
         const float left = std::clamp(x - width / 2, 2.0F, kSize.x - width - 2);
         item.DrawOn(*figure.drawing,
@@ -488,19 +492,20 @@ std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const Figur
     };
     std::vector<Figure> figures;
     for (std::size_t i = 0; i < steps.size(); ++i) {
-        Figure& figure = figures.emplace_back(type.Blank(kSize));
+        Figure& figure = figures.emplace_back(slide_text.Blank(kSize));
         figure.description = drawn.steps[i].description;
         const bool hides_logs =
             !all_views && placements.size() > 1 && !StepShows(steps[i], ScreenPart::kLogs);
         for (std::size_t view = 0; view < placements.size(); ++view) {
             if (is_logs(view) && hides_logs) continue;
-            const ViewPlacement& place = placements[view];
-            drawn.steps[i].views[view]->DrawOn(*figure.drawing, place.origin, place.scale);
+            const ViewPlacement& placement = placements[view];
+            drawn.steps[i].views[view]->DrawOn(*figure.drawing, placement.origin, placement.scale);
             if (!is_logs(view)) continue;
-            const Vec2 foot =
-                place.origin + Vec2{place.bounds.center().x, place.bounds.max.y} * place.scale;
-            draw_small(figure, *drawn.legend, foot.x,
-                       banner || long_legend ? kSize.y : foot.y + kStripHeight);
+            const Vec2 bottom_center =
+                placement.origin +
+                Vec2{placement.bounds.center().x, placement.bounds.max.y} * placement.scale;
+            draw_small(figure, *drawn.legend, bottom_center.x,
+                       banner || long_legend ? kSize.y : bottom_center.y + kStripHeight);
         }
         draw_small(figure, *drawn.steps[i].banner, 0, kSize.y);
     }
@@ -509,7 +514,7 @@ std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const Figur
 
 // Appends the slides of steps that show the same cluster.
 Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
-                        const DeckOptions& options, SlideText& type, Deck& deck) {
+                        const DeckOptions& options, SlideText& slide_text, Deck& deck) {
     std::vector<FigureStep> wanted;
     for (const SlideStep& step : steps)
         wanted.push_back({step.session.get(), step.first_line, step.end_line});
@@ -531,16 +536,17 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
     for (const raft::LocalizedText& warning : drawn.value().warnings)
         deck.warnings.push_back(ErrorIn(part.script, warning).sentence);
 
-    auto figures = ComposeFigures(steps, drawn.value(), figure_options, !part.views.empty(), type);
+    auto figures =
+        ComposeFigures(steps, drawn.value(), figure_options, !part.views.empty(), slide_text);
     const std::string title =
-        type.Shorten(part.script.title.In(options.language),
-                     {.size = kSlideTitleSize, .font = render::FontKind::kSemiBold},
-                     kSlideTitleBox.width() - 60, 1);
+        slide_text.Shorten(part.script.title.In(options.language),
+                           {.size = kSlideTitleSize, .font = render::FontKind::kSemiBold},
+                           kSlideTitleBox.width() - 60, 1);
     const std::size_t section = deck.slides.empty() ? 0 : deck.slides.back().section + 1;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         figures[i].title = title;
         Slide slide{.title = title,
-                    .caption = CaptionOf(steps[i], type, options.language),
+                    .caption = CaptionOf(steps[i], slide_text, options.language),
                     .figure = figures[i],
                     .section = section};
         slide.notes = NotesOf(steps[i], figures[i].description, options.language);
@@ -567,7 +573,7 @@ Result<PartPlan> PlanPart(DeckPart part, raft::Language language) {
 }
 
 Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size_t slides,
-                     SlideText& type, Deck& deck) {
+                     SlideText& slide_text, Deck& deck) {
     const raft::sim::Script& script = plan.part.script.script;
     std::vector<SlideStep> section;
     for (const std::size_t number : plan.numbers) {
@@ -577,21 +583,21 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
         if (!step.ok()) return Error{step.error()};
         if (!section.empty() && ClusterNumberAt(script, section.back().end_line) !=
                                     ClusterNumberAt(script, step.value().end_line)) {
-            if (auto added = AddSection(section, plan.part, options, type, deck); !added.ok())
+            if (auto added = AddSection(section, plan.part, options, slide_text, deck); !added.ok())
                 return added;
             section.clear();
         }
         section.push_back(std::move(step.value()));
     }
-    return AddSection(section, plan.part, options, type, deck);
+    return AddSection(section, plan.part, options, slide_text, deck);
 }
 
 // ---- Whole slides ----
 
 // Draws `slide` with its top left corner at `at`.
 void DrawSlide(render::Canvas& canvas, Vec2 at, const Slide& slide, std::size_t number,
-               const SlideText& type) {
-    const render::Theme& theme = type.theme();
+               const SlideText& slide_text) {
+    const render::Theme& theme = slide_text.theme();
     const float middle = kSlideTitleBox.center().y;
     canvas.Text(at + Vec2{kSlideTitleBox.min.x, middle}, slide.title,
                 {theme.ink, kSlideTitleSize, render::FontKind::kSemiBold});
@@ -600,25 +606,26 @@ void DrawSlide(render::Canvas& canvas, Vec2 at, const Slide& slide, std::size_t 
     slide.figure.drawing->DrawOn(canvas, at + kSlideFigureBox.min);
     at = at + kSlideCaptionBox.min;
     for (const std::string& paragraph : slide.caption) {
-        at.y = type.Draw(canvas, at, paragraph, {theme.ink, kSlideCaptionSize},
-                         kSlideCaptionBox.width());
+        at.y = slide_text.Draw(canvas, at, paragraph, {theme.ink, kSlideCaptionSize},
+                               kSlideCaptionBox.width());
     }
 }
 
 // Draws the notes to the right of the slide, in the largest text that fits.
-void DrawSpeakerNotes(render::Canvas& canvas, const Slide& slide, const SlideText& type) {
+void DrawSpeakerNotes(render::Canvas& canvas, const Slide& slide, const SlideText& slide_text) {
     const Rect area = Rect{{kSlideSize.x, 0}, {2 * kSlideSize.x, kSlideSize.y}}.Inset(48);
-    render::TextStyle style{type.theme().ink, 36};
+    render::TextStyle style{slide_text.theme().ink, 36};
     const auto height = [&] {
         float lines = 0;
         for (const std::string& paragraph : slide.notes)
-            lines += static_cast<float>(type.Wrap(paragraph, style, area.width()).size()) + 0.5F;
+            lines +=
+                static_cast<float>(slide_text.Wrap(paragraph, style, area.width()).size()) + 0.5F;
         return lines * style.size;
     };
     while (style.size > 8 && height() > area.height()) style.size -= 2;
     Vec2 at = area.min;
     for (const std::string& paragraph : slide.notes)
-        at.y = type.Draw(canvas, at, paragraph, style, area.width()) + style.size / 2;
+        at.y = slide_text.Draw(canvas, at, paragraph, style, area.width()) + style.size / 2;
 }
 
 }  // namespace
@@ -637,31 +644,32 @@ Result<Deck> DrawDeck(const std::vector<DeckPart>& parts, const DeckOptions& opt
             {{"most", kSlidesMax}, {"n", slides}})};
     }
     Deck deck{.title = options.title, .language = options.language};
-    SlideText type;
+    SlideText slide_text;
     for (const PartPlan& plan : plans) {
-        const auto added = AddPart(plan, options, slides, type, deck);
+        const auto added = AddPart(plan, options, slides, slide_text, deck);
         if (!added.ok()) return Error{added.error()};
     }
     return deck;
 }
 
 std::vector<Figure> DrawDeckPages(const Deck& deck, bool notes) {
-    SlideText type;
+    SlideText slide_text;
     const Vec2 size{kSlideSize.x * (notes ? 2.0F : 1.0F), kSlideSize.y};
     std::vector<Figure> pages;
     if (!deck.title.empty()) {
-        const render::TextStyle style{type.theme().ink, 76, render::FontKind::kSemiBold,
+        const render::TextStyle style{slide_text.theme().ink, 76, render::FontKind::kSemiBold,
                                       render::Align::kCenter};
         const float width = kSlideTitleBox.width();
-        const std::string title = type.Shorten(deck.title, style, width, 8);
-        const float height = static_cast<float>(type.Wrap(title, style, width).size()) * style.size;
-        type.Draw(*pages.emplace_back(type.Blank(size)).drawing,
-                  (kSlideSize - Vec2{0, height}) * 0.5F, title, style, width);
+        const std::string title = slide_text.Shorten(deck.title, style, width, 8);
+        const float height =
+            static_cast<float>(slide_text.Wrap(title, style, width).size()) * style.size;
+        slide_text.Draw(*pages.emplace_back(slide_text.Blank(size)).drawing,
+                        (kSlideSize - Vec2{0, height}) * 0.5F, title, style, width);
     }
     for (const Slide& slide : deck.slides) {
-        render::DisplayList& page = *pages.emplace_back(type.Blank(size)).drawing;
-        DrawSlide(page, {}, slide, pages.size(), type);
-        if (notes) DrawSpeakerNotes(page, slide, type);
+        render::DisplayList& page = *pages.emplace_back(slide_text.Blank(size)).drawing;
+        DrawSlide(page, {}, slide, pages.size(), slide_text);
+        if (notes) DrawSpeakerNotes(page, slide, slide_text);
     }
     pages.front().title = deck.title.empty() ? deck.slides.front().title : deck.title;
     return pages;
@@ -669,17 +677,17 @@ std::vector<Figure> DrawDeckPages(const Deck& deck, bool notes) {
 
 Figure DrawDeckOverview(const Deck& deck) {
     constexpr std::size_t kColumns = 2;
-    SlideText type;
+    SlideText slide_text;
     const std::size_t count = std::min(deck.slides.size(), kColumns * kColumns);
     const auto corner = [](std::size_t column, std::size_t row) {
         return Vec2{kSlideSize.x * static_cast<float>(column),
                     kSlideSize.y * static_cast<float>(row)};
     };
-    Figure figure = type.Blank(corner(std::min(count, kColumns), (count + 1) / kColumns));
+    Figure figure = slide_text.Blank(corner(std::min(count, kColumns), (count + 1) / kColumns));
     for (std::size_t i = 0; i < count; ++i) {
         const Vec2 at = corner(i % kColumns, i / kColumns);
-        DrawSlide(*figure.drawing, at, deck.slides[i], i + 1, type);
-        figure.drawing->StrokeRect({at, at + kSlideSize}, 0, {type.theme().border, 6});
+        DrawSlide(*figure.drawing, at, deck.slides[i], i + 1, slide_text);
+        figure.drawing->StrokeRect({at, at + kSlideSize}, 0, {slide_text.theme().border, 6});
     }
     return figure;
 }

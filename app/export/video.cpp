@@ -178,11 +178,9 @@ Result<Done> VideoExport::WriteFiles() {
 }
 
 void VideoExport::WriteCompanion(const char* extension, const std::string& bytes) {
-    constexpr const char* kFormerMark = "The last picture of a film by Raftarium";
     const std::string path = path_.substr(0, path_.rfind('.')) + extension;
     const std::string head = ReadFileHead(path);
-    const bool ours = head.find(kCompanionMark) != std::string::npos ||
-                      head.find(kFormerMark) != std::string::npos;
+    const bool ours = head.find(kCompanionMark) != std::string::npos;
     if (std::error_code ignored; !ours && std::filesystem::exists(path, ignored)) {
         warnings_.push_back(raft::FormatText(
             _("{path} was not overwritten, because it does not belong to an earlier video"),

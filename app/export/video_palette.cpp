@@ -26,23 +26,24 @@ int DistanceOf(Rgb a, Rgb b) {
 // Returns at most `kColorsMax` colors that represent the histogram.
 std::vector<Rgb> ChooseColors(const ColorCounts& counts) {
     std::vector<Rgb> palette;
-    std::vector<std::pair<std::uint64_t, Rgb>> seen;
+    std::vector<std::pair<std::uint64_t, Rgb>> by_count;
     std::uint64_t pixels = 0;
     for (const auto& [color, count] : counts) {
-        seen.emplace_back(count, color);
+        by_count.emplace_back(count, color);
         pixels += count;
     }
-    std::sort(seen.begin(), seen.end(), std::greater<>());
+    std::sort(by_count.begin(), by_count.end(), std::greater<>());
     // First take the background colors exactly. Then add colors at decreasing minimum distances,
     // so that anti-aliasing shades cannot crowd out a small object with a color of its own.
-    constexpr std::uint64_t kLeastOfGround = 1000;  // A background covers 1 pixel in this many.
-    for (const int apart : {0, 3000, 600, 100, 1}) {
-        for (const auto& [count, color] : seen) {
+    constexpr std::uint64_t kBackgroundShare = 1000;  // A background covers 1 pixel in this many.
+    for (const int distance_min : {0, 3000, 600, 100, 1}) {
+        for (const auto& [count, color] : by_count) {
             if (palette.size() == kColorsMax) return palette;
-            if (apart == 0 && count < pixels / kLeastOfGround) break;
-            const bool taken = std::any_of(
-                palette.begin(), palette.end(),
-                [&, wanted = color](Rgb one) { return DistanceOf(one, wanted) < apart; });
+            if (distance_min == 0 && count < pixels / kBackgroundShare) break;
+            const bool taken =
+                std::any_of(palette.begin(), palette.end(), [&, wanted = color](Rgb entry) {
+                    return DistanceOf(entry, wanted) < distance_min;
+                });
             if (!taken) palette.push_back(color);
         }
     }
@@ -66,8 +67,8 @@ VideoPalette::VideoPalette(const ColorCounts& counts)
     : colors_(ChooseColors(counts)), cache_(std::size_t{1} << kCacheBits, Search(0)) {}
 
 std::uint8_t VideoPalette::Search(Rgb color) const {
-    const auto nearest =
-        std::ranges::min_element(colors_, {}, [color](Rgb one) { return DistanceOf(one, color); });
+    const auto nearest = std::ranges::min_element(
+        colors_, {}, [color](Rgb entry) { return DistanceOf(entry, color); });
     return static_cast<std::uint8_t>(nearest - colors_.begin());
 }
 

@@ -84,16 +84,16 @@ std::string TextOfPage(const raft::course::Narration& narration, const views::Ui
 
 // Estimates how long it takes to read the new text on this page.
 Micros ReadingTimeOfPage(const raft::course::Narration& narration, const views::UiState& ui) {
-    constexpr Micros kLeast = 1500 * kMillisecond;
+    constexpr Micros kReadingTimeMin = 1500 * kMillisecond;
     constexpr Micros kLetter = 60 * kMillisecond;
     constexpr Micros kChineseCharacter = 200 * kMillisecond;
     // The question has been read before voting was closed.
-    if (narration.closed && narration.reply.empty()) return kLeast;
+    if (narration.closed && narration.reply.empty()) return kReadingTimeMin;
     const std::string text = TextOfPage(narration, ui);
     Micros time = 0;
     for (const raft::Utf8Char& character : raft::Utf8Chars(text))
         time += raft::IsWideChar(character.code) ? kChineseCharacter : kLetter;
-    return std::max(time, kLeast);
+    return std::max(time, kReadingTimeMin);
 }
 
 bool PagesLeft(const session::Session& session) {
@@ -238,10 +238,12 @@ std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
 std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
     if (std::exchange(page_read_, false)) TurnPage(*session_);
     const auto is_beyond_pages = [&] {
-        const raft::course::Narration told = session_->narration();
-        const bool leaves = told.state == PageState::kMoves || told.state == PageState::kEnds;
+        const raft::course::Narration narration = session_->narration();
+        const bool leaves =
+            narration.state == PageState::kMoves || narration.state == PageState::kEnds;
         // A scenario has no closing page, so its last text was the last image.
-        return told.page + (leaves ? 1 : 0) > last_page_ || told.state == PageState::kNothing;
+        return narration.page + (leaves ? 1 : 0) > last_page_ ||
+               narration.state == PageState::kNothing;
     };
     if (is_beyond_pages()) return 0;
     if (PlayToPage()) {
@@ -262,14 +264,14 @@ std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
 
 bool VideoTimeline::PlayToPage() {
     // A longer way is played faster, so that the texts remain the main part of the video.
-    constexpr Micros kLongest = 15 * kSecond;
+    constexpr Micros kClipMax = 15 * kSecond;
     session::Session& front = session_->front();
     const auto destination = front.lesson().narrator().destination();
     if (!destination) return false;
     if (!clip_ && destination->at > front.cluster().now()) {
         const EventPlayer::End end{.position = destination};
         const Micros real = EventPlayer::Duration(front.document(), end, 1'000'000 * kSecond);
-        const Micros frames = FramesIn(std::min(real, kLongest));
+        const Micros frames = FramesIn(std::min(real, kClipMax));
         clip_ = {.real = real, .per = frames, .frames = frames, .player = EventPlayer(end)};
     }
     // The last frame of the clip is the page itself.

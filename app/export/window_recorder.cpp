@@ -86,28 +86,30 @@ void WindowRecorder::Press(session::Session& session,
     // A lesson is recorded by page range, because its clock may pause or restart.
     const raft::course::Narration narration = session.narration();
     const std::string& lesson = session.script().homework.lesson;
-    const bool told =
+    const bool narrated =
         !lesson.empty() && narration.state != raft::course::Narration::State::kNothing;
     const bool ends = narration.state == raft::course::Narration::State::kEnds;
-    const std::size_t page = told ? narration.page + (ends ? 1 : 0) : 0;
-    const bool same = from_ && session_id_ == session.document().id() && told == (page_ > 0);
-    if (!same || (told ? page < page_ : now <= *from_)) {
+    const std::size_t page = narrated ? narration.page + (ends ? 1 : 0) : 0;
+    const bool same_recording =
+        from_ && session_id_ == session.document().id() && narrated == (page_ > 0);
+    if (!same_recording || (narrated ? page < page_ : now <= *from_)) {
         // Start recording; also after a rewind or a change of session.
         from_ = now;
         page_ = std::min(page, narration.pages);
         session_id_ = session.document().id();
         return session.Notify(
             {raft::FormatText(
-                 told ? _("Recording the lesson from this step. To stop, choose the same command "
-                          "again.")
-                      : _("Recording from {time}. To stop, choose the same command again."),
+                 narrated
+                     ? _("Recording the lesson from this step. To stop, choose the same command "
+                         "again.")
+                     : _("Recording from {time}. To stop, choose the same command again."),
                  {{"time", raft::sim::TimeText(now)}}),
              Tone::kPlain});
     }
     const auto recording = std::make_shared<RecordingExport>();
     recording->title = session.script().title.english();
-    VideoOptions video{.narrated = told, .fps = 20};
-    if (told) {
+    VideoOptions video{.narrated = narrated, .fps = 20};
+    if (narrated) {
         recording->script = lesson;
         video.pages = {page_, page};
     } else {

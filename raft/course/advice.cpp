@@ -17,10 +17,11 @@ namespace {
 // Returns empty if there is no special wording; the caller then uses that of `expect`.
 MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
     using enum sim::Fact::Kind;
-    constexpr MsgId kNobody = _("There is no leader yet.");
+    constexpr MsgId kNoLeader = _("There is no leader yet.");
     constexpr MsgId kNotLeader = _("{server} is not the leader yet.");
     const auto running = static_cast<std::uint64_t>(std::ranges::count_if(
-        cluster.servers(), [](const sim::Server& one) { return one.up() && !one.paused(); }));
+        cluster.servers(),
+        [](const sim::Server& server) { return server.up() && !server.paused(); }));
     if (fact.negated) {
         return fact.kind == kAnswered ? _("A client's request was acknowledged too early.")
                : fact.kind == kLeader ? _("There is still a leader.")
@@ -29,7 +30,7 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
     }
     switch (fact.kind) {
         case kLeader:
-            return kNobody;
+            return kNoLeader;
         case kLeaderIs:
             return kNotLeader;
         case kRole:
@@ -56,7 +57,7 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
         case kHolds:
             return cluster.Has(fact.server) ? _("{server} does not have {entry} yet.")
                    : cluster.leader()       ? _("The leader does not have {entry}.")
-                                            : kNobody;
+                                            : kNoLeader;
         case kViolation:
             return fact.name == NameOf(Property::kElectionSafety)
                        ? _("No term has had two leaders yet.")
@@ -85,8 +86,8 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
 LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& cluster) {
     if (const sim::Status status = cluster.CheckServersExist({{fact}}); !status.ok())
         return status.error();
-    const MsgId words = UnmetFactText(fact, cluster);
-    if (words.empty()) {
+    const MsgId text = UnmetFactText(fact, cluster);
+    if (text.empty()) {
         return FormatText(_("Not yet: {found}."),
                           {{"found", sim::DescribeActual(cluster.simulation(), fact)}});
     }
@@ -96,15 +97,15 @@ LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& clust
         entry = wanted.configuration() != nullptr ? LocalizedText(_("the new configuration"))
                                                   : LocalizedText(sim::PrintEntryContent(wanted));
     }
-    return FormatText(words, {{"server", PrintServer(fact.server)},
-                              {"n", fact.number},
-                              {"entry", entry},
-                              {"type", NameOf(fact.type)}});
+    return FormatText(text, {{"server", PrintServer(fact.server)},
+                             {"n", fact.number},
+                             {"entry", entry},
+                             {"type", NameOf(fact.type)}});
 }
 
 SuggestedAction SuggestAction(const sim::Cluster& cluster) {
-    const auto about = [](NodeId server, const MsgId& words, const sim::Command& command) {
-        return SuggestedAction{sim::About(server, words), command};
+    const auto about = [](NodeId server, const MsgId& text, const sim::Command& command) {
+        return SuggestedAction{sim::About(server, text), command};
     };
     for (const sim::Network::Slot slot : cluster.network().Matching({})) {
         const Message& message = cluster.network().at(slot).message;
@@ -112,9 +113,9 @@ SuggestedAction SuggestAction(const sim::Cluster& cluster) {
         if (!cluster.Has(to) || !cluster.server(to).up() ||
             cluster.network().IsCut(message.from, to))
             continue;
-        const auto* const receipt = std::get_if<AppendEntriesReply>(&message.body);
-        if (receipt != nullptr && receipt->success &&
-            receipt->match_index > cluster.server(to).node().commit_index()) {
+        const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
+        if (reply != nullptr && reply->success &&
+            reply->match_index > cluster.server(to).node().commit_index()) {
             return about(
                 to, _("Crash {server} before the AppendEntries reply arrives. Is the entry lost?"),
                 sim::Crash{to});

@@ -109,8 +109,8 @@ AnswerResult JudgeLog(NodeId server, const sim::Cluster& cluster, const BuiltAns
 // Crashes the leader and elects a server that lacks `entry`. Returns nullopt if none can win.
 std::optional<AnswerResult> TryToLoseEntry(NodeId leader, const sim::Cluster& cluster,
                                            EntryId entry) {
-    for (const sim::Server& heir : cluster.servers()) {
-        if (heir.node().log().Matches(entry)) continue;
+    for (const sim::Server& candidate : cluster.servers()) {
+        if (candidate.node().log().Matches(entry)) continue;
         AnswerRun trial(cluster);
         trial.Do(sim::Show{{sim::ScreenPart::kRing, sim::ScreenPart::kLogs, sim::ScreenPart::kTerms,
                             sim::ScreenPart::kVotes}});
@@ -118,29 +118,29 @@ std::optional<AnswerResult> TryToLoseEntry(NodeId leader, const sim::Cluster& cl
         trial.Do(
             sim::Say{FormatText(_("Suppose that entry {n} is committed, and {server} now crashes."),
                                 {{"n", entry.index}, {"server", PrintServer(leader)}})});
-        trial.Do(sim::FireTimeout{heir.id()});
+        trial.Do(sim::FireTimeout{candidate.id()});
         if (!trial
                  .Do(sim::RunUntilHolds{
-                     {{{.kind = sim::Fact::Kind::kLeaderIs, .server = heir.id()}}}, kSecond})
+                     {{{.kind = sim::Fact::Kind::kLeaderIs, .server = candidate.id()}}}, kSecond})
                  .ok())
             continue;
         return trial.End(false,
                          FormatText(_("Too far: {server} can be elected without entry {n}."),
-                                    {{"n", entry.index}, {"server", PrintServer(heir.id())}}));
+                                    {{"n", entry.index}, {"server", PrintServer(candidate.id())}}));
     }
     return std::nullopt;
 }
 
-AnswerResult JudgeCommitLine(NodeId server, const sim::Cluster& cluster, Index line) {
+AnswerResult JudgeCommitIndex(NodeId server, const sim::Cluster& cluster, Index index) {
     const Node& node = cluster.server(server).node();
     const bool leads = node.leading() != nullptr;
-    const Term term = node.log().TermAt(line).value_or(0);
-    if (leads && line > node.commit_index()) {
-        if (auto lost = TryToLoseEntry(server, cluster, {term, line})) return std::move(*lost);
+    const Term term = node.log().TermAt(index).value_or(0);
+    if (leads && index > node.commit_index()) {
+        if (auto lost = TryToLoseEntry(server, cluster, {term, index})) return std::move(*lost);
     }
-    const MsgId words =
-        line == node.commit_index()  ? _("Correct: the commitIndex of {server} is {n}.")
-        : line < node.commit_index() ? _("That is safe, but {server} may commit more.")
+    const MsgId text =
+        index == node.commit_index()  ? _("Correct: the commitIndex of {server} is {n}.")
+        : index < node.commit_index() ? _("That is safe, but {server} may commit more.")
         : !leads ? _("Too far: {server} commits only entries that are covered by leaderCommit and "
                      "known to match the leader's log.")
         : term < node.current_term()
@@ -148,13 +148,13 @@ AnswerResult JudgeCommitLine(NodeId server, const sim::Cluster& cluster, Index l
                 "replicas.")
             : _("Too far: {server} does not know that a majority stores entry {n}.");
     AnswerRun trial(cluster);
-    if (line == node.commit_index()) {
+    if (index == node.commit_index()) {
         trial.Do(sim::Show{{sim::ScreenPart::kLogs, sim::ScreenPart::kTerms,
                             sim::ScreenPart::kCommit, sim::ScreenPart::kProgress}});
     }
-    if (line > 0) trial.Do(sim::Focus{{.entries = {{server, line}}}});
-    return trial.End(line == node.commit_index(),
-                     FormatText(words, {{"server", PrintServer(server)}, {"n", line}}));
+    if (index > 0) trial.Do(sim::Focus{{.entries = {{server, index}}}});
+    return trial.End(index == node.commit_index(),
+                     FormatText(text, {{"server", PrintServer(server)}, {"n", index}}));
 }
 
 }  // namespace
@@ -163,10 +163,12 @@ std::vector<LocalizedText> BuiltQuestion::Parts(const sim::Cluster& cluster) con
     std::vector<LocalizedText> parts;
     for (const sim::AnswerPiece& piece : pieces) parts.push_back(piece.text);
     if (build.uses_pieces() || !cluster.Has(build.server)) return parts;
-    const bool terms = build.kind == sim::BuildAnswer::Kind::kLog;
-    const std::uint64_t last = terms ? std::min<Term>(cluster.highest_term(), sim::kAnswerPartsMax)
-                                     : cluster.server(build.server).node().log().last_index();
-    for (std::uint64_t n = terms ? 1 : 0; n <= last; ++n) parts.emplace_back(std::to_string(n));
+    const bool builds_log = build.kind == sim::BuildAnswer::Kind::kLog;
+    const std::uint64_t last = builds_log
+                                   ? std::min<Term>(cluster.highest_term(), sim::kAnswerPartsMax)
+                                   : cluster.server(build.server).node().log().last_index();
+    for (std::uint64_t n = builds_log ? 1 : 0; n <= last; ++n)
+        parts.emplace_back(std::to_string(n));
     return parts;
 }
 
@@ -194,7 +196,7 @@ AnswerResult BuiltQuestion::Judge(const sim::Cluster& cluster, const BuiltAnswer
         return AnswerRun(cluster).End(false, status.error());
     }
     if (build.kind == sim::BuildAnswer::Kind::kLog) return JudgeLog(build.server, cluster, answer);
-    return JudgeCommitLine(build.server, cluster, answer.front());
+    return JudgeCommitIndex(build.server, cluster, answer.front());
 }
 
 std::optional<BuiltQuestion> BuiltQuestionAt(const sim::Script& script, std::size_t line) {

@@ -20,77 +20,79 @@ namespace raft::course {
 namespace {
 
 constexpr std::size_t kAnswersMax = 100;
-constexpr int kOthers = 2;  // Exercises before a failed misconception is retested.
+constexpr int kRetestDelay = 2;  // Exercises before a failed misconception is retested.
 
 bool WasRight(std::string_view answer) {
     return answer.starts_with('+');
 }
 
-std::string_view AboutWhat(std::string_view answer) {
+std::string_view SubjectOf(std::string_view answer) {
     return answer.substr(std::min<std::size_t>(answer.size(), 1));
 }
 
 // Returns nullopt for an answer given in a lesson.
 std::optional<Exercise> ExerciseOf(std::string_view answer) {
-    return FindExercise(AboutWhat(answer));
+    return FindExercise(SubjectOf(answer));
 }
 
 // The latest result for a misconception or a kind of exercise.
-struct Test {
+struct LastResult {
     int ago = 0;  // Number of exercises since then.
     bool right = false;
     int streak = 0;  // Consecutive right answers, up to the latest.
 };
 
-struct Record {
-    std::map<std::string_view, Test> beliefs{};
-    std::map<Exercise, Test> kinds{};
+struct AnswerHistory {
+    std::map<std::string_view, LastResult> misconceptions{};
+    std::map<Exercise, LastResult> kinds{};
 };
 
-Record RecordOf(const Answers& answers) {
-    Record record;
+AnswerHistory HistoryOf(const Answers& answers) {
+    AnswerHistory history;
     int ago = 0;
     for (auto answer = answers.rbegin(); answer != answers.rend(); ++answer) {
         const bool right = WasRight(*answer);
         const auto exercise = ExerciseOf(*answer);
         // A misconception from a lesson may be retested immediately.
-        const int since = exercise ? ago : ago + kOthers;
-        const auto about = exercise ? RowOf(*exercise).beliefs : AboutWhat(*answer);
-        for (const std::string_view belief : SplitWords(about)) {
-            record.beliefs.try_emplace(belief, Test{since, right});
+        const int since = exercise ? ago : ago + kRetestDelay;
+        const auto about = exercise ? RowOf(*exercise).misconceptions : SubjectOf(*answer);
+        for (const std::string_view misconception : SplitWords(about)) {
+            history.misconceptions.try_emplace(misconception, LastResult{since, right});
         }
         if (!exercise) continue;
-        Test& test = record.kinds.try_emplace(*exercise, Test{ago, right}).first->second;
-        test.right = test.right && right;  // No wrong answer seen yet, going backwards.
-        test.streak += test.right ? 1 : 0;
+        LastResult& result =
+            history.kinds.try_emplace(*exercise, LastResult{ago, right}).first->second;
+        result.right = result.right && right;  // No wrong answer seen yet, going backwards.
+        result.streak += result.right ? 1 : 0;
         ago += 1;
     }
-    return record;
+    return history;
 }
 
 // The priority of a kind of exercise; the largest is chosen.
-struct Claim {
-    int refuted = 0;  // Age of the oldest failed misconception that it tests, or 0.
-    int rested = 0;   // Number of exercises by which it is overdue.
+struct Priority {
+    int failure_age = 0;  // Age of the oldest failed misconception that it tests, or 0.
+    int overdue = 0;      // Number of exercises by which it is overdue.
 
-    auto operator<=>(const Claim&) const = default;
+    auto operator<=>(const Priority&) const = default;
 };
 
 // Returns nullopt if it tests a misconception that was failed too recently.
-std::optional<Claim> ClaimOf(const Record& record, Exercise exercise) {
+std::optional<Priority> PriorityOf(const AnswerHistory& history, Exercise exercise) {
     constexpr int kNever = 1000;
-    constexpr int kRest = 4;  // The base interval; doubles with each right answer.
+    constexpr int kBaseInterval = 4;  // The base interval; doubles with each right answer.
     constexpr int kDoublings = 5;
-    const auto known = record.kinds.find(exercise);
-    const Test last = known == record.kinds.end() ? Test{.ago = kNever} : known->second;
-    Claim claim{.rested = last.ago - (kRest << std::min(last.streak, kDoublings))};
-    for (const std::string_view belief : SplitWords(RowOf(exercise).beliefs)) {
-        const auto test = record.beliefs.find(belief);
-        if (test == record.beliefs.end() || test->second.right) continue;
-        if (test->second.ago < kOthers) return std::nullopt;
-        claim.refuted = std::max(claim.refuted, test->second.ago);
+    const auto known = history.kinds.find(exercise);
+    const LastResult last =
+        known == history.kinds.end() ? LastResult{.ago = kNever} : known->second;
+    Priority priority{.overdue = last.ago - (kBaseInterval << std::min(last.streak, kDoublings))};
+    for (const std::string_view misconception : SplitWords(RowOf(exercise).misconceptions)) {
+        const auto result = history.misconceptions.find(misconception);
+        if (result == history.misconceptions.end() || result->second.right) continue;
+        if (result->second.ago < kRetestDelay) return std::nullopt;
+        priority.failure_age = std::max(priority.failure_age, result->second.ago);
     }
-    return claim;
+    return priority;
 }
 
 }  // namespace
@@ -101,14 +103,14 @@ void RecordAnswer(Answers& answers, const std::string& about, bool right) {
 }
 
 Exercise NextExercise(const Answers& answers) {
-    const Record record = RecordOf(answers);
+    const AnswerHistory history = HistoryOf(answers);
     auto next = Exercise::kWhoCanWin;
-    std::optional<Claim> best;
+    std::optional<Priority> best;
     for (std::size_t i = 0; i < kExercises; ++i) {
         const auto exercise = static_cast<Exercise>(i);
-        const auto claim = ClaimOf(record, exercise);
-        if (!claim || (best && *claim <= *best)) continue;
-        best = claim;
+        const auto priority = PriorityOf(history, exercise);
+        if (!priority || (best && *priority <= *best)) continue;
+        best = priority;
         next = exercise;
     }
     return next;

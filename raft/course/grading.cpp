@@ -25,26 +25,26 @@ struct TaskReplay {
 };
 
 // Replays a student's commands from the creation of the cluster and evaluates `until`.
-TaskReplay ReplayTask(const std::vector<std::string>& way, const sim::Condition& until,
+TaskReplay ReplayTask(const std::vector<std::string>& commands, const sim::Condition& until,
                       const sim::HistoryLimits& limits) {
     std::string text;
-    for (const std::string& line : way) text += line + "\n";
+    for (const std::string& line : commands) text += line + "\n";
     auto parsed = sim::ParseScript(text);
     auto* const script = std::get_if<sim::Script>(&parsed);
     if (script == nullptr) return {};
     sim::History history(sim::Cluster(), limits);
     sim::ScriptRunner runner(std::move(*script));
     std::optional<sim::ConditionWatch> watch;
-    Micros begun = 0;
+    Micros start = 0;
     while (!history.full()) {
         const auto stop = runner.GoOn(history, history.now() + kSecond);
         const bool holds = watch && watch->Holds(history.cluster().simulation());
         history.ClearEvents();
-        if (stop == sim::ScriptRunner::Stop::kFinished) return {holds, history.now() - begun};
+        if (stop == sim::ScriptRunner::Stop::kFinished) return {holds, history.now() - start};
         if (stop == sim::ScriptRunner::Stop::kProblem) return {};
         if (stop != sim::ScriptRunner::Stop::kPauseHere) continue;
         watch.emplace(until, history.cluster().last_event());
-        begun = history.now();
+        start = history.now();
     }
     return {};
 }
@@ -60,26 +60,28 @@ LocalizedText LimitExceededNote() {
     return _("simulation limit exceeded; the remaining items were not graded");
 }
 
-std::string ActionFingerprint(const Homework& work) {
-    constexpr int kEnough = 2;
-    std::string all;
-    int moments = 0;
-    for (const AnswerRecord& one : work.answered) {
-        bool own = false;  // Earlier commands are the lesson's, identical for everyone.
-        bool odd = false;  // The last `run` was timed by hand: typed durations have no fraction.
-        for (const std::string& line : one.way) {
-            all += line + "\n";
-            const bool passes = line.starts_with("run ");
-            moments += own && odd && !passes && !line.starts_with("step") ? 1 : 0;
-            odd = passes && line.find('.') != std::string::npos;
-            own = own || line == sim::Print(sim::PauseHere{});
+std::string ActionFingerprint(const Homework& homework) {
+    constexpr int kTimedActionsMin = 2;
+    std::string fingerprint;
+    int timed_actions = 0;
+    for (const AnswerRecord& answer : homework.answered) {
+        bool in_task = false;  // Earlier commands are the lesson's, identical for everyone.
+        bool timed_by_hand =
+            false;  // The last `run` was timed by hand: typed durations have no fraction.
+        for (const std::string& line : answer.way) {
+            fingerprint += line + "\n";
+            const bool is_run = line.starts_with("run ");
+            timed_actions +=
+                in_task && timed_by_hand && !is_run && !line.starts_with("step") ? 1 : 0;
+            timed_by_hand = is_run && line.find('.') != std::string::npos;
+            in_task = in_task || line == sim::Print(sim::PauseHere{});
         }
     }
-    return moments >= kEnough ? all : "";
+    return timed_actions >= kTimedActionsMin ? fingerprint : "";
 }
 
 void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& asked,
-                   const Homework& work, GradedSubmission& graded) {
+                   const Homework& homework, GradedSubmission& graded) {
     const auto& lines = lesson.lines;
     const sim::HistoryLimits limits = GradingLimits();
     for (const AnswerRecord& item : asked) {
@@ -89,14 +91,14 @@ void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& a
         graded.items.push_back({.prompt = item.prompt, .task = task != nullptr});
         GradedItem& last = graded.items.back();
         const auto found =
-            std::find_if(work.answered.begin(), work.answered.end(),
-                         [&](const AnswerRecord& one) { return one.IsSameItem(item); });
-        if (found == work.answered.end()) continue;
+            std::find_if(homework.answered.begin(), homework.answered.end(),
+                         [&](const AnswerRecord& answer) { return answer.IsSameItem(item); });
+        if (found == homework.answered.end()) continue;
         last.mark = found->right ? Mark::kRight : found->choice ? Mark::kWrong : Mark::kShown;
         if (task == nullptr || !found->right) continue;
-        const TaskReplay lived = ReplayTask(found->way, task->until, limits);
-        graded.time += lived.time;
-        if (lived.reached) continue;
+        const TaskReplay replay = ReplayTask(found->way, task->until, limits);
+        graded.time += replay.time;
+        if (replay.reached) continue;
         last.mark = Mark::kOpen;
         if (*limits.steps == 0) continue;
         graded.notes.push_back(
@@ -107,25 +109,26 @@ void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& a
 }
 
 // The original cannot be identified, so every submission involved is flagged.
-void FlagCopiedSubmissions(std::vector<GradedSubmission>& all) {
-    for (std::size_t i = 0; i < all.size(); ++i) {
+void FlagCopiedSubmissions(std::vector<GradedSubmission>& submissions) {
+    for (std::size_t i = 0; i < submissions.size(); ++i) {
         std::string same_session;
-        std::string actions;
-        for (std::size_t j = 0; j < all.size(); ++j) {
-            const bool same = all[i].origin.session_id != 0 &&
-                              all[i].origin.session_id == all[j].origin.session_id;
-            const bool alike =
-                !all[i].origin.actions.empty() && all[i].origin.actions == all[j].origin.actions;
-            if (i == j || !all[j].origin.whole || !(same || alike)) continue;
-            std::string& others = same ? same_session : actions;
-            others += (others.empty() ? "" : ", ") + all[j].shown;
+        std::string same_actions;
+        for (std::size_t j = 0; j < submissions.size(); ++j) {
+            const bool same = submissions[i].origin.session_id != 0 &&
+                              submissions[i].origin.session_id == submissions[j].origin.session_id;
+            const bool same_fingerprint =
+                !submissions[i].origin.actions.empty() &&
+                submissions[i].origin.actions == submissions[j].origin.actions;
+            if (i == j || !submissions[j].origin.whole || !(same || same_fingerprint)) continue;
+            std::string& others = same ? same_session : same_actions;
+            others += (others.empty() ? "" : ", ") + submissions[j].shown;
         }
-        const auto note = [&](const MsgId& words, const std::string& others) {
+        const auto note = [&](const MsgId& text, const std::string& others) {
             if (others.empty()) return;
-            all[i].notes.push_back(FormatText(words, {{"file", others}}));
+            submissions[i].notes.push_back(FormatText(text, {{"file", others}}));
         };
         note(_("same session as {file}"), same_session);
-        note(_("same actions at the same times as {file}"), actions);
+        note(_("same actions at the same times as {file}"), same_actions);
     }
 }
 

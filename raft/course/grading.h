@@ -57,13 +57,14 @@ struct GradedSubmission {
 // Returns the note for a submission that exceeds that budget.
 [[nodiscard]] LocalizedText LimitExceededNote();
 
-// Appends to `graded` a mark for each question and task in `asked`, replaying the tasks in `work`.
+// Appends to `graded` a mark for each question and task in `asked`, replaying the tasks in
+// `homework`.
 void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& asked,
-                   const Homework& work, GradedSubmission& graded);
-// Returns the task commands of `work` as a fingerprint, or "" if fewer than two actions were timed
-// by hand. Such times have microsecond precision and do not recur in independent sessions.
-[[nodiscard]] std::string ActionFingerprint(const Homework& work);
+                   const Homework& homework, GradedSubmission& graded);
+// Returns the task commands of `homework` as a fingerprint, or "" if fewer than two actions were
+// timed by hand. Such times have microsecond precision and do not recur in independent sessions.
+[[nodiscard]] std::string ActionFingerprint(const Homework& homework);
 // Adds a note to each submission that shares its session id or fingerprint with another.
-void FlagCopiedSubmissions(std::vector<GradedSubmission>& all);
+void FlagCopiedSubmissions(std::vector<GradedSubmission>& submissions);
 
 }  // namespace raft::course

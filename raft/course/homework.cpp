@@ -15,14 +15,14 @@ namespace raft::course {
 namespace {
 
 constexpr std::string_view kHomework = "# homework: ";
-constexpr std::string_view kFreely = " freely";
+constexpr std::string_view kInSandbox = " freely";
 constexpr std::string_view kName = "# name: ";
 constexpr std::string_view kHandedIn = "# handed-in: ";
 constexpr std::string_view kAnsweredLine = "# answered: ";
-constexpr std::string_view kDid = "# did: ";
-constexpr std::string_view kHere = "# here: ";
+constexpr std::string_view kTaskCommand = "# did: ";
+constexpr std::string_view kPendingCommand = "# here: ";
 constexpr std::string_view kLessonLine = "# text:";
-constexpr std::string_view kSum = "# sum: ";
+constexpr std::string_view kChecksum = "# sum: ";
 
 std::string Hex(std::uint64_t number) {
     std::array<char, 16> digits{};
@@ -38,25 +38,25 @@ std::uint64_t HomeworkChecksum(std::string_view text) {
     return sum;
 }
 
-void TakeNumber(std::string_view text, Homework& work) {
+void ParseSessionIdAndPage(std::string_view text, Homework& homework) {
     const std::string_view number = TakeUpTo(text, ' ');
-    std::from_chars(number.data(), number.data() + number.size(), work.number, 16);
-    work.page = sim::ParseExactNumber<std::size_t>(TakeUpTo(text, ' ')).value_or(1);
-    work.in_sandbox = !text.empty();
+    std::from_chars(number.data(), number.data() + number.size(), homework.number, 16);
+    homework.page = sim::ParseExactNumber<std::size_t>(TakeUpTo(text, ' ')).value_or(1);
+    homework.in_sandbox = !text.empty();
 }
 
-void TakeAnswered(std::string_view text, Homework& work) {
-    AnswerRecord one;
+void ParseAnswerRecord(std::string_view text, Homework& homework) {
+    AnswerRecord answer;
     const std::string_view line = TakeUpTo(text, ' ');
     const std::size_t dot = std::min(line.find('.'), line.size());
-    one.line = sim::ParseExactNumber<std::size_t>(line.substr(0, dot)).value_or(0);
+    answer.line = sim::ParseExactNumber<std::size_t>(line.substr(0, dot)).value_or(0);
     if (dot < line.size()) {
-        one.message = sim::ParseExactNumber<std::uint64_t>(line.substr(dot + 1)).value_or(0);
+        answer.message = sim::ParseExactNumber<std::uint64_t>(line.substr(dot + 1)).value_or(0);
     }
-    one.right = TakeUpTo(text, ' ') == "right";
-    one.choice = sim::ParseExactNumber<std::size_t>(TakeUpTo(text, ' '));
-    one.prompt = LocalizedText(std::string(text));
-    work.answered.push_back(std::move(one));
+    answer.right = TakeUpTo(text, ' ') == "right";
+    answer.choice = sim::ParseExactNumber<std::size_t>(TakeUpTo(text, ' '));
+    answer.prompt = LocalizedText(std::string(text));
+    homework.answered.push_back(std::move(answer));
 }
 
 }  // namespace
@@ -71,54 +71,55 @@ std::string NormalizeLineEndings(std::string_view text) {
     return plain;
 }
 
-void AppendHomework(std::string& text, const Homework& work) {
-    const auto add = [&](std::string_view mark, std::string_view line) {
-        text.append(mark);
+void AppendHomework(std::string& text, const Homework& homework) {
+    const auto add = [&](std::string_view prefix, std::string_view line) {
+        text.append(prefix);
         for (const char c : line) text += c == '\n' || c == '\r' ? ' ' : c;
         text += '\n';
     };
-    add(kHomework, Hex(work.number) + " " + std::to_string(work.page) +
-                       std::string(work.in_sandbox ? kFreely : ""));
-    if (!work.name.empty()) add(kName, work.name);
-    if (!work.handed_in.empty()) add(kHandedIn, work.handed_in);
-    for (const AnswerRecord& one : work.answered) {
-        const std::string message = one.message > 0 ? "." + std::to_string(one.message) : "";
-        add(kAnsweredLine,
-            std::to_string(one.line) + message + (one.right ? " right " : " wrong ") +
-                (one.choice ? std::to_string(*one.choice) : "-") + " " + one.prompt.english());
-        for (const std::string& line : one.way) add(kDid, line);
+    add(kHomework, Hex(homework.number) + " " + std::to_string(homework.page) +
+                       std::string(homework.in_sandbox ? kInSandbox : ""));
+    if (!homework.name.empty()) add(kName, homework.name);
+    if (!homework.handed_in.empty()) add(kHandedIn, homework.handed_in);
+    for (const AnswerRecord& answer : homework.answered) {
+        const std::string message = answer.message > 0 ? "." + std::to_string(answer.message) : "";
+        add(kAnsweredLine, std::to_string(answer.line) + message +
+                               (answer.right ? " right " : " wrong ") +
+                               (answer.choice ? std::to_string(*answer.choice) : "-") + " " +
+                               answer.prompt.english());
+        for (const std::string& line : answer.way) add(kTaskCommand, line);
     }
-    for (const std::string& line : work.here) add(kHere, line);
-    for (std::string_view lesson = work.lesson; !lesson.empty();) {
+    for (const std::string& line : homework.here) add(kPendingCommand, line);
+    for (std::string_view lesson = homework.lesson; !lesson.empty();) {
         const std::size_t end = std::min(lesson.find('\n'), lesson.size() - 1);
         // Avoid trailing spaces, which some programs strip.
         add(kLessonLine, (end > 0 ? " " : "") + std::string(lesson.substr(0, end)));
         lesson.remove_prefix(end + 1);
     }
     const std::string sum = Hex(HomeworkChecksum(text));
-    text.append(kSum).append(sum).append("\n");
+    text.append(kChecksum).append(sum).append("\n");
 }
 
-bool ParseHomeworkLine(std::string_view line, Homework& work) {
-    const auto takes = [&](std::string_view mark) {
-        const bool is = line.starts_with(mark);
-        if (is) line.remove_prefix(mark.size());
-        return is;
+bool ParseHomeworkLine(std::string_view line, Homework& homework) {
+    const auto consume = [&](std::string_view prefix) {
+        const bool matches = line.starts_with(prefix);
+        if (matches) line.remove_prefix(prefix.size());
+        return matches;
     };
-    if (takes(kLessonLine)) {
-        work.lesson.append(line.substr(line.empty() ? 0 : 1)).append("\n");
-    } else if (takes(kDid)) {
-        if (!work.answered.empty()) work.answered.back().way.emplace_back(line);
-    } else if (takes(kHere)) {
-        work.here.emplace_back(line);
-    } else if (takes(kAnsweredLine)) {
-        TakeAnswered(line, work);
-    } else if (takes(kHomework)) {
-        TakeNumber(line, work);
-    } else if (takes(kName)) {
-        work.name = line;
-    } else if (takes(kHandedIn)) {
-        work.handed_in = line;
+    if (consume(kLessonLine)) {
+        homework.lesson.append(line.substr(line.empty() ? 0 : 1)).append("\n");
+    } else if (consume(kTaskCommand)) {
+        if (!homework.answered.empty()) homework.answered.back().way.emplace_back(line);
+    } else if (consume(kPendingCommand)) {
+        homework.here.emplace_back(line);
+    } else if (consume(kAnsweredLine)) {
+        ParseAnswerRecord(line, homework);
+    } else if (consume(kHomework)) {
+        ParseSessionIdAndPage(line, homework);
+    } else if (consume(kName)) {
+        homework.name = line;
+    } else if (consume(kHandedIn)) {
+        homework.handed_in = line;
     } else {
         return false;
     }
@@ -126,34 +127,34 @@ bool ParseHomeworkLine(std::string_view line, Homework& work) {
 }
 
 bool HasValidChecksum(std::string_view text) {
-    const std::size_t at = text.rfind("\n" + std::string(kSum));
+    const std::size_t at = text.rfind("\n" + std::string(kChecksum));
     if (at == std::string_view::npos) return false;
-    const std::string_view sum = text.substr(at + 1 + kSum.size(), 16);
+    const std::string_view sum = text.substr(at + 1 + kChecksum.size(), 16);
     return sum == Hex(HomeworkChecksum(text.substr(0, at + 1)));
 }
 
 std::string UndoMailWrapping(const std::string& text) {
     const std::string mail = NormalizeLineEndings(text);
     const std::size_t begin = mail.find(kSessionFileHeader);
-    const std::size_t work = mail.find("\n" + std::string(kHomework));
-    if (begin == std::string::npos || work == std::string::npos || HasValidChecksum(text))
+    const std::size_t homework_begin = mail.find("\n" + std::string(kHomework));
+    if (begin == std::string::npos || homework_begin == std::string::npos || HasValidChecksum(text))
         return text;
-    std::string whole;
+    std::string unwrapped;
     bool quoted = false;
     for (std::size_t at = begin; at + 1 < mail.size(); ++at) {
         // Mail wraps long lines at a space, which may be kept. Before the homework, only quoted
         // texts are that long; within it, every line starts with '#'.
-        const bool ends = mail[at] == '\n';
-        const bool broken = ends && mail[at + 1] != '#' && (at >= work || quoted);
+        const bool is_newline = mail[at] == '\n';
+        const bool is_wrap = is_newline && mail[at + 1] != '#' && (at >= homework_begin || quoted);
         if (mail[at] == '"') quoted = !quoted;
-        if (ends && !broken) quoted = false;
-        if (!broken) {
-            whole += mail[at];
-        } else if (mail[at + 1] != '\n' && whole.back() != ' ') {
-            whole += ' ';
+        if (is_newline && !is_wrap) quoted = false;
+        if (!is_wrap) {
+            unwrapped += mail[at];
+        } else if (mail[at + 1] != '\n' && unwrapped.back() != ' ') {
+            unwrapped += ' ';
         }
     }
-    return HasValidChecksum(whole) ? whole : text;
+    return HasValidChecksum(unwrapped) ? unwrapped : text;
 }
 
 }  // namespace raft::course

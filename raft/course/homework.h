@@ -60,10 +60,10 @@ struct Homework {
 // Removes carriage returns and ensures a final newline.
 [[nodiscard]] std::string NormalizeLineEndings(std::string_view text);
 
-// Appends `work` to the session file `text`, followed by a checksum of the whole file.
-void AppendHomework(std::string& text, const Homework& work);
-// Parses one line of a session file into `work`. Returns false if it is not a homework line.
-bool ParseHomeworkLine(std::string_view line, Homework& work);
+// Appends `homework` to the session file `text`, followed by a checksum of the whole file.
+void AppendHomework(std::string& text, const Homework& homework);
+// Parses one line of a session file into `homework`. Returns false if it is not a homework line.
+bool ParseHomeworkLine(std::string_view line, Homework& homework);
 // Returns whether the checksum matches. It is not cryptographic and does not prevent forgery.
 [[nodiscard]] bool HasValidChecksum(std::string_view text);
 // Recovers a session file from an email body by removing leading text and undoing line wrapping.

@@ -24,7 +24,7 @@ namespace raft::course {
 
 namespace {
 
-const sim::Say* SaidBy(const sim::Script::Line& line) {
+const sim::Say* SayIn(const sim::Script::Line& line) {
     return line.command.As<sim::Say>();
 }
 
@@ -42,9 +42,9 @@ bool AskedNext(const sim::Script& script, std::size_t line) {
 }
 
 // Returns the text that shares a page with the question or task at `line`, or empty.
-LocalizedText SaidAbove(const sim::Script& script, std::size_t line) {
+LocalizedText TextAbove(const sim::Script& script, std::size_t line) {
     while (line > 0 && IsPresentationOnly(script.lines[line - 1])) line -= 1;
-    const auto* const say = line > 0 ? SaidBy(script.lines[line - 1]) : nullptr;
+    const auto* const say = line > 0 ? SayIn(script.lines[line - 1]) : nullptr;
     return say != nullptr ? say->text : LocalizedText();
 }
 
@@ -65,36 +65,37 @@ bool ExplainedNext(const sim::Script& script, std::size_t line) {
 
 // Returns the text of a choice, or the objects to click: "S1, S2" or "entry 3 of S2".
 LocalizedText DescribeChoice(const sim::Choice& choice) {
-    LocalizedText all = choice.text;
-    const auto add = [&](const LocalizedText& one) {
-        all = all.empty() ? one : FormatText(_("{list}, {more}"), {{"list", all}, {"more", one}});
+    LocalizedText list = choice.text;
+    const auto add = [&](const LocalizedText& part) {
+        list =
+            list.empty() ? part : FormatText(_("{list}, {more}"), {{"list", list}, {"more", part}});
     };
     for (const NodeId server : choice.things.servers) add(LocalizedText(PrintServer(server)));
     for (const auto& entry : choice.things.entries) {
         add(FormatText(_("entry {index} of {server}"),
                        {{"index", entry.index}, {"server", PrintServer(entry.server)}}));
     }
-    return all.empty() ? LocalizedText(sim::PrintScreenTargets(choice.things)) : all;
+    return list.empty() ? LocalizedText(sim::PrintScreenTargets(choice.things)) : list;
 }
 
 // Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
 // cannot be completed after that.
 std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task) {
-    std::optional<Micros> passed;
+    std::optional<Micros> deadline;
     for (std::size_t line = task; line > 0 && !StartsNewCluster(script, line); --line) {
         const auto* const at = script.lines[line].command.As<sim::At>();
-        if (at != nullptr) passed = std::max(passed.value_or(0), at->time + 50 * kMillisecond);
+        if (at != nullptr) deadline = std::max(deadline.value_or(0), at->time + 50 * kMillisecond);
     }
-    return passed;
+    return deadline;
 }
 
 // Animations are slow while messages are in flight, and faster otherwise.
 constexpr Micros kSlowdownWithMessages = 50;  // Real microseconds per simulated one.
 constexpr Micros kSlowdownWhenIdle = 12;
-constexpr Micros kLongest = 3 * kSecond;  // Maximum duration of an animation.
+constexpr Micros kAnimationMax = 3 * kSecond;  // Maximum duration of an animation.
 
 // Look-ahead slices run in one call. No built-in lesson needs more.
-constexpr std::size_t kPiecesAtOnce = 25;
+constexpr std::size_t kSlicesPerCall = 25;
 // Limits the messages considered for "be the server" questions.
 constexpr std::size_t kArrivalsMax = 10'000;
 
@@ -105,43 +106,44 @@ constexpr std::size_t kArrivalsMax = 10'000;
 class Narrator::PaceRecorder {
   public:
     explicit PaceRecorder(const sim::History& history)
-        : at_(history.now()), flying_(history.cluster().network().size()) {
-        pace_.points.push_back({0, at_});
+        : now_(history.now()), in_flight_(history.cluster().network().size()) {
+        pace_.points.push_back({0, now_});
     }
 
     void Take(const std::vector<sim::Event>& events) {
         for (const sim::Event& event : events) {
-            PassTo(event.at);
+            AdvanceTo(event.at);
             const auto* const message = std::get_if<sim::MessageEvent>(&event.body);
             if (message == nullptr) continue;
             if (message->fate == sim::MessageFate::kSent) {
-                flying_ += 1;
-            } else if (flying_ > 0) {
-                flying_ -= 1;
+                in_flight_ += 1;
+            } else if (in_flight_ > 0) {
+                in_flight_ -= 1;
             }
         }
     }
 
     [[nodiscard]] Pace End(Micros at) {
-        PassTo(at);
-        const Micros whole = pace_.points.back().real;
-        if (whole > kLongest) {
-            for (Pace::Point& point : pace_.points) point.real = point.real * kLongest / whole;
+        AdvanceTo(at);
+        const Micros total = pace_.points.back().real;
+        if (total > kAnimationMax) {
+            for (Pace::Point& point : pace_.points) point.real = point.real * kAnimationMax / total;
         }
         return std::move(pace_);
     }
 
   private:
-    void PassTo(Micros at) {
-        if (at <= at_) return;
-        const Micros real = (at - at_) * (flying_ > 0 ? kSlowdownWithMessages : kSlowdownWhenIdle);
+    void AdvanceTo(Micros at) {
+        if (at <= now_) return;
+        const Micros real =
+            (at - now_) * (in_flight_ > 0 ? kSlowdownWithMessages : kSlowdownWhenIdle);
         pace_.points.push_back({pace_.points.back().real + real, at});
-        at_ = at;
+        now_ = at;
     }
 
     Pace pace_{};
-    Micros at_ = 0;
-    std::size_t flying_ = 0;
+    Micros now_ = 0;
+    std::size_t in_flight_ = 0;
 };
 
 // ---- Finding pages ----
@@ -150,7 +152,7 @@ Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> known)
     : script_(std::move(script)), answered_(std::move(known)) {
     for (std::size_t i = 0; i < script_.lines.size(); ++i) {
         const sim::Script::Line& line = script_.lines[i];
-        const bool says = SaidBy(line) != nullptr && !AskedNext(script_, i + 1);
+        const bool says = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
         const bool prompt = line.command.As<sim::Question>() || line.command.As<sim::Task>();
         page_count_ += says || prompt ? 1 : 0;
     }
@@ -158,26 +160,26 @@ Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> known)
 }
 
 std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
-    const sim::Script::Line& done = script_.lines[line];
+    const sim::Script::Line& executed = script_.lines[line];
     Page page{.line = line + 1};
-    if (const auto* const say = SaidBy(done)) {
+    if (const auto* const say = SayIn(executed)) {
         if (AskedNext(script_, line + 1)) return std::nullopt;
         page.text = say->text;
-    } else if (const auto* const question = done.command.As<sim::Question>()) {
+    } else if (const auto* const question = executed.command.As<sim::Question>()) {
         page.kind = Page::Kind::kAsks;
-        page.text = SaidAbove(script_, line);
+        page.text = TextAbove(script_, line);
         page.prompt = question->text;
         for (; page.line < script_.lines.size(); ++page.line) {
             const auto* const choice = script_.lines[page.line].command.As<sim::Choice>();
             if (choice == nullptr) break;
             page.choices.push_back(*choice);
         }
-        page.builds = BuiltQuestionAt(script_, page.line);
-        if (page.builds) page.line += 1 + page.builds->pieces.size();
+        page.built_question = BuiltQuestionAt(script_, page.line);
+        if (page.built_question) page.line += 1 + page.built_question->pieces.size();
         page.tried.resize(page.choices.size());
-    } else if (const auto* const task = done.command.As<sim::Task>()) {
+    } else if (const auto* const task = executed.command.As<sim::Task>()) {
         page.kind = Page::Kind::kTask;
-        page.text = SaidAbove(script_, line);
+        page.text = TextAbove(script_, line);
         page.prompt = task->text;
         page.until = task->until;
         page.deadline = TaskDeadline(script_, line);
@@ -201,7 +203,7 @@ struct Narrator::Ahead {
     sim::HistoryCursor from{};
     PaceRecorder pace;
     bool jumped = false;     // The page will be reached without animation.
-    std::size_t pieces = 0;  // Slices run so far.
+    std::size_t slices = 0;  // Slices run so far.
 
     // After a `be` command: the student's server, the messages delivered to it, and the questions.
     struct Arrival {
@@ -211,10 +213,10 @@ struct Narrator::Ahead {
     };
     std::optional<NodeId> server{};
     std::vector<Arrival> arrived{};
-    std::optional<sim::HistoryCursor> behind{};  // Set once all messages have arrived.
-    std::size_t looked_at = 0;
-    std::vector<LocalizedText> known{};  // Explanations already given.
-    std::vector<Page> asks{};
+    std::optional<sim::HistoryCursor> end_cursor{};  // Set once all messages have arrived.
+    std::size_t next_arrival = 0;
+    std::vector<LocalizedText> explanations{};  // Explanations already given.
+    std::vector<Page> question_pages{};
 
     void Take(const std::vector<sim::Event>& events);
 };
@@ -222,7 +224,7 @@ struct Narrator::Ahead {
 void Narrator::Ahead::Take(const std::vector<sim::Event>& events) {
     if (!server) {
         // Skip the animation if the student has already waited for the simulation.
-        jumped = jumped || pieces >= kPiecesAtOnce;
+        jumped = jumped || slices >= kSlicesPerCall;
         if (!jumped) pace.Take(events);
         return;
     }
@@ -245,21 +247,21 @@ void Narrator::RunAhead(Run run) {
     std::optional<std::size_t> to;
     const std::uint64_t work_until = history.work() + sim::kWorkPerFrameMax;
     while (!to) {
-        to = ahead_->behind ? AskAsServer(run) : LookAhead(run);
-        ahead_->pieces += 1;
-        if (history.work() > work_until) ahead_->pieces = std::max(ahead_->pieces, kPiecesAtOnce);
-        if (!to && ahead_->pieces >= kPiecesAtOnce) return;
+        to = ahead_->end_cursor ? AskAsServer(run) : LookAhead(run);
+        ahead_->slices += 1;
+        if (history.work() > work_until) ahead_->slices = std::max(ahead_->slices, kSlicesPerCall);
+        if (!to && ahead_->slices >= kSlicesPerCall) return;
     }
     const auto ahead = std::exchange(ahead_, nullptr);
-    const sim::HistoryCursor& there = pages_[*to].cursor;
-    if (ahead->jumped || there.branch != ahead->from.branch ||
-        there.position == ahead->from.position) {
+    const sim::HistoryCursor& destination_cursor = pages_[*to].cursor;
+    if (ahead->jumped || destination_cursor.branch != ahead->from.branch ||
+        destination_cursor.position == ahead->from.position) {
         pages_[*to].jumped = true;
-        if (history.position() != there.position) history.Go(there);
-        at_ = *to;
+        if (history.position() != destination_cursor.position) history.Go(destination_cursor);
+        page_index_ = *to;
         return Arrive(run);
     }
-    Motion motion{.pace = ahead->pace.End(there.position.at), .to = *to};
+    Motion motion{.pace = ahead->pace.End(destination_cursor.position.at), .to = *to};
     history.Go(ahead->from);
     moving_ = std::move(motion);
 }
@@ -271,7 +273,7 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
     ahead_->Take(history.cluster().events());
     history.ClearEvents();
     if (ahead_->server) {
-        if (end != End::kWaits && end != End::kPauseHere) ahead_->behind = history.cursor();
+        if (end != End::kWaits && end != End::kPauseHere) ahead_->end_cursor = history.cursor();
         return std::nullopt;
     }
     ahead_->jumped = ahead_->jumped || end == End::kArrives;
@@ -287,11 +289,11 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
         end = End::kProblem;
     } else if (new_cluster) {
         clusters_.resize(cluster_ + 2);
-        Kept& kept = clusters_[cluster_++];
+        SavedCluster& kept = clusters_[cluster_++];
         kept = {history, runner};
         // On returning to this cluster, the runner must execute that line afresh.
         kept.runner.Jump(kept.history, runner.next_line(history));
-        changed_ = true;
+        cluster_changed_ = true;
     }
     std::optional<Page> next;
     if (end == End::kFinished || end == End::kProblem || history.full()) {
@@ -303,8 +305,8 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
         next = PageAt(line);
     }
     if (!next) return std::nullopt;
-    if (next->builds) {
-        for (const LocalizedText& part : next->builds->Parts(history.cluster()))
+    if (next->built_question) {
+        for (const LocalizedText& part : next->built_question->Parts(history.cluster()))
             next->choices.push_back({.text = part});
         next->tried.resize(next->choices.size());
     }
@@ -315,22 +317,23 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
 }
 
 std::optional<std::size_t> Narrator::AskAsServer(Run run) {
-    constexpr std::size_t kEachTime = 10;
+    constexpr std::size_t kMessagesPerSlice = 10;
     auto& [history, runner] = run;
     Ahead& ahead = *ahead_;
-    for (std::size_t i = 0; i < kEachTime && ahead.looked_at < ahead.arrived.size(); ++i) {
-        const auto& [event, message, at] = ahead.arrived[ahead.looked_at++];
-        const auto after = history.CursorOf(ahead.behind->branch, event);
+    for (std::size_t i = 0; i < kMessagesPerSlice && ahead.next_arrival < ahead.arrived.size();
+         ++i) {
+        const auto& [event, message, at] = ahead.arrived[ahead.next_arrival++];
+        const auto after = history.CursorOf(ahead.end_cursor->branch, event);
         if (!after) continue;
         history.Go(*after);
         if (!history.Do(sim::GoBack{}).ok()) continue;
         // Stop just before the message is delivered.
         if (history.now() + 1 < at) history.RunUntil(at - 1);
         for (const Question& question : QuizAbout(history.cluster(), message)) {
-            const bool repeated =
-                std::ranges::find(ahead.known, question.explanation) != ahead.known.end();
+            const bool repeated = std::ranges::find(ahead.explanations, question.explanation) !=
+                                  ahead.explanations.end();
             if (question.generic && repeated) continue;
-            ahead.known.push_back(question.explanation);
+            ahead.explanations.push_back(question.explanation);
             Page page{.cluster = cluster_,
                       .cursor = history.cursor(),
                       .kind = Page::Kind::kAsks,
@@ -346,18 +349,18 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run) {
                 page.details.push_back(choice.detail);
             }
             page.tried.resize(page.choices.size());
-            ahead.asks.push_back(std::move(page));
+            ahead.question_pages.push_back(std::move(page));
         }
     }
-    if (ahead.looked_at < ahead.arrived.size()) return std::nullopt;
-    history.Go(*std::exchange(ahead.behind, std::nullopt));
+    if (ahead.next_arrival < ahead.arrived.size()) return std::nullopt;
+    history.Go(*std::exchange(ahead.end_cursor, std::nullopt));
     ahead.server.reset();
     ahead.arrived.clear();
     const std::size_t first = pages_.size();
-    page_count_ += ahead.asks.size();
-    pages_.insert(pages_.end(), std::make_move_iterator(ahead.asks.begin()),
-                  std::make_move_iterator(ahead.asks.end()));
-    return ahead.asks.empty() ? std::nullopt : std::optional(first);
+    page_count_ += ahead.question_pages.size();
+    pages_.insert(pages_.end(), std::make_move_iterator(ahead.question_pages.begin()),
+                  std::make_move_iterator(ahead.question_pages.end()));
+    return ahead.question_pages.empty() ? std::nullopt : std::optional(first);
 }
 
 void Narrator::Return(Run run, const Page& page) {
@@ -367,7 +370,7 @@ void Narrator::Return(Run run, const Page& page) {
         cluster_ = page.cluster;
         run.history.ReplaceWith(clusters_[cluster_].history);
         run.runner = clusters_[cluster_].runner;
-        changed_ = true;
+        cluster_changed_ = true;
     }
     run.history.Go(page.cursor);
 }
@@ -388,26 +391,26 @@ bool GoesThrough(const sim::History& history, const sim::HistoryCursor& to,
 void Narrator::MoveTo(Run run, std::size_t page) {
     sim::History& history = run.history;
     if (pages_[page].cluster != cluster_ || pages_[page].jumped ||
-        !GoesThrough(history, pages_[page].cursor, here().cursor)) {
+        !GoesThrough(history, pages_[page].cursor, current_page().cursor)) {
         Return(run, pages_[page]);
-        at_ = page;
+        page_index_ = page;
         return Arrive(run);
     }
     const sim::HistoryCursor& to = pages_[page].cursor;
-    if (to.branch != history.branch()) history.Go({to.branch, here().cursor.position});
+    if (to.branch != history.branch()) history.Go({to.branch, current_page().cursor.position});
     PaceRecorder pace(history);
     moving_ = Motion{.pace = pace.End(to.position.at), .to = page};
 }
 
 void Narrator::Arrive(Run run) {
     moving_.reset();
-    showing_.clear();
-    read_ = 0;
-    reply_ = missing_ = {};
+    solution_steps_.clear();
+    real_on_page_ = 0;
+    reply_ = unmet_fact_ = {};
     clicked_.clear();
     running_ = false;
-    Page& page = here();
-    over_ = page.kind == Page::Kind::kEnd;
+    Page& page = current_page();
+    ended_ = page.kind == Page::Kind::kEnd;
     watch_.reset();
     if (page.kind == Page::Kind::kTask && !page.done) {
         watch_.emplace(page.until, run.history.cluster().last_event());
@@ -431,33 +434,34 @@ void Narrator::Advance(Run run, Micros real) {
                          (next->at - before.at) * (moving_->passed - before.real) / length);
         return;
     }
-    read_ += real;
-    if (!showing_.empty()) return AdvanceShowing(run);
+    real_on_page_ += real;
+    if (!solution_steps_.empty()) return AdvanceShowing(run);
     // Delay the hint after the task starts and after each action.
-    constexpr Micros kPatience = 5 * kSecond;
-    if (watch_ && !here().done && read_ > kPatience) {
-        sim::ConditionWatch look = *watch_;
-        if (!look.Holds(history.cluster().simulation()))
-            missing_ = DescribeUnmetFact(*look.missing(), history.cluster());
+    constexpr Micros kHintDelay = 5 * kSecond;
+    if (watch_ && !current_page().done && real_on_page_ > kHintDelay) {
+        sim::ConditionWatch watch = *watch_;
+        if (!watch.Holds(history.cluster().simulation()))
+            unmet_fact_ = DescribeUnmetFact(*watch.missing(), history.cluster());
     }
     if (running_ && watch_) {
-        rest_ += real * sim::Profiles()[history.cluster().options().like].speed /
-                 sim::Profiles()[0].speed;
-        const Micros slow =
+        real_remainder_ += real * sim::Profiles()[history.cluster().options().like].speed /
+                           sim::Profiles()[0].speed;
+        const Micros slowdown =
             history.cluster().network().empty() ? kSlowdownWhenIdle : kSlowdownWithMessages;
-        const Micros until = history.now() + rest_ / slow;
-        rest_ %= slow;
+        const Micros until = history.now() + real_remainder_ / slowdown;
+        real_remainder_ %= slowdown;
         while (running_ && history.NextDue() && *history.NextDue() <= until) {
             running_ = history.StepEvent();  // It fails at a limit.
             CheckTaskDone(history);
         }
         if (running_) history.RunUntil(until);
-        if (running_ && here().deadline && history.now() >= *here().deadline) FailTask(history);
+        if (running_ && current_page().deadline && history.now() >= *current_page().deadline)
+            FailTask(history);
         return;
     }
-    const Micros needed =
-        sim::ReadingTime(LocalizedText(here().text.english() + here().prompt.english()));
-    if (auto_advance_ && !over_ && read_ > needed) GoOn(run);
+    const Micros needed = sim::ReadingTime(
+        LocalizedText(current_page().text.english() + current_page().prompt.english()));
+    if (auto_advance_ && !ended_ && real_on_page_ > needed) GoOn(run);
 }
 
 void Narrator::Finish(Run run) {
@@ -474,7 +478,7 @@ void Narrator::Finish(Run run) {
         if (history.position() == before) break;  // A limit was hit.
     }
     if (history.position() != to.position) history.Go(to);
-    at_ = moving_->to;
+    page_index_ = moving_->to;
     Arrive(run);
 }
 
@@ -484,11 +488,11 @@ void Narrator::GoOn(Run run) {
     if (!on()) return;
     if (ahead_ != nullptr) return RunAhead(run);
     if (moving_) return Finish(run);
-    if (!showing_.empty()) return EndShowing(run);
+    if (!solution_steps_.empty()) return EndShowing(run);
     if (TaskFailed()) return RestartTask(run);
     if (!pages_.empty()) {
-        Page& page = here();
-        if (over_) return;
+        Page& page = current_page();
+        if (ended_) return;
         if (!reply_.empty()) {
             reply_ = {};
             if (std::exchange(back_to_question_, false)) return;
@@ -498,10 +502,10 @@ void Narrator::GoOn(Run run) {
             if (std::exchange(page.closed, true)) ShowAnswer(run);
             return;
         } else if (page.kind == Page::Kind::kTask && !page.done) {
-            Note(std::nullopt, false);
+            RecordAttempt(std::nullopt, false);
             RestartTask(run);  // The author's solution comes next.
         }
-        if (at_ + 1 < pages_.size()) return MoveTo(run, at_ + 1);
+        if (page_index_ + 1 < pages_.size()) return MoveTo(run, page_index_ + 1);
         if (page.kind == Page::Kind::kTask && page.done) {
             run.runner.Jump(run.history, page.after);
             run.runner.IgnoreFailures(run.history.branch());
@@ -511,12 +515,12 @@ void Narrator::GoOn(Run run) {
 }
 
 void Narrator::ShowAnswer(Run run) {
-    Note(std::nullopt, false);
-    const std::size_t asked = at_;
-    if (here().builds) {
-        here().built = here().builds->Solution(run.history.cluster());
+    RecordAttempt(std::nullopt, false);
+    const std::size_t asked = page_index_;
+    if (current_page().built_question) {
+        current_page().built = current_page().built_question->Solution(run.history.cluster());
         JudgeBuilt(run);
-        here().done = true;  // Even if the author's answer is wrong, do not block.
+        current_page().done = true;  // Even if the author's answer is wrong, do not block.
     } else {
         Answer(run, RightChoice().value_or(0));
     }
@@ -525,58 +529,59 @@ void Narrator::ShowAnswer(Run run) {
 }
 
 void Narrator::JudgeBuilt(Run run) {
-    Page& page = here();
-    AnswerResult judgement = page.builds->Judge(run.history.cluster(), page.built);
-    Note(page.built.front(), judgement.right);
-    page.done = judgement.right;
+    Page& page = current_page();
+    AnswerResult result = page.built_question->Judge(run.history.cluster(), page.built);
+    RecordAttempt(page.built.front(), result.right);
+    page.done = result.right;
     page.built_changed = false;
-    page.verdict = judgement.right ? Narration::Verdict::kRight : Narration::Verdict::kWrong;
-    if (judgement.right) reply_ = judgement.why;
-    scene_ = std::move(judgement.scene);
+    page.verdict = result.right ? Narration::Verdict::kRight : Narration::Verdict::kWrong;
+    if (result.right) reply_ = result.why;
+    scene_ = std::move(result.scene);
 }
 
 void Narrator::GoBack(Run run) {
-    if (!showing_.empty()) return EndShowing(run);
+    if (!solution_steps_.empty()) return EndShowing(run);
     if (on() && TaskFailed()) return RestartTask(run);
-    if (on() && !moving_ && !pages_.empty() && !here().done && !here().built.empty()) {
-        here().built_changed = true;
-        return here().built.pop_back();
+    if (on() && !moving_ && !pages_.empty() && !current_page().done &&
+        !current_page().built.empty()) {
+        current_page().built_changed = true;
+        return current_page().built.pop_back();
     }
     const bool stays = ahead_ != nullptr || moving_.has_value() || !reply_.empty();
-    if (!on() || pages_.empty() || (!stays && at_ == 0)) return;
+    if (!on() || pages_.empty() || (!stays && page_index_ == 0)) return;
     ahead_.reset();
-    if (!stays) at_ -= 1;
-    Return(run, here());
+    if (!stays) page_index_ -= 1;
+    Return(run, current_page());
     Arrive(run);
     back_to_question_ = false;
 }
 
-bool Narrator::Clicks(const Page& page) {
+bool Narrator::AnsweredByClick(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(),
                        [](const sim::Choice& choice) { return !choice.things.empty(); });
 }
 
-bool Narrator::Several(const Page& page) {
+bool Narrator::SelectsSeveral(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(), [](const sim::Choice& choice) {
         return choice.things.servers.size() + choice.things.entries.size() > 1;
     });
 }
 
-bool Narrator::MakesRules(const Page& page) {
+bool Narrator::ChoosesRules(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(),
                        [](const sim::Choice& choice) { return choice.breaks.has_value(); });
 }
 
 std::optional<BugSet> Narrator::ChosenBugs() const {
-    std::optional<BugSet> yours;
+    std::optional<BugSet> bugs;
     for (const Page& page : pages_) {
-        if (!MakesRules(page)) continue;
-        if (!yours) yours.emplace();
+        if (!ChoosesRules(page)) continue;
+        if (!bugs) bugs.emplace();
         for (std::size_t i = 0; i < page.choices.size(); ++i) {
-            if (page.tried[i] && page.choices[i].breaks) yours->Set(*page.choices[i].breaks, true);
+            if (page.tried[i] && page.choices[i].breaks) bugs->Set(*page.choices[i].breaks, true);
         }
     }
-    return yours;
+    return bugs;
 }
 
 void Narrator::AskAgain(Run run, Bug bug) {
@@ -585,13 +590,13 @@ void Narrator::AskAgain(Run run, Bug bug) {
                            [&](const sim::Choice& choice) { return choice.breaks == bug; });
     });
     if (asked == pages_.end()) return;
-    at_ = static_cast<std::size_t>(asked - pages_.begin());
-    Return(run, here());
+    page_index_ = static_cast<std::size_t>(asked - pages_.begin());
+    Return(run, current_page());
     Arrive(run);
 }
 
 std::optional<std::size_t> Narrator::RightChoice() const {
-    const auto& choices = here().choices;
+    const auto& choices = current_page().choices;
     const auto right = std::find_if(choices.begin(), choices.end(), [](const sim::Choice& choice) {
         return choice.verdict == sim::Choice::Verdict::kRight;
     });
@@ -600,20 +605,20 @@ std::optional<std::size_t> Narrator::RightChoice() const {
 }
 
 void Narrator::Answer(Run run, std::size_t which) {
-    Page& page = here();
+    Page& page = current_page();
     if (!on() || moving_ || page.kind != Page::Kind::kAsks || which >= page.choices.size()) return;
-    if (page.builds) {
+    if (page.built_question) {
         if (!reply_.empty()) return;
         if (std::exchange(page.done, false)) page.built.clear();
-        page.builds->Add(page.built, which);
+        page.built_question->Add(page.built, which);
         page.built_changed = true;
         page.closed = false;
         return;
     }
     const sim::Choice& choice = page.choices[which];
-    Note(which, choice.verdict == sim::Choice::Verdict::kRight);
+    RecordAttempt(which, choice.verdict == sim::Choice::Verdict::kRight);
     clicked_.clear();
-    if (MakesRules(page)) {
+    if (ChoosesRules(page)) {
         page.tried.assign(page.choices.size(), false);
         page.tried[which] = page.done = true;
         // A student who came back to change one answer has already given the others.
@@ -645,12 +650,12 @@ namespace {
 
 using Targets = std::vector<Target>;
 
-Targets TargetsOf(const sim::ScreenTargets& things) {
+Targets TargetsOf(const sim::ScreenTargets& screen_targets) {
     Targets targets;
-    for (const NodeId server : things.servers) {
+    for (const NodeId server : screen_targets.servers) {
         targets.push_back({TargetKind::kServer, Number(server) - 1, 0});
     }
-    for (const auto& entry : things.entries) {
+    for (const auto& entry : screen_targets.entries) {
         targets.push_back({TargetKind::kEntry, Number(entry.server) - 1, entry.index});
     }
     return targets;
@@ -663,7 +668,7 @@ bool SameTargets(const Targets& a, const Targets& b) {
 }  // namespace
 
 void Narrator::AnswerClicked(Run run) {
-    const auto& choices = here().choices;
+    const auto& choices = current_page().choices;
     auto found = std::find_if(choices.begin(), choices.end(), [&](const sim::Choice& choice) {
         return !choice.things.empty() && SameTargets(TargetsOf(choice.things), clicked_);
     });
@@ -678,8 +683,8 @@ void Narrator::AnswerClicked(Run run) {
 
 bool Narrator::AnswerByClick(Run run, const Target& target) {
     if (!on() || moving_ || pages_.empty()) return false;
-    const Page& page = here();
-    if (page.kind != Page::Kind::kAsks || page.done || !Clicks(page)) return false;
+    const Page& page = current_page();
+    if (page.kind != Page::Kind::kAsks || page.done || !AnsweredByClick(page)) return false;
     const sim::InFlightMessage* const flight =
         target.kind == TargetKind::kMessage ? run.history.cluster().network().Find(target.first)
                                             : nullptr;
@@ -695,13 +700,14 @@ bool Narrator::AnswerByClick(Run run, const Target& target) {
     } else {
         clicked_.push_back(target);
     }
-    if (!Several(page) && !clicked_.empty()) AnswerClicked(run);
+    if (!SelectsSeveral(page) && !clicked_.empty()) AnswerClicked(run);
     return true;
 }
 
 void Narrator::ShowHint() {
     if (pages_.empty()) return;
-    here().shown_hints = std::min(here().shown_hints + 1, here().hints.size());
+    current_page().shown_hints =
+        std::min(current_page().shown_hints + 1, current_page().hints.size());
 }
 
 std::optional<sim::Script> Narrator::TakeScene() {
@@ -723,7 +729,7 @@ std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, s
 
 // Returns the link below the text that ends before `line`.
 std::optional<sim::Command> PageLinkAt(const sim::Script& script, std::size_t line) {
-    if (line == 0 || SaidBy(script.lines[--line]) == nullptr) return std::nullopt;
+    if (line == 0 || SayIn(script.lines[--line]) == nullptr) return std::nullopt;
     while (line > 0 && IsPresentationOnly(script.lines[--line])) {
         if (script.lines[line].command.Is<sim::LessonLink>()) return script.lines[line].command;
     }
@@ -735,7 +741,7 @@ sim::ScreenTargets FocusAt(const sim::Script& script, std::size_t line) {
     while (line > 0) {
         const sim::Script::Line& before = script.lines[--line];
         if (const auto* const focus = before.command.As<sim::Focus>()) return focus->things;
-        const bool text = SaidBy(before) != nullptr ||
+        const bool text = SayIn(before) != nullptr ||
                           before.command.Is<sim::Choice, sim::BuildAnswer, sim::AnswerPiece,
                                             sim::Question, sim::Task, sim::Show, sim::LessonLink>();
         if (!text) break;
@@ -756,11 +762,11 @@ std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line) {
 
 Narration::Judged Narrator::JudgedAt(const Page& page) {
     Narration::Judged judged{page.verdict};
-    if (page.verdict == Narration::Verdict::kNone || page.builds) return judged;
+    if (page.verdict == Narration::Verdict::kNone || page.built_question) return judged;
     const auto right =
         std::ranges::find(page.choices, sim::Choice::Verdict::kRight, &sim::Choice::verdict);
     if (page.done && right != page.choices.end()) judged.answer = DescribeChoice(*right);
-    if (Clicks(page)) return judged;
+    if (AnsweredByClick(page)) return judged;
     for (std::size_t i = 0; i < page.choices.size(); ++i) {
         const sim::Choice& choice = page.choices[i];
         judged.choices.push_back(
@@ -772,13 +778,13 @@ Narration::Judged Narrator::JudgedAt(const Page& page) {
 }
 
 void Narrator::AddPromptTo(Narration& narration) const {
-    const Page& page = here();
+    const Page& page = current_page();
     narration.prompt = page.prompt;
-    narration.several = Several(page);
+    narration.several = SelectsSeveral(page);
     narration.closed = page.closed;
-    narration.chooses_rules = MakesRules(page);
+    narration.chooses_rules = ChoosesRules(page);
     narration.clicked = clicked_;
-    for (std::size_t i = 0; i < page.choices.size() && !Clicks(page); ++i) {
+    for (std::size_t i = 0; i < page.choices.size() && !AnsweredByClick(page); ++i) {
         const sim::Choice& choice = page.choices[i];
         narration.choices.push_back(
             {.text = choice.text,
@@ -792,28 +798,28 @@ void Narrator::AddPromptTo(Narration& narration) const {
     narration.hints.assign(page.hints.begin(),
                            page.hints.begin() + static_cast<std::ptrdiff_t>(page.shown_hints));
     narration.way = page.way;
-    if (over_) narration.yours = ChosenBugs();
+    if (ended_) narration.yours = ChosenBugs();
     narration.more_hints = page.shown_hints < page.hints.size();
     narration.was_shown = page.was_shown;
-    if (!page.done) narration.missing = missing_;
-    if (!page.builds) return;
-    narration.build = page.builds->build;
+    if (!page.done) narration.missing = unmet_fact_;
+    if (!page.built_question) return;
+    narration.build = page.built_question->build;
     narration.built = page.built;
     narration.can_go_back = narration.can_go_back || !page.built.empty();
     narration.judged = page.built_changed ? Narration::Judged{} : JudgedAt(page);
 }
 
 Narration Narrator::Present() const {
-    Narration narration{.pages = page_count_, .in_sandbox = free_};
+    Narration narration{.pages = page_count_, .in_sandbox = in_sandbox_};
     if (ahead_ != nullptr) narration.state = Narration::State::kMoves;
     if (!on_ || pages_.empty()) return narration;
-    const Page& page = here();
+    const Page& page = current_page();
     const std::size_t line = moving_ ? pages_[moving_->to].line : page.line;
     narration.parts = PartsAt(script_, line);
-    narration.page = std::min(at_ + 1, page_count_);
-    narration.can_go_back = at_ > 0 || moving_ || !reply_.empty();
+    narration.page = std::min(page_index_ + 1, page_count_);
+    narration.can_go_back = page_index_ > 0 || moving_ || !reply_.empty();
     narration.text = page.text;
-    if (free_) {
+    if (in_sandbox_) {
         if (narration.parts) {
             std::erase_if(*narration.parts, [](sim::ScreenPart part) {
                 return part == sim::ScreenPart::kFutures || part == sim::ScreenPart::kWaiting;
@@ -824,18 +830,20 @@ Narration Narrator::Present() const {
         return narration;
     }
     using State = Narration::State;
-    if (!showing_.empty()) {
+    if (!solution_steps_.empty()) {
         AddPromptTo(narration);
-        const ShownStep& step = showing_.front();
-        narration.shown = {step.command, static_cast<float>(read_) / static_cast<float>(step.real)};
+        const ShownStep& step = solution_steps_.front();
+        narration.shown = {step.command,
+                           static_cast<float>(real_on_page_) / static_cast<float>(step.real)};
         narration.state = State::kMoves;
         return narration;
     }
     // The text after a question explains its answer. A new question keeps only the verdict.
     if (moving_) narration.judged = JudgedAt(page);
-    if (!moving_ && at_ > 0 && !pages_[at_ - 1].you &&
-        ExplainedNext(script_, pages_[at_ - 1].line) && page.verdict == Narration::Verdict::kNone) {
-        const Page& asked = pages_[at_ - 1];
+    if (!moving_ && page_index_ > 0 && !pages_[page_index_ - 1].you &&
+        ExplainedNext(script_, pages_[page_index_ - 1].line) &&
+        page.verdict == Narration::Verdict::kNone) {
+        const Page& asked = pages_[page_index_ - 1];
         narration.judged = JudgedAt(asked);
         // A reply has already marked it wrong. Repeating that would seem to refer to this text.
         if (asked.verdict == Narration::Verdict::kWrong && asked.chosen < asked.choices.size() &&
@@ -853,7 +861,7 @@ Narration Narrator::Present() const {
     narration.focus = FocusAt(script_, line);
     narration.link = PageLinkAt(script_, line);
     narration.why_not = GoalAt(script_, line);
-    narration.state = over_                            ? State::kEnds
+    narration.state = ended_                           ? State::kEnds
                       : page.kind == Page::Kind::kSays ? State::kWaits
                       : page.kind == Page::Kind::kAsks ? State::kAsks
                       : page.done                      ? State::kDone
@@ -880,7 +888,7 @@ void BranchOff(sim::History& history, const std::string& name) {
 }
 
 // Switches to a new branch on which the script does not run.
-void PlayBeside(sim::History& history, sim::ScriptRunner& runner) {
+void BranchWithoutScript(sim::History& history, sim::ScriptRunner& runner) {
     BranchOff(history, "try-");
     runner.Follow(history, std::nullopt);
     runner.Abandon(history.branch());
@@ -890,8 +898,8 @@ void PlayBeside(sim::History& history, sim::ScriptRunner& runner) {
 
 void Narrator::RestartTask(Run run) {
     auto& [history, runner] = run;
-    pages_.resize(at_ + 1);
-    Page& page = here();
+    pages_.resize(page_index_ + 1);
+    Page& page = current_page();
     Return(run, page);
     if (!history.at_end()) {
         runner.Follow(history, std::nullopt);
@@ -906,90 +914,93 @@ void Narrator::RestartTask(Run run) {
 
 void Narrator::ShowSolution(Run run) {
     // Long enough to see the pointer move, the menu open and the click.
-    constexpr Micros kRealOfAct = 2400 * kMillisecond;
-    if (on() && !moving_ && !pages_.empty() && here().builds && !here().done)
+    constexpr Micros kRealPerAction = 2400 * kMillisecond;
+    if (on() && !moving_ && !pages_.empty() && current_page().built_question &&
+        !current_page().done)
         return ShowAnswer(run);
     if (!waits_for_act()) return;
     auto& [history, runner] = run;
-    Note(std::nullopt, false);
+    RecordAttempt(std::nullopt, false);
     RestartTask(run);
-    const auto stood = runner.BranchAtScript(history);
+    const auto script_branch = runner.BranchAtScript(history);
     const sim::EventId last = history.cluster().last_event() + sim::kQuickCheckEvents;
-    for (const sim::Command& command : here().way) {
-        const bool actions = sim::KindOf(command) == sim::CommandKind::kAction;
-        if (!actions && sim::KindOf(command) != sim::CommandKind::kTime) continue;
+    for (const sim::Command& command : current_page().way) {
+        const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
+        if (!is_action && sim::KindOf(command) != sim::CommandKind::kTime) continue;
         const sim::HistoryCursor from = history.cursor();
-        if (actions && !history.Do(command).ok()) break;
-        if (!actions) {
-            const sim::History::IncrementalRun passage = history.Begin(command);
-            const bool over = passage.advance(history, last);
-            if (!over) history.CancelRun(passage);
-            if (!over || !history.TakeFailure().ok()) break;
+        if (is_action && !history.Do(command).ok()) break;
+        if (!is_action) {
+            const sim::History::IncrementalRun incremental_run = history.Begin(command);
+            const bool finished = incremental_run.advance(history, last);
+            if (!finished) history.CancelRun(incremental_run);
+            if (!finished || !history.TakeFailure().ok()) break;
         }
         const Micros real = (history.now() - from.position.at) * kSlowdownWithMessages;
-        showing_.push_back({command, from, history.cursor(),
-                            actions ? kRealOfAct : std::clamp(real, kSecond / 2, kLongest)});
+        solution_steps_.push_back(
+            {command, from, history.cursor(),
+             is_action ? kRealPerAction : std::clamp(real, kSecond / 2, kAnimationMax)});
     }
-    showing_.push_back(
+    solution_steps_.push_back(
         {sim::Command(), history.cursor(), history.cursor(), 2 * kSecond});  // A final pause.
-    runner.Follow(history, stood);
+    runner.Follow(history, script_branch);
     history.ClearEvents();
-    history.Go(here().cursor);
+    history.Go(current_page().cursor);
 }
 
 void Narrator::AdvanceShowing(Run run) {
-    const ShownStep& step = showing_.front();
-    if (read_ < step.real) {
+    const ShownStep& step = solution_steps_.front();
+    if (real_on_page_ < step.real) {
         const Micros length = step.to.position.at - step.from.position.at;
-        if (length > 0) run.history.RunUntil(step.from.position.at + length * read_ / step.real);
+        if (length > 0)
+            run.history.RunUntil(step.from.position.at + length * real_on_page_ / step.real);
         return;
     }
     run.history.Go(step.to);
-    read_ = 0;
-    showing_.erase(showing_.begin());
-    if (showing_.empty()) EndShowing(run);
+    real_on_page_ = 0;
+    solution_steps_.erase(solution_steps_.begin());
+    if (solution_steps_.empty()) EndShowing(run);
 }
 
 void Narrator::EndShowing(Run run) {
     RestartTask(run);
-    here().was_shown = true;
+    current_page().was_shown = true;
 }
 
 void Narrator::TryAgain(Run run) {
-    if (free_) {
+    if (in_sandbox_) {
         SetSandbox(run, false);
         return SetSandbox(run, true);
     }
     if (!on() || pages_.empty()) return;
-    if (here().kind == Page::Kind::kTask) RestartTask(run);
-    if (here().done) return;
-    here().built.clear();
-    here().built_changed = true;
+    if (current_page().kind == Page::Kind::kTask) RestartTask(run);
+    if (current_page().done) return;
+    current_page().built.clear();
+    current_page().built_changed = true;
 }
 
 void Narrator::SetSandbox(Run run, bool in_sandbox) {
-    if (pages_.empty() || in_sandbox == free_) return;
+    if (pages_.empty() || in_sandbox == in_sandbox_) return;
     if (moving_) Finish(run);
-    if (!showing_.empty()) EndShowing(run);
-    free_ = in_sandbox;
+    if (!solution_steps_.empty()) EndShowing(run);
+    in_sandbox_ = in_sandbox;
     if (!in_sandbox) {
-        Return(run, here());
+        Return(run, current_page());
         return Arrive(run);
     }
-    PlayBeside(run.history, run.runner);
-    freed_at_ = run.history.cluster().last_event();
+    BranchWithoutScript(run.history, run.runner);
+    sandbox_start_event_ = run.history.cluster().last_event();
 }
 
 std::optional<SuggestedAction> Narrator::Proposal(const sim::Cluster& cluster) const {
-    if (!free_ || cluster.last_event() != freed_at_) return std::nullopt;
+    if (!in_sandbox_ || cluster.last_event() != sandbox_start_event_) return std::nullopt;
     return SuggestAction(cluster);
 }
 
 void Narrator::AnchorToCurrentState(Run run) {
     if (pages_.empty()) return;
-    pages_.resize(at_ + 1);
-    here().cursor = run.history.cursor();
-    run.runner.Jump(run.history, here().line);
+    pages_.resize(page_index_ + 1);
+    current_page().cursor = run.history.cursor();
+    run.runner.Jump(run.history, current_page().line);
     Arrive(run);
 }
 
@@ -1002,59 +1013,61 @@ void Narrator::BeforeAct(Run run) {
     const sim::History& history = run.history;
     const bool unseen = on() && RanAhead() &&
                         history.branch() == pages_[moving_->to].cursor.branch &&
-                        GoesThrough(history, history.cursor(), here().cursor);
+                        GoesThrough(history, history.cursor(), current_page().cursor);
     if (unseen) run.history.MarkUndone();
     cuts_ = run.history.branches()[run.history.branch()].cuts;
 }
 
 void Narrator::AfterAct(Run run) {
-    if (free_) {
+    if (in_sandbox_) {
         auto& [history, runner] = run;
         // Undo can return to the lesson's own branch, whose script is still needed.
-        const bool begun = history.branch() + 1 == history.branches().size();
-        if (!begun && !runner.finished(history)) return PlayBeside(history, runner);
+        const bool on_newest_branch = history.branch() + 1 == history.branches().size();
+        if (!on_newest_branch && !runner.finished(history))
+            return BranchWithoutScript(history, runner);
         // Otherwise a branch created by this action would continue the script without the narrator.
         return runner.Abandon(history.branch());
     }
     if (!on() || pages_.empty()) return;
     moving_.reset();
-    pages_.resize(at_ + 1);
+    pages_.resize(page_index_ + 1);
     const auto branch = run.history.branch();
     const sim::Branch& changed = run.history.branches()[branch];
     // If the branch was truncated, move the pages beyond its end to the truncation point.
     for (Page& page : pages_) {
-        const bool there = page.cluster == cluster_ && page.cursor.branch == branch;
-        if (there && changed.cuts != cuts_ && page.cursor.position > changed.cut) {
+        const bool on_branch = page.cluster == cluster_ && page.cursor.branch == branch;
+        if (on_branch && changed.cuts != cuts_ && page.cursor.position > changed.cut) {
             page.cursor.position = changed.cut;
         }
     }
     if (!watch_) return;
     // The student cannot rewind to before the start of the task.
-    if (!GoesThrough(run.history, run.history.cursor(), here().cursor)) {
-        return Return(run, here());
+    if (!GoesThrough(run.history, run.history.cursor(), current_page().cursor)) {
+        return Return(run, current_page());
     }
     running_ = true;
-    read_ = 0;
-    missing_ = {};
+    real_on_page_ = 0;
+    unmet_fact_ = {};
     CheckTaskDone(run.history);
 }
 
 void Narrator::SetRunning(bool running) {
-    running_ = running && watch_.has_value() && showing_.empty() && !here().done;
+    running_ = running && watch_.has_value() && solution_steps_.empty() && !current_page().done;
 }
 
 void Narrator::Step(Run run) {
-    if (!watch_ || here().done || !showing_.empty()) return;
+    if (!watch_ || current_page().done || !solution_steps_.empty()) return;
     running_ = false;
     run.history.StepEvent();
     CheckTaskDone(run.history);
 }
 
 void Narrator::CheckTaskDone(const sim::History& history) {
-    if (!watch_ || here().done || !watch_->Holds(history.cluster().simulation())) return;
-    here().done = true;
+    if (!watch_ || current_page().done || !watch_->Holds(history.cluster().simulation())) return;
+    current_page().done = true;
     running_ = false;
-    Note(std::nullopt, true, sim::ScriptTo(history, history.cursor(), {here().cursor.position}));
+    RecordAttempt(std::nullopt, true,
+                  sim::ScriptTo(history, history.cursor(), {current_page().cursor.position}));
 }
 
 void Narrator::FailTask(const sim::History& history) {
@@ -1063,31 +1076,33 @@ void Narrator::FailTask(const sim::History& history) {
         _("The scheduled events have all happened, and the goal was not reached. {unmet}"),
         {{"unmet", DescribeUnmetFact(*watch_->missing(), history.cluster())}});
     running_ = false;
-    read_ = 0;  // Otherwise automatic advance would dismiss the reply at once.
+    real_on_page_ = 0;  // Otherwise automatic advance would dismiss the reply at once.
     watch_.reset();
     ShowHint();
 }
 
 bool Narrator::TaskFailed() const {
-    return !pages_.empty() && here().kind == Page::Kind::kTask && !reply_.empty();
+    return !pages_.empty() && current_page().kind == Page::Kind::kTask && !reply_.empty();
 }
 
-bool Narrator::IsAbout(const AnswerRecord& one) const {
-    return one.IsSameItem(
-        {.line = here().line, .message = here().message, .prompt = here().prompt});
+bool Narrator::IsAbout(const AnswerRecord& record) const {
+    return record.IsSameItem({.line = current_page().line,
+                              .message = current_page().message,
+                              .prompt = current_page().prompt});
 }
 
-void Narrator::Note(std::optional<std::size_t> choice, bool right, std::vector<std::string> way) {
+void Narrator::RecordAttempt(std::optional<std::size_t> choice, bool right,
+                             std::vector<std::string> way) {
     const bool known = std::any_of(answered_.begin(), answered_.end(),
-                                   [&](const AnswerRecord& one) { return IsAbout(one); });
+                                   [&](const AnswerRecord& record) { return IsAbout(record); });
     if (known) return;
-    answered_.push_back(
-        {here().line, here().message, here().prompt, choice, right, std::move(way)});
+    answered_.push_back({current_page().line, current_page().message, current_page().prompt, choice,
+                         right, std::move(way)});
 }
 
 std::vector<std::string> Narrator::SavedSolution() const {
     const auto known = std::find_if(answered_.begin(), answered_.end(),
-                                    [&](const AnswerRecord& one) { return IsAbout(one); });
+                                    [&](const AnswerRecord& record) { return IsAbout(record); });
     if (known == answered_.end()) return {};
     const auto begins =
         std::find(known->way.begin(), known->way.end(), sim::Print(sim::PauseHere{}));
@@ -1097,7 +1112,7 @@ std::vector<std::string> Narrator::SavedSolution() const {
 
 std::vector<std::string> Narrator::TaskCommandsSoFar(const sim::History& history) const {
     if (!waits_for_act()) return {};
-    return sim::ScriptTo(history, history.cursor(), {}, here().cursor.position);
+    return sim::ScriptTo(history, history.cursor(), {}, current_page().cursor.position);
 }
 
 }  // namespace raft::course

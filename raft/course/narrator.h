@@ -39,31 +39,33 @@ class Narrator {
 
     // Returns whether the script has pages and the student is not in the sandbox. Otherwise the
     // user controls time.
-    [[nodiscard]] bool on() const { return on_ && !free_; }
+    [[nodiscard]] bool on() const { return on_ && !in_sandbox_; }
     // Returns what to display now.
     [[nodiscard]] Narration Present() const;
     // Suggests an action in the sandbox. Returns nullopt outside it, or once any event has
     // occurred.
     [[nodiscard]] std::optional<SuggestedAction> Proposal(const sim::Cluster& cluster) const;
     // Returns the script line (from 1) at which the current page ends, or 0 if there is no page.
-    [[nodiscard]] std::size_t line() const { return pages_.empty() ? 0 : here().line; }
+    [[nodiscard]] std::size_t line() const { return pages_.empty() ? 0 : current_page().line; }
     // Returns the `line` of the previous page, or 0 if there is none.
-    [[nodiscard]] std::size_t first_line() const { return at_ == 0 ? 0 : pages_[at_ - 1].line; }
+    [[nodiscard]] std::size_t first_line() const {
+        return page_index_ == 0 ? 0 : pages_[page_index_ - 1].line;
+    }
     // Returns whether the current page is on the script's first cluster.
     [[nodiscard]] bool on_first_cluster() const {
-        return !pages_.empty() && here().cluster == pages_.front().cluster;
+        return !pages_.empty() && current_page().cluster == pages_.front().cluster;
     }
     // Returns whether an unfinished task is waiting for the student.
     [[nodiscard]] bool waits_for_act() const {
-        return on() && watch_.has_value() && !moving_ && ahead_ == nullptr && showing_.empty() &&
-               !here().done;
+        return on() && watch_.has_value() && !moving_ && ahead_ == nullptr &&
+               solution_steps_.empty() && !current_page().done;
     }
     // Returns whether simulating to the next page is taking several frames. Each `GoOn` then runs
     // another slice, and `GoBack` cancels.
     [[nodiscard]] bool runs_ahead() const { return ahead_ != nullptr; }
     // Returns whether simulated time is advancing.
     [[nodiscard]] bool playing() const {
-        return moving_.has_value() || running_ || !showing_.empty();
+        return moving_.has_value() || running_ || !solution_steps_.empty();
     }
 
     // Returns the position that the running animation leads to; nullopt if there is none.
@@ -112,11 +114,11 @@ class Narrator {
     void SetAutoAdvance(bool auto_advance) { auto_advance_ = auto_advance; }
 
     // Returns whether the cluster has been replaced by another since the last call.
-    [[nodiscard]] bool TakeClusterChanged() { return std::exchange(changed_, false); }
+    [[nodiscard]] bool TakeClusterChanged() { return std::exchange(cluster_changed_, false); }
     // Returns and clears the scene that the last answer triggered, if any.
     [[nodiscard]] std::optional<sim::Script> TakeScene();
     // Returns the verdict on the last answer to the current question.
-    [[nodiscard]] Narration::Judged judged() const { return JudgedAt(here()); }
+    [[nodiscard]] Narration::Judged judged() const { return JudgedAt(current_page()); }
     // Returns the first attempt at each question and task, in the order of answering.
     [[nodiscard]] const std::vector<AnswerRecord>& answered() const { return answered_; }
     // Replaces the records, such as those made while fast-forwarding to a saved page.
@@ -131,7 +133,7 @@ class Narrator {
     // Returns the commands given so far in the current unfinished task.
     [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const sim::History& history) const;
     // Returns whether the student has continued past the last page.
-    [[nodiscard]] bool ended() const { return over_; }
+    [[nodiscard]] bool ended() const { return ended_; }
 
   private:
     // One point at which the script waits for the student.
@@ -160,7 +162,7 @@ class Narrator {
         bool was_shown = false;
         Narration::Verdict verdict = Narration::Verdict::kNone;  // On the last answer.
         std::size_t chosen = 0;                                  // Index of the last answer.
-        std::optional<BuiltQuestion> builds{};
+        std::optional<BuiltQuestion> built_question{};
         BuiltAnswer built{};
         bool built_changed = false;  // Since it was last judged.
 
@@ -199,8 +201,8 @@ class Narrator {
     // The state of the look-ahead to the next page.
     struct Ahead;
 
-    [[nodiscard]] Page& here() { return pages_[at_]; }
-    [[nodiscard]] const Page& here() const { return pages_[at_]; }
+    [[nodiscard]] Page& current_page() { return pages_[page_index_]; }
+    [[nodiscard]] const Page& current_page() const { return pages_[page_index_]; }
     // Simulates towards the next page, over several calls if needed, then starts moving to it.
     void RunAhead(Run run);
     // Runs one slice of the look-ahead. Returns the index of the page, if one was reached.
@@ -226,10 +228,10 @@ class Narrator {
     // Adds the current question or task, with its choices and hints.
     void AddPromptTo(Narration& narration) const;
     // Return whether the page is answered by clicking objects, and whether by more than one.
-    [[nodiscard]] static bool Clicks(const Page& page);
-    [[nodiscard]] static bool Several(const Page& page);
+    [[nodiscard]] static bool AnsweredByClick(const Page& page);
+    [[nodiscard]] static bool SelectsSeveral(const Page& page);
     // Returns whether the page's answers choose rules instead of being judged.
-    [[nodiscard]] static bool MakesRules(const Page& page);
+    [[nodiscard]] static bool ChoosesRules(const Page& page);
     // Returns whether the animation leads to the newest page.
     [[nodiscard]] bool RanAhead() const;
     // If the task's condition holds, marks it done, pauses and records the student's commands.
@@ -239,9 +241,10 @@ class Narrator {
     // Returns whether the task has failed and its explanation is displayed.
     [[nodiscard]] bool TaskFailed() const;
     // Records an answer for the current page, unless it already has one.
-    void Note(std::optional<std::size_t> choice, bool right, std::vector<std::string> way = {});
-    // Whether `one` records the current page's question or task.
-    [[nodiscard]] bool IsAbout(const AnswerRecord& one) const;
+    void RecordAttempt(std::optional<std::size_t> choice, bool right,
+                       std::vector<std::string> way = {});
+    // Whether `record` records the current page's question or task.
+    [[nodiscard]] bool IsAbout(const AnswerRecord& record) const;
     // Returns to the start of the task, on a new branch if anything has happened since.
     void RestartTask(Run run);
     [[nodiscard]] std::optional<std::size_t> RightChoice() const;
@@ -249,31 +252,31 @@ class Narrator {
     sim::Script script_{};
     std::size_t page_count_ = 0;  // How many pages the script will have.
     bool on_ = false;
-    bool free_ = false;  // The student is in the sandbox.
+    bool in_sandbox_ = false;  // The student is in the sandbox.
     bool auto_advance_ = false;
-    bool over_ = false;
+    bool ended_ = false;
     // A script can create several clusters. Earlier ones are saved so that the student can go back.
-    struct Kept {
+    struct SavedCluster {
         sim::History history{};
         sim::ScriptRunner runner{};
     };
-    std::vector<Kept> clusters_{};  // The element at `cluster_` is stale.
+    std::vector<SavedCluster> clusters_{};  // The element at `cluster_` is stale.
     std::size_t cluster_ = 0;
-    bool changed_ = false;
+    bool cluster_changed_ = false;
     std::vector<Page> pages_{};
-    std::size_t at_ = 0;  // Index of the current page.
+    std::size_t page_index_ = 0;  // Index of the current page.
     std::shared_ptr<Ahead> ahead_{};
     std::optional<Motion> moving_{};
     std::optional<sim::ConditionWatch> watch_{};
-    bool running_ = false;    // During a task.
-    Micros rest_ = 0;         // Real time left over after rounding to simulated microseconds.
-    Micros read_ = 0;         // Real time spent on the current page or solution step.
-    std::uint32_t cuts_ = 0;  // The branch's `cuts` at the last `BeforeAct`.
+    bool running_ = false;       // During a task.
+    Micros real_remainder_ = 0;  // Real time left over after rounding to simulated microseconds.
+    Micros real_on_page_ = 0;    // Real time spent on the current page or solution step.
+    std::uint32_t cuts_ = 0;     // The branch's `cuts` at the last `BeforeAct`.
     std::vector<Target> clicked_{};
-    LocalizedText reply_{};             // Feedback shown until the student continues.
-    std::vector<ShownStep> showing_{};  // The remaining steps of the author's solution.
-    LocalizedText missing_{};
-    sim::EventId freed_at_ = 0;  // The last event before the sandbox was entered.
+    LocalizedText reply_{};                    // Feedback shown until the student continues.
+    std::vector<ShownStep> solution_steps_{};  // The remaining steps of the author's solution.
+    LocalizedText unmet_fact_{};
+    sim::EventId sandbox_start_event_ = 0;  // The last event before the sandbox was entered.
     bool back_to_question_ = false;
     std::optional<sim::Script> scene_{};
     std::vector<AnswerRecord> answered_{};

@@ -36,9 +36,9 @@ constexpr std::size_t kLevels = 3;
 struct ExerciseSpec {
     const char* id;  // As used in scenario ids: "who-can-win".
     MsgId title;
-    MsgId about;          // The misconception that it tests, as a question.
-    MsgId learned;        // The rule, in one sentence.
-    const char* beliefs;  // Misconception codes, as in a lesson's "covers:": "M8 M12".
+    MsgId about;                 // The misconception that it tests, as a question.
+    MsgId learned;               // The rule, in one sentence.
+    const char* misconceptions;  // Misconception codes, as in a lesson's "covers:": "M8 M12".
 };
 [[nodiscard]] ExerciseSpec RowOf(Exercise exercise);
 // Returns the kind with this id, or nullopt.

@@ -26,20 +26,20 @@ namespace raft::course {
 namespace {
 
 // Constant write load, one entry per message and reordering give more chances for violations.
-constexpr const char* kPlayground =
+constexpr const char* kGameSettings =
     "set max-entries 1\n"
     "set reorder on\n"
     "load 5/s\n";
 
 // Parses a date or a number, ignoring dashes. Returns 0 if it is invalid.
 std::uint32_t NumberOf(std::string_view name) {
-    constexpr std::uint32_t kMost = 99'999'999;
+    constexpr std::uint32_t kNumberMax = 99'999'999;
     std::uint64_t number = 0;
     for (const char c : name) {
         if (c == '-') continue;
         if (c < '0' || c > '9') return 0;
         number = number * 10 + static_cast<std::uint64_t>(c - '0');
-        if (number > kMost) return 0;
+        if (number > kNumberMax) return 0;
     }
     return static_cast<std::uint32_t>(number);
 }
@@ -49,7 +49,7 @@ std::uint32_t NumberOf(std::string_view name) {
 std::optional<std::string> GameScript(std::string_view id) {
     if (id == kChallengeId) {
         return HeaderComments("title", _("Try to break Raft")) + "seed 24\ncluster 5\n" +
-               kPlayground;
+               kGameSettings;
     }
     if (!id.starts_with(kHiddenBugPrefix)) return std::nullopt;
     const std::string name(id.substr(kHiddenBugPrefix.size()));
@@ -58,7 +58,7 @@ std::optional<std::string> GameScript(std::string_view id) {
     const std::string number = std::to_string(1 + seed % 99'991);  // The range that `set` accepts.
     return HeaderComments("title", FormatText(_("Find the bug: {name}"), {{"name", name}})) +
            "seed " + std::to_string(seed) + "\ncluster 5\nset hidden-rule " + number + "\n" +
-           kPlayground;
+           kGameSettings;
 }
 
 // ---- Finding the rules that prevented a violation ----
@@ -66,7 +66,7 @@ std::optional<std::string> GameScript(std::string_view id) {
 namespace {
 
 // Returns whether the two clusters look the same to the player.
-bool Alike(const sim::Cluster& one, const sim::Cluster& other) {
+bool LookAlike(const sim::Cluster& one, const sim::Cluster& other) {
     if (one.network().size() != other.network().size()) return false;
     return std::equal(one.servers().begin(), one.servers().end(), other.servers().begin(),
                       other.servers().end(), [](const sim::Server& a, const sim::Server& b) {
@@ -83,14 +83,14 @@ bool Violated(const sim::Cluster& cluster) {
 }
 
 // Replays the actions with `bug` injected, up to `until`. Applies no more after a violation.
-void DoWithout(Bug bug, const std::vector<verify::TimedCommand>& actions, Micros until,
-               sim::Cluster& cluster) {
+void ReplayWithBug(Bug bug, const std::vector<verify::TimedCommand>& actions, Micros until,
+                   sim::Cluster& cluster) {
     (void)cluster.Do(sim::SetBug{bug, true});
-    for (const verify::TimedCommand& act : actions) {
-        cluster.RunUntil(act.at);
+    for (const verify::TimedCommand& action : actions) {
+        cluster.RunUntil(action.at);
         if (Violated(cluster)) return;
         // Actions that are no longer possible are skipped.
-        (void)cluster.Do(act.command);
+        (void)cluster.Do(action.command);
     }
     cluster.RunUntil(until);
 }
@@ -105,90 +105,92 @@ bool WhatIf::Matters(Bug bug) {
            bug != Bug::kForgetTerm;
 }
 
-bool WhatIf::Knows(Bug bug) const {
+bool WhatIf::WasFound(Bug bug) const {
     return std::any_of(found_.begin(), found_.end(),
                        [&](const Found& found) { return found.bug == bug; });
 }
 
-bool WhatIf::CatchUp(sim::History& history, const ShouldYield& enough) {
+bool WhatIf::CatchUp(sim::History& history, const ShouldYield& should_yield) {
     // After a branch switch or an edit of the history, replay at most this many recent actions.
-    constexpr std::size_t kActsAgain = 60;
+    constexpr std::size_t kReplayedActionsMax = 60;
     if (Violated(history.cluster())) return false;
-    const sim::HistoryCursor here = history.cursor();
-    const Acts actions = sim::ActionsTo(history, here);
-    if (branch_ != here.branch || changes_ != history.changes()) {
+    const sim::HistoryCursor cursor = history.cursor();
+    const Actions actions = sim::ActionsTo(history, cursor);
+    if (branch_ != cursor.branch || changes_ != history.changes()) {
         const bool first = std::exchange(changes_, history.changes()) == 0;
-        branch_ = here.branch;
+        branch_ = cursor.branch;
         trials_.clear();
-        done_ = first ? 0 : actions.size() - std::min(actions.size(), kActsAgain);
+        done_ = first ? 0 : actions.size() - std::min(actions.size(), kReplayedActionsMax);
     }
     while (true) {
         const sim::HistoryAction* const next = done_ < actions.size() ? actions[done_] : nullptr;
-        const bool there = PassTo(next != nullptr ? next->position.at : here.position.at, enough);
+        const bool caught_up =
+            RunCopiesUntil(next != nullptr ? next->position.at : cursor.position.at, should_yield);
         // The latest fork gives the shortest reproduction.
         const auto violated =
             std::find_if(trials_.rbegin(), trials_.rend(),
-                         [](const BuggyRun& one) { return Violated(one.cluster); });
+                         [](const BuggyRun& trial) { return Violated(trial.cluster); });
         if (violated != trials_.rend()) {
-            Keep(history, actions, *violated);
-            std::erase_if(trials_, [&](const BuggyRun& one) { return Knows(one.bug); });
+            ShrinkAndRecord(history, actions, *violated);
+            std::erase_if(trials_, [&](const BuggyRun& trial) { return WasFound(trial.bug); });
             continue;
         }
-        if (!there) return true;
+        if (!caught_up) return true;
         if (next == nullptr) return false;
-        Begin(history.At({here.branch, next->position}), done_);
+        ForkCopies(history.At({cursor.branch, next->position}), done_);
         for (BuggyRun& trial : trials_) (void)trial.cluster.Do(next->command);
         done_ += 1;
     }
 }
 
-void WhatIf::Begin(const sim::Cluster& truth, std::size_t act) {
-    constexpr std::ptrdiff_t kEachMost = 4;
+void WhatIf::ForkCopies(const sim::Cluster& real, std::size_t action_index) {
+    constexpr std::ptrdiff_t kCopiesPerBugMax = 4;
     for (std::size_t i = 0; i < kBugCount; ++i) {
         const auto bug = static_cast<Bug>(i);
-        if (!Matters(bug) || Knows(bug)) continue;
+        if (!Matters(bug) || WasFound(bug)) continue;
         const auto same = [&](const BuggyRun& trial) { return trial.bug == bug; };
         const auto last = std::find_if(trials_.rbegin(), trials_.rend(), same);
-        if (last != trials_.rend() && Alike(last->cluster, truth)) continue;
-        if (std::count_if(trials_.begin(), trials_.end(), same) == kEachMost) {
+        if (last != trials_.rend() && LookAlike(last->cluster, real)) continue;
+        if (std::count_if(trials_.begin(), trials_.end(), same) == kCopiesPerBugMax) {
             trials_.erase(std::find_if(trials_.begin(), trials_.end(), same));
         }
-        trials_.push_back({bug, act, truth});
+        trials_.push_back({bug, action_index, real});
         trials_.back().cluster.SetRecording(false);
         (void)trials_.back().cluster.Do(sim::SetBug{bug, true});
     }
 }
 
-bool WhatIf::PassTo(Micros at, const ShouldYield& enough) {
-    constexpr Micros kPiece = 100 * kMillisecond;
+bool WhatIf::RunCopiesUntil(Micros at, const ShouldYield& should_yield) {
+    constexpr Micros kSlice = 100 * kMillisecond;
     for (BuggyRun& trial : trials_) {
         while (trial.cluster.now() < at) {
             if (Violated(trial.cluster)) return true;
-            if (enough()) return false;
-            trial.cluster.RunUntil(std::min(at, trial.cluster.now() + kPiece));
+            if (should_yield()) return false;
+            trial.cluster.RunUntil(std::min(at, trial.cluster.now() + kSlice));
         }
     }
     return true;
 }
 
-void WhatIf::Keep(sim::History& history, const Acts& actions, const BuggyRun& trial) {
-    constexpr std::size_t kTriesMost = 20;
+void WhatIf::ShrinkAndRecord(sim::History& history, const Actions& actions, const BuggyRun& trial) {
+    constexpr std::size_t kTriesMax = 20;
     Found found{.bug = trial.bug,
                 .violation = trial.cluster.violations().front(),
                 .until = trial.cluster.now()};
     // Find the latest action from which the violation still reproduces.
-    const std::size_t least = std::max(trial.first, done_ - std::min(done_, kTriesMost));
+    const std::size_t earliest = std::max(trial.first, done_ - std::min(done_, kTriesMax));
     for (std::size_t first = done_; first > trial.first;) {
-        first = first > least ? first - 1 : trial.first;
+        first = first > earliest ? first - 1 : trial.first;
         found.actions.clear();
-        for (std::size_t act = first; act < done_; ++act) {
-            found.actions.push_back({actions[act]->position.at, actions[act]->command});
+        for (std::size_t action_index = first; action_index < done_; ++action_index) {
+            found.actions.push_back(
+                {actions[action_index]->position.at, actions[action_index]->command});
         }
         found.from =
             std::make_shared<sim::Cluster>(history.At({branch_, actions[first]->position}));
         sim::Cluster cluster = *found.from;
         cluster.SetRecording(false);
-        DoWithout(found.bug, found.actions, found.until, cluster);
+        ReplayWithBug(found.bug, found.actions, found.until, cluster);
         if (!Violated(cluster)) continue;
         found.violation = cluster.violations().front();
         break;
@@ -201,7 +203,7 @@ void WhatIf::Keep(sim::History& history, const Acts& actions, const BuggyRun& tr
 namespace {
 
 // Steps one event at a time, so as to stop exactly at the violation.
-void PassBy(sim::History& run, Micros until) {
+void RunUntilViolation(sim::History& run, Micros until) {
     while (!Violated(run.cluster()) && run.NextDue().has_value() && *run.NextDue() <= until) {
         run.StepEvent();
     }
@@ -212,14 +214,15 @@ void PassBy(sim::History& run, Micros until) {
 class SceneWriter {
   public:
     explicit SceneWriter(const sim::History& run, const sim::Position& begin)
-        : run_(run), here_(begin) {}
+        : run_(run), position_(begin) {}
 
     void Say(LocalizedText text) { Add(sim::Say{std::move(text)}); }
     void GoTo(const sim::Position& position) {
-        for (const std::string& line : sim::ScriptTo(run_, {run_.branch(), position}, {}, here_)) {
+        for (const std::string& line :
+             sim::ScriptTo(run_, {run_.branch(), position}, {}, position_)) {
             Add(std::get<sim::Command>(*sim::ParseLine(line)));
         }
-        here_ = position;
+        position_ = position;
     }
     [[nodiscard]] sim::Script Take() { return std::move(script_); }
 
@@ -229,7 +232,7 @@ class SceneWriter {
     }
 
     const sim::History& run_;
-    sim::Position here_;
+    sim::Position position_;
     sim::Script script_{};
 };
 
@@ -240,20 +243,20 @@ sim::Script SceneOf(const WhatIf::Found& found) {
     SceneWriter scene(run, run.position());
     (void)run.Do(sim::SetBug{found.bug, true});
     const sim::Position begin = run.position();
-    for (const verify::TimedCommand& act : found.actions) {
-        PassBy(run, act.at);
+    for (const verify::TimedCommand& action : found.actions) {
+        RunUntilViolation(run, action.at);
         if (Violated(run.cluster())) break;
-        (void)run.Do(act.command);
+        (void)run.Do(action.command);
     }
-    PassBy(run, found.until);
+    RunUntilViolation(run, found.until);
     scene.Say(FormatText(_("Your actions are now replayed without this rule: {rule}"),
                          {{"rule", sim::SpecOf(found.bug).rule}}));
     const sim::EventId conflicting_event = found.violation.conflicting_event;
-    const auto promised = run.Events(run.branch(), conflicting_event, conflicting_event);
-    const auto there = run.CursorOf(run.branch(), conflicting_event);
-    if (!promised.empty() && there && there->position > begin) {
-        scene.GoTo(there->position);
-        scene.Say(sim::DescribeInAllLanguages(promised.front()));
+    const auto conflicting = run.Events(run.branch(), conflicting_event, conflicting_event);
+    const auto cursor = run.CursorOf(run.branch(), conflicting_event);
+    if (!conflicting.empty() && cursor && cursor->position > begin) {
+        scene.GoTo(cursor->position);
+        scene.Say(sim::DescribeInAllLanguages(conflicting.front()));
     }
     scene.GoTo(run.position());
     scene.Say(FormatText(_("{what}."), {{"what", found.violation.detail}}));
@@ -279,9 +282,10 @@ bool IsFault(const sim::Command& command) {
 std::size_t FaultsIn(const sim::History& history) {
     std::size_t faults = 0;
     for (const sim::Branch& branch : history.branches()) {
-        for (const sim::HistoryAction& act : branch.actions) {
-            const bool begins = act.position.at == 0 && act.command.Is<sim::SetOption>();
-            faults += IsFault(act.command) && !begins ? 1 : 0;
+        for (const sim::HistoryAction& action : branch.actions) {
+            const bool is_initial_setting =
+                action.position.at == 0 && action.command.Is<sim::SetOption>();
+            faults += IsFault(action.command) && !is_initial_setting ? 1 : 0;
         }
     }
     return faults;
@@ -318,12 +322,12 @@ MsgId WhyNotInChallenge(const sim::Command& command) {
 
 Referee::Referee(std::string_view id) {
     if (!GameScript(id)) return;
-    told_.kind = id == kChallengeId ? Game::Kind::kChallenge : Game::Kind::kMissing;
-    if (told_.kind == Game::Kind::kMissing) {
-        told_.name = id.substr(kHiddenBugPrefix.size());
+    game_.kind = id == kChallengeId ? Game::Kind::kChallenge : Game::Kind::kMissing;
+    if (game_.kind == Game::Kind::kMissing) {
+        game_.name = id.substr(kHiddenBugPrefix.size());
     }
     for (std::size_t i = 0; i < kBugCount; ++i) {
-        told_.rules += WhatIf::Matters(static_cast<Bug>(i)) ? 1 : 0;
+        game_.rules += WhatIf::Matters(static_cast<Bug>(i)) ? 1 : 0;
     }
 }
 
@@ -331,33 +335,33 @@ LocalizedText Referee::WhyNot(const sim::Command& command) const {
     if (const auto* const later = command.As<sim::At>()) {
         return WhyNot(later->command);
     }
-    if (told_.kind == Game::Kind::kChallenge) return WhyNotInChallenge(command);
-    const bool meddles = command.Is<sim::SetBug>() || SetsHiddenRule(command);
-    if (told_.kind == Game::Kind::kNone || !meddles) return {};
+    if (game_.kind == Game::Kind::kChallenge) return WhyNotInChallenge(command);
+    const bool changes_rules = command.Is<sim::SetBug>() || SetsHiddenRule(command);
+    if (game_.kind == Game::Kind::kNone || !changes_rules) return {};
     return _(
         "not allowed in this challenge: your task is to find the rule that is already missing");
 }
 
-void Referee::Follow(sim::History& history, const ShouldYield& enough) {
-    if (told_.kind == Game::Kind::kMissing && !told_.found) {
-        told_.faults = FaultsIn(history) + told_.kept.size();
+void Referee::Follow(sim::History& history, const ShouldYield& should_yield) {
+    if (game_.kind == Game::Kind::kMissing && !game_.found) {
+        game_.faults = FaultsIn(history) + game_.kept.size();
     }
-    if (told_.kind != Game::Kind::kChallenge) return;
-    told_.checking = what_if_.CatchUp(history, enough);
-    for (std::size_t i = told_.stopped.size(); i < what_if_.found().size(); ++i) {
+    if (game_.kind != Game::Kind::kChallenge) return;
+    game_.checking = what_if_.CatchUp(history, should_yield);
+    for (std::size_t i = game_.stopped.size(); i < what_if_.found().size(); ++i) {
         const WhatIf::Found& found = what_if_.found()[i];
-        told_.stopped.push_back({found.bug, found.violation.detail});
+        game_.stopped.push_back({found.bug, found.violation.detail});
     }
 }
 
 void Referee::Name(Bug bug, const sim::Cluster& cluster) {
     const std::uint32_t hidden = cluster.options().hidden_bug;
-    if (hidden == 0 || told_.found) return;
-    const bool known = std::find(told_.kept.begin(), told_.kept.end(), bug) != told_.kept.end();
+    if (hidden == 0 || game_.found) return;
+    const bool known = std::find(game_.kept.begin(), game_.kept.end(), bug) != game_.kept.end();
     if (bug == sim::HiddenBug(hidden)) {
-        told_.found = bug;
+        game_.found = bug;
     } else if (!known) {
-        told_.kept.push_back(bug);
+        game_.kept.push_back(bug);
     }
 }
 

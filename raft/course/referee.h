@@ -48,11 +48,11 @@ class WhatIf {
     [[nodiscard]] static bool Matters(Bug bug);
 
     // Catches up with the history's current position. Returns true if it yielded with work left.
-    bool CatchUp(sim::History& history, const ShouldYield& enough);
+    bool CatchUp(sim::History& history, const ShouldYield& should_yield);
     [[nodiscard]] const std::vector<Found>& found() const { return found_; }
 
   private:
-    using Acts = std::vector<const sim::HistoryAction*>;
+    using Actions = std::vector<const sim::HistoryAction*>;
 
     // A copy of the cluster with `bug` injected.
     struct BuggyRun {
@@ -61,13 +61,13 @@ class WhatIf {
         sim::Cluster cluster{};
     };
 
-    [[nodiscard]] bool Knows(Bug bug) const;  // Whether it is in `found_`.
+    [[nodiscard]] bool WasFound(Bug bug) const;  // Whether it is in `found_`.
     // Forks copies of the real cluster before the action with this index.
-    void Begin(const sim::Cluster& truth, std::size_t act);
+    void ForkCopies(const sim::Cluster& real, std::size_t action_index);
     // Runs all copies up to `at`, or until one has a violation. Returns false if it yielded first.
-    bool PassTo(Micros at, const ShouldYield& enough);
+    bool RunCopiesUntil(Micros at, const ShouldYield& should_yield);
     // Shrinks the trial's actions and adds it to `found_`.
-    void Keep(sim::History& history, const Acts& actions, const BuggyRun& trial);
+    void ShrinkAndRecord(sim::History& history, const Actions& actions, const BuggyRun& trial);
 
     std::vector<BuggyRun> trials_{};  // Oldest first.
     std::vector<Found> found_{};
@@ -86,18 +86,18 @@ class Referee {
     explicit Referee(std::string_view id);
 
     // Returns the state to display.
-    [[nodiscard]] const Game& told() const { return told_; }
+    [[nodiscard]] const Game& told() const { return game_; }
     // Returns why the game forbids `command`, or empty if it is allowed.
     [[nodiscard]] LocalizedText WhyNot(const sim::Command& command) const;
     // Updates the state from the history. Call repeatedly while `told().checking` is true.
-    void Follow(sim::History& history, const ShouldYield& enough);
+    void Follow(sim::History& history, const ShouldYield& should_yield);
     // Records the player's guess that `bug` is the hidden one.
     void Name(Bug bug, const sim::Cluster& cluster);
     // Returns the details of `told().stopped[which]` for `SceneOf`, or nullopt if out of range.
     [[nodiscard]] std::optional<WhatIf::Found> Stopped(std::size_t which) const;
 
   private:
-    Game told_{};
+    Game game_{};
     WhatIf what_if_{};
 };
 

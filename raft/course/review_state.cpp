@@ -14,10 +14,10 @@ namespace raft::course {
 namespace {
 
 void StoreSchedule(std::vector<std::string>& rules, const RuleCard& card,
-                   ReviewState::ReviewSchedule standing) {
-    const std::string head = std::string(card.id) + " ";
-    std::erase_if(rules, [&](const std::string& line) { return line.starts_with(head); });
-    rules.push_back(head + std::to_string(standing.due) + " " + std::to_string(standing.streak));
+                   ReviewState::ReviewSchedule schedule) {
+    const std::string prefix = std::string(card.id) + " ";
+    std::erase_if(rules, [&](const std::string& line) { return line.starts_with(prefix); });
+    rules.push_back(prefix + std::to_string(schedule.due) + " " + std::to_string(schedule.streak));
 }
 
 std::string MistakeLine(std::string_view lesson, std::size_t choice,
@@ -25,13 +25,13 @@ std::string MistakeLine(std::string_view lesson, std::size_t choice,
     return std::string(lesson) + " " + std::to_string(choice) + " " + question.english();
 }
 
-LocalizedText OneAfterOther(const LocalizedText& first, const LocalizedText& second) {
+LocalizedText JoinSentences(const LocalizedText& first, const LocalizedText& second) {
     return first.empty()
                ? second
                : FormatText(_("{first} {second}"), {{"first", first}, {"second", second}});
 }
 
-LocalizedText ThoughtOf(const sim::Choice& choice) {
+LocalizedText DescribeWrongChoice(const sim::Choice& choice) {
     if (!choice.text.empty()) return choice.text;
     if (choice.things.empty()) return _("something else");
     if (choice.things.entries.empty()) return LocalizedText(sim::PrintScreenTargets(choice.things));
@@ -41,20 +41,20 @@ LocalizedText ThoughtOf(const sim::Choice& choice) {
 // Returns the reply to the choice at `line`, followed by its scene's texts or else the next text.
 LocalizedText RefutationOf(const sim::Script& script, std::size_t line) {
     const sim::Choice& choice = *script.lines[line].command.As<sim::Choice>();
-    LocalizedText said = choice.says;
+    LocalizedText text = choice.says;
     for (const sim::Script::NamedScene& scene : script.scenes) {
         if (scene.name != choice.scene) continue;
-        for (const sim::Script::Line& one : scene.lines) {
-            if (const auto* const say = one.command.As<sim::Say>())
-                said = OneAfterOther(said, say->text);
+        for (const sim::Script::Line& scene_line : scene.lines) {
+            if (const auto* const say = scene_line.command.As<sim::Say>())
+                text = JoinSentences(text, say->text);
         }
-        return said;
+        return text;
     }
     while (++line < script.lines.size()) {
         if (const auto* const say = script.lines[line].command.As<sim::Say>())
-            return OneAfterOther(said, say->text);
+            return JoinSentences(text, say->text);
     }
-    return said;
+    return text;
 }
 
 }  // namespace
@@ -73,10 +73,10 @@ const RuleCard* CardOfPuzzle(std::string_view name) {
 std::optional<ReviewState::ReviewSchedule> ReviewState::ScheduleOf(const RuleCard& card) const {
     for (const std::string& line : rules) {
         if (!line.starts_with(card.id)) continue;
-        const auto words = SplitWords(line);
-        if (words.size() != 3 || words[0] != card.id) continue;
-        return ReviewSchedule{sim::ParseExactNumber<Day>(words[1]).value_or(0),
-                              sim::ParseExactNumber<std::uint32_t>(words[2]).value_or(0)};
+        const auto fields = SplitWords(line);
+        if (fields.size() != 3 || fields[0] != card.id) continue;
+        return ReviewSchedule{sim::ParseExactNumber<Day>(fields[1]).value_or(0),
+                              sim::ParseExactNumber<std::uint32_t>(fields[2]).value_or(0)};
     }
     return std::nullopt;
 }
@@ -84,8 +84,8 @@ std::optional<ReviewState::ReviewSchedule> ReviewState::ScheduleOf(const RuleCar
 std::vector<const RuleCard*> ReviewState::Due(Day today) const {
     std::multimap<Day, const RuleCard*> by_day;
     for (const RuleCard& card : RuleCards()) {
-        const auto standing = ScheduleOf(card);
-        if (standing && standing->due <= today) by_day.emplace(standing->due, &card);
+        const auto schedule = ScheduleOf(card);
+        if (schedule && schedule->due <= today) by_day.emplace(schedule->due, &card);
     }
     std::vector<const RuleCard*> due;
     for (const auto& [day, card] : by_day) due.push_back(card);
@@ -97,12 +97,12 @@ void ReviewState::Meet(const RuleCard& card, Day today) {
 }
 
 void ReviewState::RecordPuzzleResult(const RuleCard& card, bool right, Day today) {
-    constexpr std::array<Day, 5> kRests{2, 5, 12, 30, 75};
+    constexpr std::array<Day, 5> kIntervals{2, 5, 12, 30, 75};
     const ReviewSchedule before = ScheduleOf(card).value_or(ReviewSchedule{});
     if (!right) return StoreSchedule(rules, card, {today + 1, 0});
     if (before.due > today) return;
-    const Day rest = kRests[std::min<std::size_t>(before.streak, kRests.size() - 1)];
-    StoreSchedule(rules, card, {today + rest, before.streak + 1});
+    const Day interval = kIntervals[std::min<std::size_t>(before.streak, kIntervals.size() - 1)];
+    StoreSchedule(rules, card, {today + interval, before.streak + 1});
 }
 
 void ReviewState::RecordMistake(const std::string& lesson, const AnswerRecord& answer) {
@@ -115,21 +115,23 @@ void ReviewState::RecordMistake(const std::string& lesson, const AnswerRecord& a
 std::vector<RefutedBelief> ReviewState::RefutedBeliefsIn(std::string_view lesson,
                                                          const sim::Script& script) const {
     std::vector<RefutedBelief> refuted;
-    LocalizedText above;  // The text shown above the question.
-    std::size_t asked = 0;
+    LocalizedText introduction;  // The text shown above the question.
+    std::size_t question_line = 0;
     for (std::size_t line = 0; line < script.lines.size(); ++line) {
         const sim::Command& command = script.lines[line].command;
-        if (const auto* const say = command.As<sim::Say>()) above = say->text;
+        if (const auto* const say = command.As<sim::Say>()) introduction = say->text;
         if (sim::KindOf(command) != sim::CommandKind::kLesson && !command.Is<sim::Say>())
-            above = {};
-        if (command.Is<sim::Question>()) asked = line;
+            introduction = {};
+        if (command.Is<sim::Question>()) question_line = line;
         const auto* const choice = command.As<sim::Choice>();
         if (choice == nullptr || choice->verdict == sim::Choice::Verdict::kRight) continue;
-        const LocalizedText& question = script.lines[asked].command.As<sim::Question>()->text;
-        if (std::ranges::count(mistakes, MistakeLine(lesson, line - asked - 1, question)) == 0)
+        const LocalizedText& question =
+            script.lines[question_line].command.As<sim::Question>()->text;
+        if (std::ranges::count(mistakes, MistakeLine(lesson, line - question_line - 1, question)) ==
+            0)
             continue;
-        refuted.push_back(
-            {OneAfterOther(above, question), ThoughtOf(*choice), RefutationOf(script, line)});
+        refuted.push_back({JoinSentences(introduction, question), DescribeWrongChoice(*choice),
+                           RefutationOf(script, line)});
     }
     return refuted;
 }

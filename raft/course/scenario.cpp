@@ -24,14 +24,14 @@ std::optional<std::string> AfterWord(std::string_view word, std::string_view com
 }
 
 // Appends a continuation line. Chinese text is joined without a space.
-void Continue(std::string& summary, std::string_view line) {
+void AppendContinuation(std::string& summary, std::string_view line) {
     const auto ascii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
-    const bool blank = !summary.empty() && (ascii(summary.back()) || ascii(line.front()));
-    summary.append(blank ? " " : "").append(line);
+    const bool needs_space = !summary.empty() && (ascii(summary.back()) || ascii(line.front()));
+    summary.append(needs_space ? " " : "").append(line);
 }
 
 // Returns a scenario's `Topic::letter` and its rank in that topic; {' ', 0} if it has no topic.
-std::pair<char, int> FirstRow(const Scenario& scenario) {
+std::pair<char, int> TopicAndRank(const Scenario& scenario) {
     if (!scenario.source.empty()) return {'T', 0};
     if (scenario.covers.empty()) return {' ', 0};
     const std::string& row = scenario.covers.front();
@@ -44,8 +44,8 @@ std::pair<char, int> FirstRow(const Scenario& scenario) {
 // Parses a header field that is the same in all languages. Returns false if `comment` is none.
 bool TakeField(std::string_view comment, Scenario& scenario) {
     if (const auto covers = AfterWord("covers:", comment)) {
-        const auto words = SplitWords(*covers);
-        scenario.covers.assign(words.begin(), words.end());
+        const auto codes = SplitWords(*covers);
+        scenario.covers.assign(codes.begin(), codes.end());
     } else if (const auto names = AfterWord("names:", comment)) {
         scenario.class_names = *names == "class";
     } else if (const auto source = AfterWord("source:", comment)) {
@@ -156,20 +156,20 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     std::string* summary = nullptr;  // The summary that a continuation line extends.
     const auto take = [&](std::string_view comment) {
         for (std::size_t i = 0; i < summaries.size(); ++i) {
-            const std::string ending = i == 0 ? ":" : "-" + std::string(Languages()[i]) + ":";
-            if (const auto title = AfterWord("title" + ending, comment)) {
+            const std::string suffix = i == 0 ? ":" : "-" + std::string(Languages()[i]) + ":";
+            if (const auto title = AfterWord("title" + suffix, comment)) {
                 scenario.title.Write(static_cast<Language>(i), *title);
                 return true;
             }
-            if (const auto learned = AfterWord("learned" + ending, comment)) {
+            if (const auto learned = AfterWord("learned" + suffix, comment)) {
                 scenario.learned.Write(static_cast<Language>(i), *learned);
                 return true;
             }
-            if (const auto next = AfterWord("next" + ending, comment)) {
+            if (const auto next = AfterWord("next" + suffix, comment)) {
                 scenario.next.Write(static_cast<Language>(i), *next);
                 return true;
             }
-            if (const auto about = AfterWord("about" + ending, comment)) {
+            if (const auto about = AfterWord("about" + suffix, comment)) {
                 summaries[i] = *about;
                 summary = &summaries[i];
                 return true;
@@ -180,7 +180,7 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     while (!text.empty() && text.front() == '#') {
         const std::string_view comment = Trim(TakeUpTo(text, '\n').substr(1));
         if (take(comment) || TakeField(comment, scenario)) continue;
-        if (!comment.empty() && summary != nullptr) Continue(*summary, comment);
+        if (!comment.empty() && summary != nullptr) AppendContinuation(*summary, comment);
     }
     if (scenario.title.LiteralIn(Language::kEnglish) == nullptr) {
         scenario.title.Write(Language::kEnglish, scenario.id);
@@ -202,8 +202,8 @@ std::string HeaderComments(std::string_view field, const LocalizedText& text) {
     return lines;
 }
 
-std::vector<Topic> TopicsOf(const std::vector<Scenario>& all) {
-    std::vector<Topic> course = {{'A', _("Leader election")},
+std::vector<Topic> TopicsOf(const std::vector<Scenario>& scenarios) {
+    std::vector<Topic> topics = {{'A', _("Leader election")},
                                  {'B', _("Log replication")},
                                  {'C', _("Persistence")},
                                  {'D', _("Snapshots")},
@@ -211,32 +211,35 @@ std::vector<Topic> TopicsOf(const std::vector<Scenario>& all) {
                                  {'F', _("Linearizable reads and leases")},
                                  {'G', _("Common implementation bugs")},
                                  {'T', _("Reported problems, by symptom")}};
-    for (Topic& topic : course) {
-        for (std::size_t i = 0; i < all.size(); ++i) {
-            const bool here = FirstRow(all[i]).first == topic.letter && all[i].lesson.empty();
-            if (here) topic.scenarios.push_back(i);
+    for (Topic& topic : topics) {
+        for (std::size_t i = 0; i < scenarios.size(); ++i) {
+            const bool belongs =
+                TopicAndRank(scenarios[i]).first == topic.letter && scenarios[i].lesson.empty();
+            if (belongs) topic.scenarios.push_back(i);
         }
-        std::stable_sort(
-            topic.scenarios.begin(), topic.scenarios.end(),
-            [&](std::size_t a, std::size_t b) { return FirstRow(all[a]) < FirstRow(all[b]); });
+        std::stable_sort(topic.scenarios.begin(), topic.scenarios.end(),
+                         [&](std::size_t a, std::size_t b) {
+                             return TopicAndRank(scenarios[a]) < TopicAndRank(scenarios[b]);
+                         });
     }
-    return course;
+    return topics;
 }
 
 std::span<const LessonTopic> LessonTopics() {
     return kLessonTopics;
 }
 
-std::vector<std::size_t> SearchScenarios(std::span<const Scenario> all, std::string_view query) {
+std::vector<std::size_t> SearchScenarios(std::span<const Scenario> scenarios,
+                                         std::string_view query) {
     const std::string lower = ToLower(query);
     const auto words = SplitWords(lower);
     std::array<std::vector<std::size_t>, 3> by_rank;
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        const Scenario& one = all[i];
+    for (std::size_t i = 0; i < scenarios.size(); ++i) {
+        const Scenario& scenario = scenarios[i];
         const std::array parts{
-            InAllLanguages(one.title) + one.id + " " + one.lesson,
-            InAllLanguages(one.summary) + InAllLanguages(one.learned) + one.section,
-            QuotedText(one.text)};
+            InAllLanguages(scenario.title) + scenario.id + " " + scenario.lesson,
+            InAllLanguages(scenario.summary) + InAllLanguages(scenario.learned) + scenario.section,
+            QuotedText(scenario.text)};
         std::string text;
         for (std::size_t rank = 0; rank < parts.size(); ++rank) {
             std::string part = ToLower(parts.at(rank)) + " ";
@@ -252,7 +255,7 @@ std::vector<std::size_t> SearchScenarios(std::span<const Scenario> all, std::str
     std::vector<std::size_t> found;
     for (auto& group : by_rank) {
         std::stable_partition(group.begin(), group.end(),
-                              [&](std::size_t i) { return !all[i].lesson.empty(); });
+                              [&](std::size_t i) { return !scenarios[i].lesson.empty(); });
         found.insert(found.end(), group.begin(), group.end());
     }
     return found;
@@ -268,11 +271,11 @@ std::string CurrentScenarioId(std::string_view id) {
     return std::string(id);
 }
 
-std::string LessonAfter(const std::vector<Scenario>& all, const std::string& lesson) {
+std::string LessonAfter(const std::vector<Scenario>& scenarios, const std::string& lesson) {
     bool passed = false;
-    for (const Scenario& one : all) {
-        if (passed && one.InCourse() && one.lesson != lesson) return one.id;
-        passed = passed || one.lesson == lesson;
+    for (const Scenario& scenario : scenarios) {
+        if (passed && scenario.InCourse() && scenario.lesson != lesson) return scenario.id;
+        passed = passed || scenario.lesson == lesson;
     }
     return passed ? std::string(kChallengeId) : "";
 }

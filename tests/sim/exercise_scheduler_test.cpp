@@ -19,7 +19,7 @@ namespace raft::sim::exercise_scheduler_test {
 namespace {
 
 bool Tests(course::Exercise exercise, std::string_view belief) {
-    const auto beliefs = SplitWords(RowOf(exercise).beliefs);
+    const auto beliefs = SplitWords(RowOf(exercise).misconceptions);
     return std::find(beliefs.begin(), beliefs.end(), belief) != beliefs.end();
 }
 

@@ -34,12 +34,13 @@ class BuildColumn {
                 std::size_t rows)
         : area_(area) {
         const Theme& theme = view.theme;
-        const float head = theme.type.body * 1.7F;
-        pitch_ = std::min((area.height() - head) / static_cast<float>(rows), 62 * theme.scale);
-        area_.min.y += (area.height() - head - pitch_ * static_cast<float>(rows)) / 2;
-        DrawEllipsized(canvas, area_.min + Vec2{0, head * 0.4F}, view.Say(title),
+        const float heading_height = theme.type.body * 1.7F;
+        pitch_ =
+            std::min((area.height() - heading_height) / static_cast<float>(rows), 62 * theme.scale);
+        area_.min.y += (area.height() - heading_height - pitch_ * static_cast<float>(rows)) / 2;
+        DrawEllipsized(canvas, area_.min + Vec2{0, heading_height * 0.4F}, view.Say(title),
                        {theme.ink_soft, theme.type.body, FontKind::kSemiBold}, area.width());
-        area_.min.y += head;
+        area_.min.y += heading_height;
     }
     [[nodiscard]] Rect Row(std::size_t i) const {
         const float top = area_.min.y + pitch_ * static_cast<float>(i);
@@ -56,11 +57,11 @@ void DrawPieces(const View& view, const BuildAnswer& build, const Rect& area, bo
     const Theme& theme = view.theme;
     const Narration& narration = view.app_state.narration;
     ImguiCanvas canvas = WindowCanvas(view);
-    const bool all = build.kind == BuildAnswer::Kind::kOrder;
-    const BuildColumn column(
-        view, canvas, area,
-        all ? _("Select all steps in the correct order") : _("Select as few steps as possible"),
-        narration.choices.size());
+    const bool uses_all = build.kind == BuildAnswer::Kind::kOrder;
+    const BuildColumn column(view, canvas, area,
+                             uses_all ? _("Select all steps in the correct order")
+                                      : _("Select as few steps as possible"),
+                             narration.choices.size());
     for (std::size_t i = 0; i < narration.choices.size(); ++i) {
         Rect box = column.Row(i);
         std::string steps;
@@ -68,12 +69,12 @@ void DrawPieces(const View& view, const BuildAnswer& build, const Rect& area, bo
             if (narration.built[step] == i)
                 steps += (steps.empty() ? "" : ",") + std::to_string(step + 1);
         }
-        const bool spent = all && !steps.empty();
+        const bool used = uses_all && !steps.empty();
         if (InvisibleButtonAt(("###choice-" + std::to_string(i + 1)).c_str(), box)) Choose(view, i);
-        const bool hovered = ImGui::IsItemHovered() && !spent;
+        const bool hovered = ImGui::IsItemHovered() && !used;
         FramedRect(canvas, box, theme.radius,
                    numbered && !steps.empty() ? theme.accent_soft
-                   : spent                    ? theme.stage
+                   : used                     ? theme.stage
                    : hovered                  ? theme.hovered
                                               : theme.raised,
                    {hovered ? theme.accent : theme.border, theme.line});
@@ -86,7 +87,7 @@ void DrawPieces(const View& view, const BuildAnswer& build, const Rect& area, bo
             box.max.x -= canvas.MeasureText(steps, style).x + theme.space.small;
         }
         WriteInBox(view, box, view.translator.Say(narration.choices[i].text),
-                   spent ? theme.ink_soft : theme.ink);
+                   used ? theme.ink_soft : theme.ink);
     }
 }
 
@@ -102,10 +103,10 @@ void DrawStepsSoFar(const View& view, const Rect& area) {
             return canvas.StrokeRect(box, theme.radius, {theme.border, theme.line});
         }
         canvas.FillRect(box, theme.radius, theme.accent_soft);
-        const float number = 32 * theme.scale;
-        canvas.Text({box.min.x + number / 2, box.center().y}, std::to_string(i + 1),
+        const float number_width = 32 * theme.scale;
+        canvas.Text({box.min.x + number_width / 2, box.center().y}, std::to_string(i + 1),
                     {theme.accent, theme.type.large, FontKind::kSemiBold, Align::kCenter});
-        box.min.x += number;
+        box.min.x += number_width;
         box.max.x -= theme.space.small;
         WriteInBox(view, box, view.translator.Say(narration.choices[narration.built[i]].text),
                    theme.ink);
@@ -120,37 +121,37 @@ class TermGrid {
         columns_ = build.kind == BuildAnswer::Kind::kLog ? raft::sim::kAnswerPartsMax : 1;
         for (const auto& server : view.cluster.servers())
             columns_ = std::max(columns_, server.node().log().last_index());
-        const Vec2 cells{static_cast<float>(columns_) + kNames + 0.3F,
+        const Vec2 cells{static_cast<float>(columns_) + kNameColumns + 0.3F,
                          static_cast<float>(view.cluster.servers().size()) + 1.4F};
         pitch_ = std::min({area.width() / cells.x, area.height() / cells.y, 76 * theme_.scale});
-        corner_ = area.center() - cells * (pitch_ / 2) + Vec2{kNames, 0.6F} * pitch_;
+        corner_ = area.center() - cells * (pitch_ / 2) + Vec2{kNameColumns, 0.6F} * pitch_;
     }
 
     void Draw() {
         for (raft::Index index = 1; index <= columns_; ++index) {
             canvas_.Text({Cell(0, index).center().x, corner_.y - pitch_ * 0.25F},
-                         std::to_string(index), Letters(theme_.ink_soft, 0.34F));
+                         std::to_string(index), LabelStyle(theme_.ink_soft, 0.34F));
         }
         for (const auto& server : view_.cluster.servers()) DrawRow(server.node());
         if (build_.kind == BuildAnswer::Kind::kCommit) DrawCommitLine();
     }
 
   private:
-    static constexpr float kNames = 1.6F;  // Width of the name column, in cells.
+    static constexpr float kNameColumns = 1.6F;  // Width of the name column, in cells.
 
     [[nodiscard]] Rect Cell(Slot slot, raft::Index index) const {
         const Vec2 at =
             corner_ + Vec2{static_cast<float>(index - 1), static_cast<float>(slot)} * pitch_;
         return Rect{at, at + Vec2{pitch_, pitch_}}.Inset(pitch_ * 0.07F);
     }
-    [[nodiscard]] TextStyle Letters(Color ink, float share) const {
+    [[nodiscard]] TextStyle LabelStyle(Color ink, float share) const {
         return {ink, std::max(pitch_ * share, 1.0F), FontKind::kSemiBold, Align::kCenter};
     }
 
     void DrawTerm(const Rect& box, raft::Term term) {
         const TermHue& hue = theme_.Term(HueOf(term));
         FramedRect(canvas_, box, theme_.radius_small, hue.fill, {hue.rim, theme_.thin});
-        canvas_.Text(box.center(), std::to_string(term), Letters(theme_.ink_on_term, 0.66F));
+        canvas_.Text(box.center(), std::to_string(term), LabelStyle(theme_.ink_on_term, 0.66F));
     }
 
     void DrawRow(const raft::Node& node) {
@@ -158,7 +159,7 @@ class TermGrid {
         const bool asked = node.id() == build_.server;
         const Vec2 name = Cell(slot, 1).center() - Vec2{pitch_ * 1.1F, 0};
         canvas_.Text(name, view_.translator.Server(node.id()),
-                     Letters(asked ? theme_.accent : theme_.ink, 0.44F));
+                     LabelStyle(asked ? theme_.accent : theme_.ink, 0.44F));
         if (node.leading() != nullptr)
             DrawIcon(canvas_, Icon::kCrown, name - Vec2{pitch_ * 0.62F, 0}, pitch_ * 0.4F,
                      theme_.ink);
@@ -170,12 +171,12 @@ class TermGrid {
             return DrawSelection(canvas_, theme_, Cell(slot, index));
         }
         const raft::Leader* const leader = view_.cluster.server(build_.server).node().leading();
-        const raft::Progress* const known = leader != nullptr ? leader->Of(node.id()) : nullptr;
+        const raft::Progress* const progress = leader != nullptr ? leader->Of(node.id()) : nullptr;
         for (raft::Index index = node.log().first_index(); index <= node.log().last_index();
              ++index) {
             const Rect box = Cell(slot, index);
             DrawTerm(box, node.log().At(index).term);
-            if (known == nullptr || index > known->match_index) continue;
+            if (progress == nullptr || index > progress->match_index) continue;
             DrawIcon(canvas_, Icon::kCheck, box.max - Vec2{pitch_, pitch_} * 0.16F, pitch_ * 0.24F,
                      theme_.ink_on_term);
         }
@@ -196,11 +197,11 @@ class TermGrid {
                 Clamp(column, 0.0F, static_cast<float>(narration.choices.size() - 1)));
             if (narration.built != std::vector{wanted}) Choose(view_, wanted);
         }
-        const std::size_t line = narration.built.empty() ? 0 : narration.built.front();
-        const float x = corner_.x + pitch_ * static_cast<float>(line);
+        const std::size_t commit_index = narration.built.empty() ? 0 : narration.built.front();
+        const float x = corner_.x + pitch_ * static_cast<float>(commit_index);
         canvas_.Line({x, corner_.y}, {x, bottom}, {theme_.good, pitch_ * 0.07F});
         canvas_.Disc({x, bottom}, pitch_ * 0.3F, theme_.good);
-        canvas_.Text({x, bottom}, std::to_string(line), Letters(theme_.panel, 0.36F));
+        canvas_.Text({x, bottom}, std::to_string(commit_index), LabelStyle(theme_.panel, 0.36F));
         DrawIcon(canvas_, Icon::kCaretLeft, {x - pitch_ * 0.45F, bottom}, pitch_ * 0.3F,
                  theme_.good);
         DrawIcon(canvas_, Icon::kCaretRight, {x + pitch_ * 0.45F, bottom}, pitch_ * 0.3F,
@@ -221,23 +222,23 @@ class TermGrid {
 void DrawAnswerBuilder(const View& view, const Rect& area) {
     const BuildAnswer& build = *view.app_state.narration.build->As<BuildAnswer>();
     const bool narrow = IsNarrow(area, view.theme);
-    Rect own = area;
+    Rect editor = area;
     if (build.uses_pieces()) {
         Rect ring = area;
-        if (narrow) ring.max.y = own.min.y = area.min.y + area.height() * 0.42F;
-        if (!narrow) ring.max.x = own.min.x = area.min.x + area.width() * 0.32F;
+        if (narrow) ring.max.y = editor.min.y = area.min.y + area.height() * 0.42F;
+        if (!narrow) ring.max.x = editor.min.x = area.min.x + area.width() * 0.32F;
         DrawRing(view, ring);
     }
-    BeginPanel("###building", own, view.theme.stage);
+    BeginPanel("###building", editor, view.theme.stage);
     const float gap = view.theme.space.medium;
-    own = own.Inset(gap);
+    editor = editor.Inset(gap);
     if (!build.uses_pieces()) {
-        if (view.cluster.Has(build.server)) TermGrid(view, build, own).Draw();
+        if (view.cluster.Has(build.server)) TermGrid(view, build, editor).Draw();
     } else if (narrow) {
-        DrawPieces(view, build, own, true);
+        DrawPieces(view, build, editor, true);
     } else {
-        DrawPieces(view, build, {own.min, {own.center().x - gap, own.max.y}}, false);
-        DrawStepsSoFar(view, {{own.center().x + gap, own.min.y}, own.max});
+        DrawPieces(view, build, {editor.min, {editor.center().x - gap, editor.max.y}}, false);
+        DrawStepsSoFar(view, {{editor.center().x + gap, editor.min.y}, editor.max});
     }
     EndPanel();
 }

@@ -120,42 +120,44 @@ void DrawAllStopped(TextColumn& column) {
 void DrawGuess(TextColumn& column, Bug bug) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const auto& kept = view.app_state.game.kept;
-    const bool known = std::find(kept.begin(), kept.end(), bug) != kept.end();
+    const auto& wrong_guesses = view.app_state.game.kept;
+    const bool known =
+        std::find(wrong_guesses.begin(), wrong_guesses.end(), bug) != wrong_guesses.end();
     const char* const text = view.Say(raft::sim::SpecOf(bug).rule);
     const float pad = theme.space.small;
     const float left = 2.5F * pad;
-    const float room = column.width - left - pad;
-    const float tall =
-        WrappedHeight(view, text, FontKind::kRegular, theme.type.body, room) + 1.5F * pad;
-    const Rect box{column.at, column.at + Vec2{column.width, tall}};
+    const float text_width = column.width - left - pad;
+    const float box_height =
+        WrappedHeight(view, text, FontKind::kRegular, theme.type.body, text_width) + 1.5F * pad;
+    const Rect box{column.at, column.at + Vec2{column.width, box_height}};
     const std::string id = std::string("###name-") + raft::sim::BugName(bug);
     if (InvisibleButtonAt(id.c_str(), box) && !known) view.PostIntent(GuessMissingRule{bug});
     ImguiCanvas canvas = WindowCanvas(view);
     if (ImGui::IsItemHovered() && !known) canvas.FillRect(box, theme.radius, theme.hovered);
     DrawWrappedText(view, column.at + Vec2{left, 0.75F * pad}, text, FontKind::kRegular,
-                    theme.type.body, known ? theme.ink_soft : theme.ink, room);
+                    theme.type.body, known ? theme.ink_soft : theme.ink, text_width);
     if (known) {
         const float y = column.at.y + 0.75F * pad + theme.type.body * 0.6F;
         DrawIcon(canvas, Icon::kCheck, {column.at.x + left / 2, y}, theme.type.small, theme.good);
     }
-    column.at.y += tall;
+    column.at.y += box_height;
 }
 
-void DrawGuesses(TextColumn& whole) {
-    const View& view = whole.view;
+void DrawGuesses(TextColumn& body) {
+    const View& view = body.view;
     const Theme& theme = view.theme;
-    whole.SaySoftly(
+    body.SaySoftly(
         view.Say(_("Every server ignores one of these rules. Select the one that you suspect.")));
-    whole.SaySoftly(HiddenBugStatus(view));
+    body.SaySoftly(HiddenBugStatus(view));
     if (!view.app_state.game.kept.empty()) {
-        whole.Say(LastGuess(view), FontKind::kSemiBold, theme.type.body, theme.accent);
+        body.Say(LastGuess(view), FontKind::kSemiBold, theme.type.body, theme.accent);
     }
-    whole.at.y += theme.space.small;
+    body.at.y += theme.space.small;
     const float gap = theme.space.large;
-    const float wide = (whole.width - gap) / 2;
+    const float column_width = (body.width - gap) / 2;
     std::array<TextColumn, 2> columns{
-        {{view, whole.at, wide}, {view, whole.at + Vec2{wide + gap, 0}, wide}}};
+        {{view, body.at, column_width},
+         {view, body.at + Vec2{column_width + gap, 0}, column_width}}};
     for (const BugTopic topic : {BugTopic::kVotes, BugTopic::kLogs, BugTopic::kCommit,
                                  BugTopic::kClients, BugTopic::kMembers}) {
         // Use the shorter column.
@@ -168,7 +170,7 @@ void DrawGuesses(TextColumn& whole) {
             if (raft::sim::SpecOf(bug).topic == topic) DrawGuess(column, bug);
         }
     }
-    whole.at.y = std::max(columns[0].at.y, columns[1].at.y);
+    body.at.y = std::max(columns[0].at.y, columns[1].at.y);
 }
 
 // Draws the rule that was found, the consequence of omitting it, and the follow-up buttons.
@@ -179,14 +181,15 @@ void DrawFoundRule(TextColumn& column) {
     column.Say(view.Say(raft::sim::SpecOf(*game.found).rule), FontKind::kSemiBold, theme.type.title,
                theme.good);
     column.at.y += theme.space.small;
-    const auto& all = view.app_state.scenarios;
-    const auto shown = std::find_if(all.begin(), all.end(), [&](const Scenario& one) {
-        return one.lesson.empty() && !one.covers.empty() &&
-               one.covers.front() == raft::sim::BugName(*game.found);
-    });
-    if (shown != all.end()) {
-        column.Say(shown->summary.In(view.ui.language), FontKind::kRegular, theme.type.body,
-                   theme.ink);
+    const auto& scenarios = view.app_state.scenarios;
+    const auto found_scenario =
+        std::find_if(scenarios.begin(), scenarios.end(), [&](const Scenario& scenario) {
+            return scenario.lesson.empty() && !scenario.covers.empty() &&
+                   scenario.covers.front() == raft::sim::BugName(*game.found);
+        });
+    if (found_scenario != scenarios.end()) {
+        column.Say(found_scenario->summary.In(view.ui.language), FontKind::kRegular,
+                   theme.type.body, theme.ink);
     }
     column.at.y += theme.space.large;
     column.Say(ResultOf(game, view.translator), FontKind::kRegular, theme.type.body, theme.ink);
@@ -194,15 +197,15 @@ void DrawFoundRule(TextColumn& column) {
     column.at.y += theme.space.medium;
     const Vec2 size{(column.width - 2 * theme.space.medium) / 3, 34 * theme.scale};
     Vec2 at = column.at;
-    const auto button = [&](const char* id, const MsgId& words, bool primary) {
+    const auto button = [&](const char* id, const MsgId& label, bool primary) {
         const bool clicked =
-            TextButton(view, id, view.Say(words), {at, at + size}, {.primary = primary});
+            TextButton(view, id, view.Say(label), {at, at + size}, {.primary = primary});
         at.x += size.x + theme.space.medium;
         return clicked;
     };
     if (button("###copy-result", _("Copy result"), true)) view.PostIntent(CopyLink{});
-    if (shown != all.end() && button("###show-rule", _("Open scenario"), false)) {
-        view.PostIntent(OpenScenario{shown->id});
+    if (found_scenario != scenarios.end() && button("###show-rule", _("Open scenario"), false)) {
+        view.PostIntent(OpenScenario{found_scenario->id});
         view.ui.game_open = false;
     }
     if (button("###another-rule", _("New challenge"), false)) {
@@ -228,39 +231,39 @@ void DrawGameStrip(const View& view, const Rect& area) {
     BeginPanel("###game", area, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin});
-    const float room = area.width() - 2 * theme.space.large;
+    const float text_width = area.width() - 2 * theme.space.large;
     Vec2 at{area.center().x, area.min.y + theme.space.medium + theme.type.title / 2};
-    const char* const head = view.Say(challenge    ? _("Try to break Raft")
-                                      : game.found ? _("You found the bug")
-                                                   : _("Find the bug: which rule is missing?"));
-    canvas.Text(at, head, {theme.ink, theme.type.title, FontKind::kSemiBold, Align::kCenter});
+    const char* const heading = view.Say(challenge    ? _("Try to break Raft")
+                                         : game.found ? _("You found the bug")
+                                                      : _("Find the bug: which rule is missing?"));
+    canvas.Text(at, heading, {theme.ink, theme.type.title, FontKind::kSemiBold, Align::kCenter});
     at.y += theme.type.title * 0.7F + theme.space.tight;
     const std::string line = challenge ? ChallengeStatus(view) : HiddenBugStatus(view);
-    const float foot = area.max.y - theme.space.small;
+    const float bottom = area.max.y - theme.space.small;
     const float button = 30 * theme.scale;
     float size = theme.type.body;
-    while (size > theme.type.tiny &&
-           WrappedHeight(view, line, FontKind::kRegular, size, room) > foot - button - at.y) {
+    while (size > theme.type.tiny && WrappedHeight(view, line, FontKind::kRegular, size,
+                                                   text_width) > bottom - button - at.y) {
         size -= 1;
     }
     {
         const FontScope font(view, FontKind::kRegular, size);
-        for (const std::string_view part : WrapLines(ImGui::GetFont(), size, line, room)) {
+        for (const std::string_view part : WrapLines(ImGui::GetFont(), size, line, text_width)) {
             canvas.Text(at + Vec2{0, size * 0.65F}, part,
                         {theme.ink_soft, size, FontKind::kRegular, Align::kCenter});
             at.y += size * 1.3F;
         }
     }
-    const std::string words = ButtonOf(view);
+    const std::string label = ButtonOf(view);
     const TextStyle style{theme.ink, theme.type.body, FontKind::kSemiBold};
-    const float half = canvas.MeasureText(words, style).x / 2 + theme.space.large;
-    const Rect box{{at.x - half, foot - button}, {at.x + half, foot}};
-    const bool wrong = challenge && !view.cluster.violations().empty();
-    if (wrong &&
+    const float half = canvas.MeasureText(label, style).x / 2 + theme.space.large;
+    const Rect box{{at.x - half, bottom - button}, {at.x + half, bottom}};
+    const bool violated = challenge && !view.cluster.violations().empty();
+    if (violated &&
         TextButton(view, "###save-fault", view.Say(_("Save the run")), box, {.primary = true})) {
         OpenSaveDialog(view);
     }
-    if (!wrong && TextButton(view, "###open-game", words, box, {.primary = !challenge})) {
+    if (!violated && TextButton(view, "###open-game", label, box, {.primary = !challenge})) {
         view.ui.game_open = true;
     }
     EndPanel();
@@ -273,11 +276,11 @@ void DrawGameDialog(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const bool challenge = game.kind == Game::Kind::kChallenge;
     float& height = view.ViewState<GameDialog>().height;
-    const float wide = std::min((challenge || game.found ? 620.0F : 900.0F) * theme.scale,
-                                screen.x - 2 * theme.space.large);
-    const float most = screen.y - 2 * theme.space.large;
-    const float tall = std::min(height > 0 ? height * theme.scale : most, most);
-    if (!BeginDialog(view, "###game-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall})) {
+    const float box_width = std::min((challenge || game.found ? 620.0F : 900.0F) * theme.scale,
+                                     screen.x - 2 * theme.space.large);
+    const float height_max = screen.y - 2 * theme.space.large;
+    const float box_height = std::min(height > 0 ? height * theme.scale : height_max, height_max);
+    if (!BeginDialog(view, "###game-sheet", screen * 0.5F, {0.5F, 0.5F}, {box_width, box_height})) {
         view.ui.game_open = false;
     }
     const Vec2 top = DrawDialogTitle(view, challenge    ? ButtonOf(view)
@@ -285,10 +288,10 @@ void DrawGameDialog(const View& view, Vec2 screen) {
                                                         : view.Say(_("Which rule is missing?")));
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
     BeginPanel("###game-body",
-               {top, corner + Vec2{wide - theme.space.small, tall - theme.space.small}},
+               {top, corner + Vec2{box_width - theme.space.small, box_height - theme.space.small}},
                theme.raised, true);
     TextColumn column{view, FromImgui(ImGui::GetCursorScreenPos()),
-                      wide - 2 * theme.space.large - theme.space.medium};
+                      box_width - 2 * theme.space.large - theme.space.medium};
     const float start = column.at.y;
     if (challenge) {
         DrawAllStopped(column);

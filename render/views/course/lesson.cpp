@@ -56,11 +56,11 @@ bool IsToBeHandedIn(const View& view) {
 
 // Returns the first lesson of the core path after the open one, or null.
 const Scenario* NextCoreLesson(const View& view) {
-    const auto& all = view.app_state.scenarios;
-    const auto open = std::ranges::find(all, view.app_state.source, &Scenario::id);
-    if (open == all.end() || !open->core) return nullptr;
-    const auto next = std::ranges::find(open + 1, all.end(), true, &Scenario::core);
-    return next == all.end() ? nullptr : &*next;
+    const auto& scenarios = view.app_state.scenarios;
+    const auto open = std::ranges::find(scenarios, view.app_state.source, &Scenario::id);
+    if (open == scenarios.end() || !open->core) return nullptr;
+    const auto next = std::ranges::find(open + 1, scenarios.end(), true, &Scenario::core);
+    return next == scenarios.end() ? nullptr : &*next;
 }
 
 // Lays out and draws a page's texts, its choices and the row of buttons below them.
@@ -83,7 +83,7 @@ class NarrationStrip {
             font_scale_ = scale;
             text_height_ = TextHeight();
             choice_height_ = ChoiceHeight();
-            needed = text_height_ + ChoicesHeight() + FootHeight();
+            needed = text_height_ + ChoicesHeight() + FooterHeight();
             if (needed <= (scale > kComfortable ? area_.height() : limit)) break;
         }
         area_.min.y = area_.max.y - Clamp(needed, area_.height(), limit);
@@ -103,10 +103,10 @@ class NarrationStrip {
         ImguiCanvas canvas = WindowCanvas(view_);
         canvas_ = &canvas;
         canvas_->Line(bounds().min, {bounds().max.x, bounds().min.y}, {theme_.border, theme_.thin});
-        const float foot = area_.max.y - FootHeight();
-        const float spare = foot - area_.min.y - text_height_ - ChoicesHeight();
+        const float footer = area_.max.y - FooterHeight();
+        const float spare = footer - area_.min.y - text_height_ - ChoicesHeight();
         DrawChoices(DrawTexts(area_.min.y + std::max(spare / 2, 0.0F)));
-        DrawFoot({{area_.min.x, foot}, area_.max});
+        DrawFooter({{area_.min.x, footer}, area_.max});
         canvas_ = nullptr;
         EndPanel();
     }
@@ -116,7 +116,7 @@ class NarrationStrip {
     static constexpr float kMinor = 0.85F;  // The font size of labels and hints, as `Text::factor`.
 
     struct Text {
-        std::string words{};
+        std::string content{};
         Color color{};
         float factor = 1;  // Font size relative to the main text.
         FontKind font = FontKind::kSemiBold;
@@ -125,8 +125,8 @@ class NarrationStrip {
 
     void Add(std::vector<Text>& texts, const raft::LocalizedText& phrase, Color color,
              float factor = 1, FontKind font = FontKind::kSemiBold) const {
-        std::string words = view_.translator.Say(phrase);
-        if (!words.empty()) texts.push_back({std::move(words), color, factor, font});
+        std::string content = view_.translator.Say(phrase);
+        if (!content.empty()) texts.push_back({std::move(content), color, factor, font});
     }
 
     void AddVerdict(std::vector<Text>& texts) const {
@@ -146,10 +146,11 @@ class NarrationStrip {
                                       : _("Click a server, a link or a message to act on it."),
                 theme_.accent);
         } else if (narration_.shown) {
-            const bool passes = KindOf(narration_.shown->command) == raft::sim::CommandKind::kTime;
+            const bool runs_time =
+                KindOf(narration_.shown->command) == raft::sim::CommandKind::kTime;
             Add(texts, narration_.prompt, theme_.accent);
             Add(texts,
-                passes                                ? _("The simulation is running.")
+                runs_time                             ? _("The simulation is running.")
                 : IsAction(narration_.shown->command) ? _("Watch the pointer.")
                                                       : _("That completes the task."),
                 theme_.ink, kMinor);
@@ -208,9 +209,9 @@ class NarrationStrip {
     // Returns whether to explain that election timers are disabled. In such tasks the student
     // decides who is elected and when, and would otherwise wait forever.
     [[nodiscard]] bool TimersDisabled() const {
-        constexpr raft::Micros kNobodyWaits = 100 * raft::sim::kSecond;
+        constexpr raft::Micros kDisabledTimeoutMin = 100 * raft::sim::kSecond;
         if (narration_.state != State::kTask ||
-            view_.cluster.options().node.election_timeout_min < kNobodyWaits) {
+            view_.cluster.options().node.election_timeout_min < kDisabledTimeoutMin) {
             return false;
         }
         return !view_.cluster.leader() ||
@@ -223,18 +224,18 @@ class NarrationStrip {
 
     [[nodiscard]] std::vector<std::string_view> LinesOf(const Text& text) const {
         const float width = std::min(area_.width(), 1000 * theme_.scale);
-        return WrapLines(FontOf(view_.fonts, text.font), SizeOf(text), text.words, width);
+        return WrapLines(FontOf(view_.fonts, text.font), SizeOf(text), text.content, width);
     }
 
     [[nodiscard]] float TextHeight() const {
-        float all = 0;
+        float height = 0;
         for (const Text& text : texts_)
-            all += static_cast<float>(LinesOf(text).size()) * SizeOf(text) * kLine +
-                   theme_.space.small;
-        return all;
+            height += static_cast<float>(LinesOf(text).size()) * SizeOf(text) * kLine +
+                      theme_.space.small;
+        return height;
     }
 
-    [[nodiscard]] float FootHeight() const { return view_.controls ? 38 * theme_.scale : 0; }
+    [[nodiscard]] float FooterHeight() const { return view_.controls ? 38 * theme_.scale : 0; }
 
     // Draws the texts centered and returns the bottom y.
     float DrawTexts(float top) {
@@ -244,8 +245,8 @@ class NarrationStrip {
             for (const std::string_view part : LinesOf(text)) {
                 const Vec2 middle{area_.center().x, top + line / 2};
                 canvas_->Text(middle, part, style);
-                text.command.empty() ? Explain(part, middle, style)
-                                     : OfferLine(text.command, part, middle, style);
+                text.command.empty() ? AddGlossaryTooltips(part, middle, style)
+                                     : DrawCommandLink(text.command, part, middle, style);
                 top += line;
             }
             top += theme_.space.small;
@@ -253,11 +254,11 @@ class NarrationStrip {
         return top;
     }
 
-    // Makes `words` a link that runs `line` as if it were typed.
-    void OfferLine(const std::string& line, std::string_view words, Vec2 middle,
-                   const TextStyle& style) {
-        const Vec2 half{canvas_->MeasureText(words, style).x / 2, style.size * kLine / 2};
-        const std::string id = "###link-" + std::string(words);
+    // Makes `content` a link that runs `line` as if it were typed.
+    void DrawCommandLink(const std::string& line, std::string_view content, Vec2 middle,
+                         const TextStyle& style) {
+        const Vec2 half{canvas_->MeasureText(content, style).x / 2, style.size * kLine / 2};
+        const std::string id = "###link-" + std::string(content);
         if (InvisibleButtonAt(id.c_str(), {middle - half, middle + half})) {
             const TypedInput typed = ParseTypedInput(view_, line);
             if (typed.error) view_.ui.told = view_.translator.Say(typed.error->error);
@@ -269,15 +270,16 @@ class NarrationStrip {
     }
 
     // Adds glossary tooltips to the Raft terms in `line`.
-    void Explain(std::string_view line, Vec2 middle, const TextStyle& style) {
+    void AddGlossaryTooltips(std::string_view line, Vec2 middle, const TextStyle& style) {
         const float left = middle.x - canvas_->MeasureText(line, style).x / 2;
         const Vec2 half{0, style.size * 0.6F};
         for (const auto& [begin, length] : GlossaryWordsIn(line)) {
             const float from = left + canvas_->MeasureText(line.substr(0, begin), style).x;
             const std::string_view word = line.substr(begin, length);
-            const float wide = canvas_->MeasureText(word, style).x;
-            GlossaryTooltip(
-                view_, {Vec2{from, middle.y} - half, Vec2{from + wide, middle.y} + half}, word);
+            const float word_width = canvas_->MeasureText(word, style).x;
+            GlossaryTooltip(view_,
+                            {Vec2{from, middle.y} - half, Vec2{from + word_width, middle.y} + half},
+                            word);
         }
     }
 
@@ -302,7 +304,7 @@ class NarrationStrip {
         std::vector<Text> lines;
         for (const Text& part : parts) {
             for (const std::string_view line :
-                 WrapLines(FontOf(view_.fonts, part.font), SizeOf(part), part.words, width))
+                 WrapLines(FontOf(view_.fonts, part.font), SizeOf(part), part.content, width))
                 lines.push_back({std::string(line), part.color, part.factor, part.font});
         }
         return lines;
@@ -369,10 +371,10 @@ class NarrationStrip {
         const bool marked = choice.right || choice.tried;
         const Color rim = choice.right ? theme_.good : choice.tried ? theme_.alarm : theme_.border;
         canvas_->StrokeRect(box, theme_.radius, {rim, marked ? theme_.line : theme_.thin});
-        const float sign = 15 * theme_.scale;
+        const float icon_size = 15 * theme_.scale;
         if (marked) {
             DrawIcon(*canvas_, choice.right ? Icon::kCheck : Icon::kCross,
-                     {box.min.x + sign, box.center().y}, sign, rim);
+                     {box.min.x + icon_size, box.center().y}, icon_size, rim);
         }
         DrawChoice(choice, box, marked ? theme_.ink : theme_.ink_soft);
     }
@@ -397,7 +399,7 @@ class NarrationStrip {
         float top = box.center().y - HeightOf(lines) / 2;
         for (const Text& line : lines) {
             const Color color = line.font == FontKind::kRegular ? line.color : ink;
-            canvas_->Text({box.center().x, top + SizeOf(line) / 2}, line.words,
+            canvas_->Text({box.center().x, top + SizeOf(line) / 2}, line.content,
                           {color, SizeOf(line), line.font, Align::kCenter});
             top += SizeOf(line);
         }
@@ -410,7 +412,7 @@ class NarrationStrip {
                (open == 0 || std::isalpha(static_cast<unsigned char>(text[open - 1])) == 0);
     }
 
-    [[nodiscard]] bool Practices() const { return narration_.lesson == "practice"; }
+    [[nodiscard]] bool IsExercise() const { return narration_.lesson == "practice"; }
 
     // Draws a choice such as "No. Log: [1:x=1 2:y=2]" with the bracketed part as log cells.
     void DrawLogChoice(std::string_view text, const Rect& box, const TextStyle& style) {
@@ -419,7 +421,7 @@ class NarrationStrip {
             std::size_t hue = 0;
         };
         const std::size_t open = text.find('[');
-        const std::string_view before = text.substr(0, open);
+        const std::string_view prefix = text.substr(0, open);
         std::vector<Cell> cells;
         const auto entries = text.substr(open + 1, text.find(']') - open - 1);
         for (const std::string_view entry : raft::SplitWords(entries)) {
@@ -428,31 +430,35 @@ class NarrationStrip {
             cells.push_back({std::string(entry.substr(colon + 1)), hue});
         }
         // The margins keep the log clear of the key cap.
-        const float all =
+        const float available =
             box.width() - 2 * (narration_.build ? theme_.space.small : 22 * theme_.scale);
         const auto count = static_cast<float>(std::max<std::size_t>(cells.size(), 1));
         // Shrink the text first, since the log is the answer.
-        TextStyle said = style;
-        while (said.size > theme_.type.tiny / 2 &&
-               canvas_->MeasureText(before, said).x + count * 18 * theme_.scale > all) {
-            said.size -= 1;
+        TextStyle prefix_style = style;
+        while (prefix_style.size > theme_.type.tiny / 2 &&
+               canvas_->MeasureText(prefix, prefix_style).x + count * 18 * theme_.scale >
+                   available) {
+            prefix_style.size -= 1;
         }
-        const float words = canvas_->MeasureText(before, said).x;
-        const float tall = std::min(box.height() * 0.6F, 30 * theme_.scale);
-        const float wide = Clamp((all - words) / count, 6.0F, tall * 1.6F);
-        Vec2 at = box.center() - Vec2{(words + wide * static_cast<float>(cells.size())) / 2, 0};
-        canvas_->Text(at, before, {said.color, said.size, said.font});
-        at.x += words;
+        const float prefix_width = canvas_->MeasureText(prefix, prefix_style).x;
+        const float cell_height = std::min(box.height() * 0.6F, 30 * theme_.scale);
+        const float cell_width =
+            Clamp((available - prefix_width) / count, 6.0F, cell_height * 1.6F);
+        Vec2 at = box.center() -
+                  Vec2{(prefix_width + cell_width * static_cast<float>(cells.size())) / 2, 0};
+        canvas_->Text(at, prefix, {prefix_style.color, prefix_style.size, prefix_style.font});
+        at.x += prefix_width;
         for (const Cell& cell : cells) {
-            const Rect face{{at.x + 1, at.y - tall / 2}, {at.x + wide - 1, at.y + tall / 2}};
+            const Rect cell_box{{at.x + 1, at.y - cell_height / 2},
+                                {at.x + cell_width - 1, at.y + cell_height / 2}};
             const TermHue& hue = theme_.Term(cell.hue);
-            FramedRect(*canvas_, face, theme_.radius_small, hue.fill, {hue.rim, theme_.thin});
+            FramedRect(*canvas_, cell_box, theme_.radius_small, hue.fill, {hue.rim, theme_.thin});
             TextStyle label{theme_.ink_on_term, style.size * 0.8F, FontKind::kSemiBold,
                             Align::kCenter};
             const float needed = canvas_->MeasureText(cell.label, label).x;
-            if (needed > wide - 4) label.size *= (wide - 4) / needed;
-            canvas_->Text(face.center(), cell.label, label);
-            at.x += wide;
+            if (needed > cell_width - 4) label.size *= (cell_width - 4) / needed;
+            canvas_->Text(cell_box.center(), cell.label, label);
+            at.x += cell_width;
         }
     }
 
@@ -495,7 +501,7 @@ class NarrationStrip {
                 if (IsToBeHandedIn(view_)) return view_.Say(_("Hand in"));
                 if (narration_.next_lesson.empty()) return view_.Say(_("Back to the course"));
                 if (narration_.next_lesson == kChallengeId) return view_.Say(_("Final challenge"));
-                return view_.Say(Practices() ? _("Next exercise") : _("Next lesson"));
+                return view_.Say(IsExercise() ? _("Next exercise") : _("Next lesson"));
             case State::kNothing:
                 return view_.Say(narration_.experiment     ? _("Try it")
                                  : view_.app_state.playing ? _("Pause")
@@ -507,27 +513,28 @@ class NarrationStrip {
         return "";
     }
 
-    void DrawFoot(const Rect& foot) {
+    void DrawFooter(const Rect& footer) {
         if (!view_.controls) return;
-        const float y = foot.center().y;
+        const float y = footer.center().y;
         const TextStyle soft{theme_.ink_soft, large_ ? theme_.type.large : theme_.type.body,
                              FontKind::kSemiBold};
-        Rect free = foot;  // The space between the links at both ends.
+        Rect free = footer;  // The space between the links at both ends.
         if (narration_.can_go_back || narration_.in_sandbox) {
-            const bool whole = narration_.in_sandbox && !IsNarrow(area_, theme_);
+            const bool long_label = narration_.in_sandbox && !IsNarrow(area_, theme_);
             const bool erases = !narration_.built.empty() && !Solved();
-            const std::string back = std::string("◀ ") + view_.Say(whole ? _("Back to the lesson")
-                                                                   : erases ? _("Undo")
-                                                                            : _("Back"));
+            const std::string back =
+                std::string("◀ ") + view_.Say(long_label ? _("Back to the lesson")
+                                              : erases   ? _("Undo")
+                                                         : _("Back"));
             if (TextLink(view_, narration_.in_sandbox ? "###tell-return" : "###tell-back", back,
-                         {foot.min.x, y}, soft)
+                         {footer.min.x, y}, soft)
                     .clicked) {
                 view_.PostIntent(
                     NarratorRequest{narration_.in_sandbox ? Wish::kReturn : Wish::kBack});
             }
             free.min.x += canvas_->MeasureText(back, soft).x + theme_.space.medium;
         }
-        free.max.x = DrawRightEnd({foot.max.x, y}, soft) - theme_.space.medium;
+        free.max.x = DrawRightEnd({footer.max.x, y}, soft) - theme_.space.medium;
         if (*MainButtonLabel() != '\0') DrawNext(free, soft.size);
     }
 
@@ -535,12 +542,13 @@ class NarrationStrip {
     void DrawNext(const Rect& free, float size) {
         const char* const next = MainButtonLabel();
         TextStyle style{theme_.ink_on_accent, size, FontKind::kSemiBold, Align::kCenter};
-        const float words = canvas_->MeasureText(next, style).x;
-        const float wished = std::max(words / 2 + theme_.space.large, 80 * theme_.scale);
-        const float half = std::min(wished, std::max(free.width() / 2, 30 * theme_.scale));
+        const float label_width = canvas_->MeasureText(next, style).x;
+        const float preferred_half =
+            std::max(label_width / 2 + theme_.space.large, 80 * theme_.scale);
+        const float half = std::min(preferred_half, std::max(free.width() / 2, 30 * theme_.scale));
         const float x = std::max(std::min(area_.center().x, free.max.x - half), free.min.x + half);
         const Rect button{{x - half, free.min.y}, {x + half, free.max.y}};
-        style.size *= std::min((button.width() - 2 * theme_.space.small) / words, 1.0F);
+        style.size *= std::min((button.width() - 2 * theme_.space.small) / label_width, 1.0F);
         if (InvisibleButtonAt("###tell-on", button)) AdvanceNarration(view_);
         canvas_->FillRect(button, theme_.radius, theme_.accent);
         if (ImGui::IsItemHovered()) {
@@ -556,14 +564,14 @@ class NarrationStrip {
     // Draws the links at the right end, such as hint, retry or all panels. Returns their left x.
     float DrawRightEnd(Vec2 end, const TextStyle& style) {
         float left = end.x;
-        const auto clicked = [&](const char* id, const MsgId& words) {
-            const char* const text = view_.Say(words);
+        const auto clicked = [&](const char* id, const MsgId& label) {
+            const char* const text = view_.Say(label);
             left = end.x - canvas_->MeasureText(text, style).x;
             end.x = left - theme_.space.large * 1.5F;
             return TextLink(view_, id, text, {left, end.y}, style).clicked;
         };
-        const auto link = [&](const char* id, const MsgId& words, const Intent& intent) {
-            if (clicked(id, words)) view_.PostIntent(intent);
+        const auto link = [&](const char* id, const MsgId& label, const Intent& intent) {
+            if (clicked(id, label)) view_.PostIntent(intent);
         };
         const bool narrow = IsNarrow(area_, theme_);
         if (narration_.in_sandbox) {
@@ -598,21 +606,21 @@ class NarrationStrip {
                  playing ? Intent{Pause{}} : Intent{Play{}});
         } else if (narration_.state == State::kEnds && narration_.scene) {
             link("###tell-again", _("Replay"), NarratorRequest{Wish::kAgain});
-        } else if (narration_.state == State::kEnds && Practices()) {
+        } else if (narration_.state == State::kEnds && IsExercise()) {
             const std::string& source = view_.app_state.source;
             link("###tell-more", _("More like this"),
                  OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
         } else if (narration_.state == State::kEnds && !narration_.yours &&
                    !IsToBeHandedIn(view_)) {
-            const bool ours = !narration_.given;
+            const bool built_in = !narration_.given;
             const Scenario* const core = NextCoreLesson(view_);
             if (core != nullptr && core->id != narration_.next_lesson) {
                 link("###tell-core", _("Next core lesson"), OpenScenario{core->id});
                 if (narrow) return left;
             }
-            if (ours && clicked("###tell-know", _("Review")))
+            if (built_in && clicked("###tell-know", _("Review")))
                 view_.ui.start_open = view_.ui.review_open = true;
-            if (ours && narrow) return left;
+            if (built_in && narrow) return left;
             if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.hand_in_open = true;
         } else if (narration_.state == State::kWaits && large_ && !narration_.scene &&
                    !narration_.failed) {
@@ -706,15 +714,15 @@ bool ShowsRule(const Narration& narration) {
 
 // Draws the latest client requests and their results, as many as fit, with the newest on the right.
 void DrawRequests(const View& view, const Rect& area) {
-    constexpr std::size_t kMost = 4;
+    constexpr std::size_t kRequestsMax = 4;
     const Theme& theme = view.theme;
     BeginPanel("###asked", area, theme.stage);
     ImguiCanvas canvas = WindowCanvas(view);
     const auto& requests = view.cluster.requests();
-    const std::size_t first = requests.size() - std::min(requests.size(), kMost);
+    const std::size_t first = requests.size() - std::min(requests.size(), kRequestsMax);
     TextStyle style{theme.ink, theme.type.body, FontKind::kSemiBold};
     std::vector<std::pair<std::string, bool>> shown;  // Label, and whether it succeeded.
-    float room = area.width() - theme.space.large;
+    float remaining_width = area.width() - theme.space.large;
     for (std::size_t i = requests.size(); i-- > first;) {
         const raft::sim::Request& request = requests[i];
         const bool done = request.status == raft::sim::RequestStatus::kDone;
@@ -722,23 +730,24 @@ void DrawRequests(const View& view, const Rect& area) {
                            : !done           ? _("{client}: {command} – not acknowledged")
                            : request.read    ? _("{client}: {command} – {value}")
                                              : _("{client}: {command} – acknowledged");
-        const std::string words =
+        const std::string label =
             view.translator.Say(text, {{"client", raft::PrintClient(request.client)},
                                        {"command", request.command()},
                                        {"value", request.value.value_or(view.Say(_("none")))}});
-        room -= canvas.MeasureText(words, style).x + 3 * theme.space.medium;
-        if (room < 0 && !shown.empty()) break;
-        shown.emplace(shown.begin(), words, done);
+        remaining_width -= canvas.MeasureText(label, style).x + 3 * theme.space.medium;
+        if (remaining_width < 0 && !shown.empty()) break;
+        shown.emplace(shown.begin(), label, done);
     }
     float x = area.min.x + theme.space.large;
-    for (const auto& [words, done] : shown) {
+    for (const auto& [label, done] : shown) {
         style.color = done ? theme.good : theme.ink;
-        const float wide = canvas.MeasureText(words, style).x;
-        const Rect pill{{x, area.center().y - 16 * theme.scale},
-                        {x + wide + 2 * theme.space.medium, area.center().y + 16 * theme.scale}};
+        const float label_width = canvas.MeasureText(label, style).x;
+        const Rect pill{
+            {x, area.center().y - 16 * theme.scale},
+            {x + label_width + 2 * theme.space.medium, area.center().y + 16 * theme.scale}};
         FramedRect(canvas, pill, pill.height() / 2, theme.raised,
                    {done ? theme.good : theme.border, theme.thin});
-        canvas.Text({x + theme.space.medium, pill.center().y}, words, style);
+        canvas.Text({x + theme.space.medium, pill.center().y}, label, style);
         x = pill.max.x + theme.space.medium;
     }
     EndPanel();
@@ -757,7 +766,7 @@ Vec2 DrawCard(const View& view, Canvas& canvas, const Rect& card, std::string_vi
 }
 
 // When the student plays a server: draws the incoming message and that server's state.
-void DrawYou(const View& view, const Rect& area) {
+void DrawPlayedServer(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     const Narration& narration = view.app_state.narration;
     const raft::sim::Server& server = view.cluster.server(*narration.you);
@@ -778,24 +787,24 @@ void DrawYou(const View& view, const Rect& area) {
     const float rows = 2 * 1.2F + static_cast<float>(lines.size()) + 1 + 2.4F;
     const float line = std::min((cards.height() - 3 * gap) / rows, theme.type.large * 1.7F);
     const TextStyle text{theme.ink, line * 0.62F};
-    const auto write = [&](Vec2& at, const std::string& words) {
-        DrawEllipsized(canvas, at + Vec2{0, line / 2}, words, text, cards.max.x - at.x - gap);
+    const auto write = [&](Vec2& at, const std::string& label) {
+        DrawEllipsized(canvas, at + Vec2{0, line / 2}, label, text, cards.max.x - at.x - gap);
         at.y += line;
     };
-    const float first = (1.2F + static_cast<float>(lines.size())) * line + gap;
+    const float message_height = (1.2F + static_cast<float>(lines.size())) * line + gap;
     if (flight != nullptr) {
         const raft::Message& message = flight->message;
-        Vec2 at = DrawCard(view, canvas, {cards.min, {cards.max.x, cards.min.y + first}},
+        Vec2 at = DrawCard(view, canvas, {cards.min, {cards.max.x, cards.min.y + message_height}},
                            view.translator.Say(_("{type} from {server}"),
                                                {{"type", raft::NameOf(raft::TypeOf(message))},
                                                 {"server", view.translator.Server(message.from)}}),
                            line);
-        for (const raft::LocalizedText& one : lines) write(at, view.translator.Say(one));
+        for (const raft::LocalizedText& field : lines) write(at, view.translator.Say(field));
     }
     const auto vote = node.voted_for();
-    const Rect second{{cards.min.x, cards.min.y + first + gap},
-                      {cards.max.x, cards.min.y + first + gap + 4.8F * line}};
-    Vec2 at = DrawCard(view, canvas, second,
+    const Rect server_card{{cards.min.x, cards.min.y + message_height + gap},
+                           {cards.max.x, cards.min.y + message_height + gap + 4.8F * line}};
+    Vec2 at = DrawCard(view, canvas, server_card,
                        view.translator.Say(_("You are {server}"),
                                            {{"server", view.translator.Server(server.id())}}),
                        line);
@@ -862,9 +871,9 @@ void DrawLessonRule(const View& view, const Rect& area) {
 }
 
 void DrawPicture(const View& view, Rect area) {
-    const bool you = view.app_state.narration.you.has_value();
-    const bool ring = view.Shows(Part::kRing) || you;
-    const bool logs = view.Shows(Part::kLogs) || you;
+    const bool plays_server = view.app_state.narration.you.has_value();
+    const bool ring = view.Shows(Part::kRing) || plays_server;
+    const bool logs = view.Shows(Part::kLogs) || plays_server;
     BeginPanel("###lesson-stage", area, view.theme.stage);
     EndPanel();
     if (ShowsRule(view.app_state.narration)) return DrawLessonRule(view, area);
@@ -873,9 +882,9 @@ void DrawPicture(const View& view, Rect area) {
         return DrawTimeoutTradeoff(view, area);
     // The ring draws the clients itself.
     if (!ring && view.Shows(Part::kClients) && view.app_state.narration.parts) {
-        const float tall = 44 * view.theme.scale;
-        DrawRequests(view, {{area.min.x, area.max.y - tall}, area.max});
-        area.max.y -= tall;
+        const float requests_height = 44 * view.theme.scale;
+        DrawRequests(view, {{area.min.x, area.max.y - requests_height}, area.max});
+        area.max.y -= requests_height;
     }
     if (view.app_state.narration.parts && view.Shows(Part::kFutures))
         return DrawFutures(view, area);
@@ -888,8 +897,8 @@ void DrawPicture(const View& view, Rect area) {
         servers.max.x = beside.min.x = area.min.x + area.width() * 0.52F;
     }
     if (ring) DrawRing(view, servers);
-    if (you) {
-        DrawYou(view, beside);
+    if (plays_server) {
+        DrawPlayedServer(view, beside);
     } else if (logs) {
         DrawLogs(view, beside);
     }
@@ -915,8 +924,8 @@ std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices) {
         return std::find(digits.begin(), digits.end(), digit) == digits.end();
     };
     for (std::size_t i = 0; i < choices.size(); ++i) {
-        const int said = DigitNamedBy(choices[i].text.In(raft::Language::kEnglish));
-        if (said != 0 && is_free(said)) digits[i] = said;
+        const int named_digit = DigitNamedBy(choices[i].text.In(raft::Language::kEnglish));
+        if (named_digit != 0 && is_free(named_digit)) digits[i] = named_digit;
     }
     for (std::size_t i = 0; i < choices.size(); ++i) {
         if (digits[i] != 0) continue;
@@ -1016,17 +1025,17 @@ std::string NumberedTitle(std::string_view lesson, std::string title) {
 
 std::string CitationText(std::string_view section, Language language) {
     constexpr std::string_view kDissertation = "dissertation ";
-    std::string all;
+    std::string citations;
     for (std::string_view part : raft::SplitAt(section, ';')) {
         part = raft::Trim(part);
         const bool thesis = part.starts_with(kDissertation);
         if (thesis) part.remove_prefix(kDissertation.size());
         const MsgId source =
             thesis ? _("Ongaro's dissertation, {section}") : _("Raft paper, {section}");
-        all +=
-            (all.empty() ? "" : "; ") + raft::FormatText(source, {{"section", part}}).In(language);
+        citations += (citations.empty() ? "" : "; ") +
+                     raft::FormatText(source, {{"section", part}}).In(language);
     }
-    return all;
+    return citations;
 }
 
 raft::LocalizedText VerdictText(const Narration::Judged& judged) {

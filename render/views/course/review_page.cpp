@@ -39,9 +39,9 @@ void DrawCardPicture(const Theme& theme, Canvas& canvas, const DisplayList* pict
     FramedRect(canvas, box, theme.radius, {255, 255, 255, 255}, {theme.border, theme.thin});
     if (picture == nullptr) return;
     const Rect drawn = picture->Bounds();
-    const Rect room = box.Inset(theme.space.small);
-    const float scale = std::min(room.width() / drawn.width(), room.height() / drawn.height());
-    if (scale > 0) picture->DrawOn(canvas, room.center() - drawn.center() * scale, scale);
+    const Rect inner = box.Inset(theme.space.small);
+    const float scale = std::min(inner.width() / drawn.width(), inner.height() / drawn.height());
+    if (scale > 0) picture->DrawOn(canvas, inner.center() - drawn.center() * scale, scale);
 }
 
 struct ReviewPage {
@@ -79,28 +79,29 @@ void DrawReviewCards(const View& view, ReviewPage& page, const Rect& area) {
     const auto keys = [](ImGuiKey down, ImGuiKey up) {
         return static_cast<float>(ImGui::IsKeyPressed(down) - ImGui::IsKeyPressed(up));
     };
-    const float turned = keys(ImGuiKey_PageDown, ImGuiKey_PageUp) * 0.9F +
-                         keys(ImGuiKey_DownArrow, ImGuiKey_UpArrow) * 0.15F;
-    if (turned != 0) ImGui::SetScrollY(ImGui::GetScrollY() + turned * area.height());
+    const float scroll_pages = keys(ImGuiKey_PageDown, ImGuiKey_PageUp) * 0.9F +
+                               keys(ImGuiKey_DownArrow, ImGuiKey_UpArrow) * 0.15F;
+    if (scroll_pages != 0) ImGui::SetScrollY(ImGui::GetScrollY() + scroll_pages * area.height());
     ImguiCanvas canvas = WindowCanvas(view);
     const float width = area.width() - ImGui::GetStyle().ScrollbarSize - theme.space.small;
     Vec2 at = FromImgui(ImGui::GetCursorScreenPos());
-    bool drew = false;  // A figure needs a simulation, so render at most one per frame.
+    bool rendered_figure = false;  // A figure needs a simulation, so render at most one per frame.
     for (ReviewCard& card : page.cards) {
-        const float tall = DrawReviewCard(view, nullptr, card, view.ui.language, at, width);
-        const float links = card.rule != nullptr ? theme.type.body * 2.2F : 0;
-        if (at.y < area.max.y && at.y + tall + links > area.min.y) {
-            if (card.rule != nullptr && card.picture == nullptr && !std::exchange(drew, true)) {
+        const float card_height = DrawReviewCard(view, nullptr, card, view.ui.language, at, width);
+        const float links_height = card.rule != nullptr ? theme.type.body * 2.2F : 0;
+        if (at.y < area.max.y && at.y + card_height + links_height > area.min.y) {
+            if (card.rule != nullptr && card.picture == nullptr &&
+                !std::exchange(rendered_figure, true)) {
                 card.picture = view.app_state.figure({.rule = std::string(card.rule->id)}).sketch;
                 view.ui.wants_frame = card.picture != nullptr;
             }
             DrawReviewCard(view, &canvas, card, view.ui.language, at, width);
             ImGui::PushID(static_cast<int>(&card - page.cards.data()));
             if (card.rule != nullptr)
-                DrawCardLinks(view, card, at + Vec2{0, tall + theme.type.body * 0.5F});
+                DrawCardLinks(view, card, at + Vec2{0, card_height + theme.type.body * 0.5F});
             ImGui::PopID();
         }
-        at.y += tall + links;
+        at.y += card_height + links_height;
     }
     ImGui::SetCursorScreenPos(ToImgui(at));
     ImGui::Dummy({1, 1});
@@ -111,51 +112,51 @@ void DrawReviewCards(const View& view, ReviewPage& page, const Rect& area) {
 float DrawReviewTools(const View& view, ReviewPage& page, Vec2 at, float width) {
     const Theme& theme = view.theme;
     const float gap = theme.space.small;
-    const float tall = 34 * theme.scale;
+    const float button_height = 34 * theme.scale;
     const bool narrow = IsNarrow({at, at + Vec2{width, 0}}, theme);
     const auto due = view.ui.knowledge.Due(view.ui.today);
-    const float first = narrow ? width : width * 0.3F;
+    const float button_width = narrow ? width : width * 0.3F;
     if (TextButton(view, "###due",
                    view.Say(due.empty() ? _("Nothing is due today") : _("Practice due cards")),
-                   {at, at + Vec2{first, tall}},
+                   {at, at + Vec2{button_width, button_height}},
                    {.primary = !due.empty(), .enabled = !due.empty()})) {
         LeaveFor(view, raft::course::kRulePuzzlePrefix, due.front()->id);
     }
     float right = at.x + width;
-    at = at + (narrow ? Vec2{0, tall + gap} : Vec2{width * 0.45F, 0});
-    const auto save = [&](const char* id, const MsgId& words, const char* ending) {
-        const Rect box{{right - 92 * theme.scale, at.y}, {right, at.y + tall}};
+    at = at + (narrow ? Vec2{0, button_height + gap} : Vec2{width * 0.45F, 0});
+    const auto save = [&](const char* id, const MsgId& label, const char* extension) {
+        const Rect box{{right - 92 * theme.scale, at.y}, {right, at.y + button_height}};
         right = box.min.x - gap;
-        if (!TextButton(view, id, view.Say(words), box)) return;
-        view.PostIntent(SaveFigure{{.knowledge = true}, "review", {ending}});
+        if (!TextButton(view, id, view.Say(label), box)) return;
+        view.PostIntent(SaveFigure{{.knowledge = true}, "review", {extension}});
         page.saved = true;
     };
     save("###svg", _("Save SVG"), ".svg");
     if (view.app_state.writes_pdf) save("###pdf", _("Save PDF"), ".pdf");
     const FontScope font(view, FontKind::kRegular, theme.type.small);
-    PositionNextField({at, {right, at.y + tall}}, theme.type.small, gap);
+    PositionNextField({at, {right, at.y + button_height}}, theme.type.small, gap);
     ImGui::InputTextWithHint("###student", view.Say(_("Your name (optional)")),
                              view.ui.student.data(), view.ui.student.size());
     ImGui::PopStyleVar();
-    return at.y + tall + gap;
+    return at.y + button_height + gap;
 }
 
 }  // namespace
 
-std::vector<ReviewCard> ReviewCards(const raft::course::ReviewState& knowledge,
+std::vector<ReviewCard> ReviewCards(const raft::course::ReviewState& review_state,
                                     std::span<const Scenario> scenarios) {
     std::vector<ReviewCard> cards;
     for (const Scenario& lesson : scenarios) {
         for (const raft::course::RuleCard& rule : raft::course::RuleCards()) {
             if (rule.lesson != lesson.lesson) continue;
-            cards.push_back({&rule, knowledge.ScheduleOf(rule)});
+            cards.push_back({&rule, review_state.ScheduleOf(rule)});
         }
-        const auto here = [&](const std::string& line) {
+        const auto in_lesson = [&](const std::string& line) {
             return line.starts_with(lesson.lesson + " ");
         };
-        if (std::ranges::none_of(knowledge.mistakes, here)) continue;
+        if (std::ranges::none_of(review_state.mistakes, in_lesson)) continue;
         const auto script = std::get<raft::sim::Script>(raft::sim::ParseScript(lesson.text));
-        for (auto& refuted : knowledge.RefutedBeliefsIn(lesson.lesson, script))
+        for (auto& refuted : review_state.RefutedBeliefsIn(lesson.lesson, script))
             cards.push_back({.refuted = std::move(refuted)});
     }
     return cards;
@@ -182,9 +183,10 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
         return text.at.y - corner.y + gap;
     }
     const raft::course::RuleCard& rule = *card.rule;
-    const bool below = width < 560 * theme.scale;
-    const float wide = below ? width : width * 0.36F;
-    CardText text{ui_context, canvas, corner + Vec2{0, gap}, below ? width : width - wide - gap};
+    const bool stacked = width < 560 * theme.scale;
+    const float picture_width = stacked ? width : width * 0.36F;
+    CardText text{ui_context, canvas, corner + Vec2{0, gap},
+                  stacked ? width : width - picture_width - gap};
     // Exams in any language use the paper's English names.
     const std::string name = rule.name.In(language);
     text.Write(language == Language::kEnglish ? name : name + " · " + rule.name.english(),
@@ -199,9 +201,10 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
                                          {"right", streak}})
                    .In(language),
                {theme.ink_soft, small * 0.9F});
-    const Vec2 top{corner.x + width - wide, below ? text.at.y : corner.y + gap};
+    const Vec2 top{corner.x + width - picture_width, stacked ? text.at.y : corner.y + gap};
     const Rect box{
-        top, top + Vec2{wide, wide * (std::string_view(rule.view) == "ring" ? 0.72F : 0.56F)}};
+        top, top + Vec2{picture_width,
+                        picture_width * (std::string_view(rule.view) == "ring" ? 0.72F : 0.56F)}};
     if (canvas != nullptr) {
         canvas->Line(corner, corner + Vec2{width, 0}, {theme.border, theme.thin});
         DrawCardPicture(theme, *canvas, card.picture.get(), box);
@@ -210,12 +213,12 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
 }
 
 raft::LocalizedText ReviewSummary(const UiState& ui) {
-    const auto all = raft::course::RuleCards();
-    const auto met = std::ranges::count_if(
-        all, [&](const auto& card) { return ui.knowledge.ScheduleOf(card).has_value(); });
+    const auto cards = raft::course::RuleCards();
+    const auto studied = std::ranges::count_if(
+        cards, [&](const auto& card) { return ui.knowledge.ScheduleOf(card).has_value(); });
     return raft::FormatText(
         _("{met} of {all} rules studied, {due} due for practice"),
-        {{"met", met}, {"all", all.size()}, {"due", ui.knowledge.Due(ui.today).size()}});
+        {{"met", studied}, {"all", cards.size()}, {"due", ui.knowledge.Due(ui.today).size()}});
 }
 
 void DrawReviewPage(const View& view, Vec2 screen) {

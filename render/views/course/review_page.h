@@ -20,7 +20,7 @@ struct ReviewCard {
 };
 
 // Returns the cards for all rules and the student's mistakes, in course order, without figures.
-[[nodiscard]] std::vector<ReviewCard> ReviewCards(const raft::course::ReviewState& knowledge,
+[[nodiscard]] std::vector<ReviewCard> ReviewCards(const raft::course::ReviewState& review_state,
                                                   std::span<const Scenario> scenarios);
 // Draws `card` with its top left at `corner` and returns its height. Only measures if `canvas` is
 // null.

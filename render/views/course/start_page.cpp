@@ -173,13 +173,13 @@ void DrawScenarioRow(const View& view, RowList& list, const Scenario& scenario) 
     const float title_width = width - canvas.MeasureText(core, tag).x - pad;
     const std::string title = NumberedTitle(scenario.lesson, scenario.title.In(view.ui.language));
     const std::string summary = scenario.summary.In(view.ui.language);
-    const float head =
+    const float title_height =
         WrappedHeight(view, title, FontKind::kSemiBold, theme.type.body, title_width) +
         theme.space.hair;
-    const float body =
+    const float summary_height =
         summary.empty() ? 0
                         : WrappedHeight(view, summary, FontKind::kRegular, theme.type.small, width);
-    const Rect rect = ReserveRow(head + body + 2 * pad);
+    const Rect rect = ReserveRow(title_height + summary_height + 2 * pad);
     if (RowButton(view, list, scenario.id, rect)) OpenAndClose(view, {scenario.id});
     if (!ImGui::IsRectVisible(ToImgui(rect.min), ToImgui(rect.max))) return;
     const Vec2 at = rect.min + Vec2{indent, pad};
@@ -189,7 +189,7 @@ void DrawScenarioRow(const View& view, RowList& list, const Scenario& scenario) 
     canvas.Text({rect.max.x - pad, y}, core, tag);
     DrawWrappedText(view, at, title, FontKind::kSemiBold, theme.type.body,
                     scenario.id == view.app_state.source ? theme.accent : theme.ink, title_width);
-    DrawWrappedText(view, at + Vec2{0, head}, summary, FontKind::kRegular, theme.type.small,
+    DrawWrappedText(view, at + Vec2{0, title_height}, summary, FontKind::kRegular, theme.type.small,
                     theme.ink_soft, width);
 }
 
@@ -215,10 +215,10 @@ template <class Predicate>
 void DrawLessonGroup(const View& view, RowList& list, OutlineRow row, Predicate belongs) {
     std::vector<const Scenario*> lessons;
     std::size_t done = 0;
-    for (const Scenario& one : view.app_state.scenarios) {
-        if (!one.InCourse() || !belongs(one)) continue;
-        lessons.push_back(&one);
-        done += IsDone(view, one) ? 1 : 0;
+    for (const Scenario& scenario : view.app_state.scenarios) {
+        if (!scenario.InCourse() || !belongs(scenario)) continue;
+        lessons.push_back(&scenario);
+        done += IsDone(view, scenario) ? 1 : 0;
     }
     if (lessons.empty()) return;
     row.done = done == lessons.size();
@@ -234,8 +234,8 @@ void DrawLessonGroup(const View& view, RowList& list, OutlineRow row, Predicate 
     if (!DrawGroup(view, list, row)) return;
     // A core lesson is in two groups, and the second of two items with one id gets no clicks.
     ImGui::PushID(row.id.c_str());
-    for (const Scenario& one : view.app_state.scenarios) {
-        if (belongs(one)) DrawScenarioRow(view, list, one);
+    for (const Scenario& scenario : view.app_state.scenarios) {
+        if (belongs(scenario)) DrawScenarioRow(view, list, scenario);
     }
     ImGui::PopID();
 }
@@ -269,8 +269,9 @@ void DrawChallenges(const View& view, RowList& list) {
     DrawScenarioRow(view, list,
                     {.id = std::string(kHiddenBugPrefix) + "new",
                      .title = _("Find the bug: random challenge")});
-    for (const Scenario& one : view.app_state.scenarios) {
-        if (!one.lesson.empty() && one.topic.empty()) DrawScenarioRow(view, list, one);
+    for (const Scenario& scenario : view.app_state.scenarios) {
+        if (!scenario.lesson.empty() && scenario.topic.empty())
+            DrawScenarioRow(view, list, scenario);
     }
 }
 
@@ -292,18 +293,18 @@ struct Folder {
 Folder ReadFolder(const std::string& name) {
     namespace files = std::filesystem;
     constexpr std::size_t kFilesMax = 1000;
-    std::error_code problem;
-    const files::path path = files::absolute(name.empty() ? "." : name, problem).lexically_normal();
-    Folder folder{.path = problem ? name : path.string()};
+    std::error_code error;
+    const files::path path = files::absolute(name.empty() ? "." : name, error).lexically_normal();
+    Folder folder{.path = error ? name : path.string()};
     files::directory_iterator entries(path, files::directory_options::skip_permission_denied,
-                                      problem);
-    if (problem) {
+                                      error);
+    if (error) {
         folder.problem = raft::FormatText(_("Cannot read {folder}: {why}"),
-                                          {{"folder", folder.path}, {"why", problem.message()}});
+                                          {{"folder", folder.path}, {"why", error.message()}});
         return folder;
     }
-    for (const files::directory_iterator end; entries != end; entries.increment(problem)) {
-        if (problem || folder.files.size() >= kFilesMax) break;
+    for (const files::directory_iterator end; entries != end; entries.increment(error)) {
+        if (error || folder.files.size() >= kFilesMax) break;
         const std::string file = entries->path().filename().string();
         std::error_code unknown;
         const bool is_folder = entries->is_directory(unknown);
@@ -377,14 +378,16 @@ struct CourseStep {
 // Returns the unfinished lesson, or else the first that is not done, or else the final challenge.
 CourseStep NextCourseStep(const View& view) {
     const UiState& ui = view.ui;
-    const auto& all = view.app_state.scenarios;
+    const auto& scenarios = view.app_state.scenarios;
     const auto reading =
-        std::ranges::find(all, raft::course::CurrentScenarioId(ui.reading), &Scenario::id);
-    if (reading != all.end() && ui.reading_page > 1)
+        std::ranges::find(scenarios, raft::course::CurrentScenarioId(ui.reading), &Scenario::id);
+    if (reading != scenarios.end() && ui.reading_page > 1)
         return {_("Continue the course"), &*reading, {ui.reading, ui.reading_page}};
-    const auto next = std::ranges::find_if(
-        all, [&](const Scenario& one) { return one.InCourse() && !IsDone(view, one); });
-    if (next == all.end()) return {_("Final challenge"), nullptr, {std::string(kChallengeId)}};
+    const auto next = std::ranges::find_if(scenarios, [&](const Scenario& scenario) {
+        return scenario.InCourse() && !IsDone(view, scenario);
+    });
+    if (next == scenarios.end())
+        return {_("Final challenge"), nullptr, {std::string(kChallengeId)}};
     return {
         next->lesson == "1" ? _("Start the course") : _("Continue the course"), &*next, {next->id}};
 }
@@ -398,8 +401,8 @@ bool DrawLargeButton(const View& view, RowList& list, const char* id, const MsgI
         canvas.StrokeRect(rect.Inset(theme.thin), theme.radius, {theme.border, theme.line});
     TextStyle style{primary ? theme.ink_on_accent : theme.ink, theme.type.title,
                     FontKind::kSemiBold, Align::kCenter};
-    const float room = rect.width() - 2 * theme.space.small;
-    style.size *= Clamp(room / canvas.MeasureText(view.Say(label), style).x, 0.5F, 1.0F);
+    const float available_width = rect.width() - 2 * theme.space.small;
+    style.size *= Clamp(available_width / canvas.MeasureText(view.Say(label), style).x, 0.5F, 1.0F);
     canvas.Text(rect.center(), view.Say(label), style);
     return chosen;
 }
@@ -449,10 +452,10 @@ void DrawOutline(const View& view, StartPage& page) {
     RowList& list = page.list;
     DrawLessonGroup(view, list,
                     {"core", view.Say(_("Core path")), "§5", view.Say(_("about 1 hour"))},
-                    [](const Scenario& one) { return one.core; });
+                    [](const Scenario& scenario) { return scenario.core; });
     for (const raft::course::LessonTopic& topic : raft::course::LessonTopics()) {
         DrawLessonGroup(view, list, {std::string(topic.id), view.Say(topic.title), topic.section},
-                        [&](const Scenario& one) { return one.topic == topic.id; });
+                        [&](const Scenario& scenario) { return scenario.topic == topic.id; });
     }
     DrawExercises(view, list);
     DrawChallenges(view, list);
@@ -498,8 +501,8 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
                            : _("Paused. Click a server to crash or restart it.");
     ImguiCanvas canvas = WindowCanvas(view);
     TextStyle style{theme.ink_soft, theme.type.body, FontKind::kRegular, Align::kCenter};
-    const float room = area.width() - 2 * theme.space.small;
-    style.size *= Clamp(room / canvas.MeasureText(view.Say(text), style).x, 0.5F, 1.0F);
+    const float available_width = area.width() - 2 * theme.space.small;
+    style.size *= Clamp(available_width / canvas.MeasureText(view.Say(text), style).x, 0.5F, 1.0F);
     canvas.Text({area.center().x, area.max.y - hint * 0.6F}, view.Say(text), style);
 
     ui.theme = view.ui.theme;
@@ -582,10 +585,10 @@ void DrawStartPage(const View& view, Vec2 screen) {
 void DrawScenarioPicker(const View& view, float top, Vec2 screen) {
     if (!view.ui.scenarios_open) return;
     const Theme& theme = view.theme;
-    const float wide = std::min(520 * theme.scale, screen.x - 2 * theme.space.small);
+    const float width = std::min(520 * theme.scale, screen.x - 2 * theme.space.small);
     top += theme.space.tight;
-    const Vec2 size{wide, std::min(640 * theme.scale, screen.y - top - theme.space.small)};
-    const Vec2 at{std::min(150 * theme.scale, screen.x - wide - theme.space.small), top};
+    const Vec2 size{width, std::min(640 * theme.scale, screen.y - top - theme.space.small)};
+    const Vec2 at{std::min(150 * theme.scale, screen.x - width - theme.space.small), top};
     if (!BeginDialog(view, "###scenario-sheet", at, {0, 0}, size)) view.ui.scenarios_open = false;
     const Vec2 below = DrawDialogTitle(view, view.Say(_("Scenarios")));
     if (DialogCloseButton(view)) view.ui.scenarios_open = false;

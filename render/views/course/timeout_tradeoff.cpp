@@ -33,7 +33,7 @@ constexpr std::array<Route, 7> kRoutes{{{1, _("same data center")},
 
 struct TradeoffState {
     // The cluster's {timeout, round trip} in ms. The sliders move to them when they change.
-    std::pair<raft::Micros, raft::Micros> followed{};
+    std::pair<raft::Micros, raft::Micros> cluster_values{};
     std::size_t timeout = 0;
     std::size_t route = 0;
     std::array<std::array<TimeoutCosts, kTimeouts.size()>, kRoutes.size()> costs{};
@@ -42,7 +42,7 @@ struct TradeoffState {
 void FollowCluster(TradeoffState& state, const raft::sim::ClusterOptions& options) {
     const std::pair now{options.node.election_timeout_min / raft::kMillisecond,
                         (options.latency.low + options.latency.high) / raft::kMillisecond};
-    if (std::exchange(state.followed, now) == now) return;
+    if (std::exchange(state.cluster_values, now) == now) return;
     state.timeout = state.route = 0;
     while (state.timeout + 1 < kTimeouts.size() && kTimeouts[state.timeout] < now.first)
         state.timeout += 1;
@@ -59,9 +59,9 @@ bool SimulateSlice(TradeoffState& state) {
         const auto fewest = std::ranges::min_element(costs, {}, &TimeoutCosts::runs);
         if (fewest->runs == kRuns) return false;
         if (events >= kEventsAtOnce && fewest->runs > 0) return true;
-        const raft::Micros wait = kTimeouts[static_cast<std::size_t>(fewest - costs.begin())];
+        const raft::Micros timeout = kTimeouts[static_cast<std::size_t>(fewest - costs.begin())];
         events += fewest->AddRun(kRoutes[state.route].round_trip * raft::kMillisecond,
-                                 wait * raft::kMillisecond);
+                                 timeout * raft::kMillisecond);
     }
 }
 
@@ -79,18 +79,18 @@ void DrawCostBars(const View& view, const Rect& area, const TradeoffState& state
     DrawEllipsized(canvas, area.min + Vec2{0, size * 0.6F}, view.Say(title),
                    {theme.ink, size, FontKind::kSemiBold}, area.width());
     const auto& costs = state.costs[state.route];
-    const auto mean = [&](const TimeoutCosts& one) {
-        return sum(one) / static_cast<float>(one.runs);
+    const auto mean = [&](const TimeoutCosts& cost) {
+        return sum(cost) / static_cast<float>(cost.runs);
     };
-    float most = 1;
-    for (const TimeoutCosts& one : costs) most = std::max(most, mean(one));
+    float mean_max = 1;
+    for (const TimeoutCosts& cost : costs) mean_max = std::max(mean_max, mean(cost));
     const float pitch = area.width() / static_cast<float>(kTimeouts.size());
     const float floor = area.max.y - size * 0.4F;
     for (std::size_t i = 0; i < costs.size(); ++i) {
         const bool chosen = i == state.timeout;
         const float x = area.min.x + pitch * (static_cast<float>(i) + 0.5F);
-        const float top =
-            floor - theme.line - std::max(area.height() - size * 3, 0.0F) * mean(costs[i]) / most;
+        const float top = floor - theme.line -
+                          std::max(area.height() - size * 3, 0.0F) * mean(costs[i]) / mean_max;
         canvas.FillRect({{x - pitch * 0.36F, top}, {x + pitch * 0.36F, floor}}, 0,
                         chosen ? theme.accent : theme.ink_soft.WithAlpha(0.35F));
         // If a run was cut off, the mean is only a lower bound.
@@ -134,10 +134,10 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
     const float bars = (area.height() - size * 7.6F) / 2;
     DrawCostBars(
         view, row(bars), state, _("Unnecessary elections"),
-        [](const TimeoutCosts& one) { return static_cast<float>(one.needless_elections); }, size);
+        [](const TimeoutCosts& cost) { return static_cast<float>(cost.needless_elections); }, size);
     DrawCostBars(
         view, row(bars), state, _("Time without a leader after a crash (s)"),
-        [](const TimeoutCosts& one) { return static_cast<float>(one.without_leader) / 1e6F; },
+        [](const TimeoutCosts& cost) { return static_cast<float>(cost.without_leader) / 1e6F; },
         size);
     const Translator& translator = view.translator;
     const std::uint32_t runs = state.costs[state.route][state.timeout].runs;
