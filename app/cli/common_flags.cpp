@@ -67,9 +67,11 @@ ValueSyntax<double> SpeedSyntax() {
     const auto parse = [](const std::string& text) -> std::optional<double> {
         if (text == "auto") return kAutoSpeed;
         const std::size_t slash = text.find('/');
-        const auto above = ParseDecimal(text.substr(0, slash));
-        const auto below = slash == std::string::npos ? 1.0 : ParseDecimal(text.substr(slash + 1));
-        const auto speed = above && below > 0 ? std::optional(*above / *below) : std::nullopt;
+        const auto numerator = ParseDecimal(text.substr(0, slash));
+        const auto denominator =
+            slash == std::string::npos ? 1.0 : ParseDecimal(text.substr(slash + 1));
+        const auto speed =
+            numerator && denominator > 0 ? std::optional(*numerator / *denominator) : std::nullopt;
         return speed >= 0.001 && speed <= 10 ? speed : std::nullopt;
     };
     return {"SPEED", parse, _("auto, or simulated seconds per second, from 1/1000 to 10"), "1/20"};
@@ -102,12 +104,10 @@ std::string InputPath(const std::string& word) {
     return word == "-" ? kStandardInput : word;
 }
 
-Flag& AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help) {
+void AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help) {
     const auto parse = [](const std::string& word) { return word == "-" ? kStandardOutput : word; };
-    Flag& flag = args.Add("--output", ValueSyntax<std::string>{"FILE", parse, {}, ""}, path, help);
-    flag.short_name = "-o";
-    flag.old_name = "--out";
-    return flag;
+    args.Add("--output", ValueSyntax<std::string>{"FILE", parse, {}, ""}, path, help).short_name =
+        "-o";
 }
 
 Result<Done> CheckOutput(const std::string& path, const std::vector<std::string>& inputs,
@@ -191,8 +191,8 @@ void ClusterFlags::AddTo(CommandLine& args) {
 
     const auto store = [this](const std::string& text) {
         settings.push_back(text);
-        raft::sim::Cluster trial;
-        const auto status = raft::verify::ExecuteLines(trial, Lines());
+        raft::sim::Cluster scratch;
+        const auto status = raft::verify::ExecuteLines(scratch, Lines());
         if (status.ok()) return raft::LocalizedText();
         return raft::FormatText(_("{file}: {sentence}"), {{"file", Lines().back().insert(0, "--")},
                                                           {"sentence", status.error()}});
@@ -257,8 +257,7 @@ void ScriptFlags::AddTo(CommandLine& args) {
 void ScriptFlags::AddWithPartialTo(CommandLine& args) {
     AddTo(args);
     offers_partial = true;
-    args.Add("--partial", partial, _("If FILE is damaged, use the part before the damage"))
-        .old_name = "--good-part";
+    args.Add("--partial", partial, _("If FILE is damaged, use the part before the damage"));
 }
 
 Result<session::LoadedScript> ScriptFlags::Load(const std::string& source,
@@ -361,18 +360,8 @@ void CampaignOptions::AddTo(CommandLine& args, const MsgId& seeds_help, const Ms
     args.Add("--failures", CountSyntax(0, UINT32_MAX, "1"), failures_max,
              _("Stop after this many failures; 0 for no limit (default: 1)"));
     args.Add("--json", json, _("Print one line of JSON for each failure, and a summary"));
-    AddOutputFlag(args, out, _("Write the script of the failure to FILE")).old_name = "";
+    AddOutputFlag(args, out, _("Write the script of the failure to FILE"));
     args.Add("--out-dir", "DIR", out_dir, out_dir_help);
-    // --out used to name the directory here, and a file in other subcommands. It accepts both.
-    const auto store = [this](const std::string& path) {
-        if (path == "-") {
-            out = kStandardOutput;
-        } else {
-            (path.ends_with(".raft") ? out : out_dir) = path;
-        }
-        return raft::LocalizedText();
-    };
-    args.Add({.name = "--out", .placeholder = "PATH", .store = store});
 }
 
 Result<Done> CampaignOptions::Prepare(const CommandLine& args,
@@ -380,15 +369,13 @@ Result<Done> CampaignOptions::Prepare(const CommandLine& args,
     language = args.language();
     if (time && !args.Given("--seeds") && !args.Given("--seed")) last_seed = UINT64_MAX - 1;
     if (const auto seed = FirstSeedOfShard(args, *this); !seed.ok()) return Error{seed.error()};
-    for (const auto& [one, other] :
-         {std::pair("--output", "--out-dir"), {"--output", "--out"}, {"--out", "--out-dir"}}) {
-        if (auto error = args.Conflict(one, other)) return *error;
-    }
+    if (auto error = args.Conflict("--output", "--out-dir")) return *error;
     std::error_code problem;
-    // -o also used to name the directory.
     if ((!out.empty() && !std::filesystem::path(out).has_filename()) ||
-        std::filesystem::is_directory(out, problem))
-        out.swap(out_dir);
+        std::filesystem::is_directory(out, problem)) {
+        return Error{raft::FormatText(_("{path} is a directory; use --out-dir instead of --output"),
+                                      {{"path", out}})};
+    }
     if (json && out == kStandardOutput) out.clear();  // The JSON contains the scripts.
     if (!out.empty() && out != kStandardOutput && failures_max != 1)
         return Error{_("-o FILE holds only one failure; use --out-dir DIR with --failures")};

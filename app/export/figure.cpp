@@ -20,7 +20,7 @@
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/review_page.h"
-#include "render/views/dialogs/experiment_charts.h"
+#include "render/views/pages/experiment_charts.h"
 #include "render/views/screen.h"
 #include "render/widgets/svg_canvas.h"
 
@@ -554,7 +554,7 @@ static Result<Figure> DrawRule(const raft::course::RuleCard& card, raft::Languag
     session::Session session = session::SessionAt(card);
     const auto parts = session.narration().parts.value_or(std::vector<raft::sim::ScreenPart>());
     // Use the sandbox's smaller cells, but only the marks that the lesson shows.
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
     views::UiState ui{.language = language, .sandbox = true};
     FigureOptions options{.views = {*views::FindViewById(card.view)}, .width = 84};
     // Five logs are so tall that the figure is scaled down anyway; voter lists need the width.
@@ -616,7 +616,8 @@ static Result<Figure> DrawReviewSheets(const views::UiState& ui) {
 
 Result<Figure> DrawFigure(session::Session& session, const views::UiState& window_ui,
                           const views::FigureRequest& request) {
-    if (request.study) return DrawFigure(*request.study, window_ui.language, request.width, false);
+    if (request.experiment)
+        return DrawFigure(*request.experiment, window_ui.language, request.width, false);
     if (request.knowledge) return DrawReviewSheets(window_ui);
     if (const auto* const card = raft::course::FindCard(request.rule))
         return DrawRule(*card, window_ui.language);
@@ -659,10 +660,12 @@ Figure DrawFigure(const raft::verify::ExperimentRunner& experiment, raft::Langua
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
     const render::UiContext ui_context{theme, imgui.fonts()};
     imgui.Frame([&] {
-        const Rect area{{},
-                        {width_in_units, views::StudyHeight(ui_context, experiment, language,
-                                                            width_in_units - 2 * kMargin)}};
-        views::DrawStudy(ui_context, *figure.drawing, experiment, language, area.Inset(kMargin));
+        const Rect area{
+            {},
+            {width_in_units, views::ExperimentChartsHeight(ui_context, experiment, language,
+                                                           width_in_units - 2 * kMargin)}};
+        views::DrawExperimentCharts(ui_context, *figure.drawing, experiment, language,
+                                    area.Inset(kMargin));
         figure.drawing->set_area(area);
     });
     return figure;

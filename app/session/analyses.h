@@ -2,14 +2,12 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <string>
 
 #include "raft/sim/history/what_if_run.h"
 #include "raft/verify/experiment/experiment_runner.h"
 #include "raft/verify/fuzz/fix_search.h"
 #include "raft/verify/model_check/model_check_job.h"
-#include "raft/verify/model_check/risk_marks.h"
 #include "render/views/app_state.h"
 #include "render/views/ui_state.h"
 
@@ -17,16 +15,15 @@ namespace app::session {
 
 namespace views = render::views;
 
-// Owns the jobs behind the model checker dialog, the "why not?" card, the risk strip, and the
-// what-if and experiments pages. They work on copies of the cluster, and run only while their view
-// is open.
+// Owns the jobs behind the model checker dialog, the "why not?" card, and the what-if and
+// experiments pages. They work on copies of the cluster, and run only while their view is open.
 class Analyses {
   public:
-    // Starts or cancels a job for the current position of `history`. Returns false if `intent` is
-    // not about an analysis.
-    bool Apply(const views::Intent& intent, raft::sim::History& history);
-    // Call before drawing a frame. Runs one slice of each job, or all of it if `ui.still` is set.
-    // If `ui.experiment` is invalid, restores its previous value and puts the error in `ui.told`.
+    // Starts, steers or cancels a job for the current position of `history`.
+    void Apply(const views::AnalysisIntent& intent, raft::sim::History& history);
+    // Call before drawing a frame. Runs one slice of each job, or all of it if `ui.screenshot` is
+    // set. If `ui.experiment` is invalid, restores its previous value and puts the error in
+    // `ui.toast`.
     void Advance(raft::sim::History& history, bool playing, views::UiState& ui);
     // Discards all results that depend on the history. The experiment does not.
     void ForgetHistory();
@@ -37,16 +34,16 @@ class Analyses {
     [[nodiscard]] views::AnalysisJobs jobs() const;
 
   private:
-    // Builds `experiment_` from `ui.experiment`; if that is invalid, reverts it and sets `ui.told`.
+    struct IntentHandler;
+
+    // Builds `experiment_` from `ui.experiment`; if that is invalid, reverts it and sets
+    // `ui.toast`.
     void RestartExperiment(views::UiState& ui);
     // Creates and plays `what_if_` while its page is open, and discards it once it is outdated.
     void AdvanceWhatIf(const raft::sim::History& history, views::UiState& ui);
-    void Steer(const views::SteerWhatIf& request);
 
     std::unique_ptr<raft::verify::ModelCheckJob> model_check_{};
     std::unique_ptr<raft::verify::FixSearch> fix_search_{};
-    std::unique_ptr<raft::verify::RiskAnalysis> risk_{};
-    std::optional<views::EstimateRisk> risk_request_{};  // Posted in the previous frame.
     std::shared_ptr<raft::verify::ExperimentRunner> experiment_{};
     std::string experiment_line_{};  // The text that `experiment_` was built from.
     std::unique_ptr<raft::sim::WhatIfRun> what_if_{};

@@ -129,7 +129,7 @@ TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the
     session::Session session = Told();
     ReadOn(session, State::kAsks);
     session.Apply(views::GiveAnswer{1});
-    session.Apply(NarratorRequest{NarratorRequest::Wish::kFreely});
+    session.Apply(NarratorRequest{NarratorRequest::Kind::kExperiment});
     session.Apply(views::RunCommandText{"crash S3"});
     folder.Write("last.raft", session::SessionText(session));
     session::SessionFile file(folder.last());
@@ -316,18 +316,6 @@ TEST_CASE("homework: answers to generated questions are graded") {
     REQUIRE(all.size() == 1);
     REQUIRE(all[0].items.size() >= 2);
     for (const auto& item : all[0].items) CHECK(item.mark != raft::course::Mark::kOpen);
-}
-
-TEST_CASE("homework: former lesson ids work in settings and links, but their positions do not") {
-    views::UiState ui;
-    CHECK(session::ApplySettings(R"({"opened": ["lesson-06-short-beats-long"]})", ui).empty());
-    CHECK(ui.opened == std::vector<std::string>{"lesson-08-election-restriction"});
-    session::Session session = Told();
-    session::OpenLink(session, ui, "#lesson-10-on-a-majority-and-gone&page=5&do=30-40");
-    session.FinishWork();
-    CHECK(session.script().source == "lesson-10-figure-8");
-    CHECK(session.narration().page == 1);
-    CHECK(ui.told.starts_with("This lesson has been rewritten"));
 }
 
 }  // namespace app::homework_test

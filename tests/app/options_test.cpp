@@ -79,8 +79,6 @@ TEST_CASE("options: the subcommand is the first operand, and flags may precede i
     CHECK(cli::FindSubcommand({"--lang", "zh", "run", "x"}).subcommand() == "run");
     CHECK(cli::FindSubcommand({"run", "list"}).subcommand() == "run");
     CHECK(cli::FindSubcommand({"x.raft", "run"}).subcommand().empty());
-    CHECK(cli::FindSubcommand({"check"}).subcommand() == "fuzz");
-    CHECK(cli::FindSubcommand({"storm"}).subcommand() == "test");
 }
 
 TEST_CASE("options: operands are kept as they are, and -- ends the flags") {
@@ -122,15 +120,6 @@ TEST_CASE("options: a screenshot has views, panels, a selection and server names
           raft::course::Target{raft::course::TargetKind::kMessage, 17, 0});
 }
 
-TEST_CASE("options: former names of flags are accepted") {
-    const auto options =
-        RenderOptionsOf({"x", "--out", "x.png", "--stage", "terms", "--good-part"});
-    CHECK(options.out == "x.png");
-    CHECK(options.stage == views::ViewById("terms"));
-    CHECK(options.script.partial);
-    CHECK(RenderOptionsOf({"x", "--into", "figures"}).out_dir == "figures");
-}
-
 TEST_CASE("options: --lang applies to help and to errors, wherever it is given") {
     CHECK(MessageOf({"run", "--none", "--help", "--lang", "zh"}).find("脚本") != std::string::npos);
     CHECK(MessageOf({"--at", "soon", "--lang=zh"}).find("无效") != std::string::npos);
@@ -151,7 +140,7 @@ TEST_CASE("options: an error is one line that names the mistake and the fix") {
         {"drive something", "unexpected argument \"something\""},
         {"run", "run needs a script"},
         {"export", "export needs a session"},
-        {"export x --whole --branch main", "cannot be used together"},
+        {"export x --all-branches --branch main", "cannot be used together"},
         {"--speed fast", "invalid value \"fast\" for --speed"},
         {"--speed 5000/1", "from 1/1000 to 10, as in --speed 1/20"},
         {"--at 300", "a duration of at most an hour"},

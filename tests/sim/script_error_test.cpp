@@ -31,8 +31,8 @@ constexpr Row kWords[] = {
     {"state", 1, "\"state\" is a query and cannot be used in a script"},
     {"branches", 1, "\"branches\" is a query and cannot be used in a script"},
     {"why 7", 1, "\"why\" is a query and cannot be used in a script"},
-    {"crash S3 S4", 10, "expected the end of the line, found \"S4\""},
-    {"crash S3 #4", 10, "expected the end of the line, found \"#4\""},
+    {"crash S3 S4", 10, "expected at STAGE or the end of the line, found \"S4\""},
+    {"crash S3 #4", 10, "expected at STAGE or the end of the line, found \"#4\""},
     {"pause-here now", 12, "expected the end of the line, found \"now\""},
     {"crash S3 at lunch", 13,
      "expected a stage (take, step, persist, send, apply or advance), found \"lunch\""},
@@ -82,7 +82,7 @@ constexpr Row kWords[] = {
      "forget-term or overlapping-changes, "
      "found the end of the line"},
     {"break count-old-terms vote-without-log-check", 23,
-     "expected the end of the line, found \"vote-without-log-check\""},
+     "expected on SERVER or the end of the line, found \"vote-without-log-check\""},
     {"at 5ms cras S1", 8, "unknown command \"cras\"; did you mean \"crash\"?"},
     {"say \"\xFF\"", 6, "the text is not valid UTF-8"},
 };
@@ -176,16 +176,6 @@ constexpr Row kNumbers[] = {
 };
 
 constexpr Row kSentences[] = {
-    {"set", 4,
-     "expected an option (election-timeout, heartbeat, latency, loss, duplicate, reorder, fsync, "
-     "prevote, checkquorum, noop, backoff, membership, snapshot-every, chunk, max-entries, "
-     "inflight, lease, clock-drift-bound, sessions, client-sessions, client-retry, "
-     "hidden-rule, tick, clock, delivery, persist, "
-     "apply, requests, trust, election-timer, suspect-after, quorum-timeout, quorum-check, vote, "
-     "leader-disk, start-entries, evict-after, rejoin-after, admit-after, auto-join, catch-up, "
-     "forward, default-read, error-at-step-down, hand-over, restart-fresh, "
-     "term-resets-timer, ignore-empty-votes or config-when-applied), "
-     "found the end of the line"},
     {"set prevote maybe", 13, "expected off, on or log-only, found \"maybe\""},
     {"set prevote log-onyl", 13,
      "expected off, on or log-only, found \"log-onyl\"; did you mean \"log-only\"?"},
@@ -229,10 +219,20 @@ constexpr Row kSentences[] = {
     {"inject RequestVote S1 -> S2 term 1", 34,
      "expected = and a value directly after the name, found \"1\""},
     {"inject AppendEntriesReply S1 -> S2 success=1", 44, "expected false or true, found \"1\""},
+    {"put x 1 as C2 2", 15, "expected to SERVER, no-session or the end of the line, found \"2\""},
+    {"put x 1 as C2 no-session to S1 2", 32, "expected the end of the line, found \"2\""},
+    {"cluster 3 spare some", 17, "expected the number of spare servers, found \"some\""},
+    {"task \"Win.\" leader", 13, "expected until CONDITION, found \"leader\""},
+    {"build lgo S1", 7,
+     "expected order, steps, log or commit, found \"lgo\"; did you mean \"log\"?"},
+    {"edit S1", 8, "specify at least one of term, vote and log"},
+    {"at 1s why not leader", 7, "\"why\" is a query and cannot be used in a script"},
     {"put x", 6, "expected a value, found the end of the line"},
-    {"put x 1 2", 9, "expected to S2, as C1, no-session or the end of the line, found \"2\""},
+    {"put x 1 2", 9,
+     "expected to SERVER, as CLIENT, no-session or the end of the line, found \"2\""},
     {"get", 4, "expected a key, found the end of the line"},
-    {"get x to S1", 7, "expected from S2, as C1, mode MODE or the end of the line, found \"to\""},
+    {"get x to S1", 7,
+     "expected from SERVER, as CLIENT, mode MODE or the end of the line, found \"to\""},
     {"get x mode", 11,
      "expected a read mode (readindex, lease, follower-lease, validated, snapshot or local), found "
      "the end of the line"},
@@ -240,11 +240,12 @@ constexpr Row kSentences[] = {
      "expected a read mode (readindex, lease, follower-lease, validated, snapshot or local), found "
      "\"lokal\"; did you mean \"local\"?"},
     {"get x mode lease mode local", 18, "\"mode\" is given twice"},
-    {"transfer S3 to S1", 13, "expected via S1 or the end of the line, found \"to\""},
+    {"transfer S3 to S1", 13, "expected via SERVER or the end of the line, found \"to\""},
     {"transfer S3 via", 16, "expected a server (S1 to S5), found the end of the line"},
-    {"add S3 voter", 8, "expected learner, now, via S1 or the end of the line, found \"voter\""},
-    {"add S3 now now", 12, "expected via S1 or the end of the line, found \"now\""},
-    {"promote S3 S4", 12, "expected via S1 or the end of the line, found \"S4\""},
+    {"add S3 voter", 8,
+     "expected learner, now, via SERVER or the end of the line, found \"voter\""},
+    {"add S3 now now", 12, "expected via SERVER or the end of the line, found \"now\""},
+    {"promote S3 S4", 12, "expected via SERVER or the end of the line, found \"S4\""},
     {"expect read C1 x", 17,
      "expected = and a value, or =none for no value, found the end of the line"},
     {"expect", 7,
@@ -296,6 +297,13 @@ TEST_CASE("script errors: malformed and incomplete arguments are reported") {
     CheckRows(kSentences);
 }
 
+TEST_CASE("script errors: set without an option lists all options") {
+    const std::string error = ToSyntaxError("set").error.english();
+    CHECK(error.starts_with("line 1, column 4: expected an option (election-timeout, heartbeat, "));
+    CHECK(error.ends_with("), found the end of the line"));
+    for (const OptionSpec& spec : kOptions) CHECK(error.find(spec.name) != std::string::npos);
+}
+
 TEST_CASE("script errors: in a script the line is named, too") {
     const SyntaxError error =
         ToSyntaxError("cluster 5\n\n# a comment\nrun 1s\n\n\npartition {S9 S1}\nrun 1s");
@@ -311,6 +319,14 @@ TEST_CASE("script errors: in a script the line is named, too") {
           "line 1, column 7: there is no server S6; this cluster has S1 to S5");
     CHECK(ToSyntaxError("cluster 1\r\ncrash S2\r\n").error.english() ==
           "line 2, column 7: there is no server S2; this cluster has S1");
+}
+
+TEST_CASE("script errors: a file in a later format is refused before its commands are read") {
+    CHECK(ToSyntaxError("# raftarium session\r\n# format: 2\r\nteleport S1\r\n").error.english() ==
+          "line 2, column 1: this file has format 2, which this version of Raftarium cannot read; "
+          "install a newer one");
+    CHECK(std::holds_alternative<Script>(ParseScript(std::string(kFormatLine) + "\r\ncrash S1")));
+    CHECK(std::holds_alternative<Script>(ParseScript("# format: one command per line\ncrash S1")));
 }
 
 TEST_CASE("script errors: random input gives a valid error and never crashes") {

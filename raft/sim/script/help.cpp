@@ -113,15 +113,15 @@ std::string ProfilesList() {
     constexpr std::size_t kWidth = 18;
     std::string text;
     for (const Profile& profile : Profiles().subspan(1))
-        text += Padded("  " + std::string(profile.name), kWidth) + profile.Release() + "\n";
+        text += Padded("  " + profile.name, kWidth) + profile.Release() + "\n";
     return text;
 }
 
 std::string HelpOn(const CommandSpec& row, Language language) {
-    const std::string parts = row.parts.In(language);
-    std::string text = std::string(row.usage) + "\n" + row.sentence.In(language) + "\n";
-    if (!parts.empty()) text += parts + "\n";
-    if (row.parse == &ParseSet) text += OptionsList(language);
+    const std::string details = row.details.In(language);
+    std::string text = UsageOf(row, "\n") + "\n" + row.summary.In(language) + "\n";
+    if (!details.empty()) text += details + "\n";
+    if (EqualsIgnoreCase(row.word, "set")) text += OptionsList(language);
     if (EqualsIgnoreCase(row.word, "like")) text += ProfilesList();
     if (EqualsIgnoreCase(row.word, "events")) text += KindsList();
     if (EqualsIgnoreCase(row.word, "inject")) text += FieldsList();
@@ -131,10 +131,11 @@ std::string HelpOn(const CommandSpec& row, Language language) {
 
 std::string HelpOn(const OptionSpec& row, Language language) {
     std::string text = std::string("set ") + row.name + " VALUE\n";
-    text += std::string(row.sentence.In(language)) + "\n" + kWrittenAs.In(language) + row.form;
-    if (row.kind == OptionKind::kRange) text += kOrOneLength.In(language);
-    if (row.kind == OptionKind::kFraction) text += kAPercentage.In(language);
-    if (row.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
+    text +=
+        std::string(row.sentence.In(language)) + "\n" + kWrittenAs.In(language) + row.ValueHint();
+    if (row.syntax.kind == OptionKind::kRange) text += kOrOneLength.In(language);
+    if (row.syntax.kind == OptionKind::kFraction) text += kAPercentage.In(language);
+    if (row.syntax.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
     if (*row.source != '\0')
         text +=
             "\n" +
@@ -145,9 +146,9 @@ std::string HelpOn(const OptionSpec& row, Language language) {
 std::string HelpOn(const Profile& profile, Language language) {
     std::string text =
         std::string("like ") + profile.name + "\n" + ProfileHeading(profile).In(language) + "\n";
-    if (!profile.changed.empty()) text += std::string(profile.changed.In(language)) + "\n";
-    for (const LocalizedText& ground : DescribeProfileSources(profile))
-        text += ground.In(language) + "\n";
+    if (!profile.release_changes.empty()) text += profile.release_changes.In(language) + "\n";
+    for (const LocalizedText& paragraph : DescribeProfileSources(profile))
+        text += paragraph.In(language) + "\n";
     return text;
 }
 
@@ -163,7 +164,7 @@ std::string Help(Language language) {
             text +=
                 std::string(text.empty() ? "" : "\n") + TitleOf(row.category).In(language) + "\n";
         }
-        text += Padded("  " + std::string(row.word), kWidth) + row.sentence.In(language) + "\n";
+        text += Padded("  " + std::string(row.word), kWidth) + row.summary.In(language) + "\n";
     }
     return text + kClosing.In(language);
 }
@@ -172,7 +173,7 @@ std::string_view ReadHelpTopic(TokenReader& reader) {
     const std::string_view word = reader.TakeAnyWord();
     if (EqualsIgnoreCase(word, "break") && !reader.AtEnd()) return BugName(ReadBug(reader));
     if (!EqualsIgnoreCase(word, "like") || reader.AtEnd()) return word;
-    return Profiles()[FindCommand(word)->parse(reader).As<UseProfile>()->profile].name;
+    return Profiles()[ReadProfile(reader).profile].name;
 }
 
 std::optional<std::string> Help(std::string_view word, Language language) {
@@ -222,7 +223,7 @@ List WordsAfterQuery(const List& said, ParseContext names) {
 List NextWords(const std::string& head, const List& said, ParseContext names) {
     const CommandSpec* const row = said.empty() ? nullptr : FindCommand(said.front());
     if (row != nullptr && !WhyNotInteractive(*row).empty()) return {};
-    if (row != nullptr && row->parse == nullptr && !EqualsIgnoreCase(row->word, "why"))
+    if (row != nullptr && row->is_query() && !EqualsIgnoreCase(row->word, "why"))
         return WordsAfterQuery(said, names);
     List words;
     const std::string line = head + TokenReader::kCursor;
@@ -306,18 +307,18 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
     const List said = WithoutAt(partial.said);
     const std::string_view first = said.empty() ? std::string_view(word) : said.front();
     if (const CommandSpec* const row = FindCommand(first)) {
-        one.about = row->sentence;
-        if (said.empty()) one.shown = partial.head + row->usage;
+        one.about = row->summary;
+        if (said.empty()) one.shown = partial.head + UsageOf(*row);
     }
     const bool second = said.size() == 1;
     if (const OptionSpec* const row = FindOption(word);
         row && second && EqualsIgnoreCase(first, "set")) {
         one.about = row->sentence;
-        one.shown += std::string(" ") + row->form;
+        one.shown += " " + row->ValueHint();
     }
     if (second && EqualsIgnoreCase(first, "help")) {
         const CommandSpec* const explained = FindCommand(word);
-        one.about = explained != nullptr ? explained->sentence : FindOption(word)->sentence;
+        one.about = explained != nullptr ? explained->summary : FindOption(word)->sentence;
     }
     const bool takes_bug =
         second && (EqualsIgnoreCase(first, "break") || EqualsIgnoreCase(first, "fix"));

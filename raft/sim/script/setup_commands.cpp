@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each setup command.
+// Arguments, help and execution of each setup command.
 
 #include "raft/sim/script/setup_commands.h"
 
@@ -7,12 +7,12 @@
 #include <span>
 #include <string_view>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -21,48 +21,33 @@ namespace raft::sim {
 
 // ---- cluster ----
 
-static Command ParseCluster(TokenReader& reader) {
-    ClusterShape shape;
-    const std::size_t at = reader.Offset();
-    shape.voters = ReadCount(reader, _("the number of voters"));
-    bool learners = false;
-    bool spare = false;
-    bool simple = false;
-    while (!reader.AtEnd()) {
-        if (reader.TakeOnce("learners", learners)) {
-            shape.learners = ReadCount(reader, _("the number of learners"), 0);
-        } else if (reader.TakeOnce("spare", spare)) {
-            shape.spare = ReadCount(reader, _("the number of spare servers"), 0);
-        } else if (!reader.TakeOnce("simple", simple)) {
-            reader.FailExpected(_("learners N, spare N, simple or the end of the line"));
-        }
-    }
-    if (shape.servers() > kServersMax) {
-        reader.Fail(at, FormatText(_("{servers} servers are too many; the maximum is {most}"),
-                                   {{"servers", shape.servers()}, {"most", kServersMax}}));
-    }
-    return MakeCluster{shape, simple};
+static LocalizedText WhyClusterIsTooLarge(const ClusterShape& shape) {
+    if (shape.servers() <= kServersMax) return {};
+    return FormatText(_("{servers} servers are too many; the maximum is {most}"),
+                      {{"servers", shape.servers()}, {"most", kServersMax}});
+}
+
+static Arguments ClusterArguments(MakeCluster& cluster) {
+    ClusterShape& shape = cluster.shape;
+    return {
+        Required(shape.voters, kCountArg).Named("VOTERS").Expecting(_("the number of voters")),
+        Optional("learners", shape.learners, kCountOrZeroArg)
+            .Expecting(_("the number of learners")),
+        Optional("spare", shape.spare, kCountOrZeroArg).Expecting(_("the number of spare servers")),
+        OptionalFlag("simple", cluster.simple), Validated<WhyClusterIsTooLarge>(shape)};
 }
 
 constexpr CommandSpec kClusterCommand{
     .word = "cluster",
     .category = CommandCategory::kSetUp,
-    .usage = "cluster VOTERS [learners N] [spare N] [simple]",
-    .sentence =
+    .summary =
         _("Creates a new cluster. Voters are numbered from S1, then learners, then spare servers."),
     .example = "cluster 5",
-    .parts = _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
-               "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
-               "client-retry off, inflight 1."),
-    .parse = &ParseCluster,
+    .details = _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
+                 "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
+                 "client-retry off, inflight 1."),
+    .forms = {Form<ClusterArguments>()},
 };
-
-std::string MakeCluster::Text() const {
-    std::string line = "cluster " + std::to_string(shape.voters);
-    if (shape.learners > 0) line += " learners " + std::to_string(shape.learners);
-    if (shape.spare > 0) line += " spare " + std::to_string(shape.spare);
-    return simple ? line + " simple" : line;
-}
 
 Status MakeCluster::Do(Simulation& sim) const {
     if (shape.voters < 1) {
@@ -84,23 +69,18 @@ Status MakeCluster::Do(Simulation& sim) const {
 
 // ---- seed ----
 
-static Command ParseSeed(TokenReader& reader) {
-    return SetSeed{ReadNumber(reader, _("a seed (a whole number)"))};
+static Arguments SeedArguments(SetSeed& command) {
+    return {Required(command.seed, kNumberArg).Expecting(_("a seed (a whole number)"))};
 }
 
 constexpr CommandSpec kSeedCommand{
     .word = "seed",
     .category = CommandCategory::kSetUp,
-    .usage = "seed N",
-    .sentence = _("Sets the random seed."),
+    .summary = _("Sets the random seed."),
     .example = "seed 42",
-    .parts = _("After the first event, it applies only to the next cluster."),
-    .parse = &ParseSeed,
+    .details = _("After the first event, it applies only to the next cluster."),
+    .forms = {Form<SeedArguments>()},
 };
-
-std::string SetSeed::Text() const {
-    return "seed " + std::to_string(seed);
-}
 
 Status SetSeed::Do(Simulation& sim) const {
     sim.seed = seed;
@@ -118,106 +98,82 @@ Status SetSeed::Do(Simulation& sim) const {
 
 namespace {
 
-// Returns the index of the option's value in `ValueWords(kind)`.
-std::size_t ChoiceOf(const SetOption& option, OptionKind kind) {
-    return ValueWords(kind).size() > 2 ? option.count : std::size_t{option.on};
+// Returns the value that `command` sets, in the form that `OptionField` uses.
+Range FieldValueOf(const SetOption& command, const OptionSpec& spec) {
+    switch (spec.syntax.kind) {
+        case OptionKind::kRange:
+        case OptionKind::kDuration:
+            return command.range;
+        case OptionKind::kFraction:
+        case OptionKind::kRatio:
+            return {command.share, command.share};
+        case OptionKind::kCount:
+        case OptionKind::kChoice:
+        case OptionKind::kDriveMode:
+            break;
+    }
+    const std::int64_t number =
+        spec.Choices().size() == 2 ? std::uint32_t{command.on} : command.count;
+    return {number, number};
 }
 
-void ReadOptionValue(TokenReader& reader, const OptionSpec& row, SetOption& option) {
-    if (const auto words = ValueWords(row.kind); !words.empty()) {
-        const std::size_t which = reader.TakeOneOf(words);
-        if (words.size() > 2) {
-            option.count = static_cast<std::uint32_t>(which);
-        } else {
-            option.on = which == 1;
-        }
-    } else if (row.kind == OptionKind::kRange) {
-        option.range = ReadRange(reader, row.least);
-    } else if (row.kind == OptionKind::kDuration) {
-        const Micros length = ReadDuration(reader, row.least);
-        option.range = {length, length};
-    } else if (row.kind == OptionKind::kFraction) {
-        option.share = ReadPercentage(reader);
-    } else if (row.kind == OptionKind::kRatio) {
-        option.share = ReadRatio(reader);
-    } else {
-        option.count = ReadCount(reader, kANumber, 0);
+// The inverse of `FieldValueOf`.
+SetOption CommandThatSets(const OptionSpec& spec, Range value) {
+    switch (spec.syntax.kind) {
+        case OptionKind::kRange:
+        case OptionKind::kDuration:
+            return {.name = spec.which, .range = value};
+        case OptionKind::kFraction:
+        case OptionKind::kRatio:
+            return {.name = spec.which, .share = value.low};
+        case OptionKind::kCount:
+        case OptionKind::kChoice:
+        case OptionKind::kDriveMode:
+            break;
     }
+    if (spec.Choices().size() == 2) return {.name = spec.which, .on = value.low == 1};
+    return {.name = spec.which, .count = static_cast<std::uint32_t>(value.low)};
 }
 
-// Visitor that copies an option's value from `ClusterOptions` to a `SetOption` or, if `kWrite`, the
-// other way. Two-valued enums map to `on`.
-template <bool kWrite>
-struct Copy {
-    SetOption& command;
-    OptionKind kind;
-
-    void operator()(Range* field) const { Put(*field, command.range); }
-    void operator()(RangeBounds field) const {
-        Put(*field.low, command.range.low);
-        Put(*field.high, command.range.high);
+SetOption ReadOptionValue(TokenReader& reader, const OptionSpec& spec) {
+    const auto set_to = [&](std::int64_t number) {
+        return CommandThatSets(spec, {number, number});
+    };
+    switch (spec.syntax.kind) {
+        case OptionKind::kRange:
+            return CommandThatSets(spec, ReadRange(reader, spec.syntax.minimum));
+        case OptionKind::kDuration:
+            return set_to(ReadDuration(reader, spec.syntax.minimum));
+        case OptionKind::kFraction:
+            return set_to(ReadPercentage(reader));
+        case OptionKind::kRatio:
+            return set_to(ReadRatio(reader));
+        case OptionKind::kCount:
+            return set_to(ReadCount(reader, kANumber, 0));
+        case OptionKind::kChoice:
+        case OptionKind::kDriveMode:
+            break;
     }
-    void operator()(std::int64_t* field) const {
-        if (kind != OptionKind::kDuration) return Put(*field, command.share);
-        Put(*field, command.range.low);
-        command.range.high = command.range.low;
-    }
-    void operator()(std::uint32_t* field) const { Put(*field, command.count); }
-    void operator()(bool* field) const { Put(*field, command.on); }
-    void operator()(DriveMode* field) const {
-        Choose(*field, DriveMode::kAuto, DriveMode::kManual);
-    }
-    void operator()(Backoff* field) const { Choose(*field, Backoff::kFast, Backoff::kNaive); }
-    void operator()(Membership* field) const {
-        Choose(*field, Membership::kJoint, Membership::kSingle);
-    }
-    template <class OneOfThree>
-    void operator()(OneOfThree* field) const {
-        auto choice = static_cast<OneOfThree>(command.count);
-        Put(*field, choice);
-        command.count = static_cast<std::uint32_t>(choice);
-    }
-
-  private:
-    template <class Value>
-    static void Put(Value& field, Value& value) {
-        kWrite ? void(field = value) : void(value = field);
-    }
-    template <class Choice>
-    void Choose(Choice& field, Choice on, Choice off) const {
-        kWrite ? void(field = command.on ? on : off) : void(command.on = field == on);
-    }
-};
+    return SetChoice(spec, reader.TakeOneOf(spec.Choices()));
+}
 
 // Returns an error if the value is invalid for the option.
-Status ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
-    constexpr PartsPerMillion kBoundMax = 1000 * kRatioOne;
-    if (row.kind == OptionKind::kFraction && (command.share < 0 || command.share > kRatioOne)) {
-        return Refused(_("a percentage must be between 0% and 100%"));
-    }
-    if (row.kind == OptionKind::kRatio &&
-        (command.share < kRatioOne || command.share > kBoundMax)) {
-        return Refused(_("the clock drift bound must be between 1 and 1000"));
-    }
-    constexpr std::uint32_t kStartEntriesMax = 100;
-    if (row.which == OptionName::kStartEntries &&
-        (command.count < 1 || command.count > kStartEntriesMax)) {
-        return Refused(_("a new leader appends 1 to 100 entries; for none, use \"set noop off\""));
-    }
-    const bool one = row.kind == OptionKind::kDuration;
-    if (!one && row.kind != OptionKind::kRange) return Status::Ok();
-    const Range range = command.range;
-    if (range.low < 0 || range.high < range.low || range.high > kMaxDuration) {
+Status ValidateOptionValue(const SetOption& command, const OptionSpec& spec) {
+    const OptionSyntax& syntax = spec.syntax;
+    const Range value = FieldValueOf(command, spec);
+    if (!syntax.out_of_range.empty() && (value.low < syntax.minimum || value.high > syntax.maximum))
+        return Refused(syntax.out_of_range);
+    const bool single = syntax.kind == OptionKind::kDuration;
+    if (!single && syntax.kind != OptionKind::kRange) return Status::Ok();
+    if (value.low < 0 || value.high < value.low || value.high > kMaxDuration) {
         return Refused(_("a duration must be between 0us and one hour"));
     }
-    if (!one && row.least > 0 && range.low < 1) {
-        return Refused(_("an election timeout must be at least 1us"));
-    }
-    if (one && range.low != range.high) {
+    if (single && value.low != value.high) {
         return Refused(_("this option takes a single duration, not a range"));
     }
-    if (one && row.least > 0 && range.low < 1) {
-        return Refused(_("this option must be at least 1us"));
+    if (syntax.minimum > 0 && value.low < 1) {
+        return Refused(single ? _("this option must be at least 1us")
+                              : _("an election timeout must be at least 1us"));
     }
     return Status::Ok();
 }
@@ -225,72 +181,54 @@ Status ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
 }  // namespace
 
 const OptionSpec* FindOption(std::string_view name) {
-    for (const OptionSpec& row : kOptions) {
-        if (EqualsIgnoreCase(row.name, name)) return &row;
+    for (const OptionSpec& spec : kOptions) {
+        if (EqualsIgnoreCase(spec.name, name)) return &spec;
     }
     return nullptr;
 }
 
-std::span<const char* const> ValueWords(OptionKind kind) {
-    static constexpr std::array<const char*, 2> kSwitch = {"off", "on"};
-    static constexpr std::array<const char*, 2> kBackoffs = {"naive", "fast"};
-    static constexpr std::array<const char*, 2> kDrives = {"manual", "auto"};
-    static constexpr std::array<const char*, 2> kMemberships = {"single", "joint"};
-    static constexpr std::array<const char*, 3> kPreVoteWords = {"off", "on", "log-only"};
-    static constexpr std::array kTrusts = {"minimum", "own-timer", "never"};
-    static constexpr std::array kElectionTimers = {"restarts", "runs-on"};
-    static constexpr std::array kQuorumChecks = {"always", "periodic"};
-    static constexpr std::array kVotes = {"last-term", "both"};
-    static constexpr std::array kLeaderDisks = {"with", "first", "blocks"};
-    static constexpr std::array kDefaultReads = {"readindex", "leader", "local", "lease"};
-    using enum OptionKind;
-    if (kind == kOnOff) return kSwitch;
-    if (kind == kBackoff) return kBackoffs;
-    if (kind == kAutoManual) return kDrives;
-    if (kind == kMembership) return kMemberships;
-    if (kind == kPreVote) return kPreVoteWords;
-    if (kind == kTrust) return kTrusts;
-    if (kind == kElectionTimer) return kElectionTimers;
-    if (kind == kQuorumCheck) return kQuorumChecks;
-    if (kind == kVote) return kVotes;
-    if (kind == kLeaderDisk) return kLeaderDisks;
-    if (kind == kDefaultRead) return kDefaultReads;
-    return {};
+std::string PrintOptionValue(const SetOption& option) {
+    const OptionSpec& spec = RowOf(option.name);
+    switch (spec.syntax.kind) {
+        case OptionKind::kRange:
+        case OptionKind::kDuration:
+            return PrintRange(option.range);
+        case OptionKind::kFraction:
+            return PrintPercent(option.share);
+        case OptionKind::kRatio:
+            return PrintRate(option.share);
+        case OptionKind::kCount:
+            return std::to_string(option.count);
+        case OptionKind::kChoice:
+        case OptionKind::kDriveMode:
+            break;
+    }
+    const auto choice = static_cast<std::size_t>(FieldValueOf(option, spec).low);
+    RAFT_CHECK(choice < spec.Choices().size());
+    return spec.Choices()[choice];
 }
 
-std::string PrintOptionValue(const SetOption& option) {
-    const OptionKind kind = RowOf(option.name).kind;
-    using enum OptionKind;
-    if (const auto words = ValueWords(kind); !words.empty()) {
-        const std::size_t choice = ChoiceOf(option, kind);
-        RAFT_CHECK(choice < words.size());
-        return words[choice];
-    }
-    if (kind == kFraction) return PrintPercent(option.share);
-    if (kind == kRatio) return PrintRate(option.share);
-    if (kind == kCount) return std::to_string(option.count);
-    return PrintRange(option.range);
+SetOption SetChoice(const OptionSpec& spec, std::size_t choice) {
+    const auto number = static_cast<std::int64_t>(choice);
+    return CommandThatSets(spec, {number, number});
 }
 
 SetOption ValueOf(const ClusterOptions& options, OptionName name) {
-    ClusterOptions copy = options;  // The option table's accessors need mutable options.
-    SetOption value{.name = name};
-    const OptionSpec& row = RowOf(name);
-    std::visit(Copy<false>{value, row.kind}, row.field(copy));
-    return value;
+    const OptionSpec& spec = RowOf(name);
+    return CommandThatSets(spec, spec.field.get(options));
 }
 
 void StoreOptionValue(ClusterOptions& options, SetOption value) {
-    const OptionSpec& row = RowOf(value.name);
-    std::visit(Copy<true>{value, row.kind}, row.field(options));
+    const OptionSpec& spec = RowOf(value.name);
+    spec.field.set(options, FieldValueOf(value, spec));
 }
 
-Command ParseSet(TokenReader& reader) {
+static SetOption ReadOptionAndValue(TokenReader& reader) {
     const std::size_t at = reader.Offset();
-    for (const OptionSpec& each : kOptions) reader.AddCompletion(each.name);
+    for (const OptionSpec& known : kOptions) reader.AddCompletion(known.name);
     const std::string name(reader.PeekWord());
-    const OptionSpec* row = FindOption(name);
-    if (row == nullptr) {
+    const OptionSpec* spec = FindOption(name);
+    if (spec == nullptr) {
         std::array<const char*, std::size(kOptions)> names{};
         for (std::size_t i = 0; i < names.size(); ++i) names.at(i) = kOptions[i].name;
         const FormatArg all = {"names", JoinWithOr(names)};
@@ -305,24 +243,29 @@ Command ParseSet(TokenReader& reader) {
         return SetOption{};
     }
     reader.TakeAnyWord();
-    SetOption option = ValueOf(ClusterOptions{}, row->which);
-    if (ValueWords(row->kind).empty()) reader.AddCompletion(PrintOptionValue(option));
-    ReadOptionValue(reader, *row, option);
-    return option;
+    if (spec->Choices().empty())
+        reader.AddCompletion(PrintOptionValue(ValueOf(ClusterOptions{}, spec->which)));
+    return ReadOptionValue(reader, *spec);
+}
+
+constexpr ArgumentType<SetOption> kOptionAndValueArg{
+    "OPTION VALUE",
+    [](TokenReader& reader, SetOption& option) { option = ReadOptionAndValue(reader); },
+    [](const SetOption& option) {
+        return std::string(RowOf(option.name).name) + " " + PrintOptionValue(option);
+    }};
+
+static Arguments SetArguments(SetOption& option) {
+    return {Required(option, kOptionAndValueArg)};
 }
 
 constexpr CommandSpec kSetCommand{
     .word = "set",
     .category = CommandCategory::kSetUp,
-    .usage = "set OPTION VALUE",
-    .sentence = _("Sets an option. Most options can be changed at any time."),
+    .summary = _("Sets an option. Most options can be changed at any time."),
     .example = "set election-timeout 150ms..300ms",
-    .parse = &ParseSet,
+    .forms = {Form<SetArguments>()},
 };
-
-std::string SetOption::Text() const {
-    return std::string("set ") + RowOf(name).name + " " + PrintOptionValue(*this);
-}
 
 // Whether a session has been requested, or written into a log or snapshot by hand.
 static bool HasSessions(const Simulation& sim) {
@@ -352,8 +295,8 @@ static Status CheckUnapplied(const Simulation& sim) {
 }
 
 Status SetOption::Do(Simulation& sim) const {
-    const OptionSpec& row = RowOf(name);
-    RAFT_RETURN_IF_ERROR(ValidateOptionValue(*this, row));
+    const OptionSpec& spec = RowOf(name);
+    RAFT_RETURN_IF_ERROR(ValidateOptionValue(*this, spec));
     // The limit is not in the log, so a server that replayed its log would reach another state.
     if (name == OptionName::kSessions && count != sim.options.sessions && HasSessions(sim)) {
         return Refused(
@@ -366,7 +309,7 @@ Status SetOption::Do(Simulation& sim) const {
         if (after.apply == DriveMode::kAuto) RAFT_RETURN_IF_ERROR(CheckUnapplied(sim));
     }
     StoreOptionValue(sim.options, *this);
-    if (row.kind == OptionKind::kAutoManual) sim.servers.OnDriveModeChanged(sim, name);
+    if (spec.syntax.kind == OptionKind::kDriveMode) sim.servers.OnDriveModeChanged(sim, name);
     sim.servers.SetNodeOptions(sim);
     // Before the run begins, redraw the initial election timers from the new range.
     const bool redraw = name == OptionName::kElectionTimeout && !sim.begun;
@@ -375,7 +318,7 @@ Status SetOption::Do(Simulation& sim) const {
 
 // ---- like ----
 
-static Command ParseLike(TokenReader& reader) {
+UseProfile ReadProfile(TokenReader& reader) {
     if (const auto profile = FindProfile(reader.PeekWord())) {
         reader.TakeAnyWord();
         return UseProfile{*profile};
@@ -388,21 +331,25 @@ static Command ParseLike(TokenReader& reader) {
     return UseProfile{};
 }
 
+constexpr ArgumentType<UseProfile> kProfileArg{
+    "SYSTEM[-VERSION]", [](TokenReader& reader, UseProfile& like) { like = ReadProfile(reader); },
+    [](const UseProfile& like) { return std::string(Profiles()[like.profile].name); }};
+
+static Arguments LikeArguments(UseProfile& like) {
+    return {Required(like, kProfileArg)};
+}
+
 constexpr CommandSpec kLikeCommand{
     .word = "like",
     .category = CommandCategory::kSetUp,
-    .usage = "like SYSTEM[-VERSION]",
-    .sentence = _("Sets the options to match the measured behavior of a real system."),
+    .summary = _("Sets the options to match the measured behavior of a real system."),
     .example = "like nomad-1.11",
-    .parts = _("Use it after cluster. Without a version, SYSTEM is the newest release measured.\n"
-               "\"like paper\" restores the defaults. \"help like etcd\" lists what a profile sets "
-               "and omits."),
-    .parse = &ParseLike,
+    .details =
+        _("Use it after cluster. Without a version, SYSTEM is the newest release measured.\n"
+          "\"like paper\" restores the defaults. \"help like etcd\" lists what a profile sets "
+          "and omits."),
+    .forms = {Form<LikeArguments>()},
 };
-
-std::string UseProfile::Text() const {
-    return std::string("like ") + Profiles()[profile].name;
-}
 
 Status UseProfile::Do(Simulation& sim) const {
     sim.options = OptionsLike(profile, sim.options);
@@ -414,30 +361,16 @@ Status UseProfile::Do(Simulation& sim) const {
 
 // ---- given ----
 
-static Command ParseGiven(TokenReader& reader) {
-    SetInitialState given;
-    bool term = false, vote = false, log = false, commit = false, role = false, snapshot = false;
-    given.server = ReadServer(reader);
-    while (!reader.AtEnd()) {
-        if (reader.TakeOnce("term", term)) {
-            given.term = ReadNumber(reader, kATerm);
-        } else if (reader.TakeOnce("vote", vote)) {
-            if (!reader.TakeWord("none")) given.vote = ReadServer(reader);
-        } else if (reader.TakeOnce("log", log)) {
-            given.log = ReadEntries(reader);
-        } else if (reader.TakeOnce("commit", commit)) {
-            given.commit = ReadNumber(reader, kAnIndex);
-        } else if (reader.TakeOnce("role", role)) {
-            given.role = reader.TakeEnum<Role>();
-        } else if (reader.TakeOnce("snapshot", snapshot)) {
-            given.snapshot = ReadNumber(reader, kAnIndex);
-        } else {
-            reader.FailExpected(
-                _("term N, vote S1, vote none, log [...], commit N, snapshot N, role ROLE or the "
-                  "end of the line"));
-        }
-    }
-    return given;
+constexpr auto kRoleArg = EnumArg<Role>("ROLE");
+
+static Arguments GivenArguments(SetInitialState& given) {
+    return {Required(given.server, kServerArg),
+            Optional("term", given.term, kTermArg).AlwaysPrinted(),
+            Optional("vote", given.vote, kVoteArg).AlwaysPrinted(),
+            Optional("log", given.log, kEntriesArg).AlwaysPrinted(),
+            Optional("commit", given.commit, kIndexArg).Named("N").AlwaysPrinted(),
+            Optional("snapshot", given.snapshot, kIndexArg).Named("N"),
+            Optional("role", given.role, kRoleArg)};
 }
 
 // Returns why `given` is not a valid state, or an empty text if it is.
@@ -475,12 +408,9 @@ static LocalizedText ValidateInitialState(const GivenServer& given) {
 constexpr CommandSpec kGivenCommand{
     .word = "given",
     .category = CommandCategory::kSetUp,
-    .usage =
-        "given SERVER [term N] [vote S1|none] [log [ENTRY ...]] [commit N] [snapshot N] [role "
-        "ROLE]",
-    .sentence = _("Sets the initial state of a server, before the first event."),
+    .summary = _("Sets the initial state of a server, before the first event."),
     .example = "given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1",
-    .parts = _(
+    .details = _(
         "Fields, in any order: term N, vote S1|none, log [ENTRY ...] from index 1, commit N, "
         "snapshot N\n(the first N entries are committed and compacted), role "
         "follower|precandidate|candidate|leader.\nOmitted fields are 0, none or empty.\nENTRY: "
@@ -489,18 +419,8 @@ constexpr CommandSpec kGivenCommand{
         "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7.\n"
         "If sessions can expire, a command also needs the index that registered its session: "
         "1:x=1@C1/7@2."),
-    .parse = &ParseGiven,
+    .forms = {Form<GivenArguments>()},
 };
-
-std::string SetInitialState::Text() const {
-    std::string line = "given " + PrintServer(server) + " term " + std::to_string(term);
-    line += " vote " + (vote ? PrintServer(*vote) : "none");
-    line += " log " + PrintEntries(log);
-    line += " commit " + std::to_string(commit);
-    if (snapshot > 0) line += " snapshot " + std::to_string(snapshot);
-    if (role == Role::kFollower) return line;
-    return line + " role " + NameOf(role);
-}
 
 Status SetInitialState::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
@@ -509,12 +429,12 @@ Status SetInitialState::Do(Simulation& sim) const {
             _("\"given\" must come before the first event; create a new cluster with \"cluster\" "
               "first"));
     }
-    const LocalizedText impossible = ValidateInitialState(*this);
-    if (!impossible.empty()) {
+    const LocalizedText why_invalid = ValidateInitialState(*this);
+    if (!why_invalid.empty()) {
         return Refused(FormatText(_("invalid state for {server}: {why}"),
-                                  {{"server", PrintServer(server)}, {"why", impossible}}));
+                                  {{"server", PrintServer(server)}, {"why", why_invalid}}));
     }
-    std::erase_if(sim.givens, [&](const GivenServer& g) { return g.server == server; });
+    std::erase_if(sim.givens, [&](const GivenServer& earlier) { return earlier.server == server; });
     sim.givens.push_back(*this);
     sim.servers.ApplyGivenState(sim, *this);
     return Status::Ok();

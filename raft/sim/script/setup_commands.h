@@ -17,7 +17,6 @@ struct MakeCluster {
     bool simple = false;  // Start with `SimpleOptions()` instead of the default options.
 
     static constexpr CommandKind kKind = CommandKind::kNewCluster;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const MakeCluster&) const = default;
 };
@@ -28,16 +27,15 @@ struct SetSeed {
     std::uint64_t seed = 0;
 
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetSeed&) const = default;
 };
 
 // `set NAME VALUE`: sets one option. The option's kind determines which field holds the value:
 // `range` for durations (a single duration has equal ends), `share` for fractions and for the
-// clock-drift-bound ratio, `count` for numbers and for three-way choices (the enumerator's value),
-// and `on` for two-way choices. `on` also stands for auto (clock, delivery, ...), fast (backoff)
-// and joint (membership).
+// clock-drift-bound ratio, `count` for numbers and for choices among three or more (the
+// enumerator's value), and `on` for two-way choices. `on` selects the second choice, such as auto,
+// fast or joint.
 struct SetOption {
     OptionName name = OptionName::kLatency;
     Range range{};
@@ -46,11 +44,12 @@ struct SetOption {
     bool on = false;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetOption&) const = default;
 };
 
+// Returns the command that selects `spec.Choices()[choice]`.
+[[nodiscard]] SetOption SetChoice(const OptionSpec& spec, std::size_t choice);
 // Returns the value of option `name` in `options`, as the command that would set it.
 [[nodiscard]] SetOption ValueOf(const ClusterOptions& options, OptionName name);
 // Stores `value` in `options`. REQUIRES: the value is valid for the option.
@@ -64,7 +63,6 @@ struct UseProfile {
     std::uint8_t profile = 0;  // Index into `Profiles()`; see `FindProfile`.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const UseProfile&) const = default;
 };
@@ -73,7 +71,6 @@ struct UseProfile {
 // the state is inconsistent (for example, terms decrease along the log).
 struct SetInitialState : GivenServer {
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetInitialState&) const = default;
 };

@@ -379,8 +379,7 @@ struct CourseStep {
 CourseStep NextCourseStep(const View& view) {
     const UiState& ui = view.ui;
     const auto& scenarios = view.app_state.scenarios;
-    const auto reading =
-        std::ranges::find(scenarios, raft::course::CurrentScenarioId(ui.reading), &Scenario::id);
+    const auto reading = std::ranges::find(scenarios, ui.reading, &Scenario::id);
     if (reading != scenarios.end() && ui.reading_page > 1)
         return {_("Continue the course"), &*reading, {ui.reading, ui.reading_page}};
     const auto next = std::ranges::find_if(scenarios, [&](const Scenario& scenario) {
@@ -523,7 +522,7 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     DrawCaption(inner, {{area.min.x, ring_bottom}, {area.max.x, ring_bottom + caption}});
     EndPanel();
     for (const Intent& intent : intents) {
-        const auto* const select = std::get_if<Select>(&intent);
+        const auto* const select = intent.As<Select>();
         if (select != nullptr && select->target.kind == TargetKind::kServer)
             view.PostIntent(ToggleDemoServer{static_cast<Slot>(select->target.first)});
     }

@@ -208,28 +208,29 @@ InsidePlaces InsideAsDrawing(const Rect& area, float s) {
 }
 
 // Lays out as many cards as fit, in rows. Returns the bottom y.
-float PlaceInRows(std::span<Rect* const> boxes, const Rect& room, float s) {
+float PlaceInRows(std::span<Rect* const> boxes, const Rect& bounds, float s) {
     const float gap = kInsideGap * s;
-    const auto fit = Clamp(static_cast<int>((room.width() + gap) / (99 * s + gap)), 1, 5);
+    const auto fit = Clamp(static_cast<int>((bounds.width() + gap) / (99 * s + gap)), 1, 5);
     const auto count = static_cast<int>(boxes.size());
     const int columns = std::min(fit, count);
     const int rows = std::min((count + columns - 1) / columns,
-                              static_cast<int>((room.height() + gap) / (kInsideBox * s + gap)));
-    if (rows < 1) return room.min.y;
+                              static_cast<int>((bounds.height() + gap) / (kInsideBox * s + gap)));
+    if (rows < 1) return bounds.min.y;
     // Five lines per card are enough.
-    const float height = std::min((room.height() + gap) / static_cast<float>(rows) - gap, 112 * s);
+    const float height =
+        std::min((bounds.height() + gap) / static_cast<float>(rows) - gap, 112 * s);
     for (int number = 0; number < std::min(count, rows * columns); ++number) {
         const int row = number / columns;
         // The cards of an incomplete last row share its full width.
         const int here = std::min(columns, count - row * columns);
         const float width =
-            (room.width() - gap * static_cast<float>(here - 1)) / static_cast<float>(here);
+            (bounds.width() - gap * static_cast<float>(here - 1)) / static_cast<float>(here);
         const auto column = static_cast<float>(number % columns);
         const Vec2 corner =
-            room.min + Vec2{column * (width + gap), static_cast<float>(row) * (height + gap)};
+            bounds.min + Vec2{column * (width + gap), static_cast<float>(row) * (height + gap)};
         *boxes[static_cast<std::size_t>(number)] = {corner, corner + Vec2{width, height}};
     }
-    return room.min.y + static_cast<float>(rows) * (height + gap) - gap;
+    return bounds.min.y + static_cast<float>(rows) * (height + gap) - gap;
 }
 
 InsidePlaces InsideAsColumn(const Rect& area, float s) {
@@ -270,11 +271,11 @@ InsidePlaces InsideAsColumn(const Rect& area, float s) {
     if (!more) return out;
     constexpr float kWhy = 80;
     const bool why = left >= (kInsideBox + kInsideGap + kWhy) * s && in.width() >= 300 * s;
-    Rect room{{in.min.x, y}, {in.max.x, out.buttons.min.y - gap}};
-    if (why) room.max.y -= kWhy * s + gap;
+    Rect bounds{{in.min.x, y}, {in.max.x, out.buttons.min.y - gap}};
+    if (why) bounds.max.y -= kWhy * s + gap;
     std::vector<Rect*> boxes{&out.disk, &out.network, &out.apply, &out.machine, &out.client};
     if (!pair) boxes.insert(boxes.begin() + 1, &out.node);
-    const float end = PlaceInRows(boxes, room, s);
+    const float end = PlaceInRows(boxes, bounds, s);
     if (why) out.why = {{in.min.x, end + gap}, {in.max.x, out.buttons.min.y - gap}};
     out.why.max.y = std::min(out.why.max.y, out.why.min.y + 130 * s);
     return out;
@@ -285,7 +286,7 @@ InsidePlaces InsideAsColumn(const Rect& area, float s) {
 struct InsideLine {
     std::string label{};  // "1 HardState"; may be empty.
     std::string text{};
-    bool lit = false;
+    bool highlighted = false;
     bool quiet = false;   // A placeholder such as "none"; dropped first if space is short.
     std::string brief{};  // Replaces `text` if that does not fit; may be empty.
 };
@@ -294,20 +295,22 @@ struct InsideCard {
     MsgId title{};
     MsgId meaning{};
     MsgId source{};
-    bool lit = false;  // The current stage involves this card.
+    bool highlighted = false;  // The current stage involves this card.
     std::string note{};
     std::vector<InsideLine> lines{};
     std::string foot{};
     bool foot_lit = false;
 };
 
-// Selects at most `room` lines, preferring highlighted ones and dropping placeholders first.
-std::vector<const InsideLine*> ChosenOf(const InsideCard& card, std::size_t room) {
-    const auto rank = [](const InsideLine& line) { return line.lit ? 0 : line.quiet ? 2 : 1; };
+// Selects at most `available` lines, preferring highlighted ones and dropping placeholders first.
+std::vector<const InsideLine*> ChosenOf(const InsideCard& card, std::size_t available) {
+    const auto rank = [](const InsideLine& line) {
+        return line.highlighted ? 0 : line.quiet ? 2 : 1;
+    };
     std::vector<const InsideLine*> chosen;
     for (int wanted = 0; wanted < 3; ++wanted) {
         for (const InsideLine& line : card.lines) {
-            if (rank(line) == wanted && chosen.size() < room) chosen.push_back(&line);
+            if (rank(line) == wanted && chosen.size() < available) chosen.push_back(&line);
         }
     }
     // The pointers are into one vector, so sorting restores the original order.
@@ -342,7 +345,8 @@ class InsideServer {
         const InsideCard apply = ApplyCard();
         if (places_.drawn) {
             DrawKinds();
-            DrawArrows(next_ == Stage::kTake || node.lit, disk.lit, network.lit, apply.lit);
+            DrawArrows(next_ == Stage::kTake || node.highlighted, disk.highlighted,
+                       network.highlighted, apply.highlighted);
         }
         DrawCard("###box-node", node, places_.node);
         DrawCard("###box-ready", ready, places_.ready);
@@ -356,8 +360,8 @@ class InsideServer {
     }
 
   private:
-    [[nodiscard]] std::string Say(const MsgId& words, const Placeholders& gaps = {}) const {
-        return view_.translator.Say(words, gaps);
+    [[nodiscard]] std::string Say(const MsgId& text, const Placeholders& placeholders = {}) const {
+        return view_.translator.Say(text, placeholders);
     }
     [[nodiscard]] std::string NameOf(std::optional<raft::NodeId> id) const {
         return id ? view_.translator.Server(*id) : Say(_("none"));
@@ -374,14 +378,14 @@ class InsideServer {
         return nullptr;
     }
     [[nodiscard]] std::string Role() const {
-        DisplayRole mark = DisplayRole::kFollower;
-        if (node_.role() == raft::Role::kLeader) mark = DisplayRole::kLeader;
-        if (node_.role() == raft::Role::kCandidate) mark = DisplayRole::kCandidate;
-        if (node_.role() == raft::Role::kPreCandidate) mark = DisplayRole::kPreCandidate;
-        if (mark == DisplayRole::kFollower && node_.configuration().IsLearner(node_.id())) {
-            mark = DisplayRole::kLearner;
+        DisplayRole role = DisplayRole::kFollower;
+        if (node_.role() == raft::Role::kLeader) role = DisplayRole::kLeader;
+        if (node_.role() == raft::Role::kCandidate) role = DisplayRole::kCandidate;
+        if (node_.role() == raft::Role::kPreCandidate) role = DisplayRole::kPreCandidate;
+        if (role == DisplayRole::kFollower && node_.configuration().IsLearner(node_.id())) {
+            role = DisplayRole::kLearner;
         }
-        return RoleTitle(mark, view_.translator);
+        return RoleTitle(role, view_.translator);
     }
 
     [[nodiscard]] std::string Status() const {
@@ -434,9 +438,9 @@ class InsideServer {
             }
             canvas_.FillRect(pill, pill.height() / 2, fill);
             const std::string name = raft::sim::NameOf(stage);
-            const float room = pill.width() - theme_.space.tight;
-            if (canvas_.MeasureText(name, style).x > room) style.size = theme_.type.tiny;
-            canvas_.Text(pill.center(), Ellipsize(canvas_, name, style, room), style);
+            const float available = pill.width() - theme_.space.tight;
+            if (canvas_.MeasureText(name, style).x > available) style.size = theme_.type.tiny;
+            canvas_.Text(pill.center(), Ellipsize(canvas_, name, style, available), style);
             TooltipOver(view_, "###stage-" + name, pill,
                         {name, Say(WordsOf(stage).does), Say(WordsOf(stage).source)});
         }
@@ -462,12 +466,12 @@ class InsideServer {
         BeginPanel("###why-order", body, theme_.accent_soft, true);
         const Vec2 at = FromImgui(ImGui::GetCursorScreenPos());
         const float width = body.width() - 12 * theme_.scale;
-        const float tall = WrappedHeight(view_, text, FontKind::kRegular, line, width);
+        const float height = WrappedHeight(view_, text, FontKind::kRegular, line, width);
         const float tiny = theme_.type.tiny;
         DrawWrappedText(view_, at, text, FontKind::kRegular, line, theme_.ink, width);
-        DrawWrappedText(view_, at + Vec2{0, tall + theme_.space.tight}, source, FontKind::kSemiBold,
-                        tiny, theme_.ink_soft, width);
-        ImGui::Dummy({1, tall + WrappedHeight(view_, source, FontKind::kSemiBold, tiny, width) +
+        DrawWrappedText(view_, at + Vec2{0, height + theme_.space.tight}, source,
+                        FontKind::kSemiBold, tiny, theme_.ink_soft, width);
+        ImGui::Dummy({1, height + WrappedHeight(view_, source, FontKind::kSemiBold, tiny, width) +
                              theme_.space.tight});
         EndPanel();
     }
@@ -496,11 +500,12 @@ class InsideServer {
         const float middle = rect.center().y;
         float x = rect.min.x;
         if (places_.drawn) {
-            const bool lit = next_ == Stage::kTake;
+            const bool highlighted = next_ == Stage::kTake;
             DrawEllipsized(canvas_, {x, rect.min.y - 12 * theme_.scale}, title, label,
                            rect.width());
             FramedRect(canvas_, rect, theme_.radius, theme_.card,
-                       {lit ? theme_.accent : theme_.border, lit ? theme_.line : theme_.thin});
+                       {highlighted ? theme_.accent : theme_.border,
+                        highlighted ? theme_.line : theme_.thin});
             x += theme_.space.small;
         }
         const std::size_t taken = server_.current() != nullptr ? 1 : 0;
@@ -518,10 +523,10 @@ class InsideServer {
         const float tail = canvas_.MeasureText("+999", label).x + theme_.space.small;
         std::size_t drawn = 0;
         for (; drawn < std::min(all, kInsideChipsMax); ++drawn) {
-            const bool lit = drawn < taken;
-            const Input& input = lit ? *server_.current() : server_.queued(drawn - taken);
-            const float room = rect.max.x - (drawn + 1 == all ? 0 : tail) - x;
-            const float width = DrawChip(input, lit, {x, middle}, room, drawn);
+            const bool highlighted = drawn < taken;
+            const Input& input = highlighted ? *server_.current() : server_.queued(drawn - taken);
+            const float available = rect.max.x - (drawn + 1 == all ? 0 : tail) - x;
+            const float width = DrawChip(input, highlighted, {x, middle}, available, drawn);
             if (width == 0) break;
             x += width + theme_.space.tight;
         }
@@ -530,7 +535,8 @@ class InsideServer {
     }
 
     // Draws one queued input and returns its width, or 0 if it does not fit.
-    float DrawChip(const Input& input, bool lit, Vec2 at, float room, std::size_t number) {
+    float DrawChip(const Input& input, bool highlighted, Vec2 at, float available,
+                   std::size_t number) {
         const InsideInput& kind = KindOf(input);
         const Color ink = theme_.*kind.ink;
         const std::string label = Say(kind.chip);
@@ -538,10 +544,10 @@ class InsideServer {
         const float half = (places_.drawn ? 15 : 12) * theme_.scale;
         const float width = std::max((places_.drawn ? 50 : 40) * theme_.scale,
                                      canvas_.MeasureText(label, style).x + theme_.space.medium);
-        if (width > room) return 0;
+        if (width > available) return 0;
         const Rect box{{at.x, at.y - half}, {at.x + width, at.y + half}};
         FramedRect(canvas_, box, theme_.radius, theme_.*kind.fill,
-                   {ink, lit ? theme_.thick : theme_.thin});
+                   {ink, highlighted ? theme_.thick : theme_.thin});
         canvas_.Text(box.center(), label, style);
         TooltipOver(view_, "###chip-" + Text(number), box, HintOf(input));
         return width;
@@ -554,12 +560,12 @@ class InsideServer {
         const TextStyle name{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         const float pitch = 23 * theme_.scale;
         const float dot = 6 * theme_.scale;
-        float wide = 0;
+        float width = 0;
         for (const InsideInput* kind : kinds) {
-            wide = std::max(wide, canvas_.MeasureText(Say(kind->name), name).x);
+            width = std::max(width, canvas_.MeasureText(Say(kind->name), name).x);
         }
         const float x = rect.min.x + 3 * dot;
-        const float text = x + wide + theme_.space.medium;
+        const float text = x + width + theme_.space.medium;
         float y = rect.min.y + pitch / 2;
         for (const InsideInput* kind : kinds) {
             if (y + pitch / 2 > rect.max.y) return;
@@ -572,9 +578,9 @@ class InsideServer {
     }
 
     void DrawArrows(bool node, bool disk, bool network, bool apply) {
-        const auto arrow = [&](Vec2 from, Vec2 to, bool lit, bool head = true) {
-            const Color color = lit ? theme_.accent : theme_.link;
-            canvas_.Line(from, to, {color, lit ? theme_.line * 1.4F : theme_.line});
+        const auto arrow = [&](Vec2 from, Vec2 to, bool highlighted, bool head = true) {
+            const Color color = highlighted ? theme_.accent : theme_.link;
+            canvas_.Line(from, to, {color, highlighted ? theme_.line * 1.4F : theme_.line});
             if (!head) return;
             const float size = 6 * theme_.scale;
             const bool down = to.y > from.y;
@@ -583,8 +589,8 @@ class InsideServer {
             const Vec2 points[3] = {to, to + back + side, to + back - side};
             canvas_.Polygon(points, color);
         };
-        const auto down = [&](const Rect& from, const Rect& to, bool lit) {
-            arrow({to.center().x, from.max.y}, {to.center().x, to.min.y}, lit);
+        const auto down = [&](const Rect& from, const Rect& to, bool highlighted) {
+            arrow({to.center().x, from.max.y}, {to.center().x, to.min.y}, highlighted);
         };
         const InsidePlaces& at = places_;
         const float y = at.queue.center().y;
@@ -619,10 +625,10 @@ class InsideServer {
             .meaning = _("The protocol logic: a function of its state and one input. It does no "
                          "I/O, and lists what to persist, send and apply in a Ready."),
             .source = _("paper Fig. 2 · etcd: RawNode"),
-            .lit = Before(Stage::kStep),
+            .highlighted = Before(Stage::kStep),
             .note = Say(_("Step(msg) · Tick() · Propose()"))};
-        const auto add = [&](std::string text, bool lit) {
-            card.lines.push_back({.text = std::move(text), .lit = lit});
+        const auto add = [&](std::string text, bool highlighted) {
+            card.lines.push_back({.text = std::move(text), .highlighted = highlighted});
         };
         const auto* vote = Done<raft::VoteJudged>();
         const bool voted =
@@ -711,7 +717,7 @@ class InsideServer {
             card.lines.push_back(
                 {.label = label,
                  .text = text.empty() ? Say(none.empty() ? _("none") : none) : text,
-                 .lit = !text.empty() && Before(stage),
+                 .highlighted = !text.empty() && Before(stage),
                  .quiet = text.empty()});
         };
         const auto& hard = ready_.hard_state;
@@ -740,11 +746,12 @@ class InsideServer {
     [[nodiscard]] InsideCard DiskCard() const {
         const raft::sim::Disk& disk = server_.disk();
         const raft::DiskState& held = disk.durable();
-        InsideCard card{.title = _("Disk"),
-                        .meaning = _("The state that survives a crash: currentTerm, votedFor, the "
-                                     "log and the snapshot. One fsync runs at a time."),
-                        .source = _("paper Fig. 2 · dissertation §3.8"),
-                        .lit = disk.under_way() || (Before(Stage::kPersist) && ready_.must_save())};
+        InsideCard card{
+            .title = _("Disk"),
+            .meaning = _("The state that survives a crash: currentTerm, votedFor, the "
+                         "log and the snapshot. One fsync runs at a time."),
+            .source = _("paper Fig. 2 · dissertation §3.8"),
+            .highlighted = disk.under_way() || (Before(Stage::kPersist) && ready_.must_save())};
         if (disk.under_way()) {
             const auto left = std::max<raft::Micros>(0, disk.done_at() - view_.cluster.now());
             card.note = Say(_("writing: {left} left"), {{"left", DurationText(left)}});
@@ -755,8 +762,8 @@ class InsideServer {
             card.note = Say(_("fsync {length}"),
                             {{"length", (low < high ? "≤ " : "") + DurationText(high)}});
         }
-        const auto add = [&](const MsgId& words, const Placeholders& gaps) {
-            card.lines.push_back({.text = Say(words, gaps)});
+        const auto add = [&](const MsgId& text, const Placeholders& placeholders) {
+            card.lines.push_back({.text = Say(text, placeholders)});
         };
         add(_("term {n}"), {{"n", Text(held.hard.term)}});
         add(_("votedFor {vote}"), {{"vote", NameOf(held.hard.vote)}});
@@ -774,8 +781,8 @@ class InsideServer {
             .meaning = _("Messages are sent immediately unless they depend on the disk. Votes and "
                          "acknowledgements are held until the write is durable."),
             .source = _("dissertation §3.8, §10.2.1"),
-            .lit = Before(Stage::kSend) &&
-                   !(ready_.messages.empty() && ready_.messages_after_persist.empty()),
+            .highlighted = Before(Stage::kSend) &&
+                           !(ready_.messages.empty() && ready_.messages_after_persist.empty()),
             .note = Say(held.empty() ? _("none held", "messages") : _("waiting for the disk"))};
         for (const raft::sim::DeferredMessage& promise : held) {
             if (card.lines.size() == kInsideLinesMax) break;
@@ -797,17 +804,18 @@ class InsideServer {
                                      "machine yet, in log order."),
                         .source = _("paper §5.3, Fig. 2 · dissertation §3.5")};
         const raft::Log& log = node_.log();
-        const auto add = [&](Index first, Index last, bool lit) {
+        const auto add = [&](Index first, Index last, bool highlighted) {
             for (Index index = first; index <= std::min(last, log.last_index()); ++index) {
                 if (index < log.first_index() || card.lines.size() == kInsideLinesMax) return;
-                card.lines.push_back({.text = EntryText(index, log.At(index)), .lit = lit});
+                card.lines.push_back(
+                    {.text = EntryText(index, log.At(index)), .highlighted = highlighted});
             }
         };
         add(server_.machine().last_applied() + 1, server_.apply_until(), false);
         if (ready_.apply_last > server_.apply_until()) {
             add(ready_.apply_first, ready_.apply_last, true);
         }
-        card.lit = Before(Stage::kApply) && !card.lines.empty();
+        card.highlighted = Before(Stage::kApply) && !card.lines.empty();
         if (card.lines.empty()) card.note = Say(_("empty"));
         return card;
     }
@@ -847,9 +855,10 @@ class InsideServer {
     // Draws nothing if `rect` is empty. Truncated or omitted lines appear in the tooltip.
     void DrawCard(const char* id, const InsideCard& card, const Rect& rect) {
         if (rect.width() <= 0 || rect.height() <= 0) return;
-        FramedRect(canvas_, rect, theme_.radius, card.lit ? theme_.accent_soft : theme_.card,
-                   {card.lit ? theme_.accent : theme_.border,
-                    card.lit ? theme_.line * 1.4F : theme_.thin});
+        FramedRect(canvas_, rect, theme_.radius,
+                   card.highlighted ? theme_.accent_soft : theme_.card,
+                   {card.highlighted ? theme_.accent : theme_.border,
+                    card.highlighted ? theme_.line * 1.4F : theme_.thin});
         const Vec2 margin{theme_.space.small + theme_.space.hair, theme_.space.tight};
         const Rect in{rect.min + margin, rect.max - margin};
         const float pitch = theme_.type.small * 1.28F;
@@ -858,8 +867,8 @@ class InsideServer {
             DrawEllipsized(canvas_, {in.min.x, y + pitch / 2}, text, style, in.width());
             y += pitch;
         };
-        write(Say(card.title),
-              {card.lit ? theme_.accent : theme_.ink, theme_.type.small, FontKind::kSemiBold});
+        write(Say(card.title), {card.highlighted ? theme_.accent : theme_.ink, theme_.type.small,
+                                FontKind::kSemiBold});
         // Drop the note first if not all lines fit.
         const auto rows = static_cast<float>(card.lines.size() + (card.foot.empty() ? 0 : 1));
         const bool note = !card.note.empty() &&
@@ -892,21 +901,21 @@ class InsideServer {
     }
 
     // Returns the width of the label column; 0 if there are no labels.
-    float LabelWidth(const InsideCard& card, float room) {
+    float LabelWidth(const InsideCard& card, float available) {
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         float width = 0;
         for (const InsideLine& line : card.lines) {
             if (line.label.empty()) continue;
             width = std::max(width, canvas_.MeasureText(line.label, style).x);
         }
-        return width == 0 ? 0 : std::min(width + theme_.space.medium, room * 0.62F);
+        return width == 0 ? 0 : std::min(width + theme_.space.medium, available * 0.62F);
     }
 
     // Returns true if the text was truncated.
     bool DrawLine(const InsideLine& line, const Rect& row, float label) {
         const float y = row.center().y;
-        const Color ink = line.lit ? theme_.accent : theme_.ink;
-        if (line.lit) {
+        const Color ink = line.highlighted ? theme_.accent : theme_.ink;
+        if (line.highlighted) {
             const Vec2 beyond{theme_.space.tight, 0};
             canvas_.FillRect({row.min - beyond, row.max + beyond}, theme_.radius_small,
                              theme_.accent_soft);
@@ -915,11 +924,11 @@ class InsideServer {
         if (label > 0) {
             DrawEllipsized(canvas_, {row.min.x, y}, line.label, bold, label - theme_.space.tight);
         }
-        const TextStyle style = line.lit ? bold : TextStyle{ink, theme_.type.small};
-        const float room = row.max.x - row.min.x - label;
-        const bool cut = canvas_.MeasureText(line.text, style).x > room;
+        const TextStyle style = line.highlighted ? bold : TextStyle{ink, theme_.type.small};
+        const float available = row.max.x - row.min.x - label;
+        const bool cut = canvas_.MeasureText(line.text, style).x > available;
         DrawEllipsized(canvas_, {row.min.x + label, y},
-                       cut && !line.brief.empty() ? line.brief : line.text, style, room);
+                       cut && !line.brief.empty() ? line.brief : line.text, style, available);
         return cut;
     }
 
@@ -985,19 +994,21 @@ class InsideServer {
     // Crashes the server at its current stage or, if it is idle, arms a crash at its next write.
     [[nodiscard]] Button CrashHere() const {
         const raft::NodeId id = server_.id();
-        const Placeholders gaps{{"server", NameOf(id)}};
+        const Placeholders placeholders{{"server", NameOf(id)}};
         if (!server_.up()) {
-            return {.label = Say(_("Restart {server}"), gaps), .command = raft::sim::Restart{id}};
+            return {.label = Say(_("Restart {server}"), placeholders),
+                    .command = raft::sim::Restart{id}};
         }
         if (server_.paused()) {
-            return {.label = Say(_("Resume {server}"), gaps), .command = raft::sim::Resume{id}};
+            return {.label = Say(_("Resume {server}"), placeholders),
+                    .command = raft::sim::Resume{id}};
         }
         if (works_at_) {
-            return {.label = Say(WordsOf(*works_at_).crash, gaps),
+            return {.label = Say(WordsOf(*works_at_).crash, placeholders),
                     .command = raft::sim::Crash{id},
                     .destructive = true};
         }
-        return {.label = Say(_("Crash {server} at its next write"), gaps),
+        return {.label = Say(_("Crash {server} at its next write"), placeholders),
                 .command = raft::sim::Crash{id, Stage::kPersist},
                 .destructive = true};
     }
@@ -1032,14 +1043,14 @@ class InsideServer {
     void DrawButton(const Button& button, const Rect& rect, std::size_t number) {
         const bool clicked = InvisibleButtonAt(("###inside-action-" + Text(number)).c_str(), rect);
         const bool hovered = ImGui::IsItemHovered();
-        const bool lit = hovered && button.enabled;
-        Color fill = lit ? theme_.hovered : theme_.raised;
+        const bool highlighted = hovered && button.enabled;
+        Color fill = highlighted ? theme_.hovered : theme_.raised;
         Color ink = theme_.ink;
         Color rim = theme_.border;
         if (button.destructive) {
             fill = theme_.alarm_soft;
             ink = theme_.alarm;
-            rim = lit ? theme_.alarm : theme_.alarm.WithAlpha(0.35F);
+            rim = highlighted ? theme_.alarm : theme_.alarm.WithAlpha(0.35F);
         } else if (button.primary && button.enabled) {
             fill = rim = theme_.accent;
             ink = theme_.ink_on_accent;
@@ -1048,9 +1059,9 @@ class InsideServer {
         }
         FramedRect(canvas_, rect, theme_.radius, fill, {rim, theme_.thin});
         TextStyle style{ink, theme_.type.small, FontKind::kSemiBold, Align::kCenter};
-        const float room = rect.width() - theme_.space.medium;
-        if (canvas_.MeasureText(button.label, style).x > room) style.size = theme_.type.tiny;
-        canvas_.Text(rect.center(), Ellipsize(canvas_, button.label, style, room), style);
+        const float available = rect.width() - theme_.space.medium;
+        if (canvas_.MeasureText(button.label, style).x > available) style.size = theme_.type.tiny;
+        canvas_.Text(rect.center(), Ellipsize(canvas_, button.label, style, available), style);
         if (hovered) {
             std::vector<std::string> lines{button.label};
             if (!button.tip.empty()) lines.push_back(button.tip);

@@ -5,10 +5,9 @@
 #include <span>
 #include <string>
 
-#include "raft/sim/history/history_queries.h"
 #include "render/views/annotations.h"
-#include "render/views/bands.h"
 #include "render/views/cluster_display.h"
+#include "render/views/lanes.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
@@ -20,8 +19,8 @@ using raft::sim::StateBand;
 
 // More terms never fit at a readable width.
 constexpr std::size_t kTermsMax = 48;
-// A server's row omits bands older than this many.
-constexpr std::ptrdiff_t kTermPiecesMax = 20'000;
+// A server's row omits spans older than this many.
+constexpr std::ptrdiff_t kTermSpansMax = 20'000;
 // Dragging by this many pixels scrolls by one term.
 constexpr float kTermDragStep = 48;
 
@@ -30,53 +29,54 @@ struct TermLeader {
     StateBand elected{};
 };
 
-struct TermPast {
+struct TermRecord {
     StateBand began{};  // The first band of any server in this term.
     std::size_t candidates = 0;
     // In order of election. A second one violates Election Safety.
     std::vector<TermLeader> leaders{};
 };
 
-struct TermsPast {
+struct TermHistory {
     BandReader reader{};
-    std::vector<TermPast> terms{};         // Ascending; the first is the initial term.
-    std::vector<raft::Term> stood_last{};  // The term of each server's last candidacy.
+    std::vector<TermRecord> terms{};           // Ascending; the first is the initial term.
+    std::vector<raft::Term> last_candidacy{};  // The term of each server's last candidacy.
 };
 
-void NoteTerm(TermsPast& past, std::size_t server, const StateBand& band) {
+void NoteTerm(TermHistory& term_history, std::size_t server, const StateBand& band) {
     auto term = std::lower_bound(
-        past.terms.begin(), past.terms.end(), band.term,
-        [](const TermPast& one, raft::Term wanted) { return one.began.term < wanted; });
-    if (term == past.terms.end() || term->began.term != band.term) {
-        term = past.terms.insert(term, {.began = band});
+        term_history.terms.begin(), term_history.terms.end(), band.term,
+        [](const TermRecord& one, raft::Term wanted) { return one.began.term < wanted; });
+    if (term == term_history.terms.end() || term->began.term != band.term) {
+        term = term_history.terms.insert(term, {.began = band});
     }
     if (band.at < term->began.at) term->began = band;
-    if (band.state == StateBand::State::kCandidate && past.stood_last[server] != band.term) {
-        past.stood_last[server] = band.term;
+    if (band.state == DisplayRole::kCandidate && term_history.last_candidacy[server] != band.term) {
+        term_history.last_candidacy[server] = band.term;
         term->candidates += 1;
     }
     std::vector<TermLeader>& leaders = term->leaders;
-    if (band.state != StateBand::State::kLeader ||
+    if (band.state != DisplayRole::kLeader ||
         std::ranges::count(leaders, server, &TermLeader::server) > 0)
         return;
     leaders.push_back({server, band});
     std::ranges::sort(leaders, {}, [](const TermLeader& one) { return one.elected.event; });
 }
 
-const std::vector<TermPast>& TermsOf(const View& view) {
+const std::vector<TermRecord>& TermsOf(const View& view) {
     const raft::sim::History& history = view.app_state.history;
-    TermsPast& past = view.SessionViewState<TermsPast>();
-    if (!past.reader.CanContinue(history)) past = {};
-    past.stood_last.resize(history.cluster().servers().size());
-    past.reader.Read(
-        history, [&](std::size_t server, const StateBand& band) { NoteTerm(past, server, band); });
-    return past.terms;
+    TermHistory& term_history = view.SessionViewState<TermHistory>();
+    if (!term_history.reader.CanContinue(history)) term_history = {};
+    term_history.last_candidacy.resize(history.cluster().servers().size());
+    term_history.reader.Read(history, [&](std::size_t server, const StateBand& band) {
+        NoteTerm(term_history, server, band);
+    });
+    return term_history.terms;
 }
 
 // Returns the terms that were the highest in the cluster when they began, in order.
-std::vector<const TermPast*> HighestOf(const std::vector<TermPast>& terms) {
-    std::vector<const TermPast*> highest;
-    const auto when = [](const TermPast& term) {
+std::vector<const TermRecord*> HighestOf(const std::vector<TermRecord>& terms) {
+    std::vector<const TermRecord*> highest;
+    const auto when = [](const TermRecord& term) {
         return std::pair(term.began.at, term.began.event);
     };
     for (auto term = terms.rbegin(); term != terms.rend(); ++term) {
@@ -86,7 +86,7 @@ std::vector<const TermPast*> HighestOf(const std::vector<TermPast>& terms) {
     return highest;
 }
 
-struct TermsLooks {
+struct TermsViewState {
     bool whole = false;                 // Show all terms to scale.
     std::optional<raft::Term> until{};  // Else the last term shown; nullopt for the newest.
     std::optional<raft::Term> hovered{};
@@ -105,21 +105,21 @@ class TermStrip {
         : view_(view),
           theme_(view.theme),
           canvas_(WindowCanvas(view)),
-          looks_(view.ViewState<TermsLooks>()),
-          room_(area.Inset(view.theme.space.small)),
+          state_(view.ViewState<TermsViewState>()),
+          bounds_(area.Inset(view.theme.space.small)),
           terms_(HighestOf(TermsOf(view))) {
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
         names_ = Px(24);
         for (const auto& server : view.cluster.servers()) {
-            const float wide = canvas_.MeasureText(view.translator.Server(server.id()), style).x;
-            names_ = std::max(names_, wide + theme_.space.small);
+            const float width = canvas_.MeasureText(view.translator.Server(server.id()), style).x;
+            names_ = std::max(names_, width + theme_.space.small);
         }
         names_ = std::min(names_, Px(84));
-        const float top = room_.min.y + Px(30) + theme_.space.tight;
-        const float tall = Clamp(room_.height() * 0.26F, Px(44), Px(90));
-        strip_ = {{room_.min.x + names_, top}, {room_.max.x, top + tall}};
+        const float top = bounds_.min.y + Px(30) + theme_.space.tight;
+        const float height = Clamp(bounds_.height() * 0.26F, Px(44), Px(90));
+        strip_ = {{bounds_.min.x + names_, top}, {bounds_.max.x, top + height}};
         if (terms_.empty()) return;
-        looks_.whole ? LayOutAll() : LayOutNewest();
+        state_.whole ? LayOutAll() : LayOutNewest();
         if (shown_ == 0 || view.controls) return;
         // Figures and videos cannot scroll to earlier terms, so show all of them.
         blocks_.clear();
@@ -134,10 +134,10 @@ class TermStrip {
         for (const Block& block : blocks_) {
             if (block.first >= shown_) DrawBlock(block);
         }
-        if (shown_ > 0 && !looks_.whole) DrawEarlier();
+        if (shown_ > 0 && !state_.whole) DrawEarlier();
         DrawRows();
         if (blocks_.back().last + 1 < terms_.size() || view_.paper != nullptr) return;
-        canvas_.Line({strip_.max.x, strip_.min.y}, {strip_.max.x, room_.max.y},
+        canvas_.Line({strip_.max.x, strip_.min.y}, {strip_.max.x, bounds_.max.y},
                      {theme_.accent, theme_.line});
     }
 
@@ -152,16 +152,10 @@ class TermStrip {
 
         [[nodiscard]] bool merged() const { return first < last; }
     };
-    // An interval in which a server had one role and one term.
-    struct Piece {
-        double from = 0;
-        double to = 0;
-        StateBand band{};
-    };
     // A phase of a term: its end time, its minimum width, and its weight for spare width.
     struct Part {
         double to = 0;
-        float least = 0;
+        float min_width = 0;
         float weight = 0;
     };
     struct Knot {
@@ -170,12 +164,12 @@ class TermStrip {
     };
 
     [[nodiscard]] float Px(float logical) const { return logical * theme_.scale; }
-    [[nodiscard]] std::string Say(const MsgId& words, const Placeholders& gaps = {}) const {
-        return view_.translator.Say(words, gaps);
+    [[nodiscard]] std::string Say(const MsgId& text, const Placeholders& placeholders = {}) const {
+        return view_.translator.Say(text, placeholders);
     }
 
     [[nodiscard]] Block BlockOf(std::size_t i) const {
-        const TermPast& term = *terms_[i];
+        const TermRecord& term = *terms_[i];
         const Micros to =
             i + 1 < terms_.size() ? terms_[i + 1]->began.at : view_.app_state.history.now();
         return {.first = i,
@@ -195,7 +189,7 @@ class TermStrip {
     [[nodiscard]] bool HasSeveralLeaders(const Block& block) const {
         return std::ranges::any_of(
             std::span(terms_).subspan(block.first, block.last + 1 - block.first),
-            [](const TermPast* term) { return term->leaders.size() > 1; });
+            [](const TermRecord* term) { return term->leaders.size() > 1; });
     }
     [[nodiscard]] std::string NameOf(const Block& block) const {
         const std::string number = TermNumber(view_, terms_[block.last]->began.term);
@@ -209,7 +203,7 @@ class TermStrip {
     // Returns the names of the leaders, or why there is none.
     [[nodiscard]] std::string OutcomeOf(const Block& block) const {
         if (block.merged() || IsBefore(block)) return {};
-        const TermPast& term = *terms_[block.last];
+        const TermRecord& term = *terms_[block.last];
         std::string names;
         for (const TermLeader& leader : term.leaders)
             names += (names.empty() ? "" : " + ") + view_.translator.Server(NodeAt(leader.server));
@@ -217,13 +211,13 @@ class TermStrip {
         return Say(block.last + 1 < terms_.size() ? _("no leader") : _("election", "under way"));
     }
 
-    [[nodiscard]] float XOf(double moment) const {
-        if (moment <= knots_.front().at) return knots_.front().x;
+    [[nodiscard]] float XOf(double time) const {
+        if (time <= knots_.front().at) return knots_.front().x;
         for (std::size_t i = 1; i < knots_.size(); ++i) {
             const Knot& a = knots_[i - 1];
             const Knot& b = knots_[i];
-            if (moment > b.at) continue;
-            const double fraction = b.at > a.at ? (moment - a.at) / (b.at - a.at) : 1;
+            if (time > b.at) continue;
+            const double fraction = b.at > a.at ? (time - a.at) / (b.at - a.at) : 1;
             return a.x + (b.x - a.x) * static_cast<float>(fraction);
         }
         return knots_.back().x;
@@ -253,7 +247,7 @@ class TermStrip {
     // Lays out the latest terms that fit, each at a readable width and longer ones wider.
     void LayOutNewest() {
         std::size_t last = terms_.size() - 1;
-        while (looks_.until && last > 0 && terms_[last]->began.term > *looks_.until) --last;
+        while (state_.until && last > 0 && terms_[last]->began.term > *state_.until) --last;
         for (std::size_t i = last + 1 - std::min(last + 1, kTermsMax); i <= last; ++i) {
             blocks_.push_back(BlockOf(i));
         }
@@ -262,12 +256,12 @@ class TermStrip {
         std::vector<Part> parts;
         float used = 0;
         for (auto block = blocks_.rbegin(); block != blocks_.rend(); ++block) {
-            const std::vector<Part> own = PartsOf(*block);
-            float least = 0;
-            for (const Part& part : own) least += part.least;
-            if (!parts.empty() && used + least > width) break;
-            used += least;
-            parts.insert(parts.begin(), own.begin(), own.end());
+            const std::vector<Part> block_parts = PartsOf(*block);
+            float min_width = 0;
+            for (const Part& part : block_parts) min_width += part.min_width;
+            if (!parts.empty() && used + min_width > width) break;
+            used += min_width;
+            parts.insert(parts.begin(), block_parts.begin(), block_parts.end());
             shown_ = block->first;
         }
         float weights = 0;
@@ -277,7 +271,7 @@ class TermStrip {
         float x = strip_.min.x;
         knots_.push_back({static_cast<double>(terms_[shown_]->began.at), x});
         for (const Part& part : parts) {
-            x += part.least * squeeze + (weights > 0 ? spare * part.weight / weights : 0);
+            x += part.min_width * squeeze + (weights > 0 ? spare * part.weight / weights : 0);
             knots_.push_back({part.to, x});
         }
     }
@@ -286,21 +280,21 @@ class TermStrip {
     void MeasureParts() {
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
         const float pad = 2 * theme_.space.tight + theme_.thin + 1;
-        const auto wide = [&](const std::string& text) {
+        const auto width_of = [&](const std::string& text) {
             return canvas_.MeasureText(text, style).x + pad;
         };
         election_ = Px(16);
         normal_ = no_leader_ = Px(40);
         before_ = Px(30);
         for (const Block& block : blocks_) {
-            const float name = wide(NameOf(block));
+            const float name = width_of(NameOf(block));
             if (IsBefore(block)) {
                 before_ = std::max(before_, name);
             } else if (!HasLeader(block)) {
-                no_leader_ = std::max({no_leader_, name, wide(OutcomeOf(block))});
+                no_leader_ = std::max({no_leader_, name, width_of(OutcomeOf(block))});
             } else {
                 const float election = block.elected > block.from ? election_ : 0;
-                normal_ = std::max({normal_, name - election, wide(OutcomeOf(block))});
+                normal_ = std::max({normal_, name - election, width_of(OutcomeOf(block))});
             }
         }
     }
@@ -312,8 +306,8 @@ class TermStrip {
         // Omit term 0 if it has no duration.
         if (IsBefore(block) && block.to == block.from && terms_.size() > 1) return {};
         if (!HasLeader(block)) {
-            const float least = IsBefore(block) ? before_ : no_leader_;
-            return {{block.to, least, weight(block.from, block.to)}};
+            const float min_width = IsBefore(block) ? before_ : no_leader_;
+            return {{block.to, min_width, weight(block.from, block.to)}};
         }
         const Part normal{block.to, normal_, weight(block.elected, block.to)};
         if (block.elected <= block.from) return {normal};
@@ -323,25 +317,25 @@ class TermStrip {
 
     // Draws the legend on the left, and the switch between newest and all terms on the right.
     void DrawHead() {
-        const Rect head{room_.min, {room_.max.x, room_.min.y + Px(30)}};
+        const Rect head{bounds_.min, {bounds_.max.x, bounds_.min.y + Px(30)}};
         const float y = head.center().y;
         const float side = Px(22);
         float right = head.max.x;
-        const char* const other = view_.Say(looks_.whole ? _("Latest terms") : _("Whole run"));
+        const char* const other = view_.Say(state_.whole ? _("Latest terms") : _("Whole run"));
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
-        const float wide = canvas_.MeasureText(other, style).x + 2 * theme_.space.small;
+        const float width = canvas_.MeasureText(other, style).x + 2 * theme_.space.small;
         if (TextButton(view_, "###terms-whole", other,
-                       {{right - wide, y - side / 2}, {right, y + side / 2}})) {
-            looks_.whole = !looks_.whole;
-            looks_.until.reset();
+                       {{right - width, y - side / 2}, {right, y + side / 2}})) {
+            state_.whole = !state_.whole;
+            state_.until.reset();
         }
         TooltipForLastItem(
             view_,
-            view_.Say(looks_.whole
+            view_.Say(state_.whole
                           ? _("Show only the latest terms, wide enough to read")
                           : _("Show all terms, with widths proportional to their duration")));
-        if (view_.controls) right -= wide + theme_.space.tight;
-        if (!looks_.whole && blocks_.back().last + 1 < terms_.size()) {
+        if (view_.controls) right -= width + theme_.space.tight;
+        if (!state_.whole && blocks_.back().last + 1 < terms_.size()) {
             if (IconButton(view_, "###terms-later", Icon::kCaretRight,
                            {{right - side, y - side / 2}, {right, y + side / 2}}, {.bare = true})) {
                 LookBack(-1);
@@ -377,30 +371,30 @@ class TermStrip {
 
     // Scrolls back by `by` terms, or forward if negative. Reaching the newest resumes following it.
     void LookBack(int by) {
-        if (looks_.whole || by == 0) return;
+        if (state_.whole || by == 0) return;
         const int newest = static_cast<int>(terms_.size()) - 1;
         const int wanted = Clamp(static_cast<int>(blocks_.back().last) - by, 0, newest);
-        looks_.until.reset();
-        if (wanted < newest) looks_.until = terms_[static_cast<std::size_t>(wanted)]->began.term;
+        state_.until.reset();
+        if (wanted < newest) state_.until = terms_[static_cast<std::size_t>(wanted)]->began.term;
     }
 
     void HandlePointer() {
         const bool clicked = InvisibleButtonAt("###term-strip", strip_);
         const ImGuiIO& io = ImGui::GetIO();
         const Block* under = nullptr;
-        const Block* told = nullptr;
+        const Block* hinted = nullptr;
         for (const Block& block : blocks_) {
             const bool in = io.MousePos.x >= XOf(block.from) && io.MousePos.x < XOf(block.to);
             if (in && block.first >= shown_ && under == nullptr) under = &block;
-            if (looks_.hovered == terms_[block.last]->began.term) told = &block;
+            if (state_.hovered == terms_[block.last]->began.term) hinted = &block;
         }
         const bool hovered = ImGui::IsItemHovered();
-        looks_.hovered.reset();
-        if (hovered && under != nullptr) looks_.hovered = terms_[under->last]->began.term;
+        state_.hovered.reset();
+        if (hovered && under != nullptr) state_.hovered = terms_[under->last]->began.term;
         if (hovered) LookBack(static_cast<int>(std::round(io.MouseWheel + io.MouseWheelH)));
         if (ImGui::IsItemActive() && ImGui::IsMouseDragging(ImGuiMouseButton_Left)) {
-            const float way = ImGui::GetMouseDragDelta(ImGuiMouseButton_Left).x;
-            const int steps = static_cast<int>(way / Px(kTermDragStep));
+            const float distance = ImGui::GetMouseDragDelta(ImGuiMouseButton_Left).x;
+            const int steps = static_cast<int>(distance / Px(kTermDragStep));
             LookBack(steps);
             if (steps != 0) ImGui::ResetMouseDragDelta(ImGuiMouseButton_Left);
         }
@@ -408,8 +402,8 @@ class TermStrip {
         if (clicked && !moved && under != nullptr) {
             view_.PostIntent(GoToTime{static_cast<std::int64_t>(under->from)});
         }
-        const bool tells = hovered && !ImGui::IsMouseDown(ImGuiMouseButton_Left);
-        if (tells && told != nullptr) DrawTooltip(view_, HintOf(*told));
+        const bool shows_hint = hovered && !ImGui::IsMouseDown(ImGuiMouseButton_Left);
+        if (shows_hint && hinted != nullptr) DrawTooltip(view_, HintOf(*hinted));
     }
 
     [[nodiscard]] std::vector<std::string> HintOf(const Block& block) const {
@@ -418,7 +412,7 @@ class TermStrip {
             const auto led =
                 std::count_if(terms_.begin() + static_cast<std::ptrdiff_t>(block.first),
                               terms_.begin() + static_cast<std::ptrdiff_t>(block.last) + 1,
-                              [](const TermPast* term) { return !term->leaders.empty(); });
+                              [](const TermRecord* term) { return !term->leaders.empty(); });
             lines.push_back(Say(_("{n} terms, {led} of them with a leader."),
                                 {{"n", std::to_string(block.last + 1 - block.first)},
                                  {"led", std::to_string(led)}}));
@@ -427,7 +421,7 @@ class TermStrip {
                 Say(_("Every server starts as a follower in term 0. There is no leader "
                       "before the first election.")));
         } else {
-            TellElection(block, lines);
+            DescribeElection(block, lines);
             const bool over = block.last + 1 < terms_.size();
             lines.push_back(
                 Say(over ? _("It was the highest term for {length}.")
@@ -442,8 +436,8 @@ class TermStrip {
         return lines;
     }
 
-    void TellElection(const Block& block, std::vector<std::string>& lines) const {
-        const TermPast& term = *terms_[block.last];
+    void DescribeElection(const Block& block, std::vector<std::string>& lines) const {
+        const TermRecord& term = *terms_[block.last];
         lines.push_back(
             Say(term.candidates == 0   ? _("Began at {time}.")
                 : term.candidates == 1 ? _("Began at {time}, with {n} candidate.")
@@ -509,7 +503,7 @@ class TermStrip {
         }
         Stroke rim{before ? theme_.border : hue.rim, theme_.thin};
         if (HasSeveralLeaders(block)) rim = {theme_.alarm, theme_.thick};
-        if (looks_.hovered == term) {
+        if (state_.hovered == term) {
             rim.color = theme_.accent;
             rim.width = theme_.line * 1.4F;
         }
@@ -526,28 +520,28 @@ class TermStrip {
         DrawOutcome(block, {{led ? elected : body.min.x, body.min.y}, body.max}, hue);
     }
 
-    void DrawOutcome(const Block& block, const Rect& room, const TermHue& hue) {
+    void DrawOutcome(const Block& block, const Rect& bounds, const TermHue& hue) {
         const std::string text = OutcomeOf(block);
         const float pad = theme_.space.tight;
         TextStyle style{theme_.ink_on_term, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
-        const float wide = canvas_.MeasureText(text, style).x;
-        if (text.empty() || wide + 2 * pad > room.width()) return;
-        Vec2 at = room.center();
+        const float width = canvas_.MeasureText(text, style).x;
+        if (text.empty() || width + 2 * pad > bounds.width()) return;
+        Vec2 at = bounds.center();
         if (!HasLeader(block)) {
-            const Vec2 half{wide / 2 + pad, theme_.type.tiny * 0.65F};
+            const Vec2 half{width / 2 + pad, theme_.type.tiny * 0.65F};
             canvas_.FillRect({at - half, at + half}, theme_.radius_small, theme_.card);
             style.color = theme_.ink;
-        } else if (wide + Px(17) + 2 * pad <= room.width()) {
+        } else if (width + Px(17) + 2 * pad <= bounds.width()) {
             const bool several = HasSeveralLeaders(block);
             DrawIcon(canvas_, several ? Icon::kWarning : Icon::kCrown,
-                     at - Vec2{wide / 2 + Px(2), 0}, Px(13), several ? theme_.alarm : hue.rim);
+                     at - Vec2{width / 2 + Px(2), 0}, Px(13), several ? theme_.alarm : hue.rim);
             at.x += Px(17) / 2;
         }
         canvas_.Text(at, text, style);
     }
 
     void DrawRows() {
-        const Rect rows{{room_.min.x, strip_.max.y + theme_.space.small}, room_.max};
+        const Rect rows{{bounds_.min.x, strip_.max.y + theme_.space.small}, bounds_.max};
         const auto& servers = view_.cluster.servers();
         const auto count = static_cast<float>(std::ranges::count_if(
             servers, [&](const auto& server) { return !IsHidden(view_, server.id()); }));
@@ -556,8 +550,7 @@ class TermStrip {
         ImguiCanvas canvas = WindowCanvas(view_);
         const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
         ImGui::Dummy({1, std::max(pitch * count - 1, 1.0F)});
-        const raft::sim::IndexedPath path(view_.app_state.history,
-                                          view_.app_state.history.branch());
+        const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
         for (std::size_t slot = 0, row = 0; slot < servers.size(); ++slot) {
             if (IsHidden(view_, NodeAt(slot))) continue;
             const float y = start.y + pitch * (static_cast<float>(row++) + 0.5F);
@@ -567,83 +560,54 @@ class TermStrip {
             view_.AnchorAt({{start.x, y - Px(6)}, {start.x + names_, y + Px(6)}}, NodeAt(slot));
             std::optional<raft::Term> before;
             std::optional<raft::Term> written;
-            for (const Piece& piece : PiecesOf(path, slot)) {
-                DrawPiece(canvas, piece, y, before != piece.band.term);
-                if (written != piece.band.term && WriteTerm(canvas, piece, y))
-                    written = piece.band.term;
-                before = piece.band.term;
+            for (const LaneSpan& span : VisibleSpans(lanes, slot)) {
+                DrawSpan(canvas, span, y, before != span.term);
+                if (written != span.term && WriteTerm(canvas, span, y)) written = span.term;
+                before = span.term;
             }
         }
         EndPanel();
     }
 
-    [[nodiscard]] std::vector<Piece> PiecesOf(const raft::sim::IndexedPath& path,
-                                              std::size_t server) const {
-        const double from = blocks_.front().from;
-        const double to = blocks_.back().to;
-        const raft::sim::EventId until = view_.cluster.last_event();
-        std::vector<Piece> pieces;
-        for (const auto& stretch : path.stretches()) {
-            if (server >= stretch.own->bands().size()) continue;
-            const std::vector<StateBand>& bands = stretch.own->bands()[server];
-            const auto end = std::partition_point(
-                bands.begin(), bands.end(),
-                [&](const StateBand& band) { return band.event <= std::min(stretch.last, until); });
-            const auto until_moment = [&](auto begin, double moment) {
-                return std::partition_point(begin, end, [&](const StateBand& band) {
-                    return static_cast<double>(band.at) <= moment;
-                });
-            };
-            auto band = until_moment(bands.begin(), from);
-            if (band != bands.begin()) --band;
-            const auto beyond = until_moment(band, to);
-            band = std::max(band, beyond - std::min(beyond - band, kTermPiecesMax));
-            const double stop = until <= stretch.last ? to : static_cast<double>(stretch.until);
-            for (; band != beyond; ++band) {
-                const auto next = band + 1;
-                const double ends = next == end ? stop : static_cast<double>(next->at);
-                AddPiece(pieces, {std::max(static_cast<double>(band->at), from), std::min(ends, to),
-                                  *band});
+    // Returns a server's spans within the terms that are laid out. A span that is too short to see
+    // is merged into the next one, but a brief leader stays visible.
+    [[nodiscard]] std::vector<LaneSpan> VisibleSpans(const Lanes& lanes, std::size_t server) const {
+        const auto too_short = [&](const LaneSpan& span) {
+            return span.to - span.from < 2 * pixel_;
+        };
+        std::vector<LaneSpan> visible;
+        for (const LaneSpan& span :
+             lanes.Spans(server, blocks_.front().from, blocks_.back().to, kTermSpansMax)) {
+            if (visible.empty() || !too_short(visible.back())) {
+                visible.push_back(span);
+            } else if (visible.back().role == DisplayRole::kLeader && too_short(span)) {
+                visible.back().to = span.to;
+            } else {
+                visible.back() = {visible.back().from, span.to, span.role, span.term};
             }
-            if (until <= stretch.last) break;
         }
-        return pieces;
-    }
-
-    // Merges a piece that is too short to see into the next one, but keeps a brief leader visible.
-    void AddPiece(std::vector<Piece>& pieces, Piece piece) const {
-        if (piece.to < blocks_.front().from || piece.from > blocks_.back().to) return;
-        if (!pieces.empty() && pieces.back().to - pieces.back().from < 2 * pixel_) {
-            if (pieces.back().band.state == StateBand::State::kLeader &&
-                piece.to - piece.from < 2 * pixel_) {
-                pieces.back().to = piece.to;
-                return;
-            }
-            piece.from = pieces.back().from;
-            pieces.pop_back();
-        }
-        pieces.push_back(piece);
+        return visible;
     }
 
     // Thick for a leader, hatched for a candidate, and faint while the server is down.
-    void DrawPiece(Canvas& canvas, const Piece& piece, float y, bool new_term) const {
-        const float from = std::max(XOf(piece.from), strip_.min.x);
-        const float to = XOf(piece.to);
-        if (to < from || (to == from && piece.to > piece.from)) return;
-        const Color rim = theme_.Term(HueOf(piece.band.term)).rim;
-        switch (piece.band.state) {
-            case StateBand::State::kLeader:
+    void DrawSpan(Canvas& canvas, const LaneSpan& span, float y, bool new_term) const {
+        const float from = std::max(XOf(span.from), strip_.min.x);
+        const float to = XOf(span.to);
+        if (to < from || (to == from && span.to > span.from)) return;
+        const Color rim = theme_.Term(HueOf(span.term)).rim;
+        switch (span.role) {
+            case DisplayRole::kLeader:
                 canvas.FillRect({{from, y - Px(3.5F)}, {std::max(to, from + 1), y + Px(3.5F)}}, 0,
                                 rim);
                 break;
-            case StateBand::State::kCandidate:
-            case StateBand::State::kPreCandidate:
+            case DisplayRole::kCandidate:
+            case DisplayRole::kPreCandidate:
                 Hatch(canvas, {{from, y - Px(3.5F)}, {to, y + Px(3.5F)}}, Px(4),
                       {rim, theme_.line});
                 break;
-            case StateBand::State::kUnknown:
+            case DisplayRole::kUnknown:
                 return DrawUnknownInterval(canvas, theme_, from, to, y);
-            case StateBand::State::kDown:
+            case DisplayRole::kDown:
                 canvas.Line({from, y}, {to, y}, {theme_.ink_soft.WithAlpha(0.3F), theme_.thin});
                 return;
             default:
@@ -655,17 +619,16 @@ class TermStrip {
         canvas.Line({from, y - Px(5)}, {from, y + Px(5)}, {rim, theme_.line});
     }
 
-    // Returns false if the piece is too short for the term number.
-    bool WriteTerm(Canvas& canvas, const Piece& piece, float y) const {
-        const float from = std::max(XOf(piece.from), strip_.min.x);
+    // Returns false if the span is too short for the term number.
+    bool WriteTerm(Canvas& canvas, const LaneSpan& span, float y) const {
+        const float from = std::max(XOf(span.from), strip_.min.x);
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
-        if (piece.band.state == StateBand::State::kUnknown) return false;
-        const std::string term = TermNumber(view_, piece.band.term);
-        const float wide = canvas.MeasureText(term, style).x;
-        if (piece.band.state == StateBand::State::kDown || wide + Px(10) > XOf(piece.to) - from)
-            return false;
+        if (span.role == DisplayRole::kUnknown) return false;
+        const std::string term = TermNumber(view_, span.term);
+        const float width = canvas.MeasureText(term, style).x;
+        if (span.role == DisplayRole::kDown || width + Px(10) > XOf(span.to) - from) return false;
         const Vec2 corner{from + Px(3), y - theme_.type.tiny * 0.55F};
-        canvas.FillRect({corner, corner + Vec2{wide + Px(4), theme_.type.tiny * 1.1F}}, 0,
+        canvas.FillRect({corner, corner + Vec2{width + Px(4), theme_.type.tiny * 1.1F}}, 0,
                         theme_.panel);
         canvas.Text({from + Px(5), y}, term, style);
         return true;
@@ -674,9 +637,9 @@ class TermStrip {
     const View& view_;
     const Theme& theme_;
     ImguiCanvas canvas_;
-    TermsLooks& looks_;
-    Rect room_;
-    std::vector<const TermPast*> terms_;
+    TermsViewState& state_;
+    Rect bounds_;
+    std::vector<const TermRecord*> terms_;
     Rect strip_{};     // The row of terms; the servers' rows are below it.
     float names_ = 0;  // Width of the name column on its left.
     std::vector<Block> blocks_{};
