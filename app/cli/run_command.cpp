@@ -53,7 +53,7 @@ std::string StoryLine(const raft::sim::Event& event, const raft::sim::Translator
     constexpr std::size_t kTimeWidth = 11;
     std::string time = raft::sim::TimeText(event.at);
     if (time.size() < kTimeWidth) time.insert(0, kTimeWidth - time.size(), ' ');
-    return time + "  " + translator.Tell(event).text;
+    return time + "  " + translator.Describe(event).text;
 }
 
 // Formats and clears the events that `history` has buffered.

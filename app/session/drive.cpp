@@ -64,14 +64,15 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     if (const auto& status = absence.status; !status.ok())
         return Failure(CodeName(status.code()), status.error().english(), std::nullopt);
     Json needs = Json::array();
-    for (const raft::sim::Precondition& need : absence.needs) {
+    for (const raft::sim::Precondition& precondition : absence.preconditions) {
         Json obstacles = Json::array();
-        for (const auto& obstacle : need.obstacles) obstacles.push_back(obstacle.text.english());
-        needs.push_back({{"text", need.text.english()},
+        for (const auto& obstacle : precondition.obstacles)
+            obstacles.push_back(obstacle.text.english());
+        needs.push_back({{"text", precondition.text.english()},
                          {"obstacles", obstacles},
-                         {"rule", need.source.rule.english()},
-                         {"paper", need.source.paper},
-                         {"dissertation", need.source.dissertation}});
+                         {"rule", precondition.source.rule.english()},
+                         {"paper", precondition.source.paper},
+                         {"dissertation", precondition.source.dissertation}});
     }
     raft::verify::FixSearch search(history.cluster(), goal, absence);
     search.Finish();

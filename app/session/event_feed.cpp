@@ -103,7 +103,7 @@ void EventFeed::Rebuild(History& history, raft::sim::Notice& notice) {
     }
     // Restore the last notice before this position.
     notice = {};
-    const auto& events = story_.told();
+    const auto& events = story_.major_events();
     for (auto event = events.rbegin(); event != events.rend() && notice.text.empty(); ++event) {
         UpdateNotice(*event, notice);
         notice.outdated = event->at < history.now();

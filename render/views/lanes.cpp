@@ -10,7 +10,7 @@ using raft::sim::History;
 using raft::sim::StateBand;
 
 Lanes::Lanes(const History& history, Until until)
-    : segments_(raft::sim::IndexedPath(history, history.branch()).stretches()) {
+    : segments_(raft::sim::IndexedPath(history, history.branch()).segments()) {
     if (until == Until::kNow) {
         const EventId last = history.cluster().last_event();
         while (segments_.size() > 1 && segments_[segments_.size() - 2].last >= last)
@@ -66,7 +66,7 @@ void BandReader::Read(const History& history,
     until_ = until;
     marks_.resize(history.cluster().servers().size());
     const raft::sim::IndexedPath path(history, *branch_);
-    const auto& segments = path.stretches();
+    const auto& segments = path.segments();
     for (std::size_t server = 0; server < marks_.size(); ++server) {
         Mark& mark = marks_[server];
         while (true) {
@@ -93,7 +93,7 @@ EventId EventStartingBand(History& history, const StateBand& band, EventId since
     for (EventId id = band.event; id > end; --id) {
         const auto indexed = history.FindIndexed(history.branch(), id);
         if (!indexed) break;
-        if (indexed->note.kind == kind && indexed->note.server == server + 1) return id;
+        if (indexed->summary.kind == kind && indexed->summary.server == server + 1) return id;
     }
     return 0;
 }

@@ -58,7 +58,7 @@ class BandReader {
 
   private:
     struct Mark {
-        std::size_t segment = 0;  // Index into `IndexedPath::stretches()`.
+        std::size_t segment = 0;  // Index into `IndexedPath::segments()`.
         std::size_t band = 0;
     };
 

@@ -332,7 +332,7 @@ std::optional<float> AnimationProgress(const View& view, const Server& server,
     // Bounds the search in a busy cluster at high speed.
     constexpr std::size_t kEventsMax = 400;
     if (view.ui.reduced_motion) return std::nullopt;
-    const auto& events = view.app_state.story.told();
+    const auto& events = view.app_state.story.major_events();
     const Micros whole = kind.length * view.app_state.speed;
     std::size_t seen = 0;
     for (auto event = events.rbegin(); event != events.rend() && seen < kEventsMax;

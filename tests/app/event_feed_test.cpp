@@ -133,8 +133,9 @@ TEST_CASE("text: classroom labels preserve plurals, capitals, property names and
           "查理当选学期 4 的班长，爱丽丝的笔记本更旧");
     raft::sim::Event event;
     event.body = raft::sim::CommandEvent{"crash S3"};
-    CHECK(raft::sim::Translator(raft::Language::kEnglish, true).Tell(event).text.find("crash S3") !=
-          std::string::npos);
+    CHECK(raft::sim::Translator(raft::Language::kEnglish, true)
+              .Describe(event)
+              .text.find("crash S3") != std::string::npos);
 }
 
 }  // namespace app::event_feed_test

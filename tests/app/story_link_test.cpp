@@ -51,7 +51,7 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         REQUIRE(session.narration().why_not);
         std::ptrdiff_t named = 0;
         for (const auto& need :
-             ExplainWhyNot(session.cluster(), *session.narration().why_not).needs) {
+             ExplainWhyNot(session.cluster(), *session.narration().why_not).preconditions) {
             named += std::ranges::count(need.obstacles, reason.second, &raft::sim::Obstacle::kind);
         }
         CHECK(named > 0);

@@ -296,7 +296,7 @@ TEST_CASE("logs: a retry that its session recognizes is marked and told as skipp
     Show(screen, "retry C1\nrun 200ms\n");
     CHECK(screen.ShowsText("struck out: skipped"));
     std::string story;
-    for (const auto& event : screen.story.told()) story += Describe(event).text + "\n";
+    for (const auto& event : screen.story.major_events()) story += Describe(event).text + "\n";
     CHECK(story.find("S3 skipped entry 4 as a duplicate: it repeats serial number 1") !=
           story.npos);
     CHECK(story.find("succeeded: S1 skipped entry 4 as a duplicate") != story.npos);

@@ -30,7 +30,7 @@ TEST_CASE("caption: shows the event in focus, without requesting more frames") {
     screen.Play("timeout S1\nrun until leader\n");
     screen.ui.dock_open = false;
     Frames(screen, 3);
-    CHECK(screen.ShowsText(raft::sim::Translator().Tell(*screen.app_state.focus).text));
+    CHECK(screen.ShowsText(raft::sim::Translator().Describe(*screen.app_state.focus).text));
     CHECK_FALSE(screen.ui.wants_frame);
 }
 

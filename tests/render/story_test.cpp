@@ -23,7 +23,7 @@ void Show(HeadlessScreen& screen, const char* script) {
 }
 
 raft::sim::EventId LastElection(const HeadlessScreen& screen) {
-    const auto& told = screen.story.told();
+    const auto& told = screen.story.major_events();
     const auto last = std::find_if(told.rbegin(), told.rend(), [](const auto& event) {
         const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
         const auto* role = inner == nullptr ? nullptr : std::get_if<raft::RoleChanged>(inner);
@@ -58,12 +58,12 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
     const auto& lines = screen.story.Lines(false);
     REQUIRE_FALSE(lines.empty());
     const raft::sim::StoryLine& sent = lines.back();
-    REQUIRE(sent.alike.size() == 1);
+    REQUIRE(sent.copies.size() == 1);
     screen.ui.stage_view = ViewById("story");
     screen.Frame();
     screen.Frame();
     CHECK(screen.ShowsText("Also sent to S3."));
-    screen.ui.asked_event = sent.alike.front().event.id;
+    screen.ui.asked_event = sent.copies.front().event.id;
     screen.Frame();
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("Also sent to S3."));

@@ -304,7 +304,7 @@ TEST_CASE("timeline data: dense traffic becomes a density plot, except for highl
     CHECK(MarksOf(one.Look(), SummaryKind::kCommit).empty());
 
     one.pointed = one.history.cluster().last_event() / 2;
-    while (one.history.FindIndexed(0, one.pointed)->note.kind != SummaryKind::kSent)
+    while (one.history.FindIndexed(0, one.pointed)->summary.kind != SummaryKind::kSent)
         one.pointed += 1;
     CHECK(one.Look().event == one.pointed);
     REQUIRE(!one.Look().lines.empty());

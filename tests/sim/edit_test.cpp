@@ -147,9 +147,9 @@ TEST_CASE("edit: an impossible state is rejected, in both languages, and nothing
 TEST_CASE("edit: discards pending writes and held messages, and fails pending requests") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"set persist manual", "timeout S2", "persist S2", "deliver RequestVote S2 -> S1"});
-    REQUIRE(cluster.server(kS1).promises().size() == 1);
+    REQUIRE(cluster.server(kS1).deferred_messages().size() == 1);
     Do(cluster, {"pause S1", "edit S1 vote S3"});
-    CHECK(cluster.server(kS1).promises().empty());
+    CHECK(cluster.server(kS1).deferred_messages().empty());
     CHECK(cluster.server(kS1).disk().durable().hard == HardState{0, kS3});
 
     Cluster asked = WithTwoEntries();

@@ -46,8 +46,8 @@ std::size_t BytesInUse() {
 TEST_CASE("history limits: a command that exceeds the memory limit is rolled back") {
     const HistoryLimits limits{.checkpoint_every = 1024,
                                .checkpoints = 4,
-                               .notes = 10'000,
-                               .fresh_pages = 1,
+                               .summaries = 10'000,
+                               .protected_pages = 1,
                                .bytes = 10'000'000};
     History history(Cluster(), limits);
     REQUIRE(history.Do(RunFor{500 * kMillisecond}).ok());
@@ -97,7 +97,7 @@ TEST_CASE("history limits: a step budget is shared by all histories that hold it
 
 TEST_CASE("history limits: a long run grows only by one shared copy of the log") {
     const HistoryLimits limits{
-        .checkpoint_every = 1024, .checkpoints = 8, .notes = 10'000, .fresh_pages = 1};
+        .checkpoint_every = 1024, .checkpoints = 8, .summaries = 10'000, .protected_pages = 1};
     History history(Cluster(), limits);
     REQUIRE(history.Do(Load{.per_second = 2000}).ok());
     const auto run_until = [&](Micros at) {
@@ -119,7 +119,7 @@ TEST_CASE("history limits: a long run grows only by one shared copy of the log")
 
 TEST_CASE("history limits: memory stays bounded, and every position and event is recoverable") {
     const HistoryLimits limits{
-        .checkpoint_every = 1024, .checkpoints = 12, .notes = 60'000, .fresh_pages = 4};
+        .checkpoint_every = 1024, .checkpoints = 12, .summaries = 60'000, .protected_pages = 4};
     History history(Cluster(), limits);
     REQUIRE(history.Do(Load{.per_second = 300}).ok());
     std::vector<Seen> seen;
@@ -128,10 +128,11 @@ TEST_CASE("history limits: memory stays bounded, and every position and event is
         history.ClearEvents();
         seen.push_back({history.cursor(), StateText(history.cluster())});
         CHECK(history.checkpoints() <= limits.checkpoints);
-        CHECK(history.noted() <= limits.notes + (limits.fresh_pages + 1) * EventIndex::kPageSize);
+        CHECK(history.summary_count() <=
+              limits.summaries + (limits.protected_pages + 1) * EventIndex::kPageSize);
     }
     const EventIndex& event_index = history.branches()[0].event_index;
-    CHECK(event_index.pages().front().notes.empty());
+    CHECK(event_index.pages().front().summaries.empty());
     for (const Seen& one : seen) {
         history.Go(one.cursor);
         CHECK(StateText(history.cluster()) == one.state);
@@ -145,7 +146,8 @@ TEST_CASE("history limits: memory stays bounded, and every position and event is
         CHECK(noted->cause == events[id - 1].cause);
         CHECK(noted->at == events[id - 1].at);
     }
-    CHECK(history.noted() <= limits.notes + (limits.fresh_pages + 1) * EventIndex::kPageSize);
+    CHECK(history.summary_count() <=
+          limits.summaries + (limits.protected_pages + 1) * EventIndex::kPageSize);
 }
 
 }  // namespace raft::sim::history_limits_test

@@ -68,7 +68,7 @@ std::string StoryOf(const sim::Cluster& cluster) {
     const sim::Translator words(Language::kEnglish, false, cluster.recorded()->ShortNames());
     std::string story;
     for (const sim::Event& event : cluster.events())
-        story += std::to_string(event.at / kMillisecond) + " " + words.Tell(event).text + "\n";
+        story += std::to_string(event.at / kMillisecond) + " " + words.Describe(event).text + "\n";
     return story;
 }
 

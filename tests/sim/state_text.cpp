@@ -53,7 +53,7 @@ void ShowServer(std::ostringstream& out, const Server& server, Micros now) {
         << (server.paused() ? " paused" : "") << " due " << Or(server.TimerDue(now)) << " elapsed "
         << server.ElectionElapsed(now) << " at " << server.clock().At(now) << " stage "
         << (server.stage().has_value() ? static_cast<int>(*server.stage()) : -1) << " queued "
-        << server.queued() << " promises " << server.promises().size() << " pending "
+        << server.queued() << " promises " << server.deferred_messages().size() << " pending "
         << server.pending().size() << " reads " << server.reads().size() << " apply until "
         << server.apply_until();
     ShowNode(out, server.node());

@@ -345,7 +345,7 @@ TEST_CASE("time travel: replayed events equal the originals, and the index agree
         if (message == nullptr || message->fate != MessageFate::kDelivered) continue;
         const auto sent = history.FindIndexed(0, noted->origin);
         REQUIRE(sent.has_value());
-        CHECK(sent->note.kind == SummaryKind::kSent);
+        CHECK(sent->summary.kind == SummaryKind::kSent);
         CHECK(sent->at == message->sent_at);
     }
     CHECK(!history.FindIndexed(0, last + 1).has_value());

@@ -116,7 +116,7 @@ Goal DrawGoal(const Cluster& cluster, Rng& random) {
 // Returns how many rounds of repairs reach the goal. A new leader can reveal new obstacles.
 int AnswersUntil(Cluster copy, const Goal& goal, int most) {
     for (int answers = 1; answers <= most; ++answers) {
-        for (const Precondition& need : ExplainWhyNot(copy, goal).needs) {
+        for (const Precondition& need : ExplainWhyNot(copy, goal).preconditions) {
             for (const Obstacle& obstacle : need.obstacles) {
                 for (const Command& repair : obstacle.repairs) copy.Do(repair);
             }
@@ -143,7 +143,7 @@ struct Proofs {
         INFO(Print(AskWhyNot{goal}) << " at " << cluster.now());
         states += 1;
         std::map<Obstacle::Kind, int> here;
-        for (const Precondition& need : absence.needs) {
+        for (const Precondition& need : absence.preconditions) {
             for (const Obstacle& obstacle : need.obstacles) {
                 CHECK_MESSAGE(IsRealObstacle(cluster, goal, obstacle), obstacle.text.english());
                 named[obstacle.kind] += 1;
@@ -318,7 +318,7 @@ TEST_CASE("why not: with random faults, nothing is missing iff the goal holds, a
             if (!absence.status.ok()) continue;
             CHECK(absence.reached == oracle.Holds(cluster, goal).value_or(absence.reached));
             CHECK(absence.reached ==
-                  std::ranges::all_of(absence.needs, [](const Precondition& need) {
+                  std::ranges::all_of(absence.preconditions, [](const Precondition& need) {
                       return need.obstacles.empty();
                   }));
             held[goal.kind] += absence.reached ? 1 : 0;

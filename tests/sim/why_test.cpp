@@ -20,7 +20,7 @@ namespace {
 EventId LastOf(History& history, SummaryKind kind, std::uint8_t detail) {
     for (EventId id = history.cluster().last_event(); id > 0; --id) {
         const auto noted = history.FindIndexed(history.branch(), id);
-        if (noted && noted->note.kind == kind && noted->note.detail == detail) return id;
+        if (noted && noted->summary.kind == kind && noted->summary.detail == detail) return id;
     }
     return 0;
 }
@@ -37,7 +37,7 @@ Event EventOf(History& history, EventId id) {
 
 std::vector<SummaryKind> KindsOf(const std::vector<WhyStep>& steps) {
     std::vector<SummaryKind> kinds;
-    for (const WhyStep& step : steps) kinds.push_back(step.event.note.kind);
+    for (const WhyStep& step : steps) kinds.push_back(step.event.summary.kind);
     return kinds;
 }
 
@@ -72,7 +72,7 @@ struct ClusterWithLeader {
 void CheckRoot(ClusterWithLeader& led, const CondensedChain& told, const std::string& command) {
     REQUIRE(told.steps.size() >= 2);
     CHECK(told.left_out == 0);
-    CHECK(told.steps.front().event.note.kind == SummaryKind::kRole);
+    CHECK(told.steps.front().event.summary.kind == SummaryKind::kRole);
     CHECK(told.steps.back().event.cause == 0);
     const Event root = EventOf(led.history, told.steps.back().event.id);
     const auto* const done = std::get_if<CommandEvent>(&root.body);
@@ -110,7 +110,7 @@ TEST_CASE("why: a leader that was paused") {
     ClusterWithLeader led;
     const CondensedChain told = led.After("pause " + led.leader);
     CheckRoot(led, told, "pause " + led.leader);
-    CHECK(told.steps[told.steps.size() - 2].event.note.kind == SummaryKind::kPause);
+    CHECK(told.steps[told.steps.size() - 2].event.summary.kind == SummaryKind::kPause);
 }
 
 TEST_CASE("why: a leader that was cut off") {
@@ -153,7 +153,7 @@ TEST_CASE("why: the first election traces back to the initial timer") {
     const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
     REQUIRE(inside != nullptr);
     CHECK(std::holds_alternative<TimerRestarted>(*inside));
-    CHECK(told.steps[told.steps.size() - 2].event.note.kind == SummaryKind::kTimer);
+    CHECK(told.steps[told.steps.size() - 2].event.summary.kind == SummaryKind::kTimer);
 }
 
 TEST_CASE("why: the send is a separate step if the question is about the delivery") {
@@ -161,19 +161,19 @@ TEST_CASE("why: the send is a separate step if the question is about the deliver
     (void)led.After("crash " + led.leader);
     const auto chain = CauseChainOf(led.history, led.history.branch(), LastElection(led.history));
     REQUIRE(chain.size() > 3);
-    REQUIRE(chain[1].note.kind == SummaryKind::kDelivered);
+    REQUIRE(chain[1].summary.kind == SummaryKind::kDelivered);
     const CondensedChain told = CondenseChain({chain.begin() + 1, chain.end()});
     CHECK(told.steps[0].event.id == chain[1].id);
     CHECK(told.steps[0].sent == 0);
     CHECK(told.steps[1].event.id == chain[2].id);
-    CHECK(told.steps[1].event.note.kind == SummaryKind::kSent);
+    CHECK(told.steps[1].event.summary.kind == SummaryKind::kSent);
 }
 
 TEST_CASE("why: a long chain keeps its first and last steps, and counts the rest") {
     std::vector<IndexedEvent> chain;
     for (EventId id = 30; id > 0; --id) {
         chain.push_back({.id = id, .at = static_cast<Micros>(id), .cause = id - 1});
-        chain.back().note.kind = SummaryKind::kVote;
+        chain.back().summary.kind = SummaryKind::kVote;
     }
     CondensedChain told = CondenseChain(chain);
     REQUIRE(told.steps.size() == 10);
@@ -190,8 +190,8 @@ TEST_CASE("why: a long chain keeps its first and last steps, and counts the rest
 TEST_CASE("why: a long chain omits minor events, except the direct cause and the root") {
     std::vector<IndexedEvent> chain;
     for (EventId id = 12; id > 0; --id) chain.push_back({.id = id, .cause = id - 1});
-    chain[0].note.kind = SummaryKind::kCommit;
-    chain[5].note.kind = SummaryKind::kTimer;
+    chain[0].summary.kind = SummaryKind::kCommit;
+    chain[5].summary.kind = SummaryKind::kTimer;
     const CondensedChain told = CondenseChain(chain);
     CHECK(KindsOf(told.steps) == std::vector{SummaryKind::kCommit, SummaryKind::kOther,
                                              SummaryKind::kTimer, SummaryKind::kOther});

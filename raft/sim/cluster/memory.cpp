@@ -31,7 +31,7 @@ std::size_t BacklogBytes(const Simulation& sim) {
     std::size_t bytes = sim.event_queue.size() * sizeof(QueueItem) +
                         sim.clients.requests().size() * sizeof(Request) +
                         sim.clients.held().size() * sizeof(HeldRequest);
-    for (Network::Slot slot = 0; slot < sim.network.room(); ++slot) {
+    for (Network::Slot slot = 0; slot < sim.network.capacity(); ++slot) {
         const InFlightMessage& flight = sim.network.at(slot);
         if (flight.id != 0) bytes += BytesOf(flight.message);
     }
@@ -40,7 +40,7 @@ std::size_t BacklogBytes(const Simulation& sim) {
                  server.reads().size() * sizeof(WaitingRead);
         for (std::size_t i = 0; i < server.queued(); ++i)
             bytes += BytesOf(server.queued(i).message);
-        for (const DeferredMessage& deferred : server.promises())
+        for (const DeferredMessage& deferred : server.deferred_messages())
             bytes += BytesOf(deferred.message);
         for (const Write& write : server.disk().waiting())
             bytes += sizeof(Write) + write.entries.size() * sizeof(Entry);

@@ -181,7 +181,7 @@ class Network {
     [[nodiscard]] std::size_t size() const { return flights_.size(); }
     [[nodiscard]] bool empty() const { return flights_.empty(); }
     // The number of slots, which is the peak number of messages in flight.
-    [[nodiscard]] std::size_t room() const { return flights_.slots().size(); }
+    [[nodiscard]] std::size_t capacity() const { return flights_.slots().size(); }
     [[nodiscard]] const std::vector<MessageFilter>& holds() const { return holds_; }
 
     [[nodiscard]] InFlightMessage& at(Slot slot) { return flights_[slot]; }

@@ -273,7 +273,7 @@ void Server::LoseVolatile() {
     next_stage_ = Stage::kTake;
     timer_first_ = false;
     ready_.Clear();
-    promises_.clear();
+    deferred_messages_.clear();
     pending_.clear();
     reads_.clear();
     compacts_ = false;

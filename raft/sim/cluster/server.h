@@ -229,7 +229,9 @@ class Server {
     [[nodiscard]] const Input& queued(std::size_t i) const {
         return queue_[queue_head_ + taken() + i];
     }
-    [[nodiscard]] const std::vector<DeferredMessage>& promises() const { return promises_; }
+    [[nodiscard]] const std::vector<DeferredMessage>& deferred_messages() const {
+        return deferred_messages_;
+    }
     [[nodiscard]] const std::vector<UnansweredRequest>& pending() const { return pending_; }
     // In order of arrival.
     [[nodiscard]] const std::vector<WaitingRead>& reads() const { return reads_; }
@@ -328,8 +330,8 @@ class Server {
     bool timer_first_ = false;  // The current input is `timer_input_`, not the queue's head.
     Input timer_input_{};
     Ready ready_{};
-    std::vector<DeferredMessage> promises_{};   // Sorted by write number.
-    std::vector<UnansweredRequest> pending_{};  // In order of appending.
+    std::vector<DeferredMessage> deferred_messages_{};  // Sorted by write number.
+    std::vector<UnansweredRequest> pending_{};          // In order of appending.
     std::vector<WaitingRead> reads_{};
     bool compacts_ = false;  // A `kSnapshot` input is already queued.
     Index apply_until_ = 0;

@@ -305,28 +305,33 @@ EventId Servers::EmitWriteDurable(Simulation& sim, Server& server, const Write& 
 // ---- Send ----
 
 void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead input) {
-    std::vector<DeferredMessage>& promises = server.promises_;
+    std::vector<DeferredMessage>& deferred_messages = server.deferred_messages_;
     const bool written = input.kind == Input::Kind::kWritten;
     if (!written && ready.messages.empty() && ready.messages_after_persist.empty()) return;
     std::size_t kept = 0;  // Number of leading deferred messages whose writes are now durable.
     if (written) {
-        while (kept < promises.size() && promises[kept].write_number <= input.number) {
+        while (kept < deferred_messages.size() &&
+               deferred_messages[kept].write_number <= input.number) {
             kept += 1;
         }
     }
-    // A message in `ready.promises` waits for all earlier writes and earlier deferred messages.
-    const bool wait = server.disk_.outstanding() || kept < promises.size();
+    // A message in `ready.messages_after_persist` waits for all earlier writes and earlier deferred
+    // messages.
+    const bool wait = server.disk_.outstanding() || kept < deferred_messages.size();
     const bool sends_messages =
         kept > 0 || !ready.messages.empty() || (!wait && !ready.messages_after_persist.empty());
     if (sends_messages && CrashesAt(sim, server, Stage::kSend)) return;
 
     const EventId cause = input.cause;
-    for (std::size_t i = 0; i < kept; ++i) SendMessage(sim, std::move(promises[i].message), cause);
-    promises.erase(promises.begin(), promises.begin() + static_cast<std::ptrdiff_t>(kept));
+    for (std::size_t i = 0; i < kept; ++i)
+        SendMessage(sim, std::move(deferred_messages[i].message), cause);
+    deferred_messages.erase(deferred_messages.begin(),
+                            deferred_messages.begin() + static_cast<std::ptrdiff_t>(kept));
     for (Message& message : ready.messages) SendMessage(sim, std::move(message), cause);
     for (Message& message : ready.messages_after_persist) {
         if (wait) {
-            EnsureCapacity(promises).push_back({server.disk_.last_number(), std::move(message)});
+            EnsureCapacity(deferred_messages)
+                .push_back({server.disk_.last_number(), std::move(message)});
         } else {
             SendMessage(sim, std::move(message), cause);
         }

@@ -246,7 +246,8 @@ void Servers::Stop(Simulation& sim, Server& server) {
 void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
     const Leader* const leader = server.node().leading();
     // The successor may need this server's vote, which may still be waiting for the disk.
-    const bool busy = leader != nullptr ? leader->transfer.has_value() : !server.promises().empty();
+    const bool busy =
+        leader != nullptr ? leader->transfer.has_value() : !server.deferred_messages().empty();
     if (!busy && server.queued() == 0)
         EndProcess(sim, server, {.graceful = true}, server.stopping_);
 }

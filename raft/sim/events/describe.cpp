@@ -316,7 +316,7 @@ EventClass ClassifyEvent(const Event& event) {
     const auto* const leader =
         node_event == nullptr ? nullptr : std::get_if<LeaderChanged>(node_event);
     // The new leader's own event is a detail: its role change reports the win.
-    if (leader != nullptr && leader->leader == event.server) result.weight = kDetail;
+    if (leader != nullptr && leader->leader == event.server) result.importance = kDetail;
     return result;
 }
 

@@ -59,15 +59,15 @@ enum class EventIcon : std::uint8_t {
 struct EventClass {
     // Its name in JSON and in the `events` query: "sent", "vote-refused", "commit".
     const char* kind = "";
-    EventImportance weight = EventImportance::kNormal;
-    EventIcon sign = EventIcon::kMessage;
+    EventImportance importance = EventImportance::kNormal;
+    EventIcon icon = EventIcon::kMessage;
 };
 [[nodiscard]] EventClass ClassifyEvent(const Event& event);
 [[nodiscard]] inline const char* KindName(const Event& event) {
     return ClassifyEvent(event).kind;
 }
 [[nodiscard]] inline EventImportance ImportanceOf(const Event& event) {
-    return ClassifyEvent(event).weight;
+    return ClassifyEvent(event).importance;
 }
 
 // ---- Building descriptions ----

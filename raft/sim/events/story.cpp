@@ -25,7 +25,7 @@ bool IsHeartbeatOrReply(const Message& message) {
 }
 
 StoryLine StoryLineOf(const Event& event, const Translator& translator) {
-    EventDescription sentence = translator.Tell(event);
+    EventDescription sentence = translator.Describe(event);
     return {.event = event,
             .time = TimeText(event.at),
             .sentence = std::move(sentence.text),
@@ -144,9 +144,9 @@ const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator
             continue;
         }
         StoryLine& first = cache.lines.back();
-        first.alike.push_back(std::move(line));
+        first.copies.push_back(std::move(line));
         std::string servers;
-        for (const StoryLine& one : first.alike) {
+        for (const StoryLine& one : first.copies) {
             const auto& message = std::get<MessageEvent>(one.event.body).message;
             servers += (servers.empty() ? "" : " ") + translator.Server(message.to);
         }

@@ -30,7 +30,7 @@ struct StoryLine {
     Tone tone = Tone::kPlain;
     // Copies of the same message sent to other servers at the same time, collapsed into this line
     // until it is expanded, and a sentence that names their receivers.
-    std::vector<StoryLine> alike{};
+    std::vector<StoryLine> copies{};
     std::string others{};
 };
 
@@ -66,7 +66,7 @@ class Story {
     // The id of the last event added, or 0.
     [[nodiscard]] EventId last() const { return last_; }
     // The stored major events (see `IsMajorEvent`), oldest first.
-    [[nodiscard]] const std::deque<Event>& told() const { return major_events_; }
+    [[nodiscard]] const std::deque<Event>& major_events() const { return major_events_; }
     // Returns the event with this id, or null if it is not stored.
     [[nodiscard]] const Event* Find(EventId id) const;
     // Returns the latest major events as sentences, and the minor ones too if `all` is set. Only
@@ -99,8 +99,9 @@ class Story {
     std::size_t added_count_ = 0;  // Events added since.
 };
 
-// Returns whether `event` is listed even when details are hidden. This follows the event's weight,
-// except that heartbeats lost to a cut link or a crashed receiver are minor: there are too many.
+// Returns whether `event` is listed even when details are hidden. This follows the event's
+// importance, except that heartbeats lost to a cut link or a crashed receiver are minor: there are
+// too many.
 [[nodiscard]] bool IsMajorEvent(const Event& event);
 
 }  // namespace raft::sim

@@ -240,8 +240,8 @@ std::string Translator::Say(const MsgId& text, const Placeholders& placeholders)
         [&](std::string_view literal) { return Relabel(std::string(literal)); });
 }
 
-EventDescription Translator::Tell(const Event& event) const {
-    EventDescription description = Describe(event, language_);
+EventDescription Translator::Describe(const Event& event) const {
+    EventDescription description = sim::Describe(event, language_);
     if (!class_names_ && names_ == nullptr) return description;
     description.rule = Relabel(std::move(description.rule));
     // Leave the quoted command unchanged, since it must be typed that way.

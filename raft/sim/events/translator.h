@@ -66,7 +66,7 @@ class Translator {
     // Also fills the {named} placeholders. Their values are inserted verbatim.
     [[nodiscard]] std::string Say(const MsgId& text, const Placeholders& placeholders) const;
     // Describes `event`: its sentence, the rule that it follows and the citations.
-    [[nodiscard]] EventDescription Tell(const Event& event) const;
+    [[nodiscard]] EventDescription Describe(const Event& event) const;
     // Applies the custom server names and, if enabled, `RelabelForClass` to translated text.
     [[nodiscard]] std::string Relabel(std::string text) const;
     // Returns the display name, "S3" or "Charlie". Commands use `PrintServer` instead.

@@ -1452,7 +1452,7 @@ Status CheckAnswerable(const Cluster& cluster, const Goal& goal) {
 }  // namespace
 
 const Obstacle* WhyNotResult::Find(Obstacle::Kind kind) const {
-    for (const Precondition& precondition : needs) {
+    for (const Precondition& precondition : preconditions) {
         const auto found = std::ranges::find(precondition.obstacles, kind, &Obstacle::kind);
         if (found != precondition.obstacles.end()) return &*found;
     }
@@ -1470,13 +1470,13 @@ WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* hi
     analysis.reached = GoalWatch(cluster, goal).Reached(cluster);
     if (analysis.reached) return analysis;
     WhyNotAnalyzer analyzer(cluster, history);
-    analysis.needs =
+    analysis.preconditions =
         cluster.recorded() ? analyzer.AnalyzeImportedTrace(goal) : analyzer.Analyze(goal);
     return analysis;
 }
 
 LocalizedText SummarizeWhyNot(const WhyNotResult& analysis) {
-    for (const Precondition& precondition : analysis.needs) {
+    for (const Precondition& precondition : analysis.preconditions) {
         for (const Obstacle& obstacle : precondition.obstacles) {
             if (obstacle.kind == Obstacle::Kind::kTime || obstacle.repairs.empty()) continue;
             const auto more =

@@ -65,7 +65,7 @@ struct WhyNotResult {
     LocalizedText question{};
     Status status{};       // An error if the question cannot be answered for this cluster.
     bool reached = false;  // The goal already holds.
-    std::vector<Precondition> needs{};
+    std::vector<Precondition> preconditions{};
 
     // Returns the first obstacle of this kind, or null.
     [[nodiscard]] const Obstacle* Find(Obstacle::Kind kind) const;

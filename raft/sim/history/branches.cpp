@@ -314,7 +314,7 @@ void History::IndexNewEvents() {
     for (std::size_t i = events.size() - new_events; i < events.size(); ++i) {
         event_index.Add(events[i]);
         work += WorkOf(events[i]);
-        bands = bands || ChangesBands(event_index.pages().back().notes.back().kind);
+        bands = bands || ChangesBands(event_index.pages().back().summaries.back().kind);
     }
     if (bands) event_index.MarkBands(here_.cluster.servers(), event_index.last(), now());
     Branch& branch = branches_[here_.branch];
@@ -539,7 +539,7 @@ std::size_t UnsharedBytes(const Cluster& cluster) {
     std::size_t bytes = sizeof(Cluster) + BacklogBytes(cluster.simulation()) +
                         cluster.clients().size() * sizeof(Client) +
                         cluster.simulation().scheduled.size() * sizeof(ScheduledCommand) +
-                        (network.room() - network.size()) * sizeof(InFlightMessage);
+                        (network.capacity() - network.size()) * sizeof(InFlightMessage);
     for (const Server& server : cluster.servers())
         bytes += UnsharedBytes(server, cluster.simulation().safety.committed());
     return bytes;
@@ -655,9 +655,9 @@ std::size_t History::checkpoints() const {
 
 std::optional<std::size_t> History::PageToEvict(BranchId branch) const {
     const auto& pages = branches_[branch].event_index.pages();
-    const std::size_t protected_pages = branch == here_.branch ? limits_.fresh_pages : 0;
+    const std::size_t protected_pages = branch == here_.branch ? limits_.protected_pages : 0;
     for (std::size_t number = 0; number + protected_pages < pages.size(); ++number) {
-        if (pages[number].notes.empty()) continue;
+        if (pages[number].summaries.empty()) continue;
         const auto recently_loaded =
             std::find(loaded_.begin(), loaded_.end(), std::pair(branch, number));
         if (recently_loaded == loaded_.end()) return number;
@@ -667,12 +667,13 @@ std::optional<std::size_t> History::PageToEvict(BranchId branch) const {
 
 void History::TrimSummaries() {
     // The most recently loaded pages are protected from eviction.
-    while (loaded_.size() > limits_.fresh_pages) loaded_.pop_front();
-    while (noted() > limits_.notes) {
+    while (loaded_.size() > limits_.protected_pages) loaded_.pop_front();
+    while (summary_count() > limits_.summaries) {
         std::optional<std::pair<BranchId, std::size_t>> oldest;
         for (BranchId id = 0; id < branches_.size(); ++id) {
-            const bool has_more = !oldest || branches_[id].event_index.noted() >
-                                                 branches_[oldest->first].event_index.noted();
+            const bool has_more =
+                !oldest || branches_[id].event_index.summary_count() >
+                               branches_[oldest->first].event_index.summary_count();
             if (!has_more) continue;
             if (const auto page = PageToEvict(id)) oldest = {id, *page};
         }
@@ -681,9 +682,9 @@ void History::TrimSummaries() {
     }
 }
 
-std::size_t History::noted() const {
+std::size_t History::summary_count() const {
     std::size_t count = 0;
-    for (const Branch& branch : branches_) count += branch.event_index.noted();
+    for (const Branch& branch : branches_) count += branch.event_index.summary_count();
     return count;
 }
 
@@ -695,7 +696,7 @@ void History::RecountRetainedBytes() {
         return one.command_bytes +
                LongestLog(*one.cluster) * (kBytesOfEntry + one.cluster->servers().size());
     };
-    retained_bytes_ = noted() * sizeof(EventSummary);
+    retained_bytes_ = summary_count() * sizeof(EventSummary);
     for (const Branch& branch : branches_) {
         retained_bytes_ +=
             branch.event_index.fixed_bytes() + branch.actions.size() * sizeof(HistoryAction);
@@ -720,7 +721,7 @@ std::uint64_t History::CountCommand(const Cluster& cluster, EventId last, const 
     constexpr std::uint64_t kSearchedPerUnit = 512;
     const std::uint64_t events = cluster.last_event() - last;
     std::uint64_t work = copy_work_ + (cluster.position().stages - before.stages) / kStages +
-                         events * (1 + cluster.network().room() / kSearchedPerUnit);
+                         events * (1 + cluster.network().capacity() / kSearchedPerUnit);
     // Such a command was rolled back, so its work can no longer be read from the cluster.
     if (!status.ok() && status.error().english().ends_with(TooManyEventsAtOnce().error().english()))
         work += kWorkPerFrameMax;

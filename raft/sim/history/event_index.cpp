@@ -223,13 +223,13 @@ void EventIndex::Begin(const std::vector<Server>& servers, EventId last, Micros 
 void EventIndex::Add(const Event& event) {
     RAFT_CHECK(event.id == last_ + 1);
     const bool needs_new_page = pages_.empty() || pages_.back().count >= kPageSize ||
-                                pages_.back().notes.empty() ||
+                                pages_.back().summaries.empty() ||
                                 event.at - pages_.back().from > kPageLengthMax;
     if (needs_new_page) pages_.push_back({.first = event.id, .from = event.at, .to = event.at});
     Page& page = pages_.back();
-    page.notes.push_back(SummarizeEvent(event, page.from, OriginOf(event, in_flight_)));
+    page.summaries.push_back(SummarizeEvent(event, page.from, OriginOf(event, in_flight_)));
     page.to = event.at;
-    Count(page, page.notes.back().kind);
+    Count(page, page.summaries.back().kind);
     last_ = event.id;
     summary_count_ += 1;
 }
@@ -246,19 +246,19 @@ void EventIndex::MarkBands(const std::vector<Server>& servers, EventId last, Mic
 void EventIndex::Truncate(EventId last, InFlight in_flight) {
     in_flight_ = std::move(in_flight);
     while (!pages_.empty() && pages_.back().first > last) {
-        summary_count_ -= pages_.back().notes.size();
+        summary_count_ -= pages_.back().summaries.size();
         pages_.pop_back();
     }
     if (!pages_.empty() && last_ > last) {
         Page& page = pages_.back();
-        RAFT_CHECK(page.notes.size() == page.count);
+        RAFT_CHECK(page.summaries.size() == page.count);
         const std::size_t kept = last - page.first + 1;
-        summary_count_ -= page.notes.size() - std::min(kept, page.notes.size());
-        if (page.notes.size() > kept) page.notes.resize(kept);
+        summary_count_ -= page.summaries.size() - std::min(kept, page.summaries.size());
+        if (page.summaries.size() > kept) page.summaries.resize(kept);
         Page recounted{.first = page.first, .from = page.from};
-        for (const EventSummary& summary : page.notes) Count(recounted, summary.kind);
-        recounted.to = page.from + (page.notes.empty() ? 0 : page.notes.back().after);
-        recounted.notes = std::move(page.notes);
+        for (const EventSummary& summary : page.summaries) Count(recounted, summary.kind);
+        recounted.to = page.from + (page.summaries.empty() ? 0 : page.summaries.back().after);
+        recounted.summaries = std::move(page.summaries);
         page = std::move(recounted);
     }
     last_ = std::min(last_, last);
@@ -279,13 +279,13 @@ std::size_t EventIndex::PageOf(EventId id) const {
 std::optional<IndexedEvent> EventIndex::Find(EventId id) const {
     if (id < first_ || id > last_) return std::nullopt;
     const Page& page = pages_[PageOf(id)];
-    if (page.notes.empty()) return std::nullopt;
-    const EventSummary& summary = page.notes[id - page.first];
+    if (page.summaries.empty()) return std::nullopt;
+    const EventSummary& summary = page.summaries[id - page.first];
     return IndexedEvent{.id = id,
                         .at = page.from + summary.after,
                         .cause = summary.cause == 0 ? 0 : id - summary.cause,
                         .origin = summary.origin == 0 ? 0 : id - summary.origin,
-                        .note = summary};
+                        .summary = summary};
 }
 
 EventId EventIndex::LastUntil(Micros at) const {
@@ -294,11 +294,11 @@ EventId EventIndex::LastUntil(Micros at) const {
                          [](Micros wanted, const Page& page) { return wanted < page.from; });
     if (after == pages_.begin()) return first_ - 1;
     const Page& page = *(after - 1);
-    if (page.notes.empty() || page.to <= at) return page.first + page.count - 1;
+    if (page.summaries.empty() || page.to <= at) return page.first + page.count - 1;
     const auto summary = std::upper_bound(
-        page.notes.begin(), page.notes.end(), at - page.from,
+        page.summaries.begin(), page.summaries.end(), at - page.from,
         [](Micros wanted, const EventSummary& one) { return wanted < Micros{one.after}; });
-    return page.first + static_cast<EventId>(summary - page.notes.begin()) - 1;
+    return page.first + static_cast<EventId>(summary - page.summaries.begin()) - 1;
 }
 
 std::size_t EventIndex::fixed_bytes() const {
@@ -309,23 +309,23 @@ std::size_t EventIndex::fixed_bytes() const {
 }
 
 void EventIndex::DropSummaries(std::size_t page) {
-    summary_count_ -= pages_[page].notes.size();
-    pages_[page].notes = std::vector<EventSummary>();
+    summary_count_ -= pages_[page].summaries.size();
+    pages_[page].summaries = std::vector<EventSummary>();
 }
 
 void EventIndex::RestoreSummaries(std::size_t number, std::span<const Event> events,
                                   InFlight in_flight) {
     Page& page = pages_[number];
-    if (!page.notes.empty()) return;
-    page.notes.reserve(page.count);
+    if (!page.summaries.empty()) return;
+    page.summaries.reserve(page.count);
     for (const Event& event : events) {
         const EventId origin = OriginOf(event, in_flight);
         if (event.id < page.first) continue;
         if (event.id >= page.first + page.count) break;
-        page.notes.push_back(SummarizeEvent(event, page.from, origin));
+        page.summaries.push_back(SummarizeEvent(event, page.from, origin));
     }
-    RAFT_CHECK(page.notes.size() == page.count);
-    summary_count_ += page.notes.size();
+    RAFT_CHECK(page.summaries.size() == page.count);
+    summary_count_ += page.summaries.size();
 }
 
 }  // namespace raft::sim

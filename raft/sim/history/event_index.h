@@ -68,7 +68,7 @@ struct IndexedEvent {
     Micros at = 0;
     EventId cause = 0;
     EventId origin = 0;
-    EventSummary note{};
+    EventSummary summary{};
 };
 
 // A server's state and term from time `at` until its next band begins.
@@ -108,7 +108,7 @@ class EventIndex {
         std::uint32_t delivered = 0;
         std::uint32_t lost = 0;
         std::uint32_t commits = 0;
-        std::vector<EventSummary> notes{};  // Empty if the summaries were dropped.
+        std::vector<EventSummary> summaries{};  // Empty if the summaries were dropped.
     };
 
     // Resets the index to start after event `last`, with the servers in their current state.
@@ -136,7 +136,9 @@ class EventIndex {
 
     // ---- Memory ----
 
-    [[nodiscard]] std::size_t noted() const { return summary_count_; }  // Summaries in memory.
+    [[nodiscard]] std::size_t summary_count() const {
+        return summary_count_;
+    }  // Summaries in memory.
     // The estimated memory that remains when all summaries have been dropped.
     [[nodiscard]] std::size_t fixed_bytes() const;
     void DropSummaries(std::size_t page);

@@ -332,7 +332,7 @@ std::optional<EventId> History::LastOf(StepUnit unit, EventId until) {
                               (unit == StepUnit::kMessage && page.delivered == 0);
             if (!none) LoadSummaries(on, number);
             for (; !none && id >= page.first; --id) {
-                if (Counts(page.notes[id - page.first], unit)) return id;
+                if (Counts(page.summaries[id - page.first], unit)) return id;
             }
             id = page.first - 1;
         }
@@ -667,7 +667,7 @@ std::optional<IndexedEvent> History::FindIndexed(BranchId branch, EventId event)
 void History::LoadSummaries(BranchId own, std::size_t number) {
     EventIndex& event_index = branches_[own].event_index;
     const EventIndex::Page& page = event_index.pages()[number];
-    if (!page.notes.empty()) return;
+    if (!page.summaries.empty()) return;
     Replay replay = StartReplayBeforeEvent(own, page.first);
     replay.cluster.SetRecording(true);
     InFlight in_flight = SendEventsOf(replay.cluster.network());

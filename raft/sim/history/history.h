@@ -95,9 +95,9 @@ struct HistoryLimits {
     EventId checkpoint_every = 8192;  // In events.
     std::size_t checkpoints = 256;
     std::size_t checkpoint_bytes = std::size_t{1} << 26;  // Unshared memory of all checkpoints.
-    std::size_t notes = std::size_t{1} << 22;             // Event summaries in all branches.
+    std::size_t summaries = std::size_t{1} << 22;         // Event summaries in all branches.
     // The current branch's last pages always keep their summaries.
-    std::size_t fresh_pages = 64;
+    std::size_t protected_pages = 64;
     // Total memory, including logs and uncleared events. Beyond it, time does not advance.
     std::size_t bytes = std::size_t{3} << 27;  // Keeps the process below 500 MB.
     std::size_t branches = 1000;               // Pruned ones do not count.
@@ -241,7 +241,7 @@ class History {
 
     // The number of checkpoints, and of event summaries, in memory.
     [[nodiscard]] std::size_t checkpoints() const;
-    [[nodiscard]] std::size_t noted() const;
+    [[nodiscard]] std::size_t summary_count() const;
     // The estimated memory in bytes, without the cluster at the cursor and its events.
     [[nodiscard]] std::size_t retained_bytes() const { return retained_bytes_; }
     // An estimate of the computation so far, including replays. The unit is the cost of one simple

@@ -42,12 +42,13 @@ namespace {
 constexpr std::size_t kShort = 6;
 
 bool EndsFlight(const IndexedEvent& event) {
-    return event.note.kind == SummaryKind::kDelivered || event.note.kind == SummaryKind::kLost;
+    return event.summary.kind == SummaryKind::kDelivered ||
+           event.summary.kind == SummaryKind::kLost;
 }
 
 // Whether the event adds little to an explanation: disk writes, timer resets, log changes, applies.
 bool IsBookkeeping(const IndexedEvent& event) {
-    switch (event.note.kind) {
+    switch (event.summary.kind) {
         case SummaryKind::kOther:
         case SummaryKind::kApplied:
         case SummaryKind::kLog:
@@ -62,7 +63,7 @@ bool IsBookkeeping(const IndexedEvent& event) {
 std::vector<WhyStep> JoinMessages(const std::vector<IndexedEvent>& chain) {
     std::vector<WhyStep> steps;
     for (const IndexedEvent& event : chain) {
-        const bool joins = steps.size() > 1 && event.note.kind == SummaryKind::kSent &&
+        const bool joins = steps.size() > 1 && event.summary.kind == SummaryKind::kSent &&
                            EndsFlight(steps.back().event) && steps.back().event.origin == event.id;
         if (joins) {
             steps.back().sent = event.id;
@@ -133,8 +134,8 @@ IndexedPath::Found IndexedPath::Find(EventId id) const {
                                    id < pages[number].first + pages[number].count;
         if (!guessed_right) number = segment->own->PageOf(id);
         const EventIndex::Page& page = pages[number];
-        if (page.notes.empty()) return {};
-        const EventSummary& summary = page.notes[id - page.first];
+        if (page.summaries.empty()) return {};
+        const EventSummary& summary = page.summaries[id - page.first];
         return {page.from + summary.after, &summary};
     }
     return {};

@@ -63,15 +63,15 @@ class IndexedPath {
     };
     struct Found {
         Micros at = 0;
-        const EventSummary* note = nullptr;
+        const EventSummary* summary = nullptr;
     };
 
     IndexedPath(const History& history, BranchId branch);
 
-    [[nodiscard]] const std::vector<PathSegment>& stretches() const { return segments_; }
+    [[nodiscard]] const std::vector<PathSegment>& segments() const { return segments_; }
     [[nodiscard]] bool IncludesBranch(BranchId branch) const;
     [[nodiscard]] EventId last() const { return last_; }
-    // The result's `note` is null if the event is not on the path or its page has no summaries.
+    // The result's `summary` is null if the event is not on the path or its page has no summaries.
     [[nodiscard]] Found Find(EventId id) const;
     // The last event at or before `at`; 0 if there is none.
     [[nodiscard]] EventId LastUntil(Micros at) const;
@@ -105,16 +105,17 @@ void IndexedPath::EachPage(EventId first, EventId last, Look&& look) const {
 
 template <class Look>
 void IndexedPath::Each(EventId first, EventId last, Look&& look) const {
-    EachPage(
-        first, last, [&](const PathSegment& segment, std::size_t /*number*/, const auto& page) {
-            if (page.notes.empty()) return;
-            const EventId from = std::max({first, segment.first, page.first});
-            const EventId to = std::min({last, segment.last, page.first + page.notes.size() - 1});
-            for (EventId id = from; id <= to; ++id) {
-                const EventSummary& summary = page.notes[id - page.first];
-                look(id, page.from + summary.after, summary);
-            }
-        });
+    EachPage(first, last,
+             [&](const PathSegment& segment, std::size_t /*number*/, const auto& page) {
+                 if (page.summaries.empty()) return;
+                 const EventId from = std::max({first, segment.first, page.first});
+                 const EventId to =
+                     std::min({last, segment.last, page.first + page.summaries.size() - 1});
+                 for (EventId id = from; id <= to; ++id) {
+                     const EventSummary& summary = page.summaries[id - page.first];
+                     look(id, page.from + summary.after, summary);
+                 }
+             });
 }
 
 // ---- Comparing two branches ----

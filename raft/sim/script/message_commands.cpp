@@ -74,7 +74,7 @@ static Status DeliverAll(Simulation& sim, const MessageFilter& filter) {
         if (!slot.has_value()) return Status::Ok();
         DeliverNow(sim, *slot);
         sim.servers.Drain(sim);
-        searched += sim.network.room();
+        searched += sim.network.capacity();
         if (searched > kSearchedMax || !budget.Check(sim).ok()) break;
     }
     sim.RollBackTo(std::move(before));

@@ -38,8 +38,8 @@ std::vector<std::vector<sim::Command>> OperatorActions(const sim::Cluster& clust
     const auto leader = sim::RunningLeader(cluster);
     std::vector<NodeId> suspects;
     if (leader) suspects.push_back(*leader);
-    for (const sim::Precondition& need : analysis.needs) {
-        for (const sim::Obstacle& obstacle : need.obstacles) {
+    for (const sim::Precondition& precondition : analysis.preconditions) {
+        for (const sim::Obstacle& obstacle : precondition.obstacles) {
             if (cluster.Has(obstacle.server) && std::ranges::count(suspects, obstacle.server) == 0)
                 suspects.push_back(obstacle.server);
         }
@@ -78,8 +78,8 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
       watch_(cluster, goal) {
     start_.ClearEvents();
     start_.SetRecording(false);
-    for (const sim::Precondition& need : analysis.needs) {
-        for (const sim::Obstacle& obstacle : need.obstacles) {
+    for (const sim::Precondition& precondition : analysis.preconditions) {
+        for (const sim::Obstacle& obstacle : precondition.obstacles) {
             for (const sim::Command& repair : obstacle.repairs) {
                 // Three entries that are missing need the same write three times.
                 if (std::ranges::count(repairs_, repair) <
@@ -100,7 +100,7 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
             sim::At{later - later % kMillisecond, sim::TransferLeadershipCommand{wanted}});
     const bool about_index =
         goal.kind == sim::Goal::Kind::kCommit || goal.kind == sim::Goal::Kind::kApplied;
-    if (about_index && !analysis.needs.empty()) {
+    if (about_index && !analysis.preconditions.empty()) {
         superseded_ = analysis.Find(sim::Obstacle::Kind::kSuperseded) != nullptr;
         entry_ = EntryAt(cluster, goal.server, goal.index);
         own_entry_ = entry_.has_value();
@@ -108,7 +108,7 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
         if (const auto leader = sim::RunningLeader(cluster); leader && open && !own_entry_)
             entry_ = EntryAt(cluster, *leader, goal.index);
     }
-    if (analysis.needs.empty() || cluster.recorded() || superseded_) phase_ = Phase::kOver;
+    if (analysis.preconditions.empty() || cluster.recorded() || superseded_) phase_ = Phase::kOver;
     Try({});
 }
 
@@ -239,13 +239,16 @@ std::string FormatWhyNotResult(const sim::WhyNotResult& analysis, const FixSearc
     std::string text = analysis.question.In(language) + "\n";
     if (!analysis.status.ok()) return text + "  " + analysis.status.error().In(language) + "\n";
     if (analysis.reached) return text + "  " + sim::kGoalReachedText.In(language) + "\n";
-    for (const sim::Precondition& need : analysis.needs) {
-        text += (need.obstacles.empty() ? "  [x] " : "  [ ] ") + need.text.In(language) + "\n";
-        for (const sim::Obstacle& obstacle : need.obstacles)
+    for (const sim::Precondition& precondition : analysis.preconditions) {
+        text += (precondition.obstacles.empty() ? "  [x] " : "  [ ] ") +
+                precondition.text.In(language) + "\n";
+        for (const sim::Obstacle& obstacle : precondition.obstacles)
             text += "      - " + obstacle.text.In(language) + "\n";
-        if (need.obstacles.empty() || need.source.rule.empty()) continue;
+        if (precondition.obstacles.empty() || precondition.source.rule.empty()) continue;
         text += std::string("      ") +
-                sim::AppendCitation(need.source.rule.In(language), need.source, language) + "\n";
+                sim::AppendCitation(precondition.source.rule.In(language), precondition.source,
+                                    language) +
+                "\n";
     }
     text += std::string(kSuggestedFixesTitle.In(language)) + "\n" + search.Summary().In(language) +
             "\n";

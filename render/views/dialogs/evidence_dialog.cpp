@@ -36,14 +36,14 @@ struct EvidenceState {
 
 // Returns the event that reported `violation`, or null if the story no longer has it.
 const Event* EventOf(const Story& story, const raft::Violation& violation) {
-    const auto found =
-        std::find_if(story.told().begin(), story.told().end(), [&](const Event& event) {
+    const auto found = std::find_if(
+        story.major_events().begin(), story.major_events().end(), [&](const Event& event) {
             const auto* violation_event = std::get_if<raft::sim::ViolationEvent>(&event.body);
             return violation_event != nullptr &&
                    violation_event->name == raft::NameOf(violation.property) &&
                    violation_event->detail == violation.detail;
         });
-    return found == story.told().end() ? nullptr : &*found;
+    return found == story.major_events().end() ? nullptr : &*found;
 }
 
 // Draws the "go there" and "why?" links for an event on their own line.
@@ -78,8 +78,8 @@ void DrawViolation(TextColumn& column, const raft::Violation& violation, std::si
                              : view.app_state.find(violation.conflicting_event);
     if (other == nullptr) return;
     column.SaySoftly(view.Say(_("Conflicts with:")));
-    column.Say(TimeText(other->at) + "  " + view.translator.Tell(*other).text, FontKind::kRegular,
-               theme.type.small, theme.ink);
+    column.Say(TimeText(other->at) + "  " + view.translator.Describe(*other).text,
+               FontKind::kRegular, theme.type.small, theme.ink);
     DrawEventLinks(column, "other" + std::to_string(number), violation.conflicting_event);
 }
 
@@ -258,8 +258,8 @@ void DrawEvidenceVerdict(TextColumn& column, Property property) {
     const Event* const stale =
         view.app_state.find(view.cluster.simulation().clients.last_stale_read());
     if (stale == nullptr) return;
-    column.Say(TimeText(stale->at) + "  " + view.translator.Tell(*stale).text, FontKind::kRegular,
-               theme.type.small, theme.ink);
+    column.Say(TimeText(stale->at) + "  " + view.translator.Describe(*stale).text,
+               FontKind::kRegular, theme.type.small, theme.ink);
     DrawEventLinks(column, "stale", stale->id);
 }
 

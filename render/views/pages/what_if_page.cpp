@@ -39,7 +39,7 @@ struct WhatIfPage {
 std::vector<raft::sim::Event> WhatIfStops(const AppState& app_state) {
     const bool texts = app_state.narration.state != Narration::State::kNothing;
     std::vector<raft::sim::Event> stops;
-    for (const raft::sim::Event& event : app_state.story.told()) {
+    for (const raft::sim::Event& event : app_state.story.major_events()) {
         const bool turns = IsStep(event, StepUnit::kRole) || IsStep(event, StepUnit::kCommit);
         if (texts ? !std::holds_alternative<raft::sim::SayEvent>(event.body) : !turns) continue;
         // A text and the question after it are one step.
@@ -292,7 +292,7 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
         // Narration holds until the next text, but an event describes only its own moment.
         const bool current =
             one->at == view.cluster.now() || std::holds_alternative<raft::sim::SayEvent>(one->body);
-        return current ? view.translator.Tell(*one).text : "";
+        return current ? view.translator.Describe(*one).text : "";
     }
     return {};
 }

@@ -177,21 +177,21 @@ std::string FocusSentence(const View& view) {
         const raft::sim::Event* const next = app_state.find(focus->id + 1);
         if (next != nullptr && next->at == focus->at &&
             std::holds_alternative<raft::sim::RequestEvent>(next->body))
-            return view.translator.Tell(*next).text;
+            return view.translator.Describe(*next).text;
     }
     if (const auto* const command = std::get_if<raft::sim::CommandEvent>(&focus->body))
         return CommandSentence(view, command->text);
     const auto* const request = std::get_if<raft::sim::RequestEvent>(&focus->body);
     if (request != nullptr && request->stale && request->read == raft::ReadMode::kLocal) {
         return view.translator.Say(_("{event} A local read is not guaranteed to be linearizable."),
-                                   {{"event", view.translator.Tell(*focus).text}});
+                                   {{"event", view.translator.Describe(*focus).text}});
     }
     if (!std::holds_alternative<raft::sim::TimerFired>(focus->body))
-        return view.translator.Tell(*focus).text;
+        return view.translator.Describe(*focus).text;
     // One round of heartbeats differs from the next only in its time.
     return view.translator.Say(
         _("{time}: {event}"),
-        {{"time", TimeText(focus->at)}, {"event", view.translator.Tell(*focus).text}});
+        {{"time", TimeText(focus->at)}, {"event", view.translator.Describe(*focus).text}});
 }
 
 // Returns the notice if the caption shows it, or else null.

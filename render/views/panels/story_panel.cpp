@@ -242,9 +242,9 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
     for (const StoryLine& line : lines) {
         // A collapsed group is expanded while one of its events is asked about.
         const auto asked = [&](const StoryLine& one) { return ui.asked_event == one.event.id; };
-        const bool open = asked(line) || std::any_of(line.alike.begin(), line.alike.end(), asked);
+        const bool open = asked(line) || std::any_of(line.copies.begin(), line.copies.end(), asked);
         draw(line, open ? line.sentence : line.sentence + line.others);
-        for (const StoryLine& one : line.alike) {
+        for (const StoryLine& one : line.copies) {
             if (open) draw(one, one.sentence);
         }
     }
@@ -355,8 +355,8 @@ void AddWhyChain(const View& view, WhyAnswer& answer) {
         if (step.event.id == answer.event) continue;
         const Event* event = view.app_state.find(step.event.id);
         if (event == nullptr) continue;
-        answer.chain.push_back({event->id, TimeText(event->at), view.translator.Tell(*event).text,
-                                step.event.cause == 0});
+        answer.chain.push_back({event->id, TimeText(event->at),
+                                view.translator.Describe(*event).text, step.event.cause == 0});
     }
 }
 
@@ -371,7 +371,7 @@ const WhyAnswer* AnswerToWhy(const View& view) {
         answer.changes == history.changes() && answer.translator == view.translator) {
         return &answer;
     }
-    const sim::EventDescription sentence = view.translator.Tell(*event);
+    const sim::EventDescription sentence = view.translator.Describe(*event);
     // After the history has changed, the same id may name another event; close the card then.
     const bool same = answer.event != event->id || answer.translator != view.translator ||
                       (answer.at == event->at && answer.happened == sentence.text);

@@ -233,7 +233,7 @@ class TimelinePanel {
                                                                : _("caused {n} events"),
                                            {{"n", GroupDigits(data_->effects)}});
         }
-        return {translator.Tell(*event).text, std::move(time),
+        return {translator.Describe(*event).text, std::move(time),
                 translator.Say(_("Click to go to this event"))};
     }
 

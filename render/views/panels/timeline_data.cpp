@@ -22,7 +22,7 @@ struct TimelineCache {
     struct Rare {
         raft::sim::EventId id = 0;
         raft::sim::Micros at = 0;
-        raft::sim::EventSummary note{};
+        raft::sim::EventSummary summary{};
     };
     // A summary of one full page of the event index. It survives eviction of the page's notes.
     struct PageSummary {
@@ -221,8 +221,8 @@ TimelineCache::PageSummary SummarizePage(const EventIndex::Page& page) {
     PageSummary summary{
         .from = page.from, .to = page.to, .count = page.count, .ended = page.delivered + page.lost};
     const Micros length = page.to - page.from + 1;
-    for (std::size_t i = 0; i < page.notes.size(); ++i) {
-        const EventSummary& note = page.notes[i];
+    for (std::size_t i = 0; i < page.summaries.size(); ++i) {
+        const EventSummary& note = page.summaries[i];
         if (IsMessageEnd(note)) {
             const auto kBuckets = static_cast<Micros>(PageSummary::kBuckets);
             summary.buckets.at(static_cast<std::size_t>(note.after * kBuckets / length)) += 1;
@@ -253,8 +253,8 @@ void SummarizePages(const IndexedPath& path, TimelineCache& cache) {
     path.EachPage(1, path.last(), [&](const auto& segment, std::size_t number, const auto& page) {
         const bool full =
             number + 1 < segment.own->pages().size() || page.count == EventIndex::kPageSize;
-        const bool has_notes = !page.notes.empty() && page.notes.size() >= page.count;
-        if (summarized == kSummariesPerFrame || !has_notes || !full) return;
+        const bool has_summaries = !page.summaries.empty() && page.summaries.size() >= page.count;
+        if (summarized == kSummariesPerFrame || !has_summaries || !full) return;
         if (CachedSummary(cache, segment, number) != nullptr) return;
         auto& summaries = cache.summaries[segment.branch];
         if (summaries.size() <= number) summaries.resize(number + 1);
@@ -361,7 +361,7 @@ class TimelineDataMaker {
         std::size_t count = 0;
         path_.EachPage(first_, dense_ ? last_ : beyond_,
                        [&](const auto& segment, std::size_t number, const auto& page) {
-                           if (!page.notes.empty()) return;
+                           if (!page.summaries.empty()) return;
                            if (dense_ && CachedSummary(cache_, segment, number) != nullptr) return;
                            if (!missing) missing = {segment.branch, number};
                            count += 1;
@@ -374,14 +374,14 @@ class TimelineDataMaker {
     }
 
     void Highlight(EventId event) {
-        if (path_.Find(event).note == nullptr) return;
+        if (path_.Find(event).summary == nullptr) return;
         data_.event = event;
         // Follow the causes to the first one before the range, where a message may have been sent.
         for (EventId id = event; id != 0;) {
             const IndexedPath::Found found = path_.Find(id);
-            if (found.note == nullptr || found.note->cause == 0) break;
+            if (found.summary == nullptr || found.summary->cause == 0) break;
             const bool before = id < first_;
-            id -= found.note->cause;
+            id -= found.summary->cause;
             causes_.push_back(id);
             if (before) break;
         }
@@ -447,8 +447,8 @@ class TimelineDataMaker {
             data_.lines.clear();
             EachHighlighted([&](EventId id) {
                 const auto found = path_.Find(id);
-                if (found.note != nullptr && IsMessageEnd(*found.note)) {
-                    GatherLine(id, found.at, *found.note);
+                if (found.summary != nullptr && IsMessageEnd(*found.summary)) {
+                    GatherLine(id, found.at, *found.summary);
                 }
             });
             if (data_.event != 0) (void)MergeLines();
@@ -479,7 +479,7 @@ class TimelineDataMaker {
         constexpr float kLostAt = 0.72F;
         const auto sent = path_.Find(id - note.origin);
         TimelineLine line{.event = id, .sent_at = at, .ends_at = at};
-        if (note.origin != 0 && sent.note != nullptr) line.sent_at = sent.at;
+        if (note.origin != 0 && sent.summary != nullptr) line.sent_at = sent.at;
         if (static_cast<double>(line.sent_at) > range_.to) return;
         TakeType(note.detail, line);
         line.lost = note.kind == SummaryKind::kLost;
@@ -551,7 +551,7 @@ class TimelineDataMaker {
         const EventIndex::Page& page = segment.own->pages()[number];
         const PageSummary* const summary = CachedSummary(cache_, segment, number);
         const bool cut = page.first + page.count - 1 > segment.last;
-        if (cut || (summary == nullptr && !page.notes.empty())) {
+        if (cut || (summary == nullptr && !page.summaries.empty())) {
             path_.Each(page.first, page.first + page.count - 1,
                        [&](EventId /*id*/, Micros at, const EventSummary& note) {
                            const auto time = static_cast<double>(at);
@@ -650,15 +650,15 @@ class TimelineDataMaker {
         if (all) return path_.Each(first_, last_, add);
         EachHighlighted([&](EventId id) {
             const auto found = path_.Find(id);
-            if (found.note != nullptr) add(id, found.at, *found.note);
+            if (found.summary != nullptr) add(id, found.at, *found.summary);
         });
     }
 
     void AddRare() {
         for (const TimelineCache::Rare& rare : cache_.rare) {
-            if (rare.note.kind == SummaryKind::kCommand) continue;
-            TimelineMark* const mark = Mark({.kind = rare.note.kind,
-                                             .server = rare.note.server,
+            if (rare.summary.kind == SummaryKind::kCommand) continue;
+            TimelineMark* const mark = Mark({.kind = rare.summary.kind,
+                                             .server = rare.summary.server,
                                              .at = static_cast<double>(rare.at),
                                              .event = rare.id});
             if (mark == nullptr || mark->kind != SummaryKind::kRole || mark->server == 0) continue;
@@ -690,7 +690,7 @@ class TimelineDataMaker {
     // Returns the path's commands within the range that also produce an event, in order.
     std::vector<const raft::sim::HistoryAction*> Actions() const {
         std::vector<const raft::sim::HistoryAction*> actions;
-        for (const IndexedPath::PathSegment& segment : path_.stretches()) {
+        for (const IndexedPath::PathSegment& segment : path_.segments()) {
             const auto& all = history_.branches()[segment.branch].actions;
             const raft::sim::Position end = history_.EndOn(segment.branch, history_.branch());
             auto action = std::partition_point(
@@ -713,7 +713,7 @@ class TimelineDataMaker {
         const std::vector<const raft::sim::HistoryAction*> actions = Actions();
         auto action = actions.rbegin();
         for (auto rare = cache_.rare.rbegin(); rare != cache_.rare.rend(); ++rare) {
-            if (rare->note.kind != SummaryKind::kCommand) continue;
+            if (rare->summary.kind != SummaryKind::kCommand) continue;
             while (action != actions.rend() && (*action)->position.at > rare->at) ++action;
             const bool fits = action != actions.rend() && (*action)->position.at == rare->at;
             pairs.emplace_back(&*rare, fits ? *action : nullptr);
@@ -730,7 +730,7 @@ class TimelineDataMaker {
     }
 
     void AddBookmarks() {
-        for (const IndexedPath::PathSegment& segment : path_.stretches()) {
+        for (const IndexedPath::PathSegment& segment : path_.segments()) {
             const raft::sim::Position end = history_.EndOn(segment.branch, history_.branch());
             for (const auto& bookmark : history_.branches()[segment.branch].bookmarks) {
                 if (bookmark.position > end) break;

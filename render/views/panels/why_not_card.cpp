@@ -46,30 +46,31 @@ struct WhyNotState {
     float fixes_height = 0;  // Height of the suggested fixes in the previous frame.
 };
 
-void DrawNeed(TextColumn& column, const raft::sim::Precondition& need) {
+void DrawNeed(TextColumn& column, const raft::sim::Precondition& precondition) {
     constexpr std::size_t kObstaclesMax = 8;
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const bool met = need.obstacles.empty();
+    const bool met = precondition.obstacles.empty();
     ImguiCanvas canvas = WindowCanvas(view);
     DrawIcon(canvas, met ? Icon::kCheck : Icon::kCross,
              column.at + Vec2{-11 * theme.scale, theme.type.small * 0.55F}, 10 * theme.scale,
              met ? theme.good : theme.alarm);
-    column.Say(view.translator.Say(need.text), met ? FontKind::kRegular : FontKind::kSemiBold,
-               theme.type.small, met ? theme.ink_soft : theme.ink);
-    for (std::size_t i = 0; i < std::min(need.obstacles.size(), kObstaclesMax); ++i) {
-        const raft::sim::Obstacle& obstacle = need.obstacles[i];
+    column.Say(view.translator.Say(precondition.text),
+               met ? FontKind::kRegular : FontKind::kSemiBold, theme.type.small,
+               met ? theme.ink_soft : theme.ink);
+    for (std::size_t i = 0; i < std::min(precondition.obstacles.size(), kObstaclesMax); ++i) {
+        const raft::sim::Obstacle& obstacle = precondition.obstacles[i];
         column.Say(view.translator.Say(obstacle.text), FontKind::kRegular, theme.type.small,
                    obstacle.kind == raft::sim::Obstacle::Kind::kTime ? theme.ink : theme.alarm);
     }
-    if (need.obstacles.size() > kObstaclesMax) {
-        column.SaySoftly("+ " + std::to_string(need.obstacles.size() - kObstaclesMax) + " " +
-                         view.Say(_("more of the same kind")));
+    if (precondition.obstacles.size() > kObstaclesMax) {
+        column.SaySoftly("+ " + std::to_string(precondition.obstacles.size() - kObstaclesMax) +
+                         " " + view.Say(_("more of the same kind")));
     }
-    if (!met && !need.source.rule.empty()) {
-        column.Say(
-            AppendCitation(view.translator.Say(need.source.rule), need.source, view.ui.language),
-            FontKind::kRegular, theme.type.tiny, theme.ink_soft);
+    if (!met && !precondition.source.rule.empty()) {
+        column.Say(AppendCitation(view.translator.Say(precondition.source.rule),
+                                  precondition.source, view.ui.language),
+                   FontKind::kRegular, theme.type.tiny, theme.ink_soft);
     }
     column.at.y += theme.space.small;
 }
@@ -173,7 +174,7 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
         view.ui.why_not.reset();
     // The suggested fixes stay visible however long the analysis is.
     const float foot =
-        analysis.needs.empty() || view.cluster.recorded()
+        analysis.preconditions.empty() || view.cluster.recorded()
             ? 0
             : std::min(state.fixes_height + theme.space.small, area.height() * 0.45F);
     const float edge = std::max(area.max.y - foot, head.at.y + 1);
@@ -182,8 +183,8 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
                      if (!analysis.status.ok())
                          column.SaySoftly(view.translator.Say(analysis.status.error()));
                      if (analysis.reached) DrawNeed(column, {raft::sim::kGoalReachedText});
-                     for (const raft::sim::Precondition& need : analysis.needs)
-                         DrawNeed(column, need);
+                     for (const raft::sim::Precondition& precondition : analysis.preconditions)
+                         DrawNeed(column, precondition);
                  });
     if (foot > 0) {
         WindowCanvas(view).Line({area.min.x, edge + 1}, {area.max.x, edge + 1},

@@ -93,7 +93,7 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
 std::map<sim::RequestId, Operation> AllOperations(const View& view) {
     std::map<sim::RequestId, Operation> all;
     std::vector<sim::EventId> clashing;
-    for (const sim::Event& event : view.app_state.story.told()) {
+    for (const sim::Event& event : view.app_state.story.major_events()) {
         if (const auto* step = std::get_if<sim::RequestEvent>(&event.body)) {
             TakeStep(event, *step, view.translator, all[step->request]);
         }

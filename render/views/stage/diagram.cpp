@@ -102,8 +102,9 @@ std::vector<Arrow> ArrowsWithin(const View& view, const TimelineRange& range) {
     for (const sim::InFlightMessage* flight : view.cluster.network().InFlight()) {
         const auto noted = path.Find(flight->cause);
         const bool seen = static_cast<double>(flight->sent_at) <= range.to;
-        if (noted.note == nullptr || noted.note->kind != sim::SummaryKind::kSent || !seen) continue;
-        add(flight->cause, flight->sent_at, flight->due_at, *noted.note);
+        if (noted.summary == nullptr || noted.summary->kind != sim::SummaryKind::kSent || !seen)
+            continue;
+        add(flight->cause, flight->sent_at, flight->due_at, *noted.summary);
     }
     std::sort(arrows.begin(), arrows.end(),
               [](const Arrow& a, const Arrow& b) { return a.sent < b.sent; });

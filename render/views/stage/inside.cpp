@@ -775,7 +775,7 @@ class InsideServer {
     }
 
     [[nodiscard]] InsideCard NetworkCard() const {
-        const auto& held = server_.promises();
+        const auto& held = server_.deferred_messages();
         InsideCard card{
             .title = _("Network"),
             .meaning = _("Messages are sent immediately unless they depend on the disk. Votes and "
