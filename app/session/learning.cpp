@@ -102,9 +102,6 @@ void NoteLearning(const Session& session, views::UiState& ui) {
 views::OpenScenario ForStudent(const views::OpenScenario& request, const views::UiState& ui) {
     using raft::course::kRuleLessonPrefix;
     if (request.path.starts_with(kPracticePrefix)) return {FittingExercise(request.path, ui)};
-    // A page saved under a lesson's former id is out of date, which following a link reports.
-    if (request.page > 1 && raft::course::CurrentScenarioId(request.path) != request.path)
-        return {"#" + request.path + "&page=" + std::to_string(request.page)};
     if (!request.path.starts_with(kRuleLessonPrefix)) return request;
     const auto* const card = raft::course::FindCard(request.path.substr(kRuleLessonPrefix.size()));
     if (card == nullptr) return request;

@@ -242,16 +242,6 @@ Result<Link> ParseLink(std::string_view text) {
     for (const std::string_view part : parts) {
         if (auto error = TakePart(part, link)) return *error;
     }
-    const std::string current = raft::course::CurrentScenarioId(link.scenario);
-    if (current != link.scenario && current.starts_with("lesson-")) {
-        link.outdated = link.page > 1 || link.NamesMoment();
-        link.page = std::min<std::size_t>(link.page, 1);
-        link.in_sandbox = link.in_sandbox && !link.outdated;
-        link.at.reset();
-        link.after.reset();
-        link.actions.clear();
-    }
-    link.scenario = current;
     return link;
 }
 
@@ -283,9 +273,6 @@ std::string FormatLink(const Link& link) {
 
 // ---- Following a link ----
 
-constexpr raft::MsgId kLessonRewritten = _(
-    "This lesson has been rewritten since that position was saved, so it opens at the beginning.");
-
 // The empty script of the sandbox.
 static LoadedScript FreePlay() {
     return {.title = _("Sandbox"), .view = "logs"};
@@ -313,7 +300,6 @@ Result<LoadedScript> ScriptFromLink(std::string_view text) {
     const auto read = ParseLink(text);
     if (!read.ok()) return Error{read.error()};
     const Link& link = read.value();
-    if (link.outdated) LogWarning(kLessonRewritten.english());
     auto script = ScriptOf(link);
     if (!script.ok() || !link.NamesMoment()) return script;
     auto reopened = LinkNavigator::At(link, script.value());
@@ -356,7 +342,6 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     if (link.stage) views::PutOnStage(ui, *link.stage);
     if (link.bare) ui.slide = views::Slide{.bare = true};
     if (!link.base.empty()) ui.link_base = link.base;
-    if (link.outdated) ui.toast = kLessonRewritten.In(ui.language);
     ui.start_open = false;
     ui.experiment_open = !link.experiment.empty();
     if (ui.experiment_open) ui.experiment = link.experiment;

@@ -54,7 +54,7 @@ std::vector<Scenario> ReadScenarios() {
 }  // namespace
 
 std::optional<std::string_view> FindScenario(std::string_view id) {
-    return FindAsset("scenarios/" + raft::course::CurrentScenarioId(id) + ".raft");
+    return FindAsset("scenarios/" + std::string(id) + ".raft");
 }
 
 const std::vector<Scenario>& Scenarios() {
@@ -268,8 +268,7 @@ std::string ResolveGameId(const std::string& id) {
 }
 
 Result<LoadedScript> LoadBuiltin(const std::string& id) {
-    if (const auto scenario = FindScenario(id))
-        return LoadScriptText(raft::course::CurrentScenarioId(id), *scenario);
+    if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
     if (const auto exercise = ExerciseNamed(id)) return LoadScriptText(id, *exercise);
     if (id.starts_with(raft::course::kProfileScenarioPrefix)) {
         if (const auto scenario = raft::course::SystemsGuideScript(id))

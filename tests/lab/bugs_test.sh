@@ -36,7 +36,7 @@ field() { head -1 said | python3 -c 'import json, sys; print(json.load(sys.stdin
 TIMEFORMAT='%U %S'
 while IFS='|' read -r bug _ stage symptoms _; do
     [[ -z $chosen || " $chosen " == *" $bug "* ]] || continue
-    { time RAFT_BUG=$bug run_test --json --stage "$stage" --seeds 1..1500 --out "$bug.raft" "$lab"; } 2>cpu
+    { time RAFT_BUG=$bug run_test --json --stage "$stage" --seeds 1..1500 -o "$bug.raft" "$lab"; } 2>cpu
     [ $? = 1 ] || { fail "$bug was not found: $(cat said)" && continue; }
     name=$(field name) rule=$(field rule) expected=$(rule_of "$bug")
     printf '%-28s %5.1f s  seed %-4s %2d steps  %-21s %s\n' "$bug" "$(awk '{ print $1 + $2 }' cpu)" \

@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each setup command.
+// Arguments, help and execution of each setup command.
 
 #include "raft/sim/script/setup_commands.h"
 
@@ -12,6 +12,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -20,48 +21,33 @@ namespace raft::sim {
 
 // ---- cluster ----
 
-static Command ParseCluster(TokenReader& reader) {
-    ClusterShape shape;
-    const std::size_t at = reader.Offset();
-    shape.voters = ReadCount(reader, _("the number of voters"));
-    bool learners = false;
-    bool spare = false;
-    bool simple = false;
-    while (!reader.AtEnd()) {
-        if (reader.TakeOnce("learners", learners)) {
-            shape.learners = ReadCount(reader, _("the number of learners"), 0);
-        } else if (reader.TakeOnce("spare", spare)) {
-            shape.spare = ReadCount(reader, _("the number of spare servers"), 0);
-        } else if (!reader.TakeOnce("simple", simple)) {
-            reader.FailExpected(_("learners N, spare N, simple or the end of the line"));
-        }
-    }
-    if (shape.servers() > kServersMax) {
-        reader.Fail(at, FormatText(_("{servers} servers are too many; the maximum is {most}"),
-                                   {{"servers", shape.servers()}, {"most", kServersMax}}));
-    }
-    return MakeCluster{shape, simple};
+static LocalizedText WhyClusterIsTooLarge(const ClusterShape& shape) {
+    if (shape.servers() <= kServersMax) return {};
+    return FormatText(_("{servers} servers are too many; the maximum is {most}"),
+                      {{"servers", shape.servers()}, {"most", kServersMax}});
+}
+
+static Arguments ClusterArguments(MakeCluster& cluster) {
+    ClusterShape& shape = cluster.shape;
+    return {
+        Required(shape.voters, kCountArg).Named("VOTERS").Expecting(_("the number of voters")),
+        Optional("learners", shape.learners, kCountOrZeroArg)
+            .Expecting(_("the number of learners")),
+        Optional("spare", shape.spare, kCountOrZeroArg).Expecting(_("the number of spare servers")),
+        OptionalFlag("simple", cluster.simple), Validated<WhyClusterIsTooLarge>(shape)};
 }
 
 constexpr CommandSpec kClusterCommand{
     .word = "cluster",
     .category = CommandCategory::kSetUp,
-    .usage = "cluster VOTERS [learners N] [spare N] [simple]",
-    .sentence =
+    .summary =
         _("Creates a new cluster. Voters are numbered from S1, then learners, then spare servers."),
     .example = "cluster 5",
-    .parts = _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
-               "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
-               "client-retry off, inflight 1."),
-    .parse = &ParseCluster,
+    .details = _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
+                 "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
+                 "client-retry off, inflight 1."),
+    .forms = {Form<ClusterArguments>()},
 };
-
-std::string MakeCluster::Text() const {
-    std::string line = "cluster " + std::to_string(shape.voters);
-    if (shape.learners > 0) line += " learners " + std::to_string(shape.learners);
-    if (shape.spare > 0) line += " spare " + std::to_string(shape.spare);
-    return simple ? line + " simple" : line;
-}
 
 Status MakeCluster::Do(Simulation& sim) const {
     if (shape.voters < 1) {
@@ -83,23 +69,18 @@ Status MakeCluster::Do(Simulation& sim) const {
 
 // ---- seed ----
 
-static Command ParseSeed(TokenReader& reader) {
-    return SetSeed{ReadNumber(reader, _("a seed (a whole number)"))};
+static Arguments SeedArguments(SetSeed& command) {
+    return {Required(command.seed, kNumberArg).Expecting(_("a seed (a whole number)"))};
 }
 
 constexpr CommandSpec kSeedCommand{
     .word = "seed",
     .category = CommandCategory::kSetUp,
-    .usage = "seed N",
-    .sentence = _("Sets the random seed."),
+    .summary = _("Sets the random seed."),
     .example = "seed 42",
-    .parts = _("After the first event, it applies only to the next cluster."),
-    .parse = &ParseSeed,
+    .details = _("After the first event, it applies only to the next cluster."),
+    .forms = {Form<SeedArguments>()},
 };
-
-std::string SetSeed::Text() const {
-    return "seed " + std::to_string(seed);
-}
 
 Status SetSeed::Do(Simulation& sim) const {
     sim.seed = seed;
@@ -200,8 +181,8 @@ Status ValidateOptionValue(const SetOption& command, const OptionSpec& spec) {
 }  // namespace
 
 const OptionSpec* FindOption(std::string_view name) {
-    for (const OptionSpec& row : kOptions) {
-        if (EqualsIgnoreCase(row.name, name)) return &row;
+    for (const OptionSpec& spec : kOptions) {
+        if (EqualsIgnoreCase(spec.name, name)) return &spec;
     }
     return nullptr;
 }
@@ -242,12 +223,12 @@ void StoreOptionValue(ClusterOptions& options, SetOption value) {
     spec.field.set(options, FieldValueOf(value, spec));
 }
 
-Command ParseSet(TokenReader& reader) {
+static SetOption ReadOptionAndValue(TokenReader& reader) {
     const std::size_t at = reader.Offset();
-    for (const OptionSpec& each : kOptions) reader.AddCompletion(each.name);
+    for (const OptionSpec& known : kOptions) reader.AddCompletion(known.name);
     const std::string name(reader.PeekWord());
-    const OptionSpec* row = FindOption(name);
-    if (row == nullptr) {
+    const OptionSpec* spec = FindOption(name);
+    if (spec == nullptr) {
         std::array<const char*, std::size(kOptions)> names{};
         for (std::size_t i = 0; i < names.size(); ++i) names.at(i) = kOptions[i].name;
         const FormatArg all = {"names", JoinWithOr(names)};
@@ -262,23 +243,29 @@ Command ParseSet(TokenReader& reader) {
         return SetOption{};
     }
     reader.TakeAnyWord();
-    if (row->Choices().empty())
-        reader.AddCompletion(PrintOptionValue(ValueOf(ClusterOptions{}, row->which)));
-    return ReadOptionValue(reader, *row);
+    if (spec->Choices().empty())
+        reader.AddCompletion(PrintOptionValue(ValueOf(ClusterOptions{}, spec->which)));
+    return ReadOptionValue(reader, *spec);
+}
+
+constexpr ArgumentType<SetOption> kOptionAndValueArg{
+    "OPTION VALUE",
+    [](TokenReader& reader, SetOption& option) { option = ReadOptionAndValue(reader); },
+    [](const SetOption& option) {
+        return std::string(RowOf(option.name).name) + " " + PrintOptionValue(option);
+    }};
+
+static Arguments SetArguments(SetOption& option) {
+    return {Required(option, kOptionAndValueArg)};
 }
 
 constexpr CommandSpec kSetCommand{
     .word = "set",
     .category = CommandCategory::kSetUp,
-    .usage = "set OPTION VALUE",
-    .sentence = _("Sets an option. Most options can be changed at any time."),
+    .summary = _("Sets an option. Most options can be changed at any time."),
     .example = "set election-timeout 150ms..300ms",
-    .parse = &ParseSet,
+    .forms = {Form<SetArguments>()},
 };
-
-std::string SetOption::Text() const {
-    return std::string("set ") + RowOf(name).name + " " + PrintOptionValue(*this);
-}
 
 // Whether a session has been requested, or written into a log or snapshot by hand.
 static bool HasSessions(const Simulation& sim) {
@@ -308,8 +295,8 @@ static Status CheckUnapplied(const Simulation& sim) {
 }
 
 Status SetOption::Do(Simulation& sim) const {
-    const OptionSpec& row = RowOf(name);
-    RAFT_RETURN_IF_ERROR(ValidateOptionValue(*this, row));
+    const OptionSpec& spec = RowOf(name);
+    RAFT_RETURN_IF_ERROR(ValidateOptionValue(*this, spec));
     // The limit is not in the log, so a server that replayed its log would reach another state.
     if (name == OptionName::kSessions && count != sim.options.sessions && HasSessions(sim)) {
         return Refused(
@@ -322,7 +309,7 @@ Status SetOption::Do(Simulation& sim) const {
         if (after.apply == DriveMode::kAuto) RAFT_RETURN_IF_ERROR(CheckUnapplied(sim));
     }
     StoreOptionValue(sim.options, *this);
-    if (row.syntax.kind == OptionKind::kDriveMode) sim.servers.OnDriveModeChanged(sim, name);
+    if (spec.syntax.kind == OptionKind::kDriveMode) sim.servers.OnDriveModeChanged(sim, name);
     sim.servers.SetNodeOptions(sim);
     // Before the run begins, redraw the initial election timers from the new range.
     const bool redraw = name == OptionName::kElectionTimeout && !sim.begun;
@@ -331,7 +318,7 @@ Status SetOption::Do(Simulation& sim) const {
 
 // ---- like ----
 
-static Command ParseLike(TokenReader& reader) {
+UseProfile ReadProfile(TokenReader& reader) {
     if (const auto profile = FindProfile(reader.PeekWord())) {
         reader.TakeAnyWord();
         return UseProfile{*profile};
@@ -344,21 +331,25 @@ static Command ParseLike(TokenReader& reader) {
     return UseProfile{};
 }
 
+constexpr ArgumentType<UseProfile> kProfileArg{
+    "SYSTEM[-VERSION]", [](TokenReader& reader, UseProfile& like) { like = ReadProfile(reader); },
+    [](const UseProfile& like) { return std::string(Profiles()[like.profile].name); }};
+
+static Arguments LikeArguments(UseProfile& like) {
+    return {Required(like, kProfileArg)};
+}
+
 constexpr CommandSpec kLikeCommand{
     .word = "like",
     .category = CommandCategory::kSetUp,
-    .usage = "like SYSTEM[-VERSION]",
-    .sentence = _("Sets the options to match the measured behavior of a real system."),
+    .summary = _("Sets the options to match the measured behavior of a real system."),
     .example = "like nomad-1.11",
-    .parts = _("Use it after cluster. Without a version, SYSTEM is the newest release measured.\n"
-               "\"like paper\" restores the defaults. \"help like etcd\" lists what a profile sets "
-               "and omits."),
-    .parse = &ParseLike,
+    .details =
+        _("Use it after cluster. Without a version, SYSTEM is the newest release measured.\n"
+          "\"like paper\" restores the defaults. \"help like etcd\" lists what a profile sets "
+          "and omits."),
+    .forms = {Form<LikeArguments>()},
 };
-
-std::string UseProfile::Text() const {
-    return std::string("like ") + Profiles()[profile].name;
-}
 
 Status UseProfile::Do(Simulation& sim) const {
     sim.options = OptionsLike(profile, sim.options);
@@ -370,30 +361,16 @@ Status UseProfile::Do(Simulation& sim) const {
 
 // ---- given ----
 
-static Command ParseGiven(TokenReader& reader) {
-    SetInitialState given;
-    bool term = false, vote = false, log = false, commit = false, role = false, snapshot = false;
-    given.server = ReadServer(reader);
-    while (!reader.AtEnd()) {
-        if (reader.TakeOnce("term", term)) {
-            given.term = ReadNumber(reader, kATerm);
-        } else if (reader.TakeOnce("vote", vote)) {
-            if (!reader.TakeWord("none")) given.vote = ReadServer(reader);
-        } else if (reader.TakeOnce("log", log)) {
-            given.log = ReadEntries(reader);
-        } else if (reader.TakeOnce("commit", commit)) {
-            given.commit = ReadNumber(reader, kAnIndex);
-        } else if (reader.TakeOnce("role", role)) {
-            given.role = reader.TakeEnum<Role>();
-        } else if (reader.TakeOnce("snapshot", snapshot)) {
-            given.snapshot = ReadNumber(reader, kAnIndex);
-        } else {
-            reader.FailExpected(
-                _("term N, vote S1, vote none, log [...], commit N, snapshot N, role ROLE or the "
-                  "end of the line"));
-        }
-    }
-    return given;
+constexpr auto kRoleArg = EnumArg<Role>("ROLE");
+
+static Arguments GivenArguments(SetInitialState& given) {
+    return {Required(given.server, kServerArg),
+            Optional("term", given.term, kTermArg).AlwaysPrinted(),
+            Optional("vote", given.vote, kVoteArg).AlwaysPrinted(),
+            Optional("log", given.log, kEntriesArg).AlwaysPrinted(),
+            Optional("commit", given.commit, kIndexArg).Named("N").AlwaysPrinted(),
+            Optional("snapshot", given.snapshot, kIndexArg).Named("N"),
+            Optional("role", given.role, kRoleArg)};
 }
 
 // Returns why `given` is not a valid state, or an empty text if it is.
@@ -431,12 +408,9 @@ static LocalizedText ValidateInitialState(const GivenServer& given) {
 constexpr CommandSpec kGivenCommand{
     .word = "given",
     .category = CommandCategory::kSetUp,
-    .usage =
-        "given SERVER [term N] [vote S1|none] [log [ENTRY ...]] [commit N] [snapshot N] [role "
-        "ROLE]",
-    .sentence = _("Sets the initial state of a server, before the first event."),
+    .summary = _("Sets the initial state of a server, before the first event."),
     .example = "given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1",
-    .parts = _(
+    .details = _(
         "Fields, in any order: term N, vote S1|none, log [ENTRY ...] from index 1, commit N, "
         "snapshot N\n(the first N entries are committed and compacted), role "
         "follower|precandidate|candidate|leader.\nOmitted fields are 0, none or empty.\nENTRY: "
@@ -445,18 +419,8 @@ constexpr CommandSpec kGivenCommand{
         "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7.\n"
         "If sessions can expire, a command also needs the index that registered its session: "
         "1:x=1@C1/7@2."),
-    .parse = &ParseGiven,
+    .forms = {Form<GivenArguments>()},
 };
-
-std::string SetInitialState::Text() const {
-    std::string line = "given " + PrintServer(server) + " term " + std::to_string(term);
-    line += " vote " + (vote ? PrintServer(*vote) : "none");
-    line += " log " + PrintEntries(log);
-    line += " commit " + std::to_string(commit);
-    if (snapshot > 0) line += " snapshot " + std::to_string(snapshot);
-    if (role == Role::kFollower) return line;
-    return line + " role " + NameOf(role);
-}
 
 Status SetInitialState::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
@@ -465,12 +429,12 @@ Status SetInitialState::Do(Simulation& sim) const {
             _("\"given\" must come before the first event; create a new cluster with \"cluster\" "
               "first"));
     }
-    const LocalizedText impossible = ValidateInitialState(*this);
-    if (!impossible.empty()) {
+    const LocalizedText why_invalid = ValidateInitialState(*this);
+    if (!why_invalid.empty()) {
         return Refused(FormatText(_("invalid state for {server}: {why}"),
-                                  {{"server", PrintServer(server)}, {"why", impossible}}));
+                                  {{"server", PrintServer(server)}, {"why", why_invalid}}));
     }
-    std::erase_if(sim.givens, [&](const GivenServer& g) { return g.server == server; });
+    std::erase_if(sim.givens, [&](const GivenServer& earlier) { return earlier.server == server; });
     sim.givens.push_back(*this);
     sim.servers.ApplyGivenState(sim, *this);
     return Status::Ok();
