@@ -558,8 +558,7 @@ static Result<Figure> DrawRule(const raft::course::RuleCard& card, raft::Languag
     views::UiState ui{.language = language, .sandbox = true};
     FigureOptions options{.views = {*views::FindViewById(card.view)}, .width = 84};
     // Five logs are so tall that the figure is scaled down anyway; voter lists need the width.
-    if (std::string_view(card.view) == "logs" && session.cluster().servers().size() > 4)
-        options.width = 130;
+    if (card.view == "logs" && session.cluster().servers().size() > 4) options.width = 130;
     using Part = raft::sim::ScreenPart;
     for (const Part part : {Part::kTimers, Part::kVotes, Part::kProgress, Part::kValues}) {
         if (std::ranges::count(parts, part) == 0) options.without.push_back(part);

@@ -90,7 +90,7 @@ void NoteLearning(const Session& session, views::UiState& ui) {
     const std::string text = session.narration().text.english();
     for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
         const std::string& lesson = LessonOf(card).id;
-        const bool here = session.script().source == lesson && text.starts_with(card.at);
+        const bool here = session.script().source == lesson && text.starts_with(card.page);
         // A finished lesson counts too: it may have been read before this page was added.
         if (here || std::ranges::count(ui.opened, lesson) > 0) ui.knowledge.Meet(card, ui.today);
     }
@@ -114,7 +114,7 @@ Session SessionAt(const raft::course::RuleCard& card) {
     for (;;) {
         session.FinishWork();
         const raft::course::Narration now = session.narration();
-        if (now.state == State::kEnds || now.text.english().starts_with(card.at)) return session;
+        if (now.state == State::kEnds || now.text.english().starts_with(card.page)) return session;
         session.Apply(views::NarratorRequest{});
     }
 }

@@ -85,7 +85,7 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
         std::string rules = translator.Say(views::ReviewSummary(ui));
         for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
             if (!ui.knowledge.ScheduleOf(card)) continue;
-            for (const raft::MsgId& wording : {card.name, card.rule, card.why})
+            for (const raft::LocalizedText& wording : {card.name, card.rule, card.why})
                 rules.append("\n").append(translator.Say(wording));
         }
         add(text_, rules);

@@ -15,7 +15,7 @@ namespace {
 
 void StoreSchedule(std::vector<std::string>& rules, const RuleCard& card,
                    ReviewState::ReviewSchedule schedule) {
-    const std::string prefix = std::string(card.id) + " ";
+    const std::string prefix = card.id + " ";
     std::erase_if(rules, [&](const std::string& line) { return line.starts_with(prefix); });
     rules.push_back(prefix + std::to_string(schedule.due) + " " + std::to_string(schedule.streak));
 }

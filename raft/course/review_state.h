@@ -20,21 +20,16 @@ struct Script;
 
 namespace raft::course {
 
-namespace practice {
-class Puzzle;
-}
-
-// A flash card for one rule of Raft.
+// A flash card for one rule of Raft. The members are its keys in assets/data/rule_cards.json.
 struct RuleCard {
-    std::string_view id;
-    std::string_view lesson;  // The number of the lesson that teaches it.
-    std::string_view at;      // The start of the English text of the page that teaches it.
-    const char* view;         // The view that illustrates it best.
-    const char* section;      // In the Raft paper, unless stated otherwise.
-    MsgId name;               // Its standard name, as used in the paper.
-    MsgId rule;               // One sentence.
-    MsgId why;
-    void (*puzzle)(practice::Puzzle& puzzle);  // Generates its puzzle.
+    std::string id{};
+    LocalizedText name{};  // Its standard name, as used in the paper.
+    LocalizedText rule{};  // One sentence.
+    LocalizedText why{};
+    std::string section{};  // In the Raft paper, unless stated otherwise.
+    std::string lesson{};   // The number of the lesson that teaches it.
+    std::string page{};     // The start of the English text of the page that teaches it.
+    std::string view{};     // The id of the view that illustrates it best.
 };
 // Returns all cards in course order.
 [[nodiscard]] std::span<const RuleCard> RuleCards();

@@ -203,7 +203,7 @@ bool AnyRight(const Asked& asked, course::BuiltAnswer begun, std::size_t length)
 
 TEST_CASE("built answers: every variant of every puzzle is solvable, and has no shorter solution") {
     for (const course::RuleCard& card : course::RuleCards()) {
-        CAPTURE(std::string(card.id));
+        CAPTURE(card.id);
         std::set<std::string> variants;
         for (std::uint64_t seed = 1; seed <= 40; ++seed) {
             const Asked asked(card.id, seed);

@@ -104,7 +104,7 @@ TEST_CASE("learning: every rule card is reached in its lesson, and can be export
         const session::Session there = session::SessionAt(card);
         student.ui.answers_recorded = there.lesson().narrator().answered().size();
         session::NoteLearning(there, student.ui);
-        CHECK_MESSAGE(student.ui.knowledge.ScheduleOf(card).has_value(), std::string(card.id));
+        CHECK_MESSAGE(student.ui.knowledge.ScheduleOf(card).has_value(), card.id);
     }
     student.ui.student = {"Li Wei"};
     const auto figure =
@@ -162,7 +162,7 @@ TEST_CASE("learning: the commit line can be dragged, and the first try schedules
 
 TEST_CASE("learning: each puzzle can be read on a phone, answered wrongly, and shown") {
     for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
-        CAPTURE(std::string(card.id));
+        CAPTURE(card.id);
         Student student(std::string(raft::course::kRulePuzzlePrefix).append(card.id), {390, 844});
         CHECK(ClippedWords(ReadFrameText()).empty());
         student.driver.Type("12");

@@ -1,8 +1,6 @@
 // Generates the puzzle of each rule card. The seed varies the servers' roles, the terms, values and
 // logs, and the order of the buttons.
 
-#include "raft/course/practice/puzzles.h"
-
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -193,10 +191,9 @@ void AskLeaderCommitIndex(Puzzle& p, std::size_t old, bool lagging) {
     p.Do("build commit {A}");
 }
 
-}  // namespace
-
 // ---- Elections ----
 
+// Restore a majority, elect a leader and commit a write.
 void ElectionPuzzle(Puzzle& p) {
     constexpr MsgId kRestarts = _("{S} restarts");
     p.BeginWithEqualLogs(5, false);
@@ -223,6 +220,7 @@ void OneVotePuzzle(Puzzle& p) {
     p.AskForSteps(kGetTwoLeaders, 2, kTwoLeaders);
 }
 
+// Choose an election timeout that suits the latency.
 void TimingPuzzle(Puzzle& p) {
     const std::size_t round_trip = 100 * (1 + p.rng.Below(4));
     const auto offer_timeout = [&](std::size_t least) {
@@ -243,6 +241,7 @@ void TimingPuzzle(Puzzle& p) {
                   "leader");
 }
 
+// Have a leader's entry replaced by one of a later term.
 void TermsPuzzle(Puzzle& p) {
     p.BeginWithEqualLogs(3, true);
     p.OfferWrite("{A}", "", "y");
@@ -253,6 +252,7 @@ void TermsPuzzle(Puzzle& p) {
                   "{A} holds {u}:z={v}");
 }
 
+// Crash enough servers to block a write.
 void QuorumPuzzle(Puzzle& p) {
     const auto servers = static_cast<std::uint32_t>(4 + p.rng.Below(3));
     const std::uint32_t needed = (servers + 1) / 2;
@@ -290,18 +290,22 @@ void CompletenessPuzzle(Puzzle& p) {
 
 // ---- Logs and commits ----
 
+// Give the leader's commit index.
 void MajorityPuzzle(Puzzle& p) {
     AskLeaderCommitIndex(p, 0, false);
 }
 
+// As MajorityPuzzle, but matchIndex may lag behind the logs.
 void ProgressPuzzle(Puzzle& p) {
     AskLeaderCommitIndex(p, 0, true);
 }
 
+// As MajorityPuzzle, with entries of an earlier term.
 void NoOpPuzzle(Puzzle& p) {
     AskLeaderCommitIndex(p, 3 + p.rng.Below(3), false);
 }
 
+// Build a log that violates Log Matching.
 void MatchingPuzzle(Puzzle& p) {
     p.Begin(3);
     const std::size_t shared = 1 + p.rng.Below(3);
@@ -350,6 +354,7 @@ void OwnTermPuzzle(Puzzle& p) {
     p.AskForSteps(kLoseEntry, 5, kEntryLost);
 }
 
+// Give a follower's commit index after a heartbeat.
 void FollowPuzzle(Puzzle& p) {
     p.Begin(3);
     const std::size_t shared = 2 + p.rng.Below(4);
@@ -372,6 +377,7 @@ void FollowPuzzle(Puzzle& p) {
     p.Do("build commit {B}");
 }
 
+// Make a deposed leader acknowledge a write.
 void OldLeaderPuzzle(Puzzle& p) {
     p.BeginWithEqualLogs(3, true);
     p.Offer(_("{A} replicates y = {v} to {B}, whose reply is delayed"),
@@ -413,6 +419,7 @@ void LogOnDiskPuzzle(Puzzle& p) {
     p.AskForSteps(kLoseEntry, 3, kEntryLost);
 }
 
+// Exactly-once semantics, with sessions disabled.
 void OncePuzzle(Puzzle& p) {
     p.BeginWithEqualLogs(3, true);
     p.Break(Bug::kRetryWithoutSession,
@@ -454,6 +461,7 @@ void ReadPuzzle(Puzzle& p) {
     p.AskForSteps(kCauseStaleRead, 3, kNotLinearizable);
 }
 
+// Cause a stale lease read by slowing the leader's clock.
 void LeasePuzzle(Puzzle& p) {
     p.BeginWithEqualLogs(3, true);
     p.Do(kWriteOldValue);
@@ -504,6 +512,7 @@ void OneChangePuzzle(Puzzle& p) {
     p.AskForSteps(kLoseEntry, 4, kEntryLost);
 }
 
+// Remove the leader of a two-server cluster.
 void LeavingPuzzle(Puzzle& p) {
     p.BeginWithEqualLogs(2, true);
     p.Do("set membership single; isolate {A}");
@@ -516,6 +525,7 @@ void LeavingPuzzle(Puzzle& p) {
                   "{A} crashed and leader {B}");
 }
 
+// Depose the leader with a removed server's election.
 void DisruptionPuzzle(Puzzle& p) {
     constexpr MsgId kHealsAndTimesOut = _("The network heals, and {S} times out");
     p.BeginWithEqualLogs(3, true);
@@ -527,11 +537,49 @@ void DisruptionPuzzle(Puzzle& p) {
                   "no leader");
 }
 
+struct PuzzleGenerator {
+    std::string_view card;  // `RuleCard::id`.
+    void (*generate)(Puzzle& puzzle);
+};
+
+constexpr PuzzleGenerator kPuzzleGenerators[] = {
+    {"election", &ElectionPuzzle},
+    {"one-vote", &OneVotePuzzle},
+    {"timing", &TimingPuzzle},
+    {"terms", &TermsPuzzle},
+    {"majority", &MajorityPuzzle},
+    {"quorum", &QuorumPuzzle},
+    {"matching", &MatchingPuzzle},
+    {"conflict", &ConflictPuzzle},
+    {"progress", &ProgressPuzzle},
+    {"up-to-date", &UpToDatePuzzle},
+    {"completeness", &CompletenessPuzzle},
+    {"own-term", &OwnTermPuzzle},
+    {"no-op", &NoOpPuzzle},
+    {"follow", &FollowPuzzle},
+    {"old-leader", &OldLeaderPuzzle},
+    {"vote-on-disk", &VoteOnDiskPuzzle},
+    {"log-on-disk", &LogOnDiskPuzzle},
+    {"once", &OncePuzzle},
+    {"snapshot", &SnapshotPuzzle},
+    {"read", &ReadPuzzle},
+    {"lease", &LeasePuzzle},
+    {"joint", &JointPuzzle},
+    {"one-change", &OneChangePuzzle},
+    {"leaving", &LeavingPuzzle},
+    {"disruption", &DisruptionPuzzle},
+};
+
+}  // namespace
+
 }  // namespace practice
 
 Question MakePuzzle(const RuleCard& card, std::uint64_t seed) {
     practice::Puzzle puzzle(seed);
-    card.puzzle(puzzle);
+    const auto* const generator = std::ranges::find(
+        practice::kPuzzleGenerators, std::string_view(card.id), &practice::PuzzleGenerator::card);
+    RAFT_CHECK(generator != std::end(practice::kPuzzleGenerators));
+    generator->generate(puzzle);
     const std::string id = std::string(kRulePuzzlePrefix).append(card.id);
     return {.topic = id.substr(kPracticePrefix.size()),
             .title = card.name,

@@ -92,7 +92,7 @@ void DrawReviewCards(const View& view, ReviewPage& page, const Rect& area) {
         if (at.y < area.max.y && at.y + card_height + links_height > area.min.y) {
             if (card.rule != nullptr && card.picture == nullptr &&
                 !std::exchange(rendered_figure, true)) {
-                card.picture = view.app_state.figure({.rule = std::string(card.rule->id)}).sketch;
+                card.picture = view.app_state.figure({.rule = card.rule->id}).sketch;
                 view.ui.wants_frame = card.picture != nullptr;
             }
             DrawReviewCard(view, &canvas, card, view.ui.language, at, width);
@@ -203,8 +203,7 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
                {theme.ink_soft, small * 0.9F});
     const Vec2 top{corner.x + width - picture_width, stacked ? text.at.y : corner.y + gap};
     const Rect box{
-        top, top + Vec2{picture_width,
-                        picture_width * (std::string_view(rule.view) == "ring" ? 0.72F : 0.56F)}};
+        top, top + Vec2{picture_width, picture_width * (rule.view == "ring" ? 0.72F : 0.56F)}};
     if (canvas != nullptr) {
         canvas->Line(corner, corner + Vec2{width, 0}, {theme.border, theme.thin});
         DrawCardPicture(theme, *canvas, card.picture.get(), box);
