@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "app/os/terminal.h"
@@ -113,30 +114,30 @@ void FollowSession(Session& session, views::UiState& ui) {
     const bool known = FindScenario(source) || source == kChallengeId;
     if (chosen && !seen && !lesson && known) ui.opened.push_back(source);
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
-    const std::string& wish = session.script().view;
-    if (const auto view = views::FindViewById(lesson && wish.empty() ? "logs" : wish);
+    const std::string& view_id = session.script().view;
+    if (const auto view = views::FindViewById(lesson && view_id.empty() ? "logs" : view_id);
         view && *view != ui.stage_view && !ui.slide) {
         ui.dock_view = *view;
     }
     // The start page has its own message for this.
     if (lesson && session.document().continued() && !ui.start_open && !ui.slide) {
-        ui.told =
+        ui.toast =
             raft::FormatText(_("Resumed where you left off. Press {key} to restart the lesson."),
                              {{"key", views::ShortcutLabel(views::Action::kRestart, ui.language)}})
                 .In(ui.language);
     }
     // Moving from one lesson to the next needs no reminder.
-    if (chosen && ui.told.empty() && session.undo_restores_work() && !ui.slide && !source.empty() &&
-        !session.document().continued()) {
-        ui.told =
+    if (chosen && ui.toast.empty() && session.undo_restores_work() && !ui.slide &&
+        !source.empty() && !session.document().continued()) {
+        ui.toast =
             raft::FormatText(_("Your previous run is kept. Press {key} to return to it."),
                              {{"key", views::ShortcutLabel(views::Action::kUndo, ui.language)}})
                 .In(ui.language);
     }
-    const bool wished = session.script().class_names;
-    if (wished && !ui.class_names) {
+    const bool class_names = session.script().class_names;
+    if (class_names && !ui.class_names) {
         ui.class_names = ui.class_names_from_scenario = true;
-    } else if (!wished && ui.class_names_from_scenario) {
+    } else if (!class_names && ui.class_names_from_scenario) {
         ui.class_names = ui.class_names_from_scenario = false;
     }
 }
@@ -146,21 +147,21 @@ void KeepWhatIfRun(Session& session, views::UiState& ui) {
     const std::string branch = session.KeepWhatIfRun();
     // A lesson does not show its branches.
     if (branch.empty() || session.front().lesson().InLesson()) return;
-    ui.told =
+    ui.toast =
         raft::FormatText(_("The what-if run is kept as the branch {name}."), {{"name", branch}})
             .In(ui.language);
 }
 
 void HandInAs(const Session& session, views::UiState& ui, const std::string& name) {
     const auto path = HandIn(session, name);
-    const raft::LocalizedText told =
+    const raft::LocalizedText message =
         path.ok()
             ? raft::FormatText(_("Your work was saved as {path}. Send this file to your teacher."),
                                {{"path", raft::LocalizedText(path.value())}})
             : path.error();
-    if (path.ok()) ui.handed_in = told;
+    if (path.ok()) ui.handed_in = message;
     const bool ends = session.narration().state == raft::course::Narration::State::kEnds;
-    if (!path.ok() || !ends) ui.told = told.In(ui.language);
+    if (!path.ok() || !ends) ui.toast = message.In(ui.language);
 }
 
 Json JsonOf(const Session& session, const raft::course::Target& target) {
@@ -176,8 +177,8 @@ Json JsonOf(const Session& session, const raft::course::Target& target) {
         views::ServerAt(cluster, {raft::course::TargetKind::kServer, target.first, 0});
     if (server == nullptr) return {};
     const raft::Log& log = server->node().log();
-    const bool there = target.second >= log.first_index() && target.second <= log.last_index();
-    return there ? EntryJson(target.second, log.At(target.second)) : Json();
+    const bool in_log = target.second >= log.first_index() && target.second <= log.last_index();
+    return in_log ? EntryJson(target.second, log.At(target.second)) : Json();
 }
 
 std::vector<views::JsonField> FieldsOf(const Json& json) {
@@ -190,7 +191,7 @@ std::vector<views::JsonField> FieldsOf(const Json& json) {
 }
 
 // Builds the views' interface to the session.
-views::AppState ProgramOf(Session& session, const views::UiState& ui, const Platform& platform) {
+views::AppState AppStateOf(Session& session, const views::UiState& ui, const Platform& platform) {
     Document& document = session.document();
     const Session* const at_work = session.at_work();
     const FuzzJob* const fuzz_job = session.fuzz_job();
@@ -212,10 +213,10 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
                 [&session](const raft::course::Target& target) {
                     return FieldsOf(JsonOf(session, target));
                 },
-            .save_as = [&](const std::string& ending) { return document.SuggestedPath(ending); },
-            .figure = [&](const views::FigureRequest& wish) -> views::FigurePreview {
+            .save_as = [&](const std::string& suffix) { return document.SuggestedPath(suffix); },
+            .figure = [&](const views::FigureRequest& request) -> views::FigurePreview {
                 if (!platform.preview_figure) return {};
-                return platform.preview_figure(session, ui, wish);
+                return platform.preview_figure(session, ui, request);
             },
             .writes_pdf = platform.writes_pdf,
             .shows_folders = platform.show_folder_of != nullptr,
@@ -244,8 +245,7 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
                                                   : std::nullopt,
             .game = session.lesson().referee().told(),
             .scenarios = Scenarios(),
-            .course = Course(),
-            .field_guide = &FieldGuide};
+            .course = Course()};
 }
 
 // What the views take from the figure commands of the script that was shown last.
@@ -258,7 +258,7 @@ struct ScriptFigure {
 
 // Adds the script's names, hidden servers and notes to `app_state`.
 void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& app_state) {
-    ScriptFigure& figure = ui.own.Of<ScriptFigure>();
+    ScriptFigure& figure = ui.view_state.Of<ScriptFigure>();
     if (figure.document != session.document().id() || figure.language != ui.language) {
         const raft::sim::Script& script = session.script().script;
         figure = {session.document().id(), ui.language,
@@ -275,12 +275,12 @@ void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& ap
 
 // Returns the start page's live cluster, which is null while that page is not visible.
 std::shared_ptr<DemoCluster>& DemoOf(views::UiState& ui) {
-    return ui.own.Of<std::shared_ptr<DemoCluster>>();
+    return ui.view_state.Of<std::shared_ptr<DemoCluster>>();
 }
 
 // Creates, plays or discards the live cluster. Returns its state for the views, if there is one.
 std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
-                                           raft::sim::Micros real) {
+                                           raft::sim::Micros elapsed) {
     std::shared_ptr<DemoCluster>& demo = DemoOf(ui);
     if (!ui.start_open || ui.review_open || ui.real_systems_page) {
         demo.reset();
@@ -290,41 +290,54 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     const ImGuiIO& io = ImGui::GetIO();
     const bool input =
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
-    demo->Advance(real, input, ui.reduced_motion);
-    views::AppState state = ProgramOf(demo->session(), ui, platform);
+    demo->Advance(elapsed, input, ui.reduced_motion);
+    views::AppState state = AppStateOf(demo->session(), ui, platform);
     // The views then draw it as for a lesson's question: large, and a click only selects.
     state.narration = {.state = raft::course::Narration::State::kAsks, .lesson = "demo"};
     return state;
 }
 
-// Passes `intent` to the platform, the analyses, the UI state or the session.
-void Dispatch(Session& session, views::UiState& ui, const Platform& platform,
-              const views::Intent& intent) {
-    Session& front = session.front();
-    const auto* const select = std::get_if<views::Select>(&intent);
-    if (select != nullptr && front.lesson().AnswerByClick(select->target)) return;
-    if (session.analyses().Apply(intent, front.history())) return;
-    if (const auto* const figure = std::get_if<views::SaveFigure>(&intent)) {
-        if (platform.save_figure) platform.save_figure(front, ui, *figure);
-    } else if (std::holds_alternative<views::ShowFigureFolder>(intent)) {
-        if (platform.show_folder_of) platform.show_folder_of(ui.figure_file);
-    } else if (const auto* const toggle = std::get_if<views::ToggleVideoRecording>(&intent)) {
-        // The recording of a lesson continues across its scenes.
-        Session& recorded = session.lesson().InLesson() ? session : front;
-        if (platform.toggle_recording) platform.toggle_recording(recorded, *toggle);
-    } else if (const auto* const hand_in = std::get_if<views::HandIn>(&intent)) {
-        HandInAs(session, ui, hand_in->name);
-    } else if (const auto* const demo = std::get_if<views::ToggleDemoServer>(&intent)) {
-        DemoOf(ui)->Toggle(raft::NodeId{static_cast<std::uint32_t>(demo->server + 1)});
-    } else if (std::holds_alternative<views::CopyLink>(intent)) {
-        CopyLink(session, ui);
-    } else if (const auto* const request = std::get_if<views::OpenScenario>(&intent)) {
+// Passes each group of intents to its owner, and carries out the app's own.
+struct Dispatcher {
+    Session& session;
+    views::UiState& ui;
+    const Platform& platform;
+
+    void operator()(const views::SessionIntent& intent) const {
+        const auto* const request = std::get_if<views::OpenScenario>(&intent);
+        if (request == nullptr) return session.Apply(intent);
         const views::OpenScenario open = ForStudent(*request, ui);
         IsLink(open.path) ? OpenLink(session, ui, open.path) : session.Apply(open);
-    } else if (!views::ApplyToUiState(ui, intent)) {
-        session.Apply(intent);
     }
-}
+    void operator()(const views::AnalysisIntent& intent) const {
+        session.analyses().Apply(intent, session.front().history());
+    }
+    void operator()(const views::UiIntent& intent) const {
+        const auto* const select = std::get_if<views::Select>(&intent);
+        if (select != nullptr && session.front().lesson().AnswerByClick(select->target)) return;
+        views::ApplyToUiState(ui, intent);
+    }
+    void operator()(const views::AppIntent& intent) const {
+        std::visit([this](const auto& one) { Handle(one); }, intent);
+    }
+
+    void Handle(const views::HandIn& hand_in) const { HandInAs(session, ui, hand_in.name); }
+    void Handle(const views::SaveFigure& figure) const {
+        if (platform.save_figure) platform.save_figure(session.front(), ui, figure);
+    }
+    void Handle(views::ShowFigureFolder /*intent*/) const {
+        if (platform.show_folder_of) platform.show_folder_of(ui.figure_file);
+    }
+    void Handle(const views::ToggleVideoRecording& toggle) const {
+        // The recording of a lesson continues across its scenes.
+        Session& recorded = session.lesson().InLesson() ? session : session.front();
+        if (platform.toggle_recording) platform.toggle_recording(recorded, toggle);
+    }
+    void Handle(views::CopyLink /*intent*/) const { CopyLink(session, ui); }
+    void Handle(const views::ToggleDemoServer& toggle) const {
+        DemoOf(ui)->Toggle(views::NodeAt(toggle.server));
+    }
+};
 
 }  // namespace
 
@@ -386,30 +399,31 @@ void Gui::Draw(int width, int height) {
 }
 
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
-              const Platform& platform, raft::sim::Micros real) {
+              const Platform& platform, raft::sim::Micros elapsed) {
     session.front().lesson().narrator().SetAutoAdvance(ui.auto_advance);
     // Time is paused while the start page, the what-if comparison or the experiments page is open.
-    session.Advance(ui.start_open || ui.what_if_open || ui.experiment_open ? 0 : real);
+    session.Advance(ui.start_open || ui.what_if_open || ui.experiment_open ? 0 : elapsed);
     FollowSession(session, ui);
     if (!ui.what_if_open || ui.start_open || ui.compare_with) KeepWhatIfRun(session, ui);
     Analyses& analyses = session.analyses();
     analyses.Advance(session.front().history(), session.front().playing(), ui);
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
-    views::AppState app_state = ProgramOf(session.front(), ui, platform);
+    views::AppState app_state = AppStateOf(session.front(), ui, platform);
     AddFigureCommands(session.front(), ui, app_state);
     app_state.analyses = analyses.jobs();
     app_state.sandbox_kept = session.sandbox_kept();
-    const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, real);
+    const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, elapsed);
     if (demo) app_state.demo = &*demo;
     const auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
     // Intents are applied after drawing, so that each frame shows a consistent state.
-    for (const views::Intent& intent : intents) Dispatch(session, ui, platform, intent);
+    for (const views::AnyIntent& intent : intents)
+        std::visit(Dispatcher{session, ui, platform}, intent);
 }
 
 std::string CaptionOf(Session& session, views::UiState& ui) {
     const Platform none;
-    views::AppState app_state = ProgramOf(session.front(), ui, none);
+    views::AppState app_state = AppStateOf(session.front(), ui, none);
     AddFigureCommands(session.front(), ui, app_state);
     const render::Theme theme = render::MakeTheme(ui.theme);
     const render::UiFonts fonts;
@@ -427,7 +441,7 @@ void RunFigureView(Session& session, views::UiState& ui, const render::UiContext
                    views::FigurePanel& panel, views::DrawView draw, const render::Rect& area) {
     render::ApplyStyle(ui_context.theme);
     const Platform none;
-    views::DrawViewForFigure(ui_context, ProgramOf(session.front(), ui, none), ui, panel, draw,
+    views::DrawViewForFigure(ui_context, AppStateOf(session.front(), ui, none), ui, panel, draw,
                              area);
 }
 

@@ -39,6 +39,8 @@ raftarium_library(raft_sim
     history/playback.cpp
     history/script_runner.cpp
     history/what_if_run.cpp
+    script/argument_types.cpp
+    script/arguments.cpp
     script/bug_table.cpp
     script/client_commands.cpp
     script/command_table.cpp
@@ -58,5 +60,9 @@ raftarium_library(raft_sim
     script/time_commands.cpp
     script/token_reader.cpp
     script/trace_commands.cpp
-    script/why_not_command.cpp)
+    script/why_not_command.cpp
+    verdicts/cluster_verdicts.cpp
+    verdicts/election_verdicts.cpp
+    verdicts/member_and_read_verdicts.cpp
+    verdicts/replication_verdicts.cpp)
 target_link_libraries(raft_sim PUBLIC raft_protocol)

@@ -63,10 +63,6 @@ grep -q '^[1-9]' "$folder/out" || fail "no run was made: $(cat "$folder/out")"
 (ulimit -c 0 && timeout --foreground -s ABRT 1 "$program" fuzz --time 20s --jobs 1) 2>"$folder/err"
 grep -q 'crashed while running seed [1-9]' "$folder/err" || fail "a crash: $(cat "$folder/err")"
 
-# The former names of two subcommands remain as aliases.
-"$program" check --seeds 1 | grep -q '^1 run' || fail "check is not an alias of fuzz"
-[ "$("$program" storm --help)" = "$("$program" test --help)" ] || fail "storm is not an alias of test"
-
 expect 2 --seeds 9..1
 expect 2 --seeds many
 expect 2 --shard 5

@@ -65,23 +65,24 @@ struct ActionFixture : HeadlessScreen {
                                   static_cast<double>(ui.dock_view),
                                   static_cast<double>(ui.arrangement),
                                   static_cast<double>(ui.places.size())};
-        for (const bool on :
-             {ui.class_names,         ui.reduced_motion, ui.auto_advance,        ui.timeline_open,
-              ui.trail_open,          ui.presenting,     ui.fullscreen,          ui.start_open,
-              ui.palette_open,        ui.settings_open,  ui.editing.has_value(), ui.legend_open,
-              ui.show_state_machines, ui.show_disks,     ui.help_open,           ui.scenarios_open,
-              ui.branches_open,       ui.bookmark_open,  ui.save_open,           ui.figure_open,
-              ui.actions_open,        ui.tools_open,     !ui.told.empty(),       ui.what_if_open,
-              ui.search_open,         ui.risk_open,      ui.experiment_open,     ui.menu_shown,
-              ui.logs_show_progress}) {
+        for (const bool on : {ui.class_names,         ui.reduced_motion,      ui.auto_advance,
+                              ui.timeline_open,       ui.trail_open,          ui.presenting,
+                              ui.fullscreen,          ui.start_open,          ui.palette_open,
+                              ui.settings_open,       ui.editing.has_value(), ui.legend_open,
+                              ui.show_state_machines, ui.show_disks,          ui.help_open,
+                              ui.scenarios_open,      ui.branches_open,       ui.bookmark_open,
+                              ui.save_open,           ui.figure_open,         ui.actions_open,
+                              ui.tools_open,          !ui.toast.empty(),      ui.what_if_open,
+                              ui.search_open,         ui.experiment_open,     ui.menu_shown,
+                              ui.logs_show_progress}) {
             looks.push_back(on ? 1 : 0);
         }
         return {std::move(intents), std::move(looks), !handler.empty() && ShowsText(handler)};
     }
 
     Intents PressChord(const KeyChord& chord) {
-        if (chord.sign != 0) {
-            const char text[] = {chord.sign, '\0'};
+        if (chord.character != 0) {
+            const char text[] = {chord.character, '\0'};
             Intents all = Type(text);
             for (int i = 0; i < 4; ++i) {
                 for (const Intent& intent : Frame()) all.push_back(intent);
@@ -138,7 +139,7 @@ TEST_CASE("actions: no two share a key or a title") {
     for (const ActionSpec& row : Actions()) {
         CAPTURE(std::string(row.title.english()));
         for (const KeyChord& chord : row.chords) {
-            CHECK(chords.insert({chord.keys, chord.sign}).second);
+            CHECK(chords.insert({chord.keys, chord.character}).second);
         }
         CHECK(titles.insert(row.title.english()).second);
         CHECK(titles.insert(row.title.In(kChinese)).second);
@@ -183,9 +184,9 @@ TEST_CASE("actions: a disabled action shows its reason until the next action") {
     fixture.ui.language = kChinese;
     fixture.app_state.undo.clear();
     CHECK(fixture.Press(ImGuiKey_Z, false, true).empty());
-    CHECK(fixture.ui.told == "没有可撤销的操作。");
+    CHECK(fixture.ui.toast == "没有可撤销的操作。");
     CHECK(fixture.Press(ImGuiKey_Escape).empty());
-    CHECK(fixture.ui.told.empty());
+    CHECK(fixture.ui.toast.empty());
 }
 
 TEST_CASE("actions: the selected server is crashed or restarted") {

@@ -23,7 +23,7 @@ void Show(HeadlessScreen& screen, const char* script) {
 }
 
 raft::sim::EventId LastElection(const HeadlessScreen& screen) {
-    const auto& told = screen.story.told();
+    const auto& told = screen.story.major_events();
     const auto last = std::find_if(told.rbegin(), told.rend(), [](const auto& event) {
         const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
         const auto* role = inner == nullptr ? nullptr : std::get_if<raft::RoleChanged>(inner);
@@ -41,7 +41,7 @@ std::vector<T> ClicksDown(HeadlessScreen& screen, float from_left) {
     const Rect stage = screen.Layout().stage;
     for (float y = stage.min.y + 60; y < stage.max.y; y += 7) {
         for (const Intent& intent : screen.Click({stage.min.x + from_left, y})) {
-            const T* found = std::get_if<T>(&intent);
+            const T* found = intent.As<T>();
             if (found != nullptr && (all.empty() || !(all.back() == *found))) all.push_back(*found);
         }
         screen.ui.asked_event = asked;
@@ -58,12 +58,12 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
     const auto& lines = screen.story.Lines(false);
     REQUIRE_FALSE(lines.empty());
     const raft::sim::StoryLine& sent = lines.back();
-    REQUIRE(sent.alike.size() == 1);
+    REQUIRE(sent.copies.size() == 1);
     screen.ui.stage_view = ViewById("story");
     screen.Frame();
     screen.Frame();
     CHECK(screen.ShowsText("Also sent to S3."));
-    screen.ui.asked_event = sent.alike.front().event.id;
+    screen.ui.asked_event = sent.copies.front().event.id;
     screen.Frame();
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("Also sent to S3."));
@@ -82,7 +82,7 @@ TEST_CASE("event list: a click on a line asks why, on the stage and in the panel
         const Rect panel = enlarged ? screen.Layout().stage : screen.Layout().dock;
         const auto intents = screen.Click({panel.center().x, panel.min.y + 90});
         REQUIRE(intents.size() == 1);
-        CHECK(std::holds_alternative<Select>(intents[0]));
+        CHECK(intents[0].Is<Select>());
         CHECK(screen.ui.asked_event.has_value());
     }
 }

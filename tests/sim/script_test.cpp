@@ -276,7 +276,6 @@ constexpr Row kRows[] = {
     {"break g16", "break read-before-commit"},
     {"Break Read-Before-Commit", "break read-before-commit"},
     {"fix answer-before-disk", nullptr},
-    {"mend G4", "fix answer-before-disk"},
 
     // Checks.
     {"expect leader S1", nullptr},

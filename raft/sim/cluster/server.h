@@ -115,12 +115,12 @@ class LocalClock {
     // `local`; nullopt if it is stopped short of that.
     [[nodiscard]] std::optional<Micros> When(Micros local) const;
     [[nodiscard]] PartsPerMillion rate() const { return rate_; }
-    [[nodiscard]] bool standing() const { return manual_; }
+    [[nodiscard]] bool manual() const { return manual_; }
 
     void SetRate(Micros now, PartsPerMillion rate);
-    // While `standing` is true, the clock moves only by `Advance`.
-    void SetManual(Micros now, bool standing);
-    void Advance(Micros length) { shown_ += length; }
+    // While `manual` is true, the clock moves only by `Advance`.
+    void SetManual(Micros now, bool manual);
+    void Advance(Micros length) { local_time_ += length; }
     // Prevents overflow in `At`. Has no visible effect.
     void Settle(Micros now) {
         if (rate_ != kRatioOne) Rebase(now);
@@ -129,7 +129,7 @@ class LocalClock {
   private:
     void Rebase(Micros now);
 
-    Micros shown_ = 0;              // Local time at the virtual time `since_`,
+    Micros local_time_ = 0;         // Local time at the virtual time `since_`,
     PartsPerMillion fraction_ = 0;  // plus this many millionths of a microsecond.
     Micros since_ = 0;
     PartsPerMillion rate_ = kRatioOne;
@@ -229,7 +229,9 @@ class Server {
     [[nodiscard]] const Input& queued(std::size_t i) const {
         return queue_[queue_head_ + taken() + i];
     }
-    [[nodiscard]] const std::vector<DeferredMessage>& promises() const { return promises_; }
+    [[nodiscard]] const std::vector<DeferredMessage>& deferred_messages() const {
+        return deferred_messages_;
+    }
     [[nodiscard]] const std::vector<UnansweredRequest>& pending() const { return pending_; }
     // In order of arrival.
     [[nodiscard]] const std::vector<WaitingRead>& reads() const { return reads_; }
@@ -328,8 +330,8 @@ class Server {
     bool timer_first_ = false;  // The current input is `timer_input_`, not the queue's head.
     Input timer_input_{};
     Ready ready_{};
-    std::vector<DeferredMessage> promises_{};   // Sorted by write number.
-    std::vector<UnansweredRequest> pending_{};  // In order of appending.
+    std::vector<DeferredMessage> deferred_messages_{};  // Sorted by write number.
+    std::vector<UnansweredRequest> pending_{};          // In order of appending.
     std::vector<WaitingRead> reads_{};
     bool compacts_ = false;  // A `kSnapshot` input is already queued.
     Index apply_until_ = 0;

@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each command that advances or schedules time.
+// Arguments, help and execution of each command that advances or schedules time.
 
 #include "raft/sim/script/time_commands.h"
 
@@ -8,6 +8,7 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/lesson_commands.h"
 
@@ -20,9 +21,10 @@ Status RollBackOnFailure(Simulation& sim, Simulation before) {
     Status status = sim.TakeFailure();
     if (status.ok()) return status;
     // Discard the failed command; otherwise time could never advance past it.
-    std::vector<ScheduledCommand> left = std::move(before.scheduled);
-    std::erase_if(left, [&](const ScheduledCommand& s) { return s.number == sim.failed; });
-    before.scheduled = std::move(left);
+    std::vector<ScheduledCommand> remaining = std::move(before.scheduled);
+    std::erase_if(remaining,
+                  [&](const ScheduledCommand& pending) { return pending.number == sim.failed; });
+    before.scheduled = std::move(remaining);
     sim.RollBackTo(std::move(before));
     sim.Settle();
     return status;
@@ -32,32 +34,24 @@ Status RollBackOnFailure(Simulation& sim, Simulation before) {
 
 // ---- run ----
 
-static Command ParseRun(TokenReader& reader) {
-    if (reader.TakeWord("until")) {
-        RunUntilHolds run;
-        run.condition = ReadCondition(reader);
-        if (reader.TakeWord("within")) run.within = ReadDuration(reader);
-        return run;
-    }
-    if (reader.AtEnd()) {
-        reader.FailExpected(_("a duration like 300ms, or until CONDITION"));
-    }
-    return RunFor{ReadDuration(reader)};
+static Arguments RunForArguments(RunFor& run) {
+    return {Required(run.length, kDurationArg)
+                .Expecting(_("a duration like 300ms, or until CONDITION"))};
+}
+
+static Arguments RunUntilArguments(RunUntilHolds& run) {
+    return {Required("until", run.condition, kConditionArg),
+            Optional("within", run.within, kDurationArg)};
 }
 
 constexpr CommandSpec kRunCommand{
     .word = "run",
     .category = CommandCategory::kTime,
-    .usage = "run DURATION | run until CONDITION [within DURATION]",
-    .sentence = _("Advances virtual time by a duration, or until a condition holds."),
+    .summary = _("Advances virtual time by a duration, or until a condition holds."),
     .example = "run until leader within 5s",
-    .parts = kConditionParts,
-    .parse = &ParseRun,
+    .details = kConditionDetails,
+    .forms = {Form<RunForArguments>(), Form<RunUntilArguments>()},
 };
-
-std::string RunFor::Text() const {
-    return "run " + PrintDuration(length);
-}
 
 Status RunFor::Do(Simulation& sim) const {
     if (length > kMaxDuration) return DurationTooLong();
@@ -70,18 +64,12 @@ Status RunFor::Do(Simulation& sim) const {
     return RollBackOnFailure(sim, std::move(before));
 }
 
-std::string RunUntilHolds::Text() const {
-    std::string line = "run until " + PrintCondition(condition);
-    if (within != RunUntilHolds{}.within) line += " within " + PrintDuration(within);
-    return line;
-}
-
 Status RunUntilHolds::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(CheckServersExist(sim, condition));
     if (within > kMaxDuration) return DurationTooLong();
     const Micros deadline = sim.now + within;
-    const bool recorded = std::exchange(sim.record_events, true);
-    const std::size_t kept = sim.events.size();
+    const bool was_recording = std::exchange(sim.record_events, true);
+    const std::size_t events_before = sim.events.size();
     ConditionWatch watch(condition, sim.last_event);
     Simulation before = sim.SaveState();
     bool holds = watch.Holds(sim);
@@ -91,9 +79,9 @@ Status RunUntilHolds::Do(Simulation& sim) const {
         sim.StepEvent();
         holds = watch.Holds(sim);
     }
-    before.record_events = recorded;
-    sim.record_events = recorded;
-    if (!recorded) sim.events.resize(kept);
+    before.record_events = was_recording;
+    sim.record_events = was_recording;
+    if (!was_recording) sim.events.resize(events_before);
     if (!sim.failure.ok()) return RollBackOnFailure(sim, std::move(before));
     if (holds) return Status::Ok();
 
@@ -104,15 +92,15 @@ Status RunUntilHolds::Do(Simulation& sim) const {
 
 // ---- step ----
 
-static Command ParseStep(TokenReader& reader) {
-    return ReadSteps<StepOnce>(reader);
+static Arguments StepArguments(StepOnce& step) {
+    return {Required(step.unit, kStepUnitArg), Optional(step.count, kCountArg)};
 }
 
 static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
     if (unit == StepUnit::kBookmark) {
         return Refused(_("this cluster has no history, so it has no bookmarks"));
     }
-    const auto counted = [&]() -> std::uint64_t {
+    const auto occurrences = [&]() -> std::uint64_t {
         switch (unit) {
             case StepUnit::kMessage:
                 return sim.delivered;
@@ -128,7 +116,7 @@ static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
                 return 0;
         }
     };
-    const std::uint64_t before = counted();
+    const std::uint64_t before = occurrences();
     for (std::uint32_t events = 0; events < kStepsMax; ++events) {
         const auto due = sim.NextDue();
         if (!due.has_value()) return NothingDue(events > 0);
@@ -138,7 +126,7 @@ static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
             return Status::Ok();
         }
         sim.StepEvent();
-        if (unit == StepUnit::kEvent || counted() != before) return Status::Ok();
+        if (unit == StepUnit::kEvent || occurrences() != before) return Status::Ok();
         if (!sim.failure.ok()) return Status::Ok();
     }
     return NotReached(kStepsMax);
@@ -147,17 +135,12 @@ static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
 constexpr CommandSpec kStepCommand{
     .word = "step",
     .category = CommandCategory::kTime,
-    .usage = "step [N] | step stage|message|role|commit|term|violation|bookmark [N]",
-    .sentence = _(
+    .summary = _(
         "Advances by one event, by N events, by one server stage, or to the next event of a kind."),
     .example = "step message",
-    .parts = kStepParts,
-    .parse = &ParseStep,
+    .details = kStepDetails,
+    .forms = {Form<StepArguments>()},
 };
-
-std::string StepOnce::Text() const {
-    return PrintSteps("step", unit, count);
-}
 
 Status StepOnce::Do(Simulation& sim) const {
     if (count > kStepsMax) return TooManySteps(kStepsMax);
@@ -174,15 +157,19 @@ Status StepOnce::Do(Simulation& sim) const {
 
 // ---- at ----
 
-static Command ParseAt(TokenReader& reader) {
-    At at;
-    at.time = ReadDuration(reader, 0, kScriptTimeMax);
-    const std::size_t where = reader.Offset();
-    const CommandSpec* const row = FindCommand(reader.PeekWord());
-    const MsgId why_not = row == nullptr ? MsgId() : WhyNotSchedulable(*row);
-    if (!why_not.empty()) reader.Fail(where, FormatText(why_not, {{"word", row->word}}));
-    at.command = ParseCommand(reader, true);
-    return at;
+constexpr ArgumentType<Command> kScheduledCommandArg{
+    "COMMAND",
+    [](TokenReader& reader, Command& command) {
+        const std::size_t at = reader.Offset();
+        const CommandSpec* const spec = FindCommand(reader.PeekWord());
+        const MsgId why_not = spec == nullptr ? MsgId() : WhyNotSchedulable(*spec);
+        if (!why_not.empty()) reader.Fail(at, FormatText(why_not, {{"word", spec->word}}));
+        command = ParseCommand(reader, /*scheduled=*/true);
+    },
+    [](const Command& command) { return Print(command); }};
+
+static Arguments AtArguments(At& at) {
+    return {Required(at.time, kTimeArg), Required(at.command, kScheduledCommandArg)};
 }
 
 // Returns true if `at` can schedule `command`. It must not advance time or reset the cluster.
@@ -195,17 +182,12 @@ static bool IsSchedulable(const Command& command) {
 constexpr CommandSpec kAtCommand{
     .word = "at",
     .category = CommandCategory::kTime,
-    .usage = "at TIME COMMAND",
-    .sentence = _("Schedules a command for a virtual time."),
+    .summary = _("Schedules a command for a virtual time."),
     .example = "at 250ms crash S3",
-    .parts = _("Any command can be scheduled, except cluster and those that move time or operate "
-               "on the history.\nThe \"at\" command itself does not advance time."),
-    .parse = &ParseAt,
+    .details = _("Any command can be scheduled, except cluster and those that move time or operate "
+                 "on the history.\nThe \"at\" command itself does not advance time."),
+    .forms = {Form<AtArguments>()},
 };
-
-std::string At::Text() const {
-    return "at " + PrintDuration(time) + " " + Print(command);
-}
 
 Status At::Do(Simulation& sim) const {
     if (time < sim.now) {
@@ -230,26 +212,23 @@ Status At::Do(Simulation& sim) const {
 
 // ---- cancel ----
 
-static Command ParseCancel(TokenReader& reader) {
-    return Cancel{ReadNumber(reader, _("the number of a scheduled command"))};
+static Arguments CancelArguments(Cancel& cancel) {
+    return {Required(cancel.number, kNumberArg).Expecting(_("the number of a scheduled command"))};
 }
 
 constexpr CommandSpec kCancelCommand{
     .word = "cancel",
     .category = CommandCategory::kTime,
-    .usage = "cancel N",
-    .sentence = _("Cancels the Nth command that was scheduled with \"at\"."),
+    .summary = _("Cancels the Nth command that was scheduled with \"at\"."),
     .example = "cancel 1",
-    .parse = &ParseCancel,
+    .forms = {Form<CancelArguments>()},
 };
 
-std::string Cancel::Text() const {
-    return "cancel " + std::to_string(number);
-}
-
 Status Cancel::Do(Simulation& sim) const {
-    const auto is_meant = [&](const ScheduledCommand& s) { return s.number == number; };
-    if (std::erase_if(sim.scheduled, is_meant) > 0) return Status::Ok();
+    const auto has_number = [&](const ScheduledCommand& pending) {
+        return pending.number == number;
+    };
+    if (std::erase_if(sim.scheduled, has_number) > 0) return Status::Ok();
     return Status{Status::Code::kUnknown,
                   FormatText(_("scheduled command {number} is not pending"), {{"number", number}})};
 }

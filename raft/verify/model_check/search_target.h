@@ -25,7 +25,6 @@ struct SearchTarget {
         kViolation,  // One of the properties in `violated` is violated.
         kFacts,      // All `facts` hold.
         kLost,  // No log contains `entry`, or a server has committed another entry at its index.
-        kProgress,  // A server commits `entry.index` without any violation on the way.
     };
     Kind kind = Kind::kViolation;
     ViolationMask violated = kAnyViolation;
@@ -35,7 +34,8 @@ struct SearchTarget {
     // Returns one server's contribution to the predicate as a bit mask, which can be cached per
     // server state. `Holds` combines the masks of all servers with the violated properties.
     [[nodiscard]] std::uint32_t ContributionOf(const Node& node, bool up) const;
-    [[nodiscard]] bool Holds(std::span<const std::uint32_t> shares, ViolationMask done) const;
+    [[nodiscard]] bool Holds(std::span<const std::uint32_t> contributions,
+                             ViolationMask violations) const;
     // Evaluates the predicate on a simulated cluster, using its own monitors and conditions.
     [[nodiscard]] bool HoldsIn(const sim::Cluster& cluster) const;
     [[nodiscard]] bool Mentions(NodeId server) const;
