@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "app/blackbox/server_pool.h"
+#include "raft/sim/script/script.h"
 
 namespace app::blackbox {
 
@@ -16,9 +17,8 @@ constexpr std::array<std::string_view, 6> kTestStepWords = {"wait",  "deliver", 
 
 bool ReadPlanHead(std::istream& words, TestPlan& plan) {
     std::string name;
-    std::string network = "udp";  // Older files do not name one.
-    if (!(words >> name >> plan.seed >> plan.servers)) return false;
-    words >> network;
+    std::string network;
+    if (!(words >> name >> plan.seed >> plan.servers >> network)) return false;
     plan.stage = ParseTestLevel(name).value_or(plan.stage);
     plan.network = ParseTestNetwork(network).value_or(plan.network);
     return ParseTestLevel(name) && ParseTestNetwork(network) && plan.servers >= 1 &&
@@ -38,7 +38,6 @@ bool ReadPlanStep(std::istream& words, TestPlan& plan) {
     TestStep& step = plan.steps.emplace_back();
     std::string word;
     words >> step.number >> word;
-    if (word == "calm") word = "recover";  // Older files.
     const auto known = std::ranges::find(kTestStepWords, word);
     if (known == kTestStepWords.end()) return false;
     step.kind = static_cast<TestStep::Kind>(known - kTestStepWords.begin());
@@ -55,7 +54,6 @@ bool ReadPlanStep(std::istream& words, TestPlan& plan) {
 }  // namespace
 
 std::optional<TestLevel> ParseTestLevel(std::string_view name) {
-    if (name == "disk") return TestLevel::kPersistence;
     const auto found = std::ranges::find(kTestLevelNames, name);
     if (found == kTestLevelNames.end()) return std::nullopt;
     return static_cast<TestLevel>(found - kTestLevelNames.begin());
@@ -69,6 +67,7 @@ std::optional<TestNetwork> ParseTestNetwork(std::string_view name) {
 
 std::string PlanText(const TestPlan& plan) {
     std::ostringstream text;
+    text << raft::sim::kFormatLine << '\n';
     text << "# test-plan: " << NameOf(plan.stage) << ' ' << plan.seed << ' ' << plan.servers << ' '
          << kTestNetworkNames[static_cast<std::size_t>(plan.network)] << '\n';
     for (const TestStep& step : plan.steps) {
@@ -90,8 +89,9 @@ Result<TestPlan> ReadPlan(const std::string& script) {
     std::istringstream lines(script);
     std::string line;
     for (int number = 1; std::getline(lines, line); ++number) {
-        // Older files have the second header.
-        const bool head = line.starts_with("# test-plan:") || line.starts_with("# storm:");
+        if (const auto why = raft::sim::WhyFormatIsUnsupported(line); !why.empty())
+            return Error{why};
+        const bool head = line.starts_with("# test-plan:");
         if (!head && !line.starts_with("# step:")) continue;
         std::istringstream words(line.substr(line.find(':') + 1));
         if (head ? ReadPlanHead(words, plan.emplace()) : plan && ReadPlanStep(words, *plan))

@@ -68,7 +68,7 @@ constexpr double kAutoSpeed = 0;
 [[nodiscard]] std::string InputPath(const std::string& word);
 
 // Adds -o. "-" is stored as `kStandardOutput`.
-Flag& AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help);
+void AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help);
 
 // Returns an error if `path` is not writable or `CheckSafeToOverwrite` objects. Call it before long
 // work in order to fail early. An empty `path` passes.

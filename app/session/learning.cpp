@@ -58,7 +58,6 @@ static void NoteAnswers(const Session& session, views::UiState& ui) {
 // Chooses an exercise and a level for the student. The seed comes from the clock, so repeats are
 // rare.
 static std::string FittingExercise(const std::string& requested_id, const views::UiState& ui) {
-    using raft::course::Exercise;
     const std::string kind = KindIn(requested_id);
     if (requested_id.size() > kPracticePrefix.size() + kind.size())
         return requested_id;  // It already names a seed.
@@ -68,10 +67,8 @@ static std::string FittingExercise(const std::string& requested_id, const views:
     if (const auto due = ui.knowledge.Due(ui.today); kind.empty() && !due.empty()) {
         return std::string(raft::course::kRulePuzzlePrefix).append(due.front()->id) + ":" + seed;
     }
-    auto exercise = raft::course::NextExercise(ui.answers);
-    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
-        if (RowOf(static_cast<Exercise>(i)).id == kind) exercise = Exercise(i);
-    }
+    const auto exercise =
+        raft::course::FindExercise(kind).value_or(raft::course::NextExercise(ui.answers));
     return std::string(kPracticePrefix) + RowOf(exercise).id + ":" + seed + ":" +
            std::to_string(raft::course::LevelOf(ui.answers, exercise));
 }
@@ -93,7 +90,7 @@ void NoteLearning(const Session& session, views::UiState& ui) {
     const std::string text = session.narration().text.english();
     for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
         const std::string& lesson = LessonOf(card).id;
-        const bool here = session.script().source == lesson && text.starts_with(card.at);
+        const bool here = session.script().source == lesson && text.starts_with(card.page);
         // A finished lesson counts too: it may have been read before this page was added.
         if (here || std::ranges::count(ui.opened, lesson) > 0) ui.knowledge.Meet(card, ui.today);
     }
@@ -102,9 +99,6 @@ void NoteLearning(const Session& session, views::UiState& ui) {
 views::OpenScenario ForStudent(const views::OpenScenario& request, const views::UiState& ui) {
     using raft::course::kRuleLessonPrefix;
     if (request.path.starts_with(kPracticePrefix)) return {FittingExercise(request.path, ui)};
-    // A page saved under a lesson's former id is out of date, which following a link reports.
-    if (request.page > 1 && raft::course::CurrentScenarioId(request.path) != request.path)
-        return {"#" + request.path + "&page=" + std::to_string(request.page)};
     if (!request.path.starts_with(kRuleLessonPrefix)) return request;
     const auto* const card = raft::course::FindCard(request.path.substr(kRuleLessonPrefix.size()));
     if (card == nullptr) return request;
@@ -120,7 +114,7 @@ Session SessionAt(const raft::course::RuleCard& card) {
     for (;;) {
         session.FinishWork();
         const raft::course::Narration now = session.narration();
-        if (now.state == State::kEnds || now.text.english().starts_with(card.at)) return session;
+        if (now.state == State::kEnds || now.text.english().starts_with(card.page)) return session;
         session.Apply(views::NarratorRequest{});
     }
 }

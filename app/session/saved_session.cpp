@@ -89,7 +89,7 @@ struct SessionParser {
                     saved.error.Write(static_cast<raft::Language>(i), std::string(rest));
             }
         } else if (StripPrefix(line, kScenario, rest)) {
-            saved.scenario = raft::course::CurrentScenarioId(rest);
+            saved.scenario = rest;
         } else if (StripPrefix(line, kBranch, rest)) {
             saved.pending.push_back({.branch = std::string(rest)});
         } else if (StripPrefix(line, kThen, rest)) {
@@ -159,6 +159,7 @@ std::string WriteSession(const LoadedScript& script, bool acted,
     std::string text;
     text.reserve(size);
     text.append(raft::course::kSessionFileHeader).append("\n");
+    text.append(raft::sim::kFormatLine).append("\n");
     text.append(FieldLines("title", script.title));
     if (script.class_names) text.append(kNames).append("\n");
     if (const std::string scenario = ScenarioOf(script); !scenario.empty()) {

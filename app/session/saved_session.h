@@ -1,6 +1,7 @@
 // The saved-session format: a script whose comment lines hold the rest of the session.
 //
 //     # raftarium session
+//     # format: 1
 //     # title: A leader crashes
 //     # title-zh: 领导者崩溃
 //     # names: class

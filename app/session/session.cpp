@@ -262,7 +262,7 @@ void Session::Open(OpenedScript opened, std::size_t page) {
 }
 
 void Session::OpenChosen(const std::string& chosen, std::size_t page) {
-    const std::string source = raft::course::CurrentScenarioId(ResolveGameId(chosen));
+    const std::string source = ResolveGameId(chosen);
     const auto lesson = FindScenario(source);
     OpenedScript opened = lesson ? OpenScriptText(source, *lesson) : OpenScript(source);
     auto* const script = std::get_if<LoadedScript>(&opened);

@@ -63,7 +63,7 @@ says "use --network tcp"
 
 # The network survives shrinking and replaying, unless the command line names another.
 name=own-vote-lost
-run_test $name --stage persistence --network tcp --out tcp.raft
+run_test $name --stage persistence --network tcp -o tcp.raft
 says "reproduce the failure"
 says "has not persisted the vote"
 says_not "use --network tcp"
@@ -71,7 +71,7 @@ run_test $name --replay tcp.raft
 says "The network is TCP-like"
 says FAILED
 name=duplicate-votes
-run_test $name --stage elections --out udp.raft
+run_test $name --stage elections -o udp.raft
 says FAILED
 run_test $name --replay udp.raft --network tcp
 says "no longer fail"

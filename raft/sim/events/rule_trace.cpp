@@ -995,7 +995,8 @@ class BugWitness {
         const bool granted = event.verdict == VoteVerdict::kGranted;
         if (granted && !event.pre) server_->voted_in = event.candidacy.term;
         const auto grants = [&](const BugSet& bugs) {
-            return JudgePreVote(event.ballot, event.candidacy, bugs) == VoteVerdict::kGranted;
+            return JudgePreVote(event.ballot, event.candidacy, {.bugs = bugs}) ==
+                   VoteVerdict::kGranted;
         };
         // A bug has decided if the verdict needs it, or if it would have sufficed alone.
         for (const Bug bug : {kVoteForAll, kVoteWithoutLogCheck, kLongerLogWins}) {
@@ -1123,7 +1124,7 @@ void NoteSuspects(const std::vector<Bug>& bugs, Language language, RuleTrace& tr
 
 void RuleTracer::operator()(const CommandEvent& event) {
     for (const RuleEdit& edit : RuleEdits()) {
-        if ((event.text + " ").starts_with(SetBug{edit.bug}.Text() + " ")) {
+        if ((event.text + " ").starts_with(Print(SetBug{edit.bug}) + " ")) {
             return Note(HandlerOf(edit.rule).id, _("The injected bug alters these rules."));
         }
     }

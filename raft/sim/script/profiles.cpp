@@ -68,9 +68,10 @@ std::vector<Profile> ReadProfiles() {
 void PutSettings(ClusterOptions& options, const std::vector<std::string>& settings) {
     for (const std::string& setting : settings) {
         TokenReader reader(setting, {});
-        const Command set = ParseSet(reader);
+        SetOption option;
+        kOptionAndValueArg.read(reader, option);
         RAFT_CHECK(!reader.failed() && reader.AtEnd());
-        StoreOptionValue(options, *set.As<SetOption>());
+        StoreOptionValue(options, option);
     }
 }
 
