@@ -62,7 +62,15 @@ END
 "$program" fuzz --seeds 1..50 --jobs 1 --break vote-for-all --out-dir fuzz-failures >/dev/null
 "$program" test --seed 1 false --out-dir test-failures >/dev/null
 ls fuzz-failures/*.raft test-failures/*.raft >/dev/null || fail "--out-dir is not a directory"
-"$program" fuzz --seed 1 -o fuzz-failures 2>&1 | grep -q 'use --out-dir' || fail "-o takes a directory"
+"$program" fuzz --seed 1 -o fuzz-failures 2>err
+grep -q 'use --out-dir' err || fail "-o takes a directory"
+
+# ---- Saved files state their format ----
+
+"$program" export a.raft --all-branches -o session.raft
+for file in session.raft test-failures/*.raft; do
+    grep -qx '# format: 1' "$file" || fail "$file states no format"
+done
 
 # ---- Equivalent commands ----
 
