@@ -260,7 +260,7 @@ struct AddDecision {
         json["catch_up"] = judged.catch_up;
         json["early"] = judged.early;
         if (judged.overlapping) json["overlapping"] = true;
-        if (judged.unasked) json["unasked"] = true;
+        if (judged.by_autopilot) json["unasked"] = true;
     }
     void operator()(const raft::CatchUpEvent& noted) const {
         json["target"] = NameJson(noted.server);

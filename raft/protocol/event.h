@@ -377,11 +377,11 @@ enum class ChangeVerdict : std::uint8_t {
 struct ChangeJudged {
     ChangeKind kind = ChangeKind::kAdd;
     ChangeVerdict verdict = ChangeVerdict::kAccepted;
-    NodeId server{};           // Unused for kReplace.
-    bool catch_up = false;     // Accepted, and new servers catch up before they vote.
-    bool early = false;        // Accepted only because of the bug change-before-commit.
-    bool unasked = false;      // As in MembershipChange.
-    bool overlapping = false;  // Accepted only because of the bug overlapping-changes.
+    NodeId server{};            // Unused for kReplace.
+    bool catch_up = false;      // Accepted, and new servers catch up before they vote.
+    bool early = false;         // Accepted only because of the bug change-before-commit.
+    bool by_autopilot = false;  // As in MembershipChange.
+    bool overlapping = false;   // Accepted only because of the bug overlapping-changes.
 };
 
 enum class CatchUpReason : std::uint8_t {

@@ -20,8 +20,8 @@ namespace raft {
 // A leadership transfer in progress (dissertation §3.10).
 struct Transfer {
     NodeId target{};
-    Micros until = 0;   // When it is aborted.
-    bool told = false;  // Whether TimeoutNow has been sent.
+    Micros until = 0;  // When it is aborted.
+    bool timeout_now_sent = false;
 };
 
 struct Leader {

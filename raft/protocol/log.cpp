@@ -107,12 +107,12 @@ void Log::ShareWith(const Log& other) {
     for (Index end = both - both % kBlockSize; end > 0; end -= kBlockSize) {
         const Index first = end - kBlockSize + 1;
         if (first < std::max(first_index(), other.first_index())) return;
-        const std::shared_ptr<Block>& mine = BlockAt(SlotOf(first));
-        const std::shared_ptr<Block>& theirs = other.BlockAt(other.SlotOf(first));
-        if (mine == theirs) return;
-        const bool equal =
-            std::equal(mine->entries.begin(), mine->entries.end(), theirs->entries.begin(), same);
-        if (equal) MutableBlockAt(SlotOf(first)) = theirs;
+        const std::shared_ptr<Block>& own_block = BlockAt(SlotOf(first));
+        const std::shared_ptr<Block>& other_block = other.BlockAt(other.SlotOf(first));
+        if (own_block == other_block) return;
+        const bool equal = std::equal(own_block->entries.begin(), own_block->entries.end(),
+                                      other_block->entries.begin(), same);
+        if (equal) MutableBlockAt(SlotOf(first)) = other_block;
     }
 }
 

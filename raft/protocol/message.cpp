@@ -164,8 +164,8 @@ Fields FieldsOf(ReadIndexReply& body) {
 
 std::vector<MessageField> FieldsOf(Message& message) {
     Fields fields = {{"term", &message.term}};
-    const Fields own = std::visit([](auto& body) { return FieldsOf(body); }, message.body);
-    fields.insert(fields.end(), own.begin(), own.end());
+    const Fields body_fields = std::visit([](auto& body) { return FieldsOf(body); }, message.body);
+    fields.insert(fields.end(), body_fields.begin(), body_fields.end());
     return fields;
 }
 

@@ -153,7 +153,7 @@ struct MessageField {
     std::variant<std::uint64_t*, Micros*, bool*, Entries*, std::shared_ptr<const std::string>*,
                  std::shared_ptr<const Configuration>*>
         value;
-    bool otherwise = false;  // The value of a boolean field that a script omits.
+    bool default_flag = false;  // The value of a boolean field that a script omits.
 };
 
 // Lists `term`, then the fields of the body, as pointers into `message`. All code that parses,

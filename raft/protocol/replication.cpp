@@ -54,7 +54,7 @@ void Node::SendHeartbeat(Progress& progress) {
 
     // TimeoutNow has no reply and may have been lost (dissertation §3.10).
     const std::optional<Transfer>& transfer = leader_state().transfer;
-    if (transfer.has_value() && transfer->told) MaybeSendTimeoutNow(progress);
+    if (transfer.has_value() && transfer->timeout_now_sent) MaybeSendTimeoutNow(progress);
 }
 
 // Figure 2, Leaders: append a client's command to the local log (§5.3). The caller responds to the

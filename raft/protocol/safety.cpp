@@ -49,21 +49,21 @@ LocalizedText Contrast(Index index, const Entry& entry, const Entry& other) {
 
 // Explains how two logs violate Log Matching at an index that FirstMismatch returned.
 LocalizedText DescribeMismatch(const Node& node, const Node& other, Index index) {
-    const Entry& mine = node.log().At(index);
-    const Entry& theirs = other.log().At(index);
-    if (mine != theirs) {
+    const Entry& own_entry = node.log().At(index);
+    const Entry& other_entry = other.log().At(index);
+    if (own_entry != other_entry) {
         return FormatText(_("{server} holds {entry} where {other} holds {theirs}"),
                           {{"server", PrintServer(node.id())},
-                           {"entry", Contrast(index, mine, theirs)},
+                           {"entry", Contrast(index, own_entry, other_entry)},
                            {"other", PrintServer(other.id())},
-                           {"theirs", Contrast(index, theirs, mine)}});
+                           {"theirs", Contrast(index, other_entry, own_entry)}});
     }
     return FormatText(
         _("{server} and {other} both hold {entry}, but the entry before it has term {term} "
           "on {server} and term {theirs} on {other}"),
         {{"server", PrintServer(node.id())},
          {"other", PrintServer(other.id())},
-         {"entry", NameOf(EntryId{mine.term, index})},
+         {"entry", NameOf(EntryId{own_entry.term, index})},
          {"term", node.log().TermAt(index - 1).value_or(0)},
          {"theirs", other.log().TermAt(index - 1).value_or(0)}});
 }
@@ -71,16 +71,17 @@ LocalizedText DescribeMismatch(const Node& node, const Node& other, Index index)
 // Returns the first index in [first, last] at which the two entries have the same term but differ
 // in content or in the term of the preceding entry, or 0 if there is none.
 // REQUIRES: `log` contains all of [first, last].
-Index FirstMismatch(const Log& log, const Log& theirs, Index first, Index last) {
-    first = std::max(first, theirs.first_index());
-    last = std::min(last, theirs.last_index());
+Index FirstMismatch(const Log& log, const Log& other_log, Index first, Index last) {
+    first = std::max(first, other_log.first_index());
+    last = std::min(last, other_log.last_index());
     if (first > last) return 0;
-    bool same_before = log.TermAt(first - 1) == theirs.TermAt(first - 1);
+    bool same_before = log.TermAt(first - 1) == other_log.TermAt(first - 1);
     for (Index index = first; index <= last; ++index) {
-        const Entry& mine = log.At(index);
-        const Entry& other = theirs.At(index);
-        if (mine.term == other.term && !(same_before && SameContent(mine, other))) return index;
-        same_before = mine.term == other.term;
+        const Entry& entry = log.At(index);
+        const Entry& other_entry = other_log.At(index);
+        if (entry.term == other_entry.term && !(same_before && SameContent(entry, other_entry)))
+            return index;
+        same_before = entry.term == other_entry.term;
     }
     return 0;
 }

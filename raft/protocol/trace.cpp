@@ -173,7 +173,7 @@ ChangeJudged Change(const Node& node, const MembershipChange& change, ChangeVerd
                      (change.kind == ChangeKind::kReplace && any_new));
     event.early = accepted && !node.CommittedOwnTerm();
     event.overlapping = accepted && node.configuration_pending();
-    event.unasked = change.unasked;
+    event.by_autopilot = change.by_autopilot;
     return event;
 }
 

@@ -34,7 +34,7 @@ void Node::MaybeSendTimeoutNow(const Progress& progress) {
     Leader& leader = leader_state();
     if (!leader.transfer.has_value() || leader.transfer->target != progress.id) return;
     if (progress.match_index != log_.last_index()) return;
-    leader.transfer->told = true;
+    leader.transfer->timeout_now_sent = true;
     leader.lease.Forfeit();
     Emit(TransferEvent{progress.id, TransferReason::kTimeoutNowSent, progress.match_index,
                        log_.last_index()});

@@ -80,9 +80,10 @@ TEST_CASE("holder: entries are committed up to the holder's matchIndex") {
     Server server = LeaderWithHolder();
     server.Propose(Put("x", "1"));
     server.Propose(Put("x", "2"));
-    Confirms(server, S2, 2);
-
     Confirms(server, S3, 3);
+    REQUIRE(server.node.commit_index() == 1);
+
+    Confirms(server, S2, 2);
 
     CHECK(server.node.commit_index() == 2);
 }

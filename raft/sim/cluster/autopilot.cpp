@@ -43,7 +43,7 @@ std::optional<MembershipChange> Autopilot::NextChange(const Simulation& sim, con
         if (server.id() == leader.id()) continue;
         const auto kind = WantedFor(sim, leader, server.id());
         if (!kind.has_value() || first.has_value()) continue;
-        const MembershipChange change{.kind = *kind, .server = server.id(), .unasked = true};
+        const MembershipChange change{.kind = *kind, .server = server.id(), .by_autopilot = true};
         if (leader.JudgeChange(change) != ChangeVerdict::kAccepted) continue;
         first = change;
         healthy_since_[Number(server.id()) - 1].reset();

@@ -88,7 +88,7 @@ DescriptionTemplate AutopilotTemplate(ChangeKind kind) {
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ChangeJudged& event) {
     const std::string server = PrintServer(event.server);
-    if (event.unasked) return formatter.Say(AutopilotTemplate(event.kind), {{"whom", server}});
+    if (event.by_autopilot) return formatter.Say(AutopilotTemplate(event.kind), {{"whom", server}});
     const MsgId& change = SpecOf(event.kind).text;
     DescriptionTemplate description = SpecOf(event.verdict).Description();
     if (event.overlapping)

@@ -343,7 +343,7 @@ static std::optional<std::string> PrintValue(const MessageField& field) {
     } else if (auto* const* time = std::get_if<Micros*>(&field.value)) {
         if (**time != 0) return std::to_string(**time);
     } else if (auto* const* flag = std::get_if<bool*>(&field.value)) {
-        if (**flag != field.otherwise) return **flag ? "true" : "false";
+        if (**flag != field.default_flag) return **flag ? "true" : "false";
     } else if (auto* const* entries = std::get_if<Entries*>(&field.value)) {
         if ((*entries)->empty()) return std::nullopt;
         return PrintEntries({(*entries)->begin(), (*entries)->end()});

@@ -139,7 +139,7 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
         LeftOn(node, leader.lease_barrier.untracked_until_),
         LeftOn(node, leader.lease_barrier.retry_at_));
     if (const auto& transfer = leader.transfer)
-        Add(transfer->target, transfer->told, LeftOn(node, transfer->until));
+        Add(transfer->target, transfer->timeout_now_sent, LeftOn(node, transfer->until));
     for (const PendingRead& read : leader.reads.reads_)
         Add(read.read, read.from, read.index, read.round);
     if (!node.options().check_quorum) return;

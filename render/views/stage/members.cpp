@@ -417,7 +417,7 @@ class Notes {
         const Index match = MatchOf(leader->transfer->target);
         const Index last = node_.log().last_index();
         Note(Tone::kNotable,
-             leader->transfer->told
+             leader->transfer->timeout_now_sent
                  ? _("Transferring leadership to {server}: TimeoutNow sent")
                  : _("Transferring leadership to {server}: {n} of {all} entries replicated"),
              {{"server", view_.translator.Server(leader->transfer->target)},
