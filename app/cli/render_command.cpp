@@ -706,7 +706,7 @@ Result<int> RenderAll(const session::LoadedScript& script, const RenderOptions& 
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto* const command = lines[i].command.As<raft::sim::RenderCommand>();
         if (command == nullptr) continue;
-        const auto parsed = ParseRenderLine(command->call, options);
+        const auto parsed = ParseRenderLine(command->arguments, options);
         if (!parsed.ok()) {
             return Error{raft::FormatText(
                 _("{file}: line {line}: {sentence}"),

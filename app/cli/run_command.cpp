@@ -99,13 +99,13 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
     using Stop = raft::sim::ScriptRunner::Stop;
     raft::sim::History history;
     raft::sim::ScriptRunner runner(script);
-    auto stop = Stop::kWaits;
+    auto stop = Stop::kReachedLimit;
     const bool has_why_not = !options.json && std::ranges::any_of(script.lines, AsksWhyNot);
     while (FlushStdout() && stop != Stop::kFinished && stop != Stop::kProblem) {
         // Run in slices, so that a long run streams its output and buffers few events.
         stop = runner.RunSlice(history, has_why_not);
         emit(TakeEventsAsText(history, options));
-        if (stop == Stop::kArrives && !options.json) emit(JumpSeparator(history, options.language));
+        if (stop == Stop::kJumped && !options.json) emit(JumpSeparator(history, options.language));
         if (stop != Stop::kNarrated) continue;
         const auto& command = script.lines[runner.next_line(history) - 1].command;
         if (const auto* why_not = command.As<raft::sim::AskWhyNot>())

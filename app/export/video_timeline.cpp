@@ -29,12 +29,12 @@ Micros TimeLeftInScript(const session::Session& session) {
     raft::sim::History history = session.history();
     raft::sim::ScriptRunner runner = session.document().runner();
     Micros rest = 0;
-    for (Stop stop = Stop::kWaits; stop != Stop::kFinished && stop != Stop::kProblem;) {
+    for (Stop stop = Stop::kReachedLimit; stop != Stop::kFinished && stop != Stop::kProblem;) {
         if (history.full()) break;
         const Micros before = history.now();
         // Run through texts, as `Document::PlayThrough` does.
-        stop = runner.GoOn(history, before + kSecond, true);
-        if (stop != Stop::kArrives) rest += history.now() - before;
+        stop = runner.Advance(history, before + kSecond, true);
+        if (stop != Stop::kJumped) rest += history.now() - before;
         history.ClearEvents();
     }
     return rest;

@@ -96,7 +96,7 @@ void Document::AdvancePaced(Micros elapsed) {
         if (!stride) return;
         if (stride->until > history_.now()) Run(stride->until - history_.now());
         if (!stride->step || !playback_.playing()) continue;
-        auto stop = raft::sim::ScriptRunner::Stop::kWaits;
+        auto stop = raft::sim::ScriptRunner::Stop::kReachedLimit;
         runner_.StepOne(history_, &stop);
         ReportHistoryFailure();
         OnStop(stop);
@@ -139,7 +139,7 @@ bool Document::Run(Micros length) {
     // Without pauses, the runner also stops after each text; only then can the script go on to a
     // new cluster unattended.
     const auto goes_on = [&](Stop stop) {
-        return stop == Stop::kAboutToJump || stop == Stop::kArrives ||
+        return stop == Stop::kAboutToJump || stop == Stop::kJumped ||
                (!pauses_ && (stop == Stop::kPauseHere || stop == Stop::kNarrated));
     };
     auto stop = Stop::kAboutToJump;
@@ -147,11 +147,11 @@ bool Document::Run(Micros length) {
     while (goes_on(stop)) {
         if (history_.work() > last) return false;
         const Micros before = history_.now();
-        stop = runner_.GoOn(history_, before + length, !pauses_);
+        stop = runner_.Advance(history_, before + length, !pauses_);
         if (stop == Stop::kFinished) history_.RunUntil(before + length);
         ReportHistoryFailure();
         // After the script seeks, the remaining time passes at the new position.
-        if (stop != Stop::kArrives) length -= history_.now() - before;
+        if (stop != Stop::kJumped) length -= history_.now() - before;
         OnStop(stop);
         Sync();
     }
@@ -180,7 +180,7 @@ void Document::ReportScriptProblem() {
 }
 
 void Document::RunDueLines() {
-    OnStop(runner_.GoOn(history_, history_.now()));
+    OnStop(runner_.Advance(history_, history_.now()));
     Sync();
 }
 

@@ -37,7 +37,7 @@ TaskReplay ReplayTask(const std::vector<std::string>& commands, const sim::Condi
     std::optional<sim::ConditionWatch> watch;
     Micros start = 0;
     while (!history.full()) {
-        const auto stop = runner.GoOn(history, history.now() + kSecond);
+        const auto stop = runner.Advance(history, history.now() + kSecond);
         const bool holds = watch && watch->Holds(history.cluster().simulation());
         history.ClearEvents();
         if (stop == sim::ScriptRunner::Stop::kFinished) return {holds, history.now() - start};

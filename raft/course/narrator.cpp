@@ -70,12 +70,12 @@ LocalizedText DescribeChoice(const sim::Choice& choice) {
         list =
             list.empty() ? part : FormatText(_("{list}, {more}"), {{"list", list}, {"more", part}});
     };
-    for (const NodeId server : choice.things.servers) add(LocalizedText(PrintServer(server)));
-    for (const auto& entry : choice.things.entries) {
+    for (const NodeId server : choice.targets.servers) add(LocalizedText(PrintServer(server)));
+    for (const auto& entry : choice.targets.entries) {
         add(FormatText(_("entry {index} of {server}"),
                        {{"index", entry.index}, {"server", PrintServer(entry.server)}}));
     }
-    return list.empty() ? LocalizedText(sim::PrintScreenTargets(choice.things)) : list;
+    return list.empty() ? LocalizedText(sim::PrintScreenTargets(choice.targets)) : list;
 }
 
 // Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
@@ -152,9 +152,9 @@ Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> known)
     : script_(std::move(script)), answered_(std::move(known)) {
     for (std::size_t i = 0; i < script_.lines.size(); ++i) {
         const sim::Script::Line& line = script_.lines[i];
-        const bool says = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
+        const bool feedback = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
         const bool prompt = line.command.As<sim::Question>() || line.command.As<sim::Task>();
-        page_count_ += says || prompt ? 1 : 0;
+        page_count_ += feedback || prompt ? 1 : 0;
     }
     on_ = page_count_ > 0;
 }
@@ -273,10 +273,11 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
     ahead_->Take(history.cluster().events());
     history.ClearEvents();
     if (ahead_->server) {
-        if (end != End::kWaits && end != End::kPauseHere) ahead_->end_cursor = history.cursor();
+        if (end != End::kReachedLimit && end != End::kPauseHere)
+            ahead_->end_cursor = history.cursor();
         return std::nullopt;
     }
-    ahead_->jumped = ahead_->jumped || end == End::kArrives;
+    ahead_->jumped = ahead_->jumped || end == End::kJumped;
     const bool new_cluster =
         end == End::kAboutToJump && StartsNewCluster(script_, runner.next_line(history));
     constexpr std::size_t kKeptBytesMax = std::size_t{128} << 20U;
@@ -558,12 +559,12 @@ void Narrator::GoBack(Run run) {
 
 bool Narrator::AnsweredByClick(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(),
-                       [](const sim::Choice& choice) { return !choice.things.empty(); });
+                       [](const sim::Choice& choice) { return !choice.targets.empty(); });
 }
 
 bool Narrator::SelectsSeveral(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(), [](const sim::Choice& choice) {
-        return choice.things.servers.size() + choice.things.entries.size() > 1;
+        return choice.targets.servers.size() + choice.targets.entries.size() > 1;
     });
 }
 
@@ -632,7 +633,7 @@ void Narrator::Answer(Run run, std::size_t which) {
     page.done = choice.verdict == sim::Choice::Verdict::kRight || page.you ||
                 (choice.verdict == sim::Choice::Verdict::kWrong && !scene);
     back_to_question_ = !page.done;
-    reply_ = page.you ? page.judged : choice.says;
+    reply_ = page.you ? page.judged : choice.feedback;
     page.chosen = which;
     page.verdict = choice.verdict == sim::Choice::Verdict::kRight  ? Narration::Verdict::kRight
                    : choice.verdict == sim::Choice::Verdict::kHalf ? Narration::Verdict::kHalf
@@ -670,11 +671,11 @@ bool SameTargets(const Targets& a, const Targets& b) {
 void Narrator::AnswerClicked(Run run) {
     const auto& choices = current_page().choices;
     auto found = std::find_if(choices.begin(), choices.end(), [&](const sim::Choice& choice) {
-        return !choice.things.empty() && SameTargets(TargetsOf(choice.things), clicked_);
+        return !choice.targets.empty() && SameTargets(TargetsOf(choice.targets), clicked_);
     });
     if (found == choices.end()) {
         found = std::find_if(choices.begin(), choices.end(), [](const sim::Choice& choice) {
-            return choice.text.empty() && choice.things.empty();
+            return choice.text.empty() && choice.targets.empty();
         });
     }
     if (found == choices.end()) return clicked_.clear();
@@ -689,7 +690,7 @@ bool Narrator::AnswerByClick(Run run, const Target& target) {
         target.kind == TargetKind::kMessage ? run.history.cluster().network().Find(target.first)
                                             : nullptr;
     for (std::size_t i = 0; i < page.choices.size() && flight != nullptr; ++i) {
-        const auto& wanted = page.choices[i].things.messages;
+        const auto& wanted = page.choices[i].targets.messages;
         if (!wanted || !sim::Matches(*wanted, flight->message)) continue;
         Answer(run, i);
         return true;
@@ -740,7 +741,7 @@ std::optional<sim::Command> PageLinkAt(const sim::Script& script, std::size_t li
 sim::ScreenTargets FocusAt(const sim::Script& script, std::size_t line) {
     while (line > 0) {
         const sim::Script::Line& before = script.lines[--line];
-        if (const auto* const focus = before.command.As<sim::Focus>()) return focus->things;
+        if (const auto* const focus = before.command.As<sim::Focus>()) return focus->targets;
         const bool text = SayIn(before) != nullptr ||
                           before.command.Is<sim::Choice, sim::BuildAnswer, sim::AnswerPiece,
                                             sim::Question, sim::Task, sim::Show, sim::LessonLink>();
@@ -847,7 +848,7 @@ Narration Narrator::Present() const {
         narration.judged = JudgedAt(asked);
         // A reply has already marked it wrong. Repeating that would seem to refer to this text.
         if (asked.verdict == Narration::Verdict::kWrong && asked.chosen < asked.choices.size() &&
-            !asked.choices[asked.chosen].says.empty())
+            !asked.choices[asked.chosen].feedback.empty())
             narration.judged.verdict = Narration::Verdict::kShown;
         if (page.kind != Page::Kind::kSays) narration.judged.choices.clear();
     }

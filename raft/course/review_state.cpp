@@ -33,15 +33,16 @@ LocalizedText JoinSentences(const LocalizedText& first, const LocalizedText& sec
 
 LocalizedText DescribeWrongChoice(const sim::Choice& choice) {
     if (!choice.text.empty()) return choice.text;
-    if (choice.things.empty()) return _("something else");
-    if (choice.things.entries.empty()) return LocalizedText(sim::PrintScreenTargets(choice.things));
-    return FormatText(_("entry {n}"), {{"n", choice.things.entries.back().index}});
+    if (choice.targets.empty()) return _("something else");
+    if (choice.targets.entries.empty())
+        return LocalizedText(sim::PrintScreenTargets(choice.targets));
+    return FormatText(_("entry {n}"), {{"n", choice.targets.entries.back().index}});
 }
 
 // Returns the reply to the choice at `line`, followed by its scene's texts or else the next text.
 LocalizedText RefutationOf(const sim::Script& script, std::size_t line) {
     const sim::Choice& choice = *script.lines[line].command.As<sim::Choice>();
-    LocalizedText text = choice.says;
+    LocalizedText text = choice.feedback;
     for (const sim::Script::NamedScene& scene : script.scenes) {
         if (scene.name != choice.scene) continue;
         for (const sim::Script::Line& scene_line : scene.lines) {

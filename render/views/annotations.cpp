@@ -17,8 +17,8 @@ namespace render::views {
 
 static void ApplyHide(const raft::sim::Hide& hide, FigureSettings& settings, bool& footnotes) {
     using enum raft::sim::Hide::What;
-    for (const raft::NodeId id : hide.things.servers) settings.hidden_servers.push_back(id);
-    if (hide.things.messages) settings.hidden_messages.push_back(*hide.things.messages);
+    for (const raft::NodeId id : hide.targets.servers) settings.hidden_servers.push_back(id);
+    if (hide.targets.messages) settings.hidden_messages.push_back(*hide.targets.messages);
     if (hide.what == kCommands) settings.hides_commands = true;
     if (hide.what == kFootnotes) footnotes = false;
     if (hide.what != kNone) return;

@@ -85,11 +85,11 @@ void Give(session::Session& session, const Answer& answer) {
         session.Apply(views::GiveAnswer{answer.number});
         return Settle(session);
     }
-    for (const raft::NodeId server : answer.choice.things.servers) {
+    for (const raft::NodeId server : answer.choice.targets.servers) {
         session.lesson().AnswerByClick(
             {raft::course::TargetKind::kServer, raft::Number(server) - 1, 0});
     }
-    for (const auto& entry : answer.choice.things.entries) {
+    for (const auto& entry : answer.choice.targets.entries) {
         session.lesson().AnswerByClick(
             {raft::course::TargetKind::kEntry, raft::Number(entry.server) - 1, entry.index});
     }

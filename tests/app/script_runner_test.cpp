@@ -20,9 +20,9 @@ using Stop = raft::sim::ScriptRunner::Stop;
 std::string StateAfter(std::string_view text, Micros piece) {
     History history;
     raft::sim::ScriptRunner runner(ScriptOf(text).script);
-    auto stop = Stop::kWaits;
-    while (stop == Stop::kWaits || stop == Stop::kPauseHere) {
-        stop = runner.GoOn(history, history.now() + piece);
+    auto stop = Stop::kReachedLimit;
+    while (stop == Stop::kReachedLimit || stop == Stop::kPauseHere) {
+        stop = runner.Advance(history, history.now() + piece);
     }
     CHECK(stop == Stop::kFinished);
     return StateOf(history.cluster());
@@ -31,7 +31,7 @@ std::string StateAfter(std::string_view text, Micros piece) {
 std::string ProblemOf(std::string_view text) {
     History history;
     raft::sim::ScriptRunner runner(ScriptOf(text).script);
-    const auto stop = runner.GoOn(history, 100 * raft::sim::kSecond);
+    const auto stop = runner.Advance(history, 100 * raft::sim::kSecond);
     if (stop != Stop::kProblem || !runner.problem()) return "";
     return runner.problem()->sentence.english();
 }
@@ -58,10 +58,10 @@ TEST_CASE("script runner: the final state does not depend on the slice length") 
 TEST_CASE("script runner: a line that takes time waits for it") {
     History history;
     raft::sim::ScriptRunner runner(ScriptOf("run 300ms\ncrash S1\n").script);
-    CHECK(runner.GoOn(history, 299 * kMillisecond) == Stop::kWaits);
+    CHECK(runner.Advance(history, 299 * kMillisecond) == Stop::kReachedLimit);
     CHECK(history.now() == 299 * kMillisecond);
     CHECK(history.cluster().servers()[0].up());
-    CHECK(runner.GoOn(history, 301 * kMillisecond) == Stop::kFinished);
+    CHECK(runner.Advance(history, 301 * kMillisecond) == Stop::kFinished);
     CHECK_FALSE(history.cluster().servers()[0].up());
     CHECK(history.now() == 300 * kMillisecond);
 }
@@ -69,9 +69,9 @@ TEST_CASE("script runner: a line that takes time waits for it") {
 TEST_CASE("script runner: pause-here stops once, and the next call continues after it") {
     History history;
     raft::sim::ScriptRunner runner(ScriptOf("run 10ms\npause-here\ncrash S1\n").script);
-    CHECK(runner.GoOn(history, raft::sim::kSecond) == Stop::kPauseHere);
+    CHECK(runner.Advance(history, raft::sim::kSecond) == Stop::kPauseHere);
     CHECK(history.now() == 10 * kMillisecond);
-    CHECK(runner.GoOn(history, raft::sim::kSecond) == Stop::kFinished);
+    CHECK(runner.Advance(history, raft::sim::kSecond) == Stop::kFinished);
     CHECK_FALSE(history.cluster().servers()[0].up());
 }
 
@@ -91,9 +91,9 @@ TEST_CASE("script runner: a condition on an event stays true after the event is 
     raft::sim::ScriptRunner runner(
         ScriptOf("timeout S1\nrun until delivered RequestVote S1 S2 and S1 commit 1\n").script);
     // Run in slices and discard the events, as the GUI does.
-    auto stop = Stop::kWaits;
-    while (stop == Stop::kWaits && history.now() < raft::sim::kSecond) {
-        stop = runner.GoOn(history, history.now() + kMillisecond);
+    auto stop = Stop::kReachedLimit;
+    while (stop == Stop::kReachedLimit && history.now() < raft::sim::kSecond) {
+        stop = runner.Advance(history, history.now() + kMillisecond);
         history.ClearEvents();
     }
     CHECK(stop == Stop::kFinished);
@@ -104,7 +104,7 @@ TEST_CASE("script runner: IgnoreFailures skips failing lines") {
     History history;
     raft::sim::ScriptRunner runner(ScriptOf("run 10ms\nexpect leader\ncrash S2\n").script);
     runner.IgnoreFailures(history.branch());
-    CHECK(runner.GoOn(history, raft::sim::kSecond) == Stop::kFinished);
+    CHECK(runner.Advance(history, raft::sim::kSecond) == Stop::kFinished);
     CHECK_FALSE(runner.problem().has_value());
     CHECK_FALSE(history.cluster().servers()[1].up());
 }
@@ -113,7 +113,7 @@ TEST_CASE("script runner: a single step runs one event or one script line, which
     History history;
     raft::sim::ScriptRunner runner(
         ScriptOf("set latency 10ms\ntimeout S1\nrun 5ms\ncrash S5\n").script);
-    runner.GoOn(history, 0);
+    runner.Advance(history, 0);
     REQUIRE(history.now() == 0);
 
     REQUIRE(runner.StepOne(history));  // The write of S1's vote reaches the disk.

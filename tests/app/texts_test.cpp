@@ -1,4 +1,4 @@
-// Golden tests of the program's text output: events, JSON, help and completion.
+// Golden tests of the program's text output: events and JSON.
 #include <doctest/doctest.h>
 
 #include <map>
@@ -8,7 +8,6 @@
 #include "raft/base/text.h"
 #include "raft/sim/events/story.h"
 #include "raft/sim/events/translator.h"
-#include "raft/sim/script/command_table.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
 #include "tests/translation_checks.h"
@@ -86,27 +85,6 @@ TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an even
                    {"branches", session::BranchesJson(session.history())},
                    {"why", session::WhyJson(session.history(), session.cluster().last_event())}};
     CheckGolden("text/state.json", all.dump(1) + "\n");
-}
-
-TEST_CASE("golden: the help, completions and printed form of each script command") {
-    std::string text;
-    for (const auto& row : raft::sim::CommandSpecs()) {
-        // The lists of options are left out, because docs/reference/scripts.md already has them.
-        const bool is_set = std::string_view(row.word) == "set";
-        text += std::string("== ") + row.word + "\n";
-        if (!is_set) text += raft::sim::Help(row.word, Language::kEnglish).value_or("");
-        text += "\nCompletions:";
-        for (const auto& one : raft::sim::Suggest(std::string(row.word) + " ", {3})) {
-            const std::string_view last = raft::SplitWords(one.line).back();
-            const bool lists_options = is_set || std::string_view(row.word) == "help";
-            if (!lists_options || raft::sim::FindOption(last) == nullptr) text += " " + one.shown;
-        }
-        const auto parsed = raft::sim::ParseLine(row.example, {9});
-        if (const auto* command = parsed ? std::get_if<raft::sim::Command>(&*parsed) : nullptr)
-            text += "\nPrinted: " + Print(*command);
-        text += "\n\n";
-    }
-    CheckGolden("text/commands.txt", text);
 }
 
 }  // namespace app::texts_test

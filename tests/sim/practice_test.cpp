@@ -133,27 +133,28 @@ void CheckChoices(const Played& played) {
     for (const Choice& choice : played.choices) {
         right += choice.verdict == Choice::Verdict::kRight ? 1 : 0;
         const bool wrong = choice.verdict == Choice::Verdict::kWrong;
-        CHECK(wrong == (!choice.scene.empty() || !choice.says.empty()));
+        CHECK(wrong == (!choice.scene.empty() || !choice.feedback.empty()));
     }
     CHECK(right == 1);
 }
 
 // Returns the last `focus` before the question.
 ScreenTargets PointedAt(const Played& played) {
-    ScreenTargets things;
+    ScreenTargets targets;
     for (std::size_t i = 0; i < played.question; ++i) {
-        if (const auto* focus = played.script.lines[i].command.As<Focus>()) things = focus->things;
+        if (const auto* focus = played.script.lines[i].command.As<Focus>())
+            targets = focus->targets;
     }
-    return things;
+    return targets;
 }
 
 // Checks the correct set of servers, that no set occurs twice, and that there is a catch-all
 // choice.
 void CheckSets(const Played& played, const std::vector<NodeId>& right) {
     CheckChoices(played);
-    CHECK(played.right().things.servers == right);
+    CHECK(played.right().targets.servers == right);
     std::set<std::vector<NodeId>> sets;
-    for (const Choice& choice : played.choices) sets.insert(choice.things.servers);
+    for (const Choice& choice : played.choices) sets.insert(choice.targets.servers);
     CHECK(sets.size() == played.choices.size());
     CHECK(sets.count({}) == 1);
 }
@@ -306,8 +307,8 @@ TEST_CASE("what may be applied: the answer is the last current-term entry on a m
         CAPTURE(seed);
         const Played played = PlayAll(course::Exercise::kWhatMayBeApplied, seed);
         CheckChoices(played);
-        const NodeId leader = played.right().things.entries.at(0).server;
-        const std::uint64_t right = played.right().things.entries.at(0).index;
+        const NodeId leader = played.right().targets.entries.at(0).server;
+        const std::uint64_t right = played.right().targets.entries.at(0).index;
         CHECK(right == MayCommit(played.asked, leader));
         // Every entry of the leader is a choice.
         CHECK(played.choices.size() == PlainOf(played.asked, leader).size() + 1);
@@ -521,13 +522,14 @@ TEST_CASE("what a crash loses: the vote and the durable log survive, and choices
         CHECK(right ==
               "votedFor " + PrintServer(leader) + ", commitIndex 0, log " + PlainTerms(log));
 
-        std::map<std::string, int> things;
+        std::map<std::string, int> targets;
         for (std::size_t i = 0; i < played.choices.size(); ++i) {
-            for (const auto& thing : ThingsIn(played.choices[i].text.english())) things[thing] += 1;
+            for (const auto& thing : ThingsIn(played.choices[i].text.english()))
+                targets[thing] += 1;
             if (&played.choices[i] == &played.right()) places.Count(std::to_string(i));
         }
-        CHECK(things.size() == 6);
-        for (const auto& [thing, count] : things) CHECK(count == 2);
+        CHECK(targets.size() == 6);
+        for (const auto& [thing, count] : targets) CHECK(count == 2);
     }
     places.CheckEach(4, 100);
     logs.CheckEach(2, 400);
@@ -573,7 +575,7 @@ TEST_CASE(
             agreed.push_back(static_cast<std::size_t>(end - own.begin()));
             if (CouldWin(played.asked, server.id())) safe = std::min(safe, agreed.back());
         }
-        CHECK(played.right().things.entries.at(0) == ScreenTargets::EntryOf{leader, safe});
+        CHECK(played.right().targets.entries.at(0) == ScreenTargets::EntryOf{leader, safe});
         std::sort(agreed.begin(), agreed.end());
         traps.Count(agreed[agreed.size() / 2] > safe ? "a majority is not enough" : "it is");
         entries.Count(std::to_string(safe));
@@ -654,10 +656,10 @@ TEST_CASE("exercises: the same seed gives the same text, ten seeds give ten") {
 
 // Returns the texts that the multiple-choice form must have as its correct choices.
 std::vector<std::string> AnswerOnPaper(const Choice& right) {
-    if (!right.things.entries.empty()) return {std::to_string(right.things.entries[0].index)};
-    if (right.things.servers.empty()) return {right.text.english()};
+    if (!right.targets.entries.empty()) return {std::to_string(right.targets.entries[0].index)};
+    if (right.targets.servers.empty()) return {right.text.english()};
     std::vector<std::string> servers;
-    for (const NodeId id : right.things.servers) servers.push_back(PrintServer(id));
+    for (const NodeId id : right.targets.servers) servers.push_back(PrintServer(id));
     return servers;
 }
 
@@ -715,7 +717,7 @@ TEST_CASE("exercises: every text exists in both languages") {
                     // A log alone reads the same in every language.
                     const bool words =
                         !choice->text.empty() && !choice->text.english().starts_with('[');
-                    said = words ? choice->text : choice->says;
+                    said = words ? choice->text : choice->feedback;
                 }
                 if (said.empty()) continue;
                 CheckChinese(said);

@@ -105,7 +105,7 @@ TEST_CASE("script limits: branches, bookmarks, scheduled commands and values") {
 TEST_CASE("script limits: run until ends with an error when the history is full") {
     History history(Cluster(), {.bytes = 200'000});
     ScriptRunner runner(std::get<Script>(ParseScript("run until S1 term 99 within 60s")));
-    REQUIRE(runner.GoOn(history, 60 * kSecond) == ScriptRunner::Stop::kProblem);
+    REQUIRE(runner.Advance(history, 60 * kSecond) == ScriptRunner::Stop::kProblem);
     CHECK(Has(runner.problem()->sentence.english(), "memory"));
 }
 
@@ -115,7 +115,7 @@ TEST_CASE("script limits: expensive commands that take no time share a budget") 
         for (int i = 0; i < 40; ++i) text += repeated;
         History history(Cluster(), {.command_work = 5000});
         ScriptRunner runner(std::get<Script>(ParseScript(text + "run 2ms\n")));
-        runner.GoOn(history, kSecond);
+        runner.Advance(history, kSecond);
         return runner.problem() ? runner.problem()->sentence.english() : "";
     };
     const std::string manual = "set clock manual\nset tick 1us\n";

@@ -150,7 +150,7 @@ Command AnyOfFigures(ValueGenerator& draw) {
         case 1:
             return NameServer{draw.Server(), LocalizedText("db \"1\"")};
         case 2:
-            if (annotation.at.entries.empty()) return Hide{.things = annotation.at};
+            if (annotation.at.entries.empty()) return Hide{.targets = annotation.at};
             return Hide{draw.OneOf(Hide::What::kNone)};
         case 3:
             if (draw.Maybe()) return SelectFields{};
@@ -196,10 +196,10 @@ Command AnyOfLesson(ValueGenerator& draw) {
             if (draw.Maybe()) {
                 choice.text = AnyPhrase(draw);
             } else if (draw.Maybe()) {
-                choice.things = draw.AnyScreenTargets();
+                choice.targets = draw.AnyScreenTargets();
             }
             if (draw.Maybe()) choice.scene = draw.Title();
-            if (draw.Maybe()) choice.says = AnyPhrase(draw);
+            if (draw.Maybe()) choice.feedback = AnyPhrase(draw);
             return choice;
         }
         case 4:

@@ -16,8 +16,8 @@ int main() {
         std::printf("== %s\n", scenario.id.c_str());
         raft::sim::History history;
         raft::sim::ScriptRunner runner(loaded.value().script);
-        for (auto stop = Stop::kWaits; stop != Stop::kFinished && stop != Stop::kProblem;) {
-            stop = runner.GoOn(history, history.now() + raft::sim::kSecond);
+        for (auto stop = Stop::kReachedLimit; stop != Stop::kFinished && stop != Stop::kProblem;) {
+            stop = runner.Advance(history, history.now() + raft::sim::kSecond);
             for (const raft::sim::Event& event : history.cluster().events()) {
                 std::puts(app::Line(app::session::EventJson(event)).c_str());
             }

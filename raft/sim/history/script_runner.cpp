@@ -49,12 +49,12 @@ ScriptRunner::ScriptRunner(Script script) {
     tracks_.push_back(std::move(track));
 }
 
-ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool narrating) {
+ScriptRunner::Stop ScriptRunner::Advance(History& history, Micros limit, bool narrating) {
     Follow(history, std::nullopt);
     while (!problem_) {
         if (finished(history)) return Stop::kFinished;
         if (!IsAtScript(history)) ReplayToScript(history, limit);
-        if (!IsAtScript(history)) return Stop::kWaits;
+        if (!IsAtScript(history)) return Stop::kReachedLimit;
         State& state = CurrentTrack(history).state;
         if (!state.idle()) {
             const Script::Line& line = state.current_line();
@@ -63,9 +63,9 @@ ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool narra
             // A command scheduled with `at` failed in the meantime.
             if (const auto status = history.TakeFailure(); !status.ok())
                 Fail(history, line, status.error());
-            if (!done && !problem_) return Stop::kWaits;
+            if (!done && !problem_) return Stop::kReachedLimit;
             CurrentTrack(history).state.wait = std::monostate{};
-            if (JumpsInHistory(line.command) && !problem_) return Stop::kArrives;
+            if (JumpsInHistory(line.command) && !problem_) return Stop::kJumped;
             continue;
         }
         if (!state.has_line()) return Stop::kFinished;
@@ -78,7 +78,7 @@ ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool narra
         state.jump_announced = false;
         state.next += 1;
         Begin(history, line);
-        if (jumps && !problem_ && CurrentTrack(history).state.idle()) return Stop::kArrives;
+        if (jumps && !problem_ && CurrentTrack(history).state.idle()) return Stop::kJumped;
         if (line.command.Is<PauseHere>()) return Stop::kPauseHere;
         if (narrating && !problem_ && IsNarration(line)) return Stop::kNarrated;
     }
@@ -87,11 +87,12 @@ ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool narra
 
 ScriptRunner::Stop ScriptRunner::RunSlice(History& history, bool narrating) {
     constexpr Micros kSliceLength = 100;
-    auto stop = Stop::kWaits;
+    auto stop = Stop::kReachedLimit;
     const std::uint64_t last = history.work() + kEventsPerSlice;
-    while (stop == Stop::kWaits && history.work() < last) {
+    while (stop == Stop::kReachedLimit && history.work() < last) {
         const Micros next = history.now() + kSliceLength;
-        stop = GoOn(history, std::max(next, history.NextDue().value_or(next + kSecond)), narrating);
+        stop =
+            Advance(history, std::max(next, history.NextDue().value_or(next + kSecond)), narrating);
     }
     return stop;
 }
@@ -205,7 +206,7 @@ std::optional<Micros> ScriptRunner::NextLineDue(const History& history) {
 
 bool ScriptRunner::StepOne(History& history, Stop* stop) {
     const auto run_lines = [&](Micros limit) {
-        const Stop why = GoOn(history, limit);
+        const Stop why = Advance(history, limit);
         if (stop != nullptr) *stop = why;
         return true;
     };
@@ -252,7 +253,7 @@ bool ScriptRunner::WaitForCondition(History& history, Micros limit) {
         if (until.deadline > limit && limit <= history.now()) return false;
         const auto due = history.NextDue();
         if (due && *due <= end) {
-            if (!history.StepEvent()) return true;  // `GoOn` reports the history's failure.
+            if (!history.StepEvent()) return true;  // `Advance` reports the history's failure.
             until.held_between_events = false;
             continue;
         }
@@ -293,7 +294,7 @@ bool ScriptRunner::WaitForSteps(History& history, Micros limit) {
         }
         if (due && limit <= history.now()) return false;
         if (CountOneStep(history, steps)) continue;
-        if (due) return true;  // `GoOn` reports the history's failure.
+        if (due) return true;  // `Advance` reports the history's failure.
         Fail(history, state.current_line(), _("no more events are scheduled"));
         return true;
     }
@@ -511,7 +512,7 @@ std::vector<std::string> ScriptRunner::RemainingLines(const History& history,
 std::optional<ScriptProblem> CheckScript(const Script& script, EventId events_max) {
     History history;
     ScriptRunner runner(script);
-    auto stop = ScriptRunner::Stop::kWaits;
+    auto stop = ScriptRunner::Stop::kReachedLimit;
     while (stop != ScriptRunner::Stop::kFinished && stop != ScriptRunner::Stop::kProblem) {
         stop = runner.RunSlice(history);
         history.ClearEvents();

@@ -39,14 +39,14 @@ class ScriptRunner {
     // Runs `script` on the root branch. REQUIRES: it is used with a fresh history.
     explicit ScriptRunner(Script script);
 
-    // Why `GoOn` returned.
+    // Why `Advance` returned.
     enum class Stop {
-        kWaits,      // The clock reached the limit, and the script needs more time.
-        kPauseHere,  // The script asks to pause; the next call continues.
+        kReachedLimit,  // The clock reached the limit, and the script needs more time.
+        kPauseHere,     // The script asks to pause; the next call continues.
         // The next line jumps in the history, so read the events now. The next call executes only
         // that line.
         kAboutToJump,
-        kArrives,   // That jump has happened.
+        kJumped,    // That jump has happened.
         kNarrated,  // The last line was narration, a question or part of a task.
         kFinished,  // All lines are done; the clock is where the last one left it.
         kProblem,   // See `problem()`. The rest of the script is skipped.
@@ -55,9 +55,10 @@ class ScriptRunner {
     // Executes lines and advances time, at most to the virtual time `limit`. `narrating` is for
     // narrating callers: it also stops after each narration line, and before `cluster` replaces a
     // run.
-    Stop GoOn(History& history, Micros limit, bool narrating = false);
-    // Like `GoOn` without a time limit, but returns `kWaits` after about `kEventsPerSlice` events,
-    // so that the caller stays responsive. `narrating` is as for `GoOn`.
+    Stop Advance(History& history, Micros limit, bool narrating = false);
+    // Like `Advance` without a time limit, but returns `kReachedLimit` after about
+    // `kEventsPerSlice` events, so that the caller stays responsive. `narrating` is as for
+    // `Advance`.
     Stop RunSlice(History& history, bool narrating = false);
 
     // Advances by one event, or executes the lines that come before it. Returns false if neither an

@@ -174,8 +174,8 @@ static const char* NameOf(Hide::What what) {
 static void ReadHidden(TokenReader& reader, Hide& hide) {
     hide.what = reader.TakeOptionalEnum<Hide::What>();
     if (hide.what) return;
-    if (reader.PeekWord() != "log") hide.things = ReadScreenTargets(reader);
-    if (hide.things.empty() || !hide.things.entries.empty()) {
+    if (reader.PeekWord() != "log") hide.targets = ReadScreenTargets(reader);
+    if (hide.targets.empty() || !hide.targets.entries.empty()) {
         reader.FailExpected(
             _("servers like S4 S5, messages like AppendEntriesReply, commands, footnotes or none"));
     }
@@ -183,7 +183,7 @@ static void ReadHidden(TokenReader& reader, Hide& hide) {
 
 constexpr ArgumentType<Hide> kHiddenArg{
     "SERVER ...|MESSAGES|commands|footnotes|none", ReadHidden, [](const Hide& hide) {
-        return hide.what ? NameOf(*hide.what) : PrintScreenTargets(hide.things);
+        return hide.what ? NameOf(*hide.what) : PrintScreenTargets(hide.targets);
     }};
 
 static Arguments HideArguments(Hide& hide) {

@@ -62,7 +62,7 @@ struct Hide {
     };
 
     std::optional<What> what{};
-    ScreenTargets things{};  // If `what` is unset: servers or messages.
+    ScreenTargets targets{};  // If `what` is unset: servers or messages.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     bool operator==(const Hide&) const = default;

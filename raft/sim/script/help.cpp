@@ -66,16 +66,16 @@ std::string Padded(std::string text, std::size_t width) {
     return text;
 }
 
-std::string DefaultOf(const OptionSpec& row) {
-    return PrintOptionValue(ValueOf(ClusterOptions{}, row.which));
+std::string DefaultOf(const OptionSpec& spec) {
+    return PrintOptionValue(ValueOf(ClusterOptions{}, spec.which));
 }
 
 std::string OptionsList(Language language) {
     constexpr std::size_t kWidth = 40;
     std::string text = kOptionsHead.In(language);
-    for (const OptionSpec& row : kOptions) {
-        text += Padded("  " + std::string(row.name) + " " + DefaultOf(row), kWidth) +
-                row.sentence.In(language) + "\n";
+    for (const OptionSpec& spec : kOptions) {
+        text += Padded("  " + std::string(spec.name) + " " + DefaultOf(spec), kWidth) +
+                spec.sentence.In(language) + "\n";
     }
     return text;
 }
@@ -117,30 +117,29 @@ std::string ProfilesList() {
     return text;
 }
 
-std::string HelpOn(const CommandSpec& row, Language language) {
-    const std::string details = row.details.In(language);
-    std::string text = UsageOf(row, "\n") + "\n" + row.summary.In(language) + "\n";
+std::string HelpOn(const CommandSpec& spec, Language language) {
+    const std::string details = spec.details.In(language);
+    std::string text = UsageOf(spec, "\n") + "\n" + spec.summary.In(language) + "\n";
     if (!details.empty()) text += details + "\n";
-    if (EqualsIgnoreCase(row.word, "set")) text += OptionsList(language);
-    if (EqualsIgnoreCase(row.word, "like")) text += ProfilesList();
-    if (EqualsIgnoreCase(row.word, "events")) text += KindsList();
-    if (EqualsIgnoreCase(row.word, "inject")) text += FieldsList();
-    text += std::string(kExample.In(language)) + row.example + "\n";
+    if (EqualsIgnoreCase(spec.word, "set")) text += OptionsList(language);
+    if (EqualsIgnoreCase(spec.word, "like")) text += ProfilesList();
+    if (EqualsIgnoreCase(spec.word, "events")) text += KindsList();
+    if (EqualsIgnoreCase(spec.word, "inject")) text += FieldsList();
+    text += std::string(kExample.In(language)) + spec.example + "\n";
     return text;
 }
 
-std::string HelpOn(const OptionSpec& row, Language language) {
-    std::string text = std::string("set ") + row.name + " VALUE\n";
+std::string HelpOn(const OptionSpec& spec, Language language) {
+    std::string text = std::string("set ") + spec.name + " VALUE\n";
     text +=
-        std::string(row.sentence.In(language)) + "\n" + kWrittenAs.In(language) + row.ValueHint();
-    if (row.syntax.kind == OptionKind::kRange) text += kOrOneLength.In(language);
-    if (row.syntax.kind == OptionKind::kFraction) text += kAPercentage.In(language);
-    if (row.syntax.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
-    if (*row.source != '\0')
-        text +=
-            "\n" +
-            FormatText(_("Source: {source}"), {{"source", LocalizedText(row.source)}}).In(language);
-    return text + "\n" + kDefault.In(language) + DefaultOf(row) + "\n";
+        std::string(spec.sentence.In(language)) + "\n" + kWrittenAs.In(language) + spec.ValueHint();
+    if (spec.syntax.kind == OptionKind::kRange) text += kOrOneLength.In(language);
+    if (spec.syntax.kind == OptionKind::kFraction) text += kAPercentage.In(language);
+    if (spec.syntax.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
+    if (*spec.source != '\0')
+        text += "\n" + FormatText(_("Source: {source}"), {{"source", LocalizedText(spec.source)}})
+                           .In(language);
+    return text + "\n" + kDefault.In(language) + DefaultOf(spec) + "\n";
 }
 
 std::string HelpOn(const Profile& profile, Language language) {
@@ -158,13 +157,13 @@ std::string Help(Language language) {
     constexpr std::size_t kWidth = 14;
     std::string text;
     std::optional<CommandCategory> category;
-    for (const CommandSpec& row : CommandSpecs()) {
-        if (category != row.category) {
-            category = row.category;
+    for (const CommandSpec& spec : CommandSpecs()) {
+        if (category != spec.category) {
+            category = spec.category;
             text +=
-                std::string(text.empty() ? "" : "\n") + TitleOf(row.category).In(language) + "\n";
+                std::string(text.empty() ? "" : "\n") + TitleOf(spec.category).In(language) + "\n";
         }
-        text += Padded("  " + std::string(row.word), kWidth) + row.summary.In(language) + "\n";
+        text += Padded("  " + std::string(spec.word), kWidth) + spec.summary.In(language) + "\n";
     }
     return text + kClosing.In(language);
 }
@@ -184,12 +183,12 @@ std::optional<std::string> Help(std::string_view word, Language language) {
         return std::string("break ") + BugName(*bug) + "\n" + DescribeBug(*bug).In(language) +
                "\n" + SpecOf(*bug).rule.In(language) + "\n";
     }
-    const CommandSpec* row = FindCommand(word);
+    const CommandSpec* spec = FindCommand(word);
     const OptionSpec* option = FindOption(word);
-    if (row == nullptr && option == nullptr) return std::nullopt;
+    if (spec == nullptr && option == nullptr) return std::nullopt;
 
     // Some words name both a command and an option: latency, loss, clock, ...
-    std::string text = row == nullptr ? "" : HelpOn(*row, language);
+    std::string text = spec == nullptr ? "" : HelpOn(*spec, language);
     if (option != nullptr) text += (text.empty() ? "" : "\n") + HelpOn(*option, language);
     return text;
 }
@@ -198,34 +197,35 @@ std::optional<std::string> Help(std::string_view word, Language language) {
 
 namespace {
 
-using List = std::vector<std::string>;
+using Words = std::vector<std::string>;
 
 // Returns the words that can follow a query, which has no parser to supply them.
-List WordsAfterQuery(const List& said, ParseContext names) {
-    List words;
-    if (EqualsIgnoreCase(said.front(), "help") && said.size() == 1) {
-        for (const CommandSpec& row : CommandSpecs()) words.emplace_back(row.word);
-        for (const OptionSpec& row : kOptions) {
-            if (FindCommand(row.name) == nullptr) words.emplace_back(row.name);
+Words WordsAfterQuery(const Words& earlier_words, ParseContext names) {
+    Words words;
+    if (EqualsIgnoreCase(earlier_words.front(), "help") && earlier_words.size() == 1) {
+        for (const CommandSpec& spec : CommandSpecs()) words.emplace_back(spec.word);
+        for (const OptionSpec& spec : kOptions) {
+            if (FindCommand(spec.name) == nullptr) words.emplace_back(spec.name);
         }
     }
-    if (EqualsIgnoreCase(said.front(), "help") && said.size() == 2 &&
-        EqualsIgnoreCase(said[1], "like")) {
+    if (EqualsIgnoreCase(earlier_words.front(), "help") && earlier_words.size() == 2 &&
+        EqualsIgnoreCase(earlier_words[1], "like")) {
         for (std::string& name : ProfileNames()) words.push_back(std::move(name));
     }
-    if (EqualsIgnoreCase(said.front(), "compare") && said.size() <= 2) {
+    if (EqualsIgnoreCase(earlier_words.front(), "compare") && earlier_words.size() <= 2) {
         for (const std::string& branch : names.branches) words.push_back(PrintName(branch));
     }
     return words;
 }
 
-// Returns the words that can follow `head`. `said` is `head` split into words.
-List NextWords(const std::string& head, const List& said, ParseContext names) {
-    const CommandSpec* const row = said.empty() ? nullptr : FindCommand(said.front());
-    if (row != nullptr && !WhyNotInteractive(*row).empty()) return {};
-    if (row != nullptr && row->is_query() && !EqualsIgnoreCase(row->word, "why"))
-        return WordsAfterQuery(said, names);
-    List words;
+// Returns the words that can follow `head`. `earlier_words` is `head` split into words.
+Words NextWords(const std::string& head, const Words& earlier_words, ParseContext names) {
+    const CommandSpec* const spec =
+        earlier_words.empty() ? nullptr : FindCommand(earlier_words.front());
+    if (spec != nullptr && !WhyNotInteractive(*spec).empty()) return {};
+    if (spec != nullptr && spec->is_query() && !EqualsIgnoreCase(spec->word, "why"))
+        return WordsAfterQuery(earlier_words, names);
+    Words words;
     const std::string line = head + TokenReader::kCursor;
     TokenReader reader(line, names, &words);
     ParseCommand(reader);
@@ -257,7 +257,7 @@ std::size_t LastTokenOffset(std::string_view prefix) {
 struct PartialLine {
     std::string head{};
     std::string_view word{};
-    List said{};              // `head` split into words.
+    Words earlier_words{};    // `head` split into words.
     bool completable = true;  // False after a set, an entry or a string: no completion is offered.
 };
 
@@ -267,9 +267,9 @@ PartialLine Split(std::string_view prefix, ParseContext names) {
     for (TokenReader reader(partial.head, names); !reader.AtEnd();) {
         const std::string_view word = reader.TakeAnyWord();
         if (!word.empty()) {
-            partial.said.emplace_back(word);
+            partial.earlier_words.emplace_back(word);
         } else if (reader.TakeSymbol("->")) {
-            partial.said.emplace_back("->");
+            partial.earlier_words.emplace_back("->");
         } else {
             partial.completable = false;
             break;
@@ -279,14 +279,14 @@ PartialLine Split(std::string_view prefix, ParseContext names) {
 }
 
 // Returns the words that complete the partial word, best first.
-List MatchingWords(const PartialLine& partial, ParseContext names) {
+Words MatchingWords(const PartialLine& partial, ParseContext names) {
     if (!partial.completable) return {};
-    List words;
-    for (std::string& word : NextWords(partial.head, partial.said, names)) {
+    Words words;
+    for (std::string& word : NextWords(partial.head, partial.earlier_words, names)) {
         const bool longer = word.size() > partial.word.size();
         if (longer && StartsWith(word, partial.word)) words.push_back(std::move(word));
     }
-    if (words.empty() && partial.said.empty() && FindCommand(partial.word) == nullptr) {
+    if (words.empty() && partial.earlier_words.empty() && FindCommand(partial.word) == nullptr) {
         const std::optional<std::string> nearest = NearestCommand(partial.word);
         if (nearest && WhyNotInteractive(*FindCommand(*nearest)).empty()) words.push_back(*nearest);
     }
@@ -296,41 +296,44 @@ List MatchingWords(const PartialLine& partial, ParseContext names) {
 // ---- Descriptions for the command palette ----
 
 // Drops a leading "at TIME".
-List WithoutAt(const List& said) {
-    if (said.size() < 2 || !EqualsIgnoreCase(said.front(), "at")) return said;
-    return {said.begin() + 2, said.end()};
+Words WithoutAt(const Words& earlier_words) {
+    if (earlier_words.size() < 2 || !EqualsIgnoreCase(earlier_words.front(), "at"))
+        return earlier_words;
+    return {earlier_words.begin() + 2, earlier_words.end()};
 }
 
 Completion DescribeCompletion(const PartialLine& partial, const std::string& word,
                               ParseContext names) {
-    Completion one{.line = partial.head + word, .shown = partial.head + word};
-    const List said = WithoutAt(partial.said);
-    const std::string_view first = said.empty() ? std::string_view(word) : said.front();
-    if (const CommandSpec* const row = FindCommand(first)) {
-        one.about = row->summary;
-        if (said.empty()) one.shown = partial.head + UsageOf(*row);
+    Completion completion{.line = partial.head + word, .shown = partial.head + word};
+    const Words earlier_words = WithoutAt(partial.earlier_words);
+    const std::string_view first =
+        earlier_words.empty() ? std::string_view(word) : earlier_words.front();
+    if (const CommandSpec* const spec = FindCommand(first)) {
+        completion.about = spec->summary;
+        if (earlier_words.empty()) completion.shown = partial.head + UsageOf(*spec);
     }
-    const bool second = said.size() == 1;
-    if (const OptionSpec* const row = FindOption(word);
-        row && second && EqualsIgnoreCase(first, "set")) {
-        one.about = row->sentence;
-        one.shown += " " + row->ValueHint();
+    const bool second = earlier_words.size() == 1;
+    if (const OptionSpec* const spec = FindOption(word);
+        spec && second && EqualsIgnoreCase(first, "set")) {
+        completion.about = spec->sentence;
+        completion.shown += " " + spec->ValueHint();
     }
     if (second && EqualsIgnoreCase(first, "help")) {
         const CommandSpec* const explained = FindCommand(word);
-        one.about = explained != nullptr ? explained->summary : FindOption(word)->sentence;
+        completion.about = explained != nullptr ? explained->summary : FindOption(word)->sentence;
     }
     const bool takes_bug =
         second && (EqualsIgnoreCase(first, "break") || EqualsIgnoreCase(first, "fix"));
     if (const auto named = takes_bug ? BugNamed(word) : std::nullopt)
-        one.about = SpecOf(*named).description;
+        completion.about = SpecOf(*named).description;
 
-    const auto parsed = ParseLine(one.line, names);
-    const bool whole = parsed.has_value() && std::holds_alternative<Command>(*parsed);
-    List then = partial.said;
-    then.push_back(word);
-    if (!whole || !NextWords(one.line + " ", then, names).empty()) one.line += ' ';
-    return one;
+    const auto parsed = ParseLine(completion.line, names);
+    const bool is_complete = parsed.has_value() && std::holds_alternative<Command>(*parsed);
+    Words with_word = partial.earlier_words;
+    with_word.push_back(word);
+    if (!is_complete || !NextWords(completion.line + " ", with_word, names).empty())
+        completion.line += ' ';
+    return completion;
 }
 
 // Returns true if `text` contains `part`, ignoring case.
@@ -364,21 +367,24 @@ std::vector<std::string> Complete(std::string_view prefix, ParseContext names) {
 
 std::vector<Completion> Suggest(std::string_view prefix, ParseContext names) {
     const PartialLine partial = Split(prefix, names);
-    const List continuing = MatchingWords(partial, names);
+    const Words continuing = MatchingWords(partial, names);
     std::vector<Completion> suggestions;
     for (const std::string& word : continuing) {
         suggestions.push_back(DescribeCompletion(partial, word, names));
     }
-    const List said = WithoutAt(partial.said);
-    const bool names_one =
-        said.empty() || (said.size() == 1 &&
-                         (EqualsIgnoreCase(said[0], "set") || EqualsIgnoreCase(said[0], "break") ||
-                          EqualsIgnoreCase(said[0], "fix") || EqualsIgnoreCase(said[0], "help")));
-    if (!partial.completable || !names_one) return suggestions;
-    for (const std::string& word : NextWords(partial.head, partial.said, names)) {
+    const Words earlier_words = WithoutAt(partial.earlier_words);
+    const bool types_name =
+        earlier_words.empty() ||
+        (earlier_words.size() == 1 &&
+         (EqualsIgnoreCase(earlier_words[0], "set") ||
+          EqualsIgnoreCase(earlier_words[0], "break") ||
+          EqualsIgnoreCase(earlier_words[0], "fix") || EqualsIgnoreCase(earlier_words[0], "help")));
+    if (!partial.completable || !types_name) return suggestions;
+    for (const std::string& word : NextWords(partial.head, partial.earlier_words, names)) {
         if (std::find(continuing.begin(), continuing.end(), word) != continuing.end()) continue;
-        Completion one = DescribeCompletion(partial, word, names);
-        if (DescriptionMatches(one.about, partial.word)) suggestions.push_back(std::move(one));
+        Completion completion = DescribeCompletion(partial, word, names);
+        if (DescriptionMatches(completion.about, partial.word))
+            suggestions.push_back(std::move(completion));
     }
     return suggestions;
 }

@@ -77,7 +77,7 @@ constexpr CommandSpec kShowCommand{
 // ---- focus ----
 
 static Arguments FocusArguments(Focus& focus) {
-    return {Required(focus.things, kTargetsArg)};
+    return {Required(focus.targets, kTargetsArg)};
 }
 
 constexpr CommandSpec kFocusCommand{
@@ -133,22 +133,22 @@ static const char* NameOf(Choice::Verdict verdict) {
     return nullptr;
 }
 
-// The fields `text` and `things`.
+// The fields `text` and `targets`.
 constexpr ArgumentType<Choice> kChosenArg{
     "TEXT [zh TEXT]|THING ...|other",
     [](TokenReader& reader, Choice& choice) {
         if (reader.NextIs('"')) {
             choice.text = ReadLocalizedText(reader);
         } else if (!reader.TakeWord("other")) {
-            choice.things = ReadScreenTargets(reader);
-            if (!choice.things.empty()) return;
+            choice.targets = ReadScreenTargets(reader);
+            if (!choice.targets.empty()) return;
             reader.FailExpected(
                 _("a string in double quotes; servers, entries or messages to click; or other"));
         }
     },
     [](const Choice& choice) {
         if (!choice.text.empty()) return PrintPhrase(choice.text);
-        return choice.things.empty() ? std::string("other") : PrintScreenTargets(choice.things);
+        return choice.targets.empty() ? std::string("other") : PrintScreenTargets(choice.targets);
     }};
 
 // The fields `verdict` and `breaks`.
@@ -171,7 +171,7 @@ constexpr ArgumentType<Choice> kGradeArg{
 static Arguments ChoiceArguments(Choice& choice) {
     return {Required(choice, kChosenArg), Required(choice, kGradeArg),
             Optional("shows", choice.scene, kQuotedArg).Named("SCENE").Expecting(_("a scene name")),
-            Optional("says", choice.says, kLocalizedArg)};
+            Optional("says", choice.feedback, kLocalizedArg)};
 }
 
 constexpr CommandSpec kChoiceCommand{
@@ -341,7 +341,7 @@ constexpr CommandSpec kDoneCommand{
 // ---- render ----
 
 static Arguments RenderArguments(RenderCommand& render) {
-    return {Required(render.call, kQuotedArg)
+    return {Required(render.arguments, kQuotedArg)
                 .Named("FILE-AND-OPTIONS")
                 .Expecting(_("a file name and options, in quotes"))};
 }

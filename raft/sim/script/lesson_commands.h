@@ -41,7 +41,7 @@ struct Show {
 
 // `focus S3`: highlights servers, entries or messages until the next text.
 struct Focus {
-    ScreenTargets things{};
+    ScreenTargets targets{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     bool operator==(const Focus&) const = default;
@@ -72,10 +72,10 @@ struct Choice {
 
     // Either a text to select or objects to click. If both are empty, matches any other click.
     LocalizedText text{};
-    ScreenTargets things{};
+    ScreenTargets targets{};
     Verdict verdict = Verdict::kRight;
-    std::string scene{};   // Name of the scene played when it is chosen; empty for none.
-    LocalizedText says{};  // Feedback shown when it is chosen; may be empty.
+    std::string scene{};       // Name of the scene played when it is chosen; empty for none.
+    LocalizedText feedback{};  // Feedback shown when it is chosen; may be empty.
     // If set, the choice is not graded. It injects this bug into the student's own version of Raft.
     std::optional<Bug> breaks{};
 
@@ -159,9 +159,9 @@ struct EndOfTask {
 };
 
 // `render "FILE OPTIONS"`: exports an image or video of this point when the script is passed to
-// `raftarium render`. `call` holds the command-line arguments.
+// `raftarium render`. `arguments` is as on the command line.
 struct RenderCommand {
-    std::string call{};
+    std::string arguments{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     bool operator==(const RenderCommand&) const = default;

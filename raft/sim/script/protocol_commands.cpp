@@ -27,9 +27,9 @@ constexpr MsgId kViaDetails =
 // Sets `asked` to `via`, or else to the leader with the highest term. Fails if there is no such
 // server or it is down.
 Status ResolveLeader(const Simulation& sim, const std::optional<NodeId>& via, NodeId& asked) {
-    const auto leads = via.has_value() ? via : sim.servers.leader();
-    if (!leads.has_value()) return Refused(_("there is no leader"));
-    asked = *leads;
+    const auto leader = via.has_value() ? via : sim.servers.leader();
+    if (!leader.has_value()) return Refused(_("there is no leader"));
+    asked = *leader;
     return sim.servers.CheckRunning(asked);
 }
 
@@ -156,15 +156,15 @@ Status TakeSnapshot::Do(Simulation& sim) const {
     const Node& node = target.node();
     const FormatArg name = {"server", PrintServer(server)};
     const Index applied = std::min(target.machine().last_applied(), node.last_applied());
-    const Index ready = std::min(applied, node.commit_index());
-    const Index last = index.value_or(ready);
+    const Index compactable = std::min(applied, node.commit_index());
+    const Index last = index.value_or(compactable);
     if (last > applied) {
         return Refused(FormatText(_("{server} has applied only up to index {index}"),
                                   {name, {"index", applied}}));
     }
-    if (last > ready) {
+    if (last > compactable) {
         return Refused(FormatText(_("{server} has committed only up to index {index}"),
-                                  {name, {"index", ready}}));
+                                  {name, {"index", compactable}}));
     }
     const Index base = node.log().base().index;
     if (node.CanCompact(last)) {
@@ -288,30 +288,30 @@ Status ChangeMembers::Do(Simulation& sim) const {
     const bool joins = change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kAddLearner ||
                        change.kind == ChangeKind::kAddNow || change.kind == ChangeKind::kReplace;
     NodeId last{static_cast<std::uint32_t>(sim.servers.size())};
-    const auto unknown = [&](NodeId id) -> Status {
+    const auto check_server = [&](NodeId id) -> Status {
         const bool next = joins && Number(id) == Number(last) + 1 && Number(id) <= kServersMax;
         if (!next) return Number(id) <= Number(last) ? Status::Ok() : sim.servers.CheckExists(id);
         last = id;
         return Status::Ok();
     };
     if (change.kind != ChangeKind::kReplace) {
-        RAFT_RETURN_IF_ERROR(unknown(change.server));
+        RAFT_RETURN_IF_ERROR(check_server(change.server));
     }
     for (const NodeId voter : change.voters) {
-        RAFT_RETURN_IF_ERROR(unknown(voter));
+        RAFT_RETURN_IF_ERROR(check_server(voter));
     }
     NodeId asked{};
     RAFT_RETURN_IF_ERROR(ResolveLeader(sim, via, asked));
     const Node& node = sim.servers[asked].node();
-    MembershipChange meant = change;
-    if (change.kind == ChangeKind::kAdd) meant.kind = DefaultAddKind(sim.options);
-    if (const MsgId why = SpecOf(node.JudgeChange(meant)).extras.error; !why.empty()) {
+    MembershipChange resolved = change;
+    if (change.kind == ChangeKind::kAdd) resolved.kind = DefaultAddKind(sim.options);
+    if (const MsgId why = SpecOf(node.JudgeChange(resolved)).extras.error; !why.empty()) {
         return Refused(
             FormatText(why, {{"asked", PrintServer(asked)}, {"whom", PrintServer(change.server)}}));
     }
     sim.servers.MakeServersUpTo(sim, last);
     sim.servers.Enqueue(sim, sim.servers[asked], Input::Kind::kChange, sim.root).change =
-        std::make_shared<const MembershipChange>(meant);
+        std::make_shared<const MembershipChange>(resolved);
     return Status::Ok();
 }
 

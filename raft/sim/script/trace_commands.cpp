@@ -97,8 +97,8 @@ Status BeginTrace::Do(Simulation& sim) const {
 static Observation::Sent ReadSeenSent(TokenReader& reader, NodeId from) {
     Observation::Sent sent{ReadMessageType(reader), ReadServer(reader), ReadDuration(reader)};
     if (reader.TakeSymbol("{")) {
-        sent.whole = Inject{{from, sent.to, 0, EmptyBody(sent.type)}};
-        ReadFields(reader, sent.whole->message, true);
+        sent.contents = Inject{{from, sent.to, 0, EmptyBody(sent.type)}};
+        ReadFields(reader, sent.contents->message, true);
     }
     sent.lost = reader.TakeWord("lost");
     if (reader.TakeWord("as")) sent.raw = reader.TakeText(_("a string in double quotes"));
@@ -107,8 +107,8 @@ static Observation::Sent ReadSeenSent(TokenReader& reader, NodeId from) {
 
 static std::string PrintSeenSent(const Observation::Sent& sent) {
     std::string text = std::string(NameOf(sent.type)) + " " + PrintServer(sent.to) + " " +
-                       PrintDuration(sent.takes);
-    if (sent.whole) text += " {" + PrintFields(sent.whole->message).erase(0, 1) + "}";
+                       PrintDuration(sent.latency);
+    if (sent.contents) text += " {" + PrintFields(sent.contents->message).erase(0, 1) + "}";
     if (sent.lost) text += " lost";
     return sent.raw.empty() ? text : text + " as " + PrintText(sent.raw);
 }
@@ -276,12 +276,12 @@ static void ShowOnLinks(Simulation& sim, const Observation& seen, EventId cause)
                         EmptyBody(sent_message.type)};
         if (sent_message.type == MessageType::kRequestVoteReply)
             message.body = RequestVoteReply{.vote_granted = true};
-        if (sent_message.whole) message = sent_message.whole->message;
+        if (sent_message.contents) message = sent_message.contents->message;
         const Network::Slot slot = sim.network.Send(std::move(message), sim.now, {});
         InFlightMessage& flight = sim.network.at(slot);
         // As in a simulation, a message is lost halfway.
-        flight.due_at = sim.now + (sent_message.lost ? 2 : 1) * sent_message.takes;
-        flight.lost_at = sim.now + sent_message.takes;
+        flight.due_at = sim.now + (sent_message.lost ? 2 : 1) * sent_message.latency;
+        flight.lost_at = sim.now + sent_message.latency;
         flight.will_be_lost = sent_message.lost;
         if (!sent_message.raw.empty())
             sim.recorded->raw_fields[flight.id] =

@@ -39,12 +39,12 @@ struct Observation {
     static constexpr bool kAllowedOnTrace = true;
     static constexpr std::uint32_t kBecauseMax = 256;
 
-    // A message that the server sent, which arrives or is lost after `takes`.
+    // A message that the server sent, which arrives or is lost after `latency`.
     struct Sent {
         MessageType type = MessageType::kRequestVote;
         NodeId to{};
-        Micros takes = 0;
-        std::optional<Inject> whole{};  // The full message, if its fields are known.
+        Micros latency = 0;
+        std::optional<Inject> contents{};  // The full message, if its fields are known.
         bool lost = false;
         std::string raw{};  // Its fields as the real server printed them; may be empty.
 
