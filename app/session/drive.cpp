@@ -64,14 +64,15 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     if (const auto& status = absence.status; !status.ok())
         return Failure(CodeName(status.code()), status.error().english(), std::nullopt);
     Json needs = Json::array();
-    for (const raft::sim::Precondition& need : absence.needs) {
+    for (const raft::sim::Precondition& precondition : absence.preconditions) {
         Json obstacles = Json::array();
-        for (const auto& obstacle : need.obstacles) obstacles.push_back(obstacle.text.english());
-        needs.push_back({{"text", need.text.english()},
+        for (const auto& obstacle : precondition.obstacles)
+            obstacles.push_back(obstacle.text.english());
+        needs.push_back({{"text", precondition.text.english()},
                          {"obstacles", obstacles},
-                         {"rule", need.source.rule.english()},
-                         {"paper", need.source.paper},
-                         {"dissertation", need.source.dissertation}});
+                         {"rule", precondition.source.rule.english()},
+                         {"paper", precondition.source.paper},
+                         {"dissertation", precondition.source.dissertation}});
     }
     raft::verify::FixSearch search(history.cluster(), goal, absence);
     search.Finish();
@@ -135,11 +136,11 @@ Json ExperimentAnswer(TokenReader& reader) {
     };
     Json all = Json::array();
     for (const raft::verify::Series& series : experiment.series()) {
-        Json one = {{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
+        Json one = {{"setting", series.config.TextRelativeTo({}).erase(0, 1)},
                     {"values", Json::array()}};
         for (const raft::verify::TrialResult& run : series.runs)
             one["values"].push_back(number(run.value));
-        if (plan.measure == raft::verify::Metric::kAdvice) {
+        if (plan.metric == raft::verify::Metric::kAdvice) {
             one["elections_a_day"] = number(ForecastOf(series).elections_per_day);
             one["seconds_a_month"] = number(ForecastOf(series).leaderless_seconds_per_month);
         }

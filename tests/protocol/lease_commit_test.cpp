@@ -38,8 +38,8 @@ Server LeaderWithHolder() {
     Confirms(server, S2, 1);
     server.Tick(401);
     server.Heartbeat();
-    REQUIRE(server.ProgressOf(S2).lease_until == server.node.clock() + 500);
-    REQUIRE(server.ProgressOf(S3).lease_until == 0);
+    REQUIRE(server.ProgressOf(S2).lease.until() == server.node.clock() + 500);
+    REQUIRE(server.ProgressOf(S3).lease.until() == 0);
     return server;
 }
 
@@ -80,9 +80,10 @@ TEST_CASE("holder: entries are committed up to the holder's matchIndex") {
     Server server = LeaderWithHolder();
     server.Propose(Put("x", "1"));
     server.Propose(Put("x", "2"));
-    Confirms(server, S2, 2);
-
     Confirms(server, S3, 3);
+    REQUIRE(server.node.commit_index() == 1);
+
+    Confirms(server, S2, 2);
 
     CHECK(server.node.commit_index() == 2);
 }

@@ -95,7 +95,7 @@ void Servers::ReseedNodes(Simulation& sim) {
         const NodeOptions options = EffectiveNodeOptions(sim.options, id);
         server.node_ =
             Node(id, members->IsMember(id) ? members : InitialConfiguration(sim.shape, id), options,
-                 SeedOf(sim.seed, RngStream::kServers, Number(id)));
+                 SeedOf(sim.seed, RngStream::kServers, Number(id)), StateMachine::CanRestore);
         server.node_.DiscardReady();  // Its start event was already emitted.
         if (server.fixed_timer_.has_value()) server.node_.FixElectionTimeout(server.fixed_timer_);
         server.timer_at_.reset();
@@ -246,7 +246,8 @@ void Servers::Stop(Simulation& sim, Server& server) {
 void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
     const Leader* const leader = server.node().leading();
     // The successor may need this server's vote, which may still be waiting for the disk.
-    const bool busy = leader != nullptr ? leader->transfer.has_value() : !server.promises().empty();
+    const bool busy =
+        leader != nullptr ? leader->transfer.has_value() : !server.deferred_messages().empty();
     if (!busy && server.queued() == 0)
         EndProcess(sim, server, {.graceful = true}, server.stopping_);
 }
