@@ -29,17 +29,7 @@ class QuorumRules : ChangeFacts {
             if (down != nullptr && down->until.value_or(old_.at) >= old_.at &&
                 IsComparable(*down->evidence[0]) && !MayBeListedTwice(id))
                 others_down.evidence.push_back(down->evidence[0]);
-            const auto own_events =
-                events_.Of(id, lost_leadership_at_ - 2 * election_timeout_ - uncertainty_,
-                           std::min(next_.at, lost_leadership_at_ + 3 * election_timeout_) +
-                               uncertainty_ + election_timeout_ / 10);
-            const auto shows_running = [](const LogEvent* line) {
-                return line->Is(kTimesOut, kVotes, kKeepsLeader) ||
-                       (line->Is(kSeesLeader) && line->term != 0);
-            };
-            if (down == nullptr && std::ranges::any_of(own_events, shows_running) &&
-                LogEventIndex::First(own_events, kStarts) == nullptr && MayBeMissedVoter(id))
-                ++running;
+            if (down == nullptr && WasRunning(id) && MayBeMissedVoter(id)) ++running;
         }
         const std::size_t down_count = others_down.evidence.size() - 1;
         // Without the line itself, the old leader's log must show how its leadership ended.
@@ -156,6 +146,21 @@ class QuorumRules : ChangeFacts {
     }
 
   private:
+    // Returns whether the log of `server` shows it running, without a restart, around the time at
+    // which the old leader stepped down.
+    [[nodiscard]] bool WasRunning(NodeId server) const {
+        const Micros from = lost_leadership_at_ - 2 * election_timeout_ - uncertainty_;
+        const Micros until = std::min(next_.at, lost_leadership_at_ + 3 * election_timeout_) +
+                             uncertainty_ + election_timeout_ / 10;
+        const auto own_events = events_.Of(server, from, until);
+        const auto shows_running = [](const LogEvent* line) {
+            return line->Is(kTimesOut, kVotes, kKeepsLeader) ||
+                   (line->Is(kSeesLeader) && line->term != 0);
+        };
+        return std::ranges::any_of(own_events, shows_running) &&
+               LogEventIndex::First(own_events, kStarts) == nullptr;
+    }
+
     // Returns whether the old leader's log rules out that it was waiting for its disk.
     [[nodiscard]] bool DiskIsRuledOut() const {
         constexpr Micros kReportAwaited = 12 * kSecond;
