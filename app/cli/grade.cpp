@@ -249,10 +249,10 @@ void Grader::Read(const std::string& file, GradedSubmission& graded) {
     const std::string name = OnOneLine(homework.name);
     if (!name.empty()) graded.name = name;
     graded.handed_in = homework.handed_in;
-    graded.origin = {homework.number, ActionFingerprint(homework),
+    graded.origin = {homework.session_id, ActionFingerprint(homework),
                      raft::course::HasValidChecksum(text)};
     const auto lesson = session::LoadScriptText(saved->scenario, homework.lesson);
-    if (!graded.origin.whole) note(_("modified after submission, or incomplete"));
+    if (!graded.origin.checksum_valid) note(_("modified after submission, or incomplete"));
     if (!lesson.ok()) return note(lesson.error());
     graded.lesson = lesson.value().title;
     const auto reference = reference_lessons_.find(graded.lesson.english());

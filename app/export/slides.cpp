@@ -304,7 +304,7 @@ std::string RevealAnswer(const SlideStep& step, raft::Language language) {
     const raft::course::Narration page = step.session->narration();
     std::string answer;
     if (page.state == State::kTask) {
-        for (const raft::sim::Command& command : page.way) {
+        for (const raft::sim::Command& command : page.solution) {
             if (KindOf(command) != raft::sim::CommandKind::kAction) continue;
             answer += (answer.empty() ? "" : "; ") + raft::sim::Print(command);
         }
@@ -339,7 +339,7 @@ std::vector<std::string> NotesOf(const SlideStep& step, const std::string& state
 // Whether the step shows `part`. A lesson hides what it has not introduced, or what it asks about.
 bool StepShows(const SlideStep& step, ScreenPart part) {
     const raft::course::Narration page = step.session->narration();
-    return page.lesson.empty() || !page.parts || page.you ||
+    return page.lesson.empty() || !page.parts || page.played_server ||
            std::ranges::count(*page.parts, part) > 0;
 }
 

@@ -243,7 +243,7 @@ views::AppState AppStateOf(Session& session, const views::UiState& ui, const Pla
             .job_progress = at_work != nullptr    ? at_work->jobs().progress()
                             : fuzz_job != nullptr ? fuzz_job->progress()
                                                   : std::nullopt,
-            .game = session.lesson().referee().told(),
+            .game = session.lesson().referee().game(),
             .scenarios = Scenarios(),
             .course = Course()};
 }

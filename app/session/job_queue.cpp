@@ -292,8 +292,8 @@ void JobQueue::ResumeLesson() {
         return;
     }
     Homework saved = std::exchange(homework, {.lesson = homework.lesson});
-    homework.number = saved.number == 0 ? RandomHomeworkId() : saved.number;
-    if (saved.page < 2 && saved.here.empty()) return;
+    homework.session_id = saved.session_id == 0 ? RandomHomeworkId() : saved.session_id;
+    if (saved.page < 2 && saved.pending_commands.empty()) return;
     AppendAction([this, known = std::move(saved.answered)] {
         lesson_.narrator().SetAnswered(known);
         lesson_.narrator().SetRunning(false);
@@ -301,7 +301,7 @@ void JobQueue::ResumeLesson() {
         document_.SetNotice({});
         document_.SetContinued(!lesson_.narrator().ended());
     });
-    PrependCommands(saved.here);
+    PrependCommands(saved.pending_commands);
     tasks_.push_front([this, page = saved.page] { return SeekPageSlice(page); });
 }
 

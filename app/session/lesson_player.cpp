@@ -151,9 +151,10 @@ raft::course::Narration LessonPlayer::narration() const {
     if (script.lesson.empty()) return narration;
     if (const auto proposal = narrator_.Proposal(document_.cluster())) {
         narration.prompt = proposal->text;
-        narration.experiment = proposal->command;
+        narration.suggestion = proposal->command;
     }
-    narration.given = !FindScenario(script.source) && !script.source.starts_with(kPracticePrefix);
+    narration.is_homework =
+        !FindScenario(script.source) && !script.source.starts_with(kPracticePrefix);
     if (script.source.starts_with(kPracticePrefix)) {
         narration.next_lesson = kPracticePrefix;
         return narration;
@@ -174,12 +175,12 @@ Homework LessonPlayer::homework() const {
     // A user who has only read a scenario resumes at the same page.
     const bool reads = script.lesson.empty() && narrator_.on() && !document_.modified();
     if (reads && document_.undo_stack().undo_text().empty()) work.page = narrator_.Present().page;
-    if (work.number == 0 || !narrates_) return work;
+    if (work.session_id == 0 || !narrates_) return work;
     const raft::course::Narration narration = narrator_.Present();
     work.page = narration.page + (narrator_.ended() ? 1 : 0);
     work.in_sandbox = narration.in_sandbox;
     work.answered = narrator_.answered();
-    work.here = narrator_.TaskCommandsSoFar(document_.history());
+    work.pending_commands = narrator_.TaskCommandsSoFar(document_.history());
     return work;
 }
 

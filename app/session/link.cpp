@@ -637,7 +637,7 @@ void CopyLink(Session& session, views::UiState& ui) {
     }
     const bool command = link.base.empty();
     if (command) text = "raftarium '" + text + "'";
-    const std::string result = views::ResultOf(session.lesson().referee().told(),
+    const std::string result = views::ResultOf(session.lesson().referee().game(),
                                                raft::sim::Translator(ui.language, ui.class_names));
     if (!result.empty()) text = result + " " + text;
     ImGui::SetClipboardText(text.c_str());

@@ -174,7 +174,7 @@ std::string WriteSession(const LoadedScript& script, bool acted,
         for (const std::string& line : pending_branch.lines)
             text.append(kThen).append(line).append("\n");
     }
-    if (homework.number != 0) {
+    if (homework.session_id != 0) {
         raft::course::AppendHomework(text, homework);
     } else if (homework.page > 0) {
         text.append(kPage).append(std::to_string(homework.page)).append("\n");

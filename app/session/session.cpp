@@ -69,7 +69,7 @@ void Session::Advance(Micros elapsed) {
     if (Session* const scene = lesson_->scene()) return scene->Advance(elapsed);
     if (at_work() != nullptr) return StepJobs(FrameDeadline());
     if (fuzz_job_) fuzz_job_->Step({.should_yield = FrameDeadline()});
-    lesson_->referee().Follow(history(), FrameDeadline());
+    lesson_->referee().Update(history(), FrameDeadline());
     if (playing()) lesson_->DiscardUndoneFuture();
     if (lesson_->narrator().on()) return lesson_->Advance(elapsed);
     document_->Advance(elapsed);
@@ -291,7 +291,7 @@ void Session::Restart() {
     if (script().outdated) return OpenChosen(script().source);
     if (!script().saved && !document_->starts_midway()) {
         LoadedScript again = script();
-        again.homework.number = 0;
+        again.homework.session_id = 0;
         return LoadInBackground(std::move(again));
     }
     // Reopen the original scenario if it is known; otherwise rewind.

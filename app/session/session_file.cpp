@@ -201,7 +201,7 @@ void LeadBackToLesson(LoadedScript& script) {
 }  // namespace
 
 void RememberHomework(LoadedScript& script) {
-    if (script.homework.lesson.empty() || script.homework.number != 0) return;
+    if (script.homework.lesson.empty() || script.homework.session_id != 0) return;
     std::error_code error;
     files::file_time_type newest = files::file_time_type::min();
     const std::string folder = files::path(SessionFilePath()).parent_path().string();
@@ -307,7 +307,7 @@ std::string NameOfLesson(const LoadedScript& script) {
 bool HoldsHomework(const std::string& path, std::uint64_t number) {
     if (number == 0) return false;
     const auto saved = SavedSessionIn(path);
-    return saved && saved->homework.number == number;
+    return saved && saved->homework.session_id == number;
 }
 
 }  // namespace
@@ -329,7 +329,7 @@ Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std
     }
     const bool was_kept = old.find(raft::course::kSessionFileHeader) != std::string::npos;
     const auto saved = was_kept ? SavedSessionIn(path) : std::nullopt;
-    const bool of_lesson = !saved || saved->homework.number != 0;
+    const bool of_lesson = !saved || saved->homework.session_id != 0;
     if (was_kept && (of_lesson || !bytes.starts_with(raft::course::kSessionFileHeader))) {
         return refuse(
             _("{path} contains a saved session or homework and was not overwritten; choose another "
@@ -344,7 +344,7 @@ Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std
 }
 
 Result<std::string> HandIn(const Session& session, const std::string& name) {
-    const std::uint64_t number = session.lesson().homework().number;
+    const std::uint64_t number = session.lesson().homework().session_id;
     if (number == 0) return Error{_("only a lesson can be handed in")};
     const std::string stem = NameOfLesson(session.script()) + "-" + AllowedInFileName(name);
     std::string path = FullPath(stem, ".raft");
@@ -479,7 +479,7 @@ Result<Session> StartSession(const StartOptions& options, SessionFile& file) {
     AddAutosavedRuns(started, file.path(), goes_on);
     // A long script may still be loading.
     const Session& next = started.at_work() != nullptr ? *started.at_work() : started;
-    if (named && HoldsHomework(file.path(), next.lesson().homework().number)) {
+    if (named && HoldsHomework(file.path(), next.lesson().homework().session_id)) {
         file.Continue(next.document().id());
     }
     if (options.speed) started.document().SetSpeed(raft::sim::SpeedFrom(*options.speed));

@@ -120,7 +120,7 @@ struct Session::IntentHandler {
     }
     void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice); }
     void operator()(const views::GuessMissingRule& guess) const {
-        lesson.referee().Name(guess.bug, document.cluster());
+        lesson.referee().Guess(guess.bug, document.cluster());
     }
     void operator()(const views::ReplayWithoutRule& replay) const { lesson.BeginScene(replay); }
     void operator()(const views::WatchRun& watch) const { lesson.BeginScene(watch); }

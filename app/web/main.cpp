@@ -74,7 +74,7 @@ bool ResumesSavedLesson(const std::string& address, const app::session::SessionF
     const app::session::Link& target = link.value();
     const bool begins = target.page == 0 && !target.at && !target.after && target.actions.empty();
     const auto saved = app::session::ParsePartialSession(text.value());
-    return begins && saved && saved->homework.number != 0 && saved->scenario == target.scenario;
+    return begins && saved && saved->homework.session_id != 0 && saved->scenario == target.scenario;
 }
 
 // Opens the requested link. If that fails, shows the error and opens the last or default session.

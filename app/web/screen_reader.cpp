@@ -98,7 +98,7 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
     }
     if (narration.state != raft::course::Narration::State::kMoves) add(text_, text);
     // The reminder comes and goes during a task, which must not repeat the rest of the page.
-    add(reminder_, translator.Say(narration.missing));
+    add(reminder_, translator.Say(narration.unmet_fact));
     return announcement;
 }
 

@@ -68,7 +68,7 @@ std::string ActionFingerprint(const Homework& homework) {
         bool in_task = false;  // Earlier commands are the lesson's, identical for everyone.
         bool timed_by_hand =
             false;  // The last `run` was timed by hand: typed durations have no fraction.
-        for (const std::string& line : answer.way) {
+        for (const std::string& line : answer.commands) {
             fingerprint += line + "\n";
             const bool is_run = line.starts_with("run ");
             timed_actions +=
@@ -96,7 +96,7 @@ void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& a
         if (found == homework.answered.end()) continue;
         last.mark = found->right ? Mark::kRight : found->choice ? Mark::kWrong : Mark::kShown;
         if (task == nullptr || !found->right) continue;
-        const TaskReplay replay = ReplayTask(found->way, task->until, limits);
+        const TaskReplay replay = ReplayTask(found->commands, task->until, limits);
         graded.time += replay.time;
         if (replay.reached) continue;
         last.mark = Mark::kOpen;
@@ -119,7 +119,8 @@ void FlagCopiedSubmissions(std::vector<GradedSubmission>& submissions) {
             const bool same_fingerprint =
                 !submissions[i].origin.actions.empty() &&
                 submissions[i].origin.actions == submissions[j].origin.actions;
-            if (i == j || !submissions[j].origin.whole || !(same || same_fingerprint)) continue;
+            if (i == j || !submissions[j].origin.checksum_valid || !(same || same_fingerprint))
+                continue;
             std::string& others = same ? same_session : same_actions;
             others += (others.empty() ? "" : ", ") + submissions[j].shown;
         }

@@ -42,7 +42,8 @@ struct GradedSubmission {
     struct Origin {
         std::uint64_t session_id = 0;
         std::string actions{};  // See `ActionFingerprint`.
-        bool whole = false;     // The checksum is valid. If not, no other file is flagged for it.
+        bool checksum_valid =
+            false;  // The checksum is valid. If not, no other file is flagged for it.
     };
     Origin origin{};
 

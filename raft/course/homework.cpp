@@ -40,7 +40,7 @@ std::uint64_t HomeworkChecksum(std::string_view text) {
 
 void ParseSessionIdAndPage(std::string_view text, Homework& homework) {
     const std::string_view number = TakeUpTo(text, ' ');
-    std::from_chars(number.data(), number.data() + number.size(), homework.number, 16);
+    std::from_chars(number.data(), number.data() + number.size(), homework.session_id, 16);
     homework.page = sim::ParseExactNumber<std::size_t>(TakeUpTo(text, ' ')).value_or(1);
     homework.in_sandbox = !text.empty();
 }
@@ -77,7 +77,7 @@ void AppendHomework(std::string& text, const Homework& homework) {
         for (const char c : line) text += c == '\n' || c == '\r' ? ' ' : c;
         text += '\n';
     };
-    add(kHomework, Hex(homework.number) + " " + std::to_string(homework.page) +
+    add(kHomework, Hex(homework.session_id) + " " + std::to_string(homework.page) +
                        std::string(homework.in_sandbox ? kInSandbox : ""));
     if (!homework.name.empty()) add(kName, homework.name);
     if (!homework.handed_in.empty()) add(kHandedIn, homework.handed_in);
@@ -87,9 +87,9 @@ void AppendHomework(std::string& text, const Homework& homework) {
                                (answer.right ? " right " : " wrong ") +
                                (answer.choice ? std::to_string(*answer.choice) : "-") + " " +
                                answer.prompt.english());
-        for (const std::string& line : answer.way) add(kTaskCommand, line);
+        for (const std::string& line : answer.commands) add(kTaskCommand, line);
     }
-    for (const std::string& line : homework.here) add(kPendingCommand, line);
+    for (const std::string& line : homework.pending_commands) add(kPendingCommand, line);
     for (std::string_view lesson = homework.lesson; !lesson.empty();) {
         const std::size_t end = std::min(lesson.find('\n'), lesson.size() - 1);
         // Avoid trailing spaces, which some programs strip.
@@ -109,9 +109,9 @@ bool ParseHomeworkLine(std::string_view line, Homework& homework) {
     if (consume(kLessonLine)) {
         homework.lesson.append(line.substr(line.empty() ? 0 : 1)).append("\n");
     } else if (consume(kTaskCommand)) {
-        if (!homework.answered.empty()) homework.answered.back().way.emplace_back(line);
+        if (!homework.answered.empty()) homework.answered.back().commands.emplace_back(line);
     } else if (consume(kPendingCommand)) {
-        homework.here.emplace_back(line);
+        homework.pending_commands.emplace_back(line);
     } else if (consume(kAnsweredLine)) {
         ParseAnswerRecord(line, homework);
     } else if (consume(kHomework)) {

@@ -36,7 +36,7 @@ struct AnswerRecord {
     bool right = false;  // The answer was correct, or the student completed the task.
     // For a completed task: script lines from the creation of the cluster to the completion, with
     // `pause-here` marking the start of the task.
-    std::vector<std::string> way{};
+    std::vector<std::string> commands{};
 
     // Returns whether both records are about the same question or task.
     [[nodiscard]] bool IsSameItem(const AnswerRecord& other) const {
@@ -47,14 +47,14 @@ struct AnswerRecord {
 
 // A student's progress in one lesson.
 struct Homework {
-    std::string lesson{};      // The full script; empty if the session is not a lesson.
-    std::uint64_t number = 0;  // Random session id; 0 until the student starts.
-    std::size_t page = 0;      // The current page; one past the last when finished.
-    bool in_sandbox = false;   // The student has left that page for the sandbox.
+    std::string lesson{};          // The full script; empty if the session is not a lesson.
+    std::uint64_t session_id = 0;  // Random session id; 0 until the student starts.
+    std::size_t page = 0;          // The current page; one past the last when finished.
+    bool in_sandbox = false;       // The student has left that page for the sandbox.
     std::vector<AnswerRecord> answered{};
-    std::vector<std::string> here{};  // Commands given so far in an unfinished task.
-    std::string name{};               // The student's name, if submitted.
-    std::string handed_in{};          // Submission time; empty if unknown.
+    std::vector<std::string> pending_commands{};  // Commands given so far in an unfinished task.
+    std::string name{};                           // The student's name, if submitted.
+    std::string handed_in{};                      // Submission time; empty if unknown.
 };
 
 // Removes carriage returns and ensures a final newline.

@@ -75,10 +75,10 @@ struct Narration {
     std::optional<sim::Command> build{};
     std::vector<std::size_t> built{};
     std::optional<Shown> shown{};
-    bool failed = false;      // The task has failed; `reply` says why, and continuing restarts it.
-    bool was_shown = false;   // The author's solution to this task has been shown.
-    LocalizedText missing{};  // What the task still lacks, after some seconds without an action.
-    std::optional<sim::Command> experiment{};  // In the sandbox: the action that `prompt` suggests.
+    bool failed = false;     // The task has failed; `reply` says why, and continuing restarts it.
+    bool was_shown = false;  // The author's solution to this task has been shown.
+    LocalizedText unmet_fact{};  // What the task still lacks, after some seconds without an action.
+    std::optional<sim::Command> suggestion{};  // In the sandbox: the action that `prompt` suggests.
     LocalizedText text{};
     LocalizedText prompt{};         // The question, or the task.
     std::vector<Choice> choices{};  // Empty if the answer is given by clicking objects.
@@ -89,12 +89,12 @@ struct Narration {
         false;              // The answer is not judged but becomes a rule of the student's Raft.
     LocalizedText reply{};  // Feedback on the answer.
     // In a "be the server" question: the student's server, and the arriving message.
-    std::optional<NodeId> you{};
+    std::optional<NodeId> played_server{};
     sim::MessageId message = 0;
     std::vector<LocalizedText> hints{};  // The hints revealed so far.
     bool more_hints = false;
     // The author's solution to the task.
-    std::vector<sim::Command> way{};
+    std::vector<sim::Command> solution{};
     // The visible parts of the screen; nullopt for all.
     std::optional<std::vector<sim::ScreenPart>> parts{};
     sim::ScreenTargets focus{};          // The objects to highlight.
@@ -118,8 +118,8 @@ struct Narration {
     LocalizedText next{};       // The question that leads to the next lesson.
     std::string next_lesson{};  // Its id; empty after the last lesson.
     // At the end of a lesson whose answers choose rules: the rules of the student's Raft.
-    std::optional<BugSet> yours{};
-    bool given = false;  // The script is not built in, so it can be submitted at its end.
+    std::optional<BugSet> chosen_bugs{};
+    bool is_homework = false;  // The script is not built in, so it can be submitted at its end.
 };
 
 // The state of a game in the sandbox, as maintained by `Referee`.
@@ -140,10 +140,10 @@ struct Game {
     std::size_t rules = 0;           // How many rules can be discovered.
     bool checking = false;  // The latest actions are still being replayed without each rule.
 
-    std::string name{};          // "2026-12-23" for the id "missing:2026-12-23".
-    std::size_t faults = 0;      // Faults injected by the player, plus wrong guesses.
-    std::vector<Bug> kept{};     // Wrong guesses: rules that are in force.
-    std::optional<Bug> found{};  // The broken rule, once it has been guessed.
+    std::string name{};                // "2026-12-23" for the id "missing:2026-12-23".
+    std::size_t faults = 0;            // Faults injected by the player, plus wrong guesses.
+    std::vector<Bug> wrong_guesses{};  // Wrong guesses: rules that are in force.
+    std::optional<Bug> found{};        // The broken rule, once it has been guessed.
 };
 
 }  // namespace raft::course

@@ -191,7 +191,7 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
             if (const auto* const offer = next.command.As<sim::OptionButton>())
                 page.offers.push_back(*offer);
             if (next.command.Is<sim::EndOfTask>()) break;
-            page.way.push_back(next.command);
+            page.solution.push_back(next.command);
         }
     } else {
         return std::nullopt;
@@ -339,9 +339,9 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run) {
                       .kind = Page::Kind::kAsks,
                       .line = runner.next_line(history),
                       .prompt = question.text,
-                      .you = ahead.server,
+                      .played_server = ahead.server,
                       .message = message,
-                      .judged = question.explanation};
+                      .explanation = question.explanation};
             for (const Question::Choice& choice : question.choices) {
                 page.choices.push_back({.text = choice.text,
                                         .verdict = choice.correct ? sim::Choice::Verdict::kRight
@@ -629,10 +629,10 @@ void Narrator::Answer(Run run, std::size_t which) {
     const bool scene = !choice.scene.empty();
     // A wrong answer without a scene is refuted by the rest of the lesson. A "be the server"
     // question allows only one attempt.
-    page.done = choice.verdict == sim::Choice::Verdict::kRight || page.you ||
+    page.done = choice.verdict == sim::Choice::Verdict::kRight || page.played_server ||
                 (choice.verdict == sim::Choice::Verdict::kWrong && !scene);
     back_to_question_ = !page.done;
-    reply_ = page.you ? page.judged : choice.says;
+    reply_ = page.played_server ? page.explanation : choice.says;
     page.chosen = which;
     page.verdict = choice.verdict == sim::Choice::Verdict::kRight  ? Narration::Verdict::kRight
                    : choice.verdict == sim::Choice::Verdict::kHalf ? Narration::Verdict::kHalf
@@ -797,11 +797,11 @@ void Narrator::AddPromptTo(Narration& narration) const {
     }
     narration.hints.assign(page.hints.begin(),
                            page.hints.begin() + static_cast<std::ptrdiff_t>(page.shown_hints));
-    narration.way = page.way;
-    if (ended_) narration.yours = ChosenBugs();
+    narration.solution = page.solution;
+    if (ended_) narration.chosen_bugs = ChosenBugs();
     narration.more_hints = page.shown_hints < page.hints.size();
     narration.was_shown = page.was_shown;
-    if (!page.done) narration.missing = unmet_fact_;
+    if (!page.done) narration.unmet_fact = unmet_fact_;
     if (!page.built_question) return;
     narration.build = page.built_question->build;
     narration.built = page.built;
@@ -840,7 +840,7 @@ Narration Narrator::Present() const {
     }
     // The text after a question explains its answer. A new question keeps only the verdict.
     if (moving_) narration.judged = JudgedAt(page);
-    if (!moving_ && page_index_ > 0 && !pages_[page_index_ - 1].you &&
+    if (!moving_ && page_index_ > 0 && !pages_[page_index_ - 1].played_server &&
         ExplainedNext(script_, pages_[page_index_ - 1].line) &&
         page.verdict == Narration::Verdict::kNone) {
         const Page& asked = pages_[page_index_ - 1];
@@ -856,7 +856,7 @@ Narration Narrator::Present() const {
         narration.ran_ahead = RanAhead();
         return narration;
     }
-    narration.you = page.you;
+    narration.played_server = page.played_server;
     narration.message = page.message;
     narration.focus = FocusAt(script_, line);
     narration.link = PageLinkAt(script_, line);
@@ -924,7 +924,7 @@ void Narrator::ShowSolution(Run run) {
     RestartTask(run);
     const auto script_branch = runner.BranchAtScript(history);
     const sim::EventId last = history.cluster().last_event() + sim::kQuickCheckEvents;
-    for (const sim::Command& command : current_page().way) {
+    for (const sim::Command& command : current_page().solution) {
         const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
         if (!is_action && sim::KindOf(command) != sim::CommandKind::kTime) continue;
         const sim::HistoryCursor from = history.cursor();
@@ -1092,12 +1092,12 @@ bool Narrator::IsAbout(const AnswerRecord& record) const {
 }
 
 void Narrator::RecordAttempt(std::optional<std::size_t> choice, bool right,
-                             std::vector<std::string> way) {
+                             std::vector<std::string> commands) {
     const bool known = std::any_of(answered_.begin(), answered_.end(),
                                    [&](const AnswerRecord& record) { return IsAbout(record); });
     if (known) return;
     answered_.push_back({current_page().line, current_page().message, current_page().prompt, choice,
-                         right, std::move(way)});
+                         right, std::move(commands)});
 }
 
 std::vector<std::string> Narrator::SavedSolution() const {
@@ -1105,9 +1105,10 @@ std::vector<std::string> Narrator::SavedSolution() const {
                                     [&](const AnswerRecord& record) { return IsAbout(record); });
     if (known == answered_.end()) return {};
     const auto begins =
-        std::find(known->way.begin(), known->way.end(), sim::Print(sim::PauseHere{}));
-    return begins == known->way.end() ? std::vector<std::string>()
-                                      : std::vector<std::string>(begins + 1, known->way.end());
+        std::find(known->commands.begin(), known->commands.end(), sim::Print(sim::PauseHere{}));
+    return begins == known->commands.end()
+               ? std::vector<std::string>()
+               : std::vector<std::string>(begins + 1, known->commands.end());
 }
 
 std::vector<std::string> Narrator::TaskCommandsSoFar(const sim::History& history) const {

@@ -151,8 +151,8 @@ class Narrator {
         std::vector<LocalizedText> hints{};
         std::size_t shown_hints = 0;
         std::vector<sim::OptionButton> offers{};
-        std::size_t after = 0;            // For a task: index of the line after its `done`.
-        std::vector<sim::Command> way{};  // The author's solution.
+        std::size_t after = 0;                 // For a task: index of the line after its `done`.
+        std::vector<sim::Command> solution{};  // The author's solution.
         sim::Condition until{};
         // The time after which the task can no longer be completed.
         std::optional<Micros> deadline{};
@@ -167,10 +167,10 @@ class Narrator {
         bool built_changed = false;  // Since it was last judged.
 
         // For a "be the server" question: the server, the message, and the explanations.
-        std::optional<NodeId> you{};
+        std::optional<NodeId> played_server{};
         sim::MessageId message = 0;
         std::vector<LocalizedText> details{};  // Indexed by choice.
-        LocalizedText judged{};
+        LocalizedText explanation{};
     };
 
     // A piecewise linear map from real time to simulated time, for the animation between two pages.
@@ -242,7 +242,7 @@ class Narrator {
     [[nodiscard]] bool TaskFailed() const;
     // Records an answer for the current page, unless it already has one.
     void RecordAttempt(std::optional<std::size_t> choice, bool right,
-                       std::vector<std::string> way = {});
+                       std::vector<std::string> commands = {});
     // Whether `record` records the current page's question or task.
     [[nodiscard]] bool IsAbout(const AnswerRecord& record) const;
     // Returns to the start of the task, on a new branch if anything has happened since.

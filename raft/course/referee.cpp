@@ -342,9 +342,9 @@ LocalizedText Referee::WhyNot(const sim::Command& command) const {
         "not allowed in this challenge: your task is to find the rule that is already missing");
 }
 
-void Referee::Follow(sim::History& history, const ShouldYield& should_yield) {
+void Referee::Update(sim::History& history, const ShouldYield& should_yield) {
     if (game_.kind == Game::Kind::kMissing && !game_.found) {
-        game_.faults = FaultsIn(history) + game_.kept.size();
+        game_.faults = FaultsIn(history) + game_.wrong_guesses.size();
     }
     if (game_.kind != Game::Kind::kChallenge) return;
     game_.checking = what_if_.CatchUp(history, should_yield);
@@ -354,14 +354,15 @@ void Referee::Follow(sim::History& history, const ShouldYield& should_yield) {
     }
 }
 
-void Referee::Name(Bug bug, const sim::Cluster& cluster) {
+void Referee::Guess(Bug bug, const sim::Cluster& cluster) {
     const std::uint32_t hidden = cluster.options().hidden_bug;
     if (hidden == 0 || game_.found) return;
-    const bool known = std::find(game_.kept.begin(), game_.kept.end(), bug) != game_.kept.end();
+    const bool known = std::find(game_.wrong_guesses.begin(), game_.wrong_guesses.end(), bug) !=
+                       game_.wrong_guesses.end();
     if (bug == sim::HiddenBug(hidden)) {
         game_.found = bug;
     } else if (!known) {
-        game_.kept.push_back(bug);
+        game_.wrong_guesses.push_back(bug);
     }
 }
 

@@ -86,14 +86,14 @@ class Referee {
     explicit Referee(std::string_view id);
 
     // Returns the state to display.
-    [[nodiscard]] const Game& told() const { return game_; }
+    [[nodiscard]] const Game& game() const { return game_; }
     // Returns why the game forbids `command`, or empty if it is allowed.
     [[nodiscard]] LocalizedText WhyNot(const sim::Command& command) const;
-    // Updates the state from the history. Call repeatedly while `told().checking` is true.
-    void Follow(sim::History& history, const ShouldYield& should_yield);
+    // Updates the state from the history. Call repeatedly while `game().checking` is true.
+    void Update(sim::History& history, const ShouldYield& should_yield);
     // Records the player's guess that `bug` is the hidden one.
-    void Name(Bug bug, const sim::Cluster& cluster);
-    // Returns the details of `told().stopped[which]` for `SceneOf`, or nullopt if out of range.
+    void Guess(Bug bug, const sim::Cluster& cluster);
+    // Returns the details of `game().stopped[which]` for `SceneOf`, or nullopt if out of range.
     [[nodiscard]] std::optional<WhatIf::Found> Stopped(std::size_t which) const;
 
   private:

@@ -54,11 +54,11 @@ constexpr std::string_view kRuleLessonPrefix = "rule:";
 // Days since 1970 in the student's time zone.
 using Day = std::uint32_t;
 
-// A wrong answer that the student once gave, for display as "I thought ..., and then ...".
+// A wrong answer that the student once gave, for display with its refutation.
 struct RefutedBelief {
     LocalizedText question{};
-    LocalizedText thought{};  // The answer chosen.
-    LocalizedText then{};     // The lesson's refutation.
+    LocalizedText answer{};      // The answer chosen.
+    LocalizedText refutation{};  // The lesson's refutation.
 };
 
 // One student's review schedule and past mistakes.

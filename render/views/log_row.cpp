@@ -143,7 +143,7 @@ void DrawCommitIndex(Canvas& canvas, const Theme& theme, const raft::Node& node,
 }  // namespace
 
 bool HidesCommitment(const View& view) {
-    if (view.app_state.narration.you) return true;
+    if (view.app_state.narration.played_server) return true;
     const bool exercise = view.app_state.source.starts_with(kPracticePrefix);
     return !view.Shows(raft::sim::ScreenPart::kCommit) && (exercise || !view.InLesson());
 }

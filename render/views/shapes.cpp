@@ -289,7 +289,7 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
     const Rect around = disc.Inset(-r * (kTimerReach - 1) - theme.line);
     if (view.Selects(target)) {
         DrawSelection(canvas, theme, around);
-    } else if (view.PointsAt(target) || view.app_state.narration.you == server.id()) {
+    } else if (view.PointsAt(target) || view.app_state.narration.played_server == server.id()) {
         DrawHighlight(canvas, theme, around, r * 0.7F);
     }
     view.AnchorAt(disc, server.id());

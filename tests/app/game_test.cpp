@@ -61,7 +61,7 @@ session::Session Opened(const std::string& id) {
 void Think(session::Session& session) {
     do {
         session.Advance(0);
-    } while (session.lesson().referee().told().checking);
+    } while (session.lesson().referee().game().checking);
 }
 
 void Type(session::Session& session, const std::string& commands) {
@@ -136,7 +136,7 @@ TEST_CASE("challenge: typical attacks show which rule stopped them, and how") {
         session::Session session = Opened("dare");
         Type(session, attack.commands);
         Think(session);
-        const raft::course::Game& game = session.lesson().referee().told();
+        const raft::course::Game& game = session.lesson().referee().game();
         const auto stopped = std::find_if(
             game.stopped.begin(), game.stopped.end(),
             [&](const auto& one) { return raft::sim::BugName(one.bug) == attack.row; });
@@ -286,17 +286,17 @@ TEST_CASE("missing rule: faults and wrong guesses are counted, and the result re
     const Bug other = hidden == Bug::kForgetVote ? Bug::kRetryWithoutSession : Bug::kForgetVote;
     Type(session, "run until leader\ncrash S2\nrun 100ms\nrestart S2\ncut S1 S3\nput x 1\n");
     Think(session);
-    CHECK(session.lesson().referee().told().faults == 2);
+    CHECK(session.lesson().referee().game().faults == 2);
     session.Apply(views::GuessMissingRule{other});
     session.Apply(views::GuessMissingRule{other});
     Think(session);
-    CHECK(session.lesson().referee().told().faults == 3);
-    CHECK(session.lesson().referee().told().kept == std::vector<Bug>{other});
-    CHECK(views::ResultOf(session.lesson().referee().told(), {}).empty());
+    CHECK(session.lesson().referee().game().faults == 3);
+    CHECK(session.lesson().referee().game().wrong_guesses == std::vector<Bug>{other});
+    CHECK(views::ResultOf(session.lesson().referee().game(), {}).empty());
 
     session.Apply(views::GuessMissingRule{hidden});
-    CHECK(session.lesson().referee().told().found == hidden);
-    CHECK(views::ResultOf(session.lesson().referee().told(), {}) ==
+    CHECK(session.lesson().referee().game().found == hidden);
+    CHECK(views::ResultOf(session.lesson().referee().game(), {}) ==
           "Raftarium 7: bug found with a score of 3.");
     const auto link = session::LinkNavigator::LinkToCurrentState(session);
     REQUIRE(link.ok());
@@ -307,7 +307,7 @@ TEST_CASE("missing rule: faults and wrong guesses are counted, and the result re
     REQUIRE(there.ok());
     CHECK(StateOf(there.value().cluster()) == StateOf(session.cluster()));
     Think(there.value());
-    CHECK(there.value().lesson().referee().told().faults == 2);
+    CHECK(there.value().lesson().referee().game().faults == 2);
 
     session.Apply(views::RunCommandText{"fix count-old-terms"});
     CHECK(

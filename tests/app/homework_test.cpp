@@ -112,7 +112,7 @@ TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
     CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
     REQUIRE(opened.value().lesson().narrator().answered().size() == 1);
     CHECK(opened.value().lesson().narrator().answered()[0].choice == 0);
-    CHECK(opened.value().lesson().homework().number == session.lesson().homework().number);
+    CHECK(opened.value().lesson().homework().session_id == session.lesson().homework().session_id);
     opened.value().Apply(views::RunCommandText{"timeout S1"});
     PlayFor(opened.value(), 5 * kSecond);
     CHECK(opened.value().narration().state == State::kDone);
@@ -121,7 +121,7 @@ TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
 
     opened.value().Apply(views::Restart{});
     CHECK(opened.value().lesson().narrator().answered().empty());
-    CHECK(opened.value().lesson().homework().number != session.lesson().homework().number);
+    CHECK(opened.value().lesson().homework().session_id != session.lesson().homework().session_id);
 }
 
 TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the answers") {

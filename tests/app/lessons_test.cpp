@@ -169,7 +169,7 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and the questio
         const auto questions = QuestionsOf(session.script().script);
         for (std::size_t asked = 0; session.narration().state != State::kEnds;) {
             const Narration narration = session.narration();
-            const bool own = narration.state == State::kAsks && !narration.you;
+            const bool own = narration.state == State::kAsks && !narration.played_server;
             if (!own || asked == questions.size()) {
                 Want(session, Navigation::kNext);
                 continue;
@@ -462,7 +462,7 @@ TEST_CASE("lessons: playing a server, the student is asked once about each timer
     std::map<std::string, std::set<std::size_t>> asked;
     while (session.narration().state != State::kEnds) {
         const Narration narration = session.narration();
-        if (narration.you) asked[narration.prompt.english()].insert(narration.page);
+        if (narration.played_server) asked[narration.prompt.english()].insert(narration.page);
         Want(session, Navigation::kNext);
     }
     CHECK(asked["How do you reply, and why?"].size() == 6);

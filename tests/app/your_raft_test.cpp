@@ -61,7 +61,7 @@ session::Session AnswerRecord(std::optional<raft::Bug> bug) {
 }
 
 const views::FuzzProgress& RunOwnRulesFuzzer(session::Session& session) {
-    session.Apply(views::StartFuzzing{10'000, session.narration().yours});
+    session.Apply(views::StartFuzzing{10'000, session.narration().chosen_bugs});
     while (!session.fuzz_job()->runs().over()) session.Advance(kFrame);
     return session.fuzz_job()->runs();
 }
@@ -70,8 +70,8 @@ const views::FuzzProgress& RunOwnRulesFuzzer(session::Session& session) {
 
 TEST_CASE("your raft: Raft's own answers pass the fuzzer") {
     session::Session session = AnswerRecord(std::nullopt);
-    REQUIRE(session.narration().yours);
-    CHECK(session.narration().yours->empty());
+    REQUIRE(session.narration().chosen_bugs);
+    CHECK(session.narration().chosen_bugs->empty());
     CHECK(RunOwnRulesFuzzer(session).failure.empty());
 }
 
@@ -99,7 +99,7 @@ TEST_CASE("your raft: every other answer fails the fuzzer, and can be corrected"
                                             [](const Choice& one) { return !one.breaks; });
             GoOn(session, views::GiveAnswer{static_cast<std::size_t>(right - choices.begin())});
             REQUIRE(session.narration().state == State::kEnds);
-            CHECK(session.narration().yours->empty());
+            CHECK(session.narration().chosen_bugs->empty());
         }
     }
 }

@@ -47,7 +47,7 @@ TEST_CASE("missing rule: a click guesses a rule, and a wrong guess cannot be rep
     CHECK(screen.ShowsText("Score: 0. Each fault that you inject"));
     screen.Click({"###open-game"});
     CHECK(screen.Click({"###name-forget-vote"}) == Intents{GuessMissingRule{Bug::kForgetVote}});
-    screen.app_state.game.kept = {Bug::kForgetVote};
+    screen.app_state.game.wrong_guesses = {Bug::kForgetVote};
     screen.app_state.game.faults = 1;
     screen.Frame();
     CHECK(screen.ShowsText(

@@ -189,7 +189,7 @@ TEST_CASE("lesson: in a task, a server's context menu is reduced") {
     CHECK_FALSE(lesson.ShowsText("learner"));
     CHECK_FALSE(lesson.ShowsText("Slow the disk"));
     // It does include the commands of the author's solution.
-    lesson.app_state.narration.way = {raft::sim::SetServerFsync{}};
+    lesson.app_state.narration.solution = {raft::sim::SetServerFsync{}};
     lesson.Show();
     CHECK(lesson.ShowsText("Slow the disk"));
 }

@@ -214,7 +214,8 @@ TEST_CASE("log: a committed entry is solid everywhere; the line is this server's
                            .lesson = "8"};
     CHECK(dashed(DrawnLog(script, {}, 0, lesson)) == 1);
     // When the user plays a server, the drawing must not reveal what is committed.
-    CHECK(DrawnLog(script, {}, 0, {.you = NodeAt(0)}).canvas.Count(ShapeKind::kStroke) == 0);
+    CHECK(DrawnLog(script, {}, 0, {.played_server = NodeAt(0)}).canvas.Count(ShapeKind::kStroke) ==
+          0);
 }
 
 TEST_CASE("log: what a snapshot replaced is one grey block, and long labels are cut") {

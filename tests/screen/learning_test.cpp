@@ -193,7 +193,7 @@ TEST_CASE("learning: a task says what is missing, after a while") {
     student.ReadUpTo("Crash S1");
     student.session.Apply(views::RunCommandText{"crash S1"});
     student.Wait(10);
-    CHECK(student.now().missing.empty());
+    CHECK(student.now().unmet_fact.empty());
     student.Wait(50);
     CHECK(Student::Sees("The leader does not have x=2."));
 }

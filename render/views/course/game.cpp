@@ -56,8 +56,9 @@ constexpr MsgId kPenaltyRule = _(
 
 std::string LastGuess(const View& view) {
     const Game& game = view.app_state.game;
-    return view.translator.Say(_("Wrong guess. The servers follow this rule: {rule}"),
-                               {{"rule", view.Say(raft::sim::SpecOf(game.kept.back()).rule)}});
+    return view.translator.Say(
+        _("Wrong guess. The servers follow this rule: {rule}"),
+        {{"rule", view.Say(raft::sim::SpecOf(game.wrong_guesses.back()).rule)}});
 }
 
 std::string HiddenBugStatus(const View& view) {
@@ -120,7 +121,7 @@ void DrawAllStopped(TextColumn& column) {
 void DrawGuess(TextColumn& column, Bug bug) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const auto& wrong_guesses = view.app_state.game.kept;
+    const auto& wrong_guesses = view.app_state.game.wrong_guesses;
     const bool known =
         std::find(wrong_guesses.begin(), wrong_guesses.end(), bug) != wrong_guesses.end();
     const char* const text = view.Say(raft::sim::SpecOf(bug).rule);
@@ -149,7 +150,7 @@ void DrawGuesses(TextColumn& body) {
     body.SaySoftly(
         view.Say(_("Every server ignores one of these rules. Select the one that you suspect.")));
     body.SaySoftly(HiddenBugStatus(view));
-    if (!view.app_state.game.kept.empty()) {
+    if (!view.app_state.game.wrong_guesses.empty()) {
         body.Say(LastGuess(view), FontKind::kSemiBold, theme.type.body, theme.accent);
     }
     body.at.y += theme.space.small;

@@ -51,7 +51,7 @@ const std::vector<Narration::Choice>& ChoicesOf(const Narration& narration) {
 
 // Returns whether the lesson is homework that has not been handed in yet.
 bool IsToBeHandedIn(const View& view) {
-    return view.app_state.narration.given && view.ui.handed_in.empty();
+    return view.app_state.narration.is_homework && view.ui.handed_in.empty();
 }
 
 // Returns the first lesson of the core path after the open one, or null.
@@ -142,7 +142,7 @@ class NarrationStrip {
         std::vector<Text> texts;
         if (narration_.in_sandbox) {
             Add(texts,
-                narration_.experiment ? narration_.prompt
+                narration_.suggestion ? narration_.prompt
                                       : _("Click a server, a link or a message to act on it."),
                 theme_.accent);
         } else if (narration_.shown) {
@@ -188,8 +188,8 @@ class NarrationStrip {
         if (narration_.state == State::kDone) Add(texts, _("Task complete."), theme_.good);
         if (narration_.state == State::kTask) {
             Add(texts,
-                narration_.was_shown && narration_.missing.empty() ? _("Now it is your turn.")
-                                                                   : narration_.missing,
+                narration_.was_shown && narration_.unmet_fact.empty() ? _("Now it is your turn.")
+                                                                      : narration_.unmet_fact,
                 theme_.ink, kMinor);
         }
         const auto add_note = [&](const raft::LocalizedText& note) {
@@ -215,7 +215,8 @@ class NarrationStrip {
             return false;
         }
         return !view_.cluster.leader() ||
-               std::ranges::any_of(narration_.way, &raft::sim::Command::Is<raft::sim::FireTimeout>);
+               std::ranges::any_of(narration_.solution,
+                                   &raft::sim::Command::Is<raft::sim::FireTimeout>);
     }
 
     [[nodiscard]] float SizeOf(const Text& text) const {
@@ -497,13 +498,13 @@ class NarrationStrip {
                            : "";
             case State::kEnds:
                 if (narration_.scene) return BackLabel();
-                if (narration_.yours) return view_.Say(_("Test your Raft"));
+                if (narration_.chosen_bugs) return view_.Say(_("Test your Raft"));
                 if (IsToBeHandedIn(view_)) return view_.Say(_("Hand in"));
                 if (narration_.next_lesson.empty()) return view_.Say(_("Back to the course"));
                 if (narration_.next_lesson == kChallengeId) return view_.Say(_("Final challenge"));
                 return view_.Say(IsExercise() ? _("Next exercise") : _("Next lesson"));
             case State::kNothing:
-                return view_.Say(narration_.experiment     ? _("Try it")
+                return view_.Say(narration_.suggestion     ? _("Try it")
                                  : view_.app_state.playing ? _("Pause")
                                                            : _("Play"));
             case State::kMoves:
@@ -555,7 +556,7 @@ class NarrationStrip {
             canvas_->StrokeRect(button, theme_.radius, {theme_.ink, theme_.line});
         }
         canvas_->Text(button.center(), next, style);
-        if (narration_.experiment || free.max.x - button.max.x < 64 * theme_.scale) return;
+        if (narration_.suggestion || free.max.x - button.max.x < 64 * theme_.scale) return;
         if (IsNarrow(area_, theme_)) return;
         canvas_->Text({button.max.x + theme_.space.medium, free.center().y}, view_.Say(_("Space")),
                       {theme_.ink_soft, theme_.type.small});
@@ -577,9 +578,9 @@ class NarrationStrip {
         if (narration_.in_sandbox) {
             if (clicked("###tell-sandbox", _("Open in sandbox"))) view_.ui.sandbox = true;
             if (narrow) return left;
-            if (!narration_.experiment)
+            if (!narration_.suggestion)
                 link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
-            if (narration_.experiment)
+            if (narration_.suggestion)
                 link("###tell-clock", view_.app_state.playing ? _("Pause") : _("Play"),
                      view_.app_state.playing ? Intent{Pause{}} : Intent{Play{}});
         } else if (narration_.build && narration_.state == State::kAsks && !Solved()) {
@@ -611,9 +612,9 @@ class NarrationStrip {
             const std::string& source = view_.app_state.source;
             link("###tell-more", _("More like this"),
                  OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
-        } else if (narration_.state == State::kEnds && !narration_.yours &&
+        } else if (narration_.state == State::kEnds && !narration_.chosen_bugs &&
                    !IsToBeHandedIn(view_)) {
-            const bool built_in = !narration_.given;
+            const bool built_in = !narration_.is_homework;
             const Scenario* const core = NextCoreLesson(view_);
             if (core != nullptr && core->id != narration_.next_lesson) {
                 link("###tell-core", _("Next core lesson"), OpenScenario{core->id});
@@ -661,7 +662,7 @@ float DrawLessonBarControls(const View& view, const Rect& bar) {
     if (link("###lesson-language", raft::sim::kLanguageName.In(other))) view.ui.language = other;
     if (narration.scene) return at.x;
     const bool narrow = IsNarrow(bar, theme);
-    if (narration.given && !narrow && link("###lesson-hand-in", view.Say(_("Hand in"))))
+    if (narration.is_homework && !narrow && link("###lesson-hand-in", view.Say(_("Hand in"))))
         view.ui.hand_in_open = true;
     if (narrow) {
         const std::string progress =
@@ -770,7 +771,7 @@ Vec2 DrawCard(const View& view, Canvas& canvas, const Rect& card, std::string_vi
 void DrawPlayedServer(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     const Narration& narration = view.app_state.narration;
-    const raft::sim::Server& server = view.cluster.server(*narration.you);
+    const raft::sim::Server& server = view.cluster.server(*narration.played_server);
     const raft::Node& node = server.node();
     BeginPanel("###you", area, theme.stage);
     ImguiCanvas canvas = WindowCanvas(view);
@@ -872,7 +873,7 @@ void DrawLessonRule(const View& view, const Rect& area) {
 }
 
 void DrawPicture(const View& view, Rect area) {
-    const bool plays_server = view.app_state.narration.you.has_value();
+    const bool plays_server = view.app_state.narration.played_server.has_value();
     const bool ring = view.Shows(Part::kRing) || plays_server;
     const bool logs = view.Shows(Part::kLogs) || plays_server;
     BeginPanel("###lesson-stage", area, view.theme.stage);
@@ -951,15 +952,15 @@ void AdvanceNarration(const View& view) {
     if (view.InLesson()) view.ui.selected = {};  // The selection belonged to the task.
     const Narration& narration = view.app_state.narration;
     if (narration.in_sandbox && view.InLesson()) {
-        if (narration.experiment) view.Do(*narration.experiment);
-        view.PostIntent(view.app_state.playing && !narration.experiment ? Intent{Pause{}}
+        if (narration.suggestion) view.Do(*narration.suggestion);
+        view.PostIntent(view.app_state.playing && !narration.suggestion ? Intent{Pause{}}
                                                                         : Intent{Play{}});
     } else if (narration.state != State::kEnds || narration.scene) {
         view.PostIntent(NarratorRequest{Navigation::kNext});
     } else if (IsBare(view.ui)) {
         // A bare view shows one lesson only.
-    } else if (narration.yours) {
-        view.PostIntent(StartFuzzing{.yours = narration.yours});
+    } else if (narration.chosen_bugs) {
+        view.PostIntent(StartFuzzing{.yours = narration.chosen_bugs});
     } else if (IsToBeHandedIn(view)) {
         view.ui.hand_in_open = true;
     } else if (narration.next_lesson.empty()) {

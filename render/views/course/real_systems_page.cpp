@@ -40,20 +40,20 @@ class SystemPageWriter {
           at_(FromImgui(ImGui::GetCursorScreenPos())),
           width_(ImGui::GetContentRegionAvail().x - theme_.space.medium) {}
 
-    void Page(std::uint8_t position) {
-        const raft::sim::Profile& profile = raft::sim::Profiles()[position];
-        if (position != 0) {
+    void Page(std::uint8_t profile_index) {
+        const raft::sim::Profile& profile = raft::sim::Profiles()[profile_index];
+        if (profile_index != 0) {
             Text(ProfileHeading(profile), theme_.ink_soft);
             if (!profile.release_changes.empty()) Text(profile.release_changes, theme_.ink_soft);
             PlayButton(profile);
-            Failovers(position);
+            Failovers(profile_index);
             Text(_("The results below were observed on the real system. A time without a sample "
                    "size comes from only a few trials, often one."),
                  theme_.ink_soft);
         }
-        for (const auto& section : raft::course::SystemsGuide()) Section(section, position);
-        if (position != 0) {
-            Head(_("Sources of the simulation's settings"));
+        for (const auto& section : raft::course::SystemsGuide()) Section(section, profile_index);
+        if (profile_index != 0) {
+            Heading(_("Sources of the simulation's settings"));
             Text(_("The names are Raftarium options. The help command describes each one."),
                  theme_.ink_soft);
             for (const raft::LocalizedText& paragraph : DescribeProfileSources(profile))
@@ -66,15 +66,16 @@ class SystemPageWriter {
   private:
     void Write(const raft::LocalizedText& phrase, const TextStyle& style, float left, float right) {
         const std::string text = phrase.In(view_.ui.language);
-        const float room = std::max(width_ - left - right, 4 * style.size);
+        const float text_width = std::max(width_ - left - right, 4 * style.size);
         DrawWrappedText(view_, at_ + Vec2{left, 0}, text, style.font, style.size, style.color,
-                        room);
-        at_.y += WrappedHeight(view_, text, style.font, style.size, room) + theme_.space.small;
+                        text_width);
+        at_.y +=
+            WrappedHeight(view_, text, style.font, style.size, text_width) + theme_.space.small;
     }
     void Text(const raft::LocalizedText& text, Color color) {
         Write(text, {color, theme_.type.body}, 0, 0);
     }
-    void Head(const raft::LocalizedText& text) {
+    void Heading(const raft::LocalizedText& text) {
         at_.y += theme_.space.large;
         Write(text, {theme_.ink, theme_.type.large, FontKind::kSemiBold}, 0, 0);
     }
@@ -95,37 +96,37 @@ class SystemPageWriter {
         at_.y += size.y + theme_.space.small;
     }
 
-    // Draws the rows of the system `position` (0: all) and of the paper. Skips a section without
-    // any.
-    void Section(const raft::course::SystemsGuideSection& section, std::uint8_t position) {
+    // Draws the rows of the system `profile_index` (0: all) and of the paper. Skips a section
+    // without any.
+    void Section(const raft::course::SystemsGuideSection& section, std::uint8_t profile_index) {
         const auto profiles = raft::sim::Profiles();
-        const auto meant = [&](const raft::course::SystemsGuideRow& row) {
-            return position == 0 || row.system == profiles[position].Release();
+        const auto about_system = [&](const raft::course::SystemsGuideRow& row) {
+            return profile_index == 0 || row.system == profiles[profile_index].Release();
         };
-        if (position != 0 && std::ranges::none_of(section.rows, meant)) return;
-        Head(section.title);
+        if (profile_index != 0 && std::ranges::none_of(section.rows, about_system)) return;
+        Heading(section.title);
         for (const raft::LocalizedText& paragraph : section.paragraphs)
             Text(paragraph, theme_.ink_soft);
         for (const raft::course::SystemsGuideRow& row : section.rows) {
-            const bool paper = row.system == profiles[0].title;
-            if (paper || meant(row)) Row(row, paper);
+            const bool is_paper = row.system == profiles[0].title;
+            if (is_paper || about_system(row)) Row(row, is_paper);
         }
     }
 
-    void Row(const raft::course::SystemsGuideRow& row, bool paper) {
+    void Row(const raft::course::SystemsGuideRow& row, bool is_paper) {
         const float size = theme_.type.body;
-        const float link = 2.8F * size;
-        const Color ink = paper ? theme_.ink_soft : theme_.ink;
+        const float link_width = 2.8F * size;
+        const Color ink = is_paper ? theme_.ink_soft : theme_.ink;
         ImguiCanvas canvas = WindowCanvas(view_);
         canvas.Line(at_, at_ + Vec2{width_, 0}, {theme_.border, theme_.thin});
         at_.y += theme_.space.small;
         canvas.Text(at_ + Vec2{0, size / 2},
-                    paper ? view_.Say(_("Raft paper")) : row.system.c_str(),
+                    is_paper ? view_.Say(_("Raft paper")) : row.system.c_str(),
                     {ink, size, FontKind::kSemiBold});
         ImGui::PushID(row.system.c_str());
         if (!row.scenario.empty() &&
             TextLink(view_, ("###" + row.scenario).c_str(), view_.Say(_("Open")),
-                     at_ + Vec2{width_ - link, size / 2},
+                     at_ + Vec2{width_ - link_width, size / 2},
                      {theme_.accent, theme_.type.small, FontKind::kSemiBold})
                 .clicked) {
             Open(row.scenario);
@@ -135,38 +136,38 @@ class SystemPageWriter {
         const float name = canvas.MeasureText(row.system, {ink, size, FontKind::kSemiBold}).x;
         const bool narrow = width_ < 33 * size || name > indent - size / 2;
         if (narrow) at_.y += 1.3F * size;
-        Write(row.behavior, {ink, size}, narrow ? 0 : indent, narrow ? 0 : link + size);
+        Write(row.behavior, {ink, size}, narrow ? 0 : indent, narrow ? 0 : link_width + size);
     }
 
-    const std::vector<int>& Simulated(std::uint8_t position) const {
+    const std::vector<int>& Simulated(std::uint8_t profile_index) const {
         constexpr int kRunsPerFrame = 20;
         auto& runs = view_.ViewState<SimulatedFailovers>();
-        if (runs.profile != position) runs = {position};
+        if (runs.profile != profile_index) runs = {profile_index};
         std::vector<int>& times = runs.times_ms;
         for (int i = 0; i < kRunsPerFrame && times.size() < kSimulatedRuns; ++i) {
             const auto ms = static_cast<int>(
-                raft::sim::SimulatedFailover(position, times.size() + 1) / raft::kMillisecond);
+                raft::sim::SimulatedFailover(profile_index, times.size() + 1) / raft::kMillisecond);
             times.insert(std::ranges::upper_bound(times, ms), ms);
             view_.ui.wants_frame = true;
         }
         return times;
     }
 
-    void Failovers(std::uint8_t position) {
-        const raft::sim::MeasuredFailover& real = raft::sim::Profiles()[position].failover;
-        const std::vector<int>& times = Simulated(position);
-        Head(_("Failover time: from leader crash to new leader"));
-        Histogram(times, real);
+    void Failovers(std::uint8_t profile_index) {
+        const raft::sim::MeasuredFailover& measured = raft::sim::Profiles()[profile_index].failover;
+        const std::vector<int>& times = Simulated(profile_index);
+        Heading(_("Failover time: from leader crash to new leader"));
+        Histogram(times, measured);
         Text(raft::FormatText(_("Band and line: {n} failovers measured on {day}, {least} to {most} "
                                 "s, median {median} s."),
-                              {{"day", real.day},
-                               {"n", real.trials},
-                               {"least", SecondsText(real.min_ms)},
-                               {"most", SecondsText(real.max_ms)},
-                               {"median", SecondsText(real.median_ms)}}),
+                              {{"day", measured.day},
+                               {"n", measured.trials},
+                               {"least", SecondsText(measured.min_ms)},
+                               {"most", SecondsText(measured.max_ms)},
+                               {"median", SecondsText(measured.median_ms)}}),
              theme_.good);
-        const auto inside = std::ranges::upper_bound(times, real.max_ms) -
-                            std::ranges::lower_bound(times, real.min_ms);
+        const auto inside = std::ranges::upper_bound(times, measured.max_ms) -
+                            std::ranges::lower_bound(times, measured.min_ms);
         Text(raft::FormatText(_("Bars: {n} simulated failovers, median {median} s; {inside} fall "
                                 "within the band."),
                               {{"n", times.size()},
@@ -175,40 +176,41 @@ class SystemPageWriter {
              theme_.accent);
     }
 
-    void Histogram(const std::vector<int>& times, const raft::sim::MeasuredFailover& real) {
+    void Histogram(const std::vector<int>& times, const raft::sim::MeasuredFailover& measured) {
         constexpr int kBars = 40;
-        const int most = std::max(times.back(), real.max_ms);
-        const int step = most < 5000 ? 1000 : most < 16'000 ? 2000 : 5000;
-        const int end = (most / step + 1) * step;
+        const int longest_ms = std::max(times.back(), measured.max_ms);
+        const int step = longest_ms < 5000 ? 1000 : longest_ms < 16'000 ? 2000 : 5000;
+        const int end = (longest_ms / step + 1) * step;
         std::array<int, kBars> counts{};
         for (const int ms : times) counts.at(static_cast<std::size_t>(ms * kBars / end)) += 1;
-        const float tall = 110 * theme_.scale;
-        const float foot = at_.y + tall;
+        const float height = 110 * theme_.scale;
+        const float baseline = at_.y + height;
         const auto x = [&](int ms) {
             return at_.x + width_ * static_cast<float>(ms) / static_cast<float>(end);
         };
         ImguiCanvas canvas = WindowCanvas(view_);
-        const Rect band{{x(real.min_ms), at_.y}, {x(real.max_ms), foot}};
+        const Rect band{{x(measured.min_ms), at_.y}, {x(measured.max_ms), baseline}};
         canvas.FillRect(band, 0, theme_.good_soft);
         canvas.StrokeRect(band, 0, {theme_.good, theme_.thin});
-        const float each = 0.85F * tall / static_cast<float>(std::ranges::max(counts));
+        const float height_per_run = 0.85F * height / static_cast<float>(std::ranges::max(counts));
         for (int bar = 0; bar < kBars; ++bar) {
             const float top =
-                foot - each * static_cast<float>(counts.at(static_cast<std::size_t>(bar)));
-            if (top < foot)
+                baseline -
+                height_per_run * static_cast<float>(counts.at(static_cast<std::size_t>(bar)));
+            if (top < baseline)
                 canvas.FillRect(
-                    {{x(bar * end / kBars) + 1, top}, {x((bar + 1) * end / kBars) - 1, foot}}, 0,
-                    theme_.accent);
+                    {{x(bar * end / kBars) + 1, top}, {x((bar + 1) * end / kBars) - 1, baseline}},
+                    0, theme_.accent);
         }
-        canvas.Line({x(real.median_ms), at_.y}, {x(real.median_ms), foot},
+        canvas.Line({x(measured.median_ms), at_.y}, {x(measured.median_ms), baseline},
                     {theme_.good, theme_.thick});
-        canvas.Line({at_.x, foot}, {x(end), foot}, {theme_.ink_soft, theme_.thin});
+        canvas.Line({at_.x, baseline}, {x(end), baseline}, {theme_.ink_soft, theme_.thin});
         for (int ms = 0; ms <= end; ms += step) {
             const Align align = ms == 0 ? Align::kLeft : ms == end ? Align::kRight : Align::kCenter;
-            canvas.Text({x(ms), foot + theme_.type.small}, std::to_string(ms / 1000) + " s",
+            canvas.Text({x(ms), baseline + theme_.type.small}, std::to_string(ms / 1000) + " s",
                         {theme_.ink_soft, theme_.type.small, FontKind::kRegular, align});
         }
-        at_.y = foot + 2.2F * theme_.type.small;
+        at_.y = baseline + 2.2F * theme_.type.small;
     }
 
     const View& view_;
@@ -224,7 +226,7 @@ float DrawSystemTabs(const View& view, Vec2 corner, float width) {
     std::size_t chosen = *view.ui.real_systems_page;
     if (!HasOpenDialog(view.ui)) NavigateColumns(chosen, profiles.size());
     ImguiCanvas canvas = WindowCanvas(view);
-    const float tall = 32 * theme.scale;
+    const float height = 32 * theme.scale;
     Vec2 at = corner;
     for (std::size_t i = 0; i < profiles.size(); ++i) {
         // "etcd 3.5"
@@ -232,18 +234,19 @@ float DrawSystemTabs(const View& view, Vec2 corner, float width) {
                                      ? view.Say(_("Overview"))
                                      : profiles[i].title + " " +
                                            profiles[i].name.substr(profiles[i].system().size() + 1);
-        const float wide =
+        const float tab_width =
             canvas.MeasureText(name, {theme.ink, theme.type.body, FontKind::kSemiBold}).x +
             theme.space.huge;
-        if (i > 0 && at.x + wide > corner.x + width)
-            at = {corner.x, at.y + tall + theme.space.tight};
+        if (i > 0 && at.x + tab_width > corner.x + width)
+            at = {corner.x, at.y + height + theme.space.tight};
         const std::string id = std::string("###") + profiles[i].name;
-        if (TextButton(view, id.c_str(), name, {at, at + Vec2{wide, tall}}, {.on = i == chosen}))
+        if (TextButton(view, id.c_str(), name, {at, at + Vec2{tab_width, height}},
+                       {.on = i == chosen}))
             chosen = i;
-        at.x += wide + theme.space.tight;
+        at.x += tab_width + theme.space.tight;
     }
     view.ui.real_systems_page = static_cast<std::uint8_t>(chosen);
-    return at.y + tall;
+    return at.y + height;
 }
 
 }  // namespace
@@ -251,16 +254,17 @@ float DrawSystemTabs(const View& view, Vec2 corner, float width) {
 void DrawRealSystemsPage(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const float width = std::min(screen.x - 2 * theme.space.large, 880 * theme.scale);
-    const Vec2 head{(screen.x - width) / 2, theme.space.large + theme.type.title * 0.8F};
+    const Vec2 title_position{(screen.x - width) / 2, theme.space.large + theme.type.title * 0.8F};
     ImguiCanvas canvas = WindowCanvas(view);
-    canvas.Text(head, view.Say(_("Real systems")),
+    canvas.Text(title_position, view.Say(_("Real systems")),
                 {theme.ink, theme.type.title * 1.3F, FontKind::kSemiBold});
-    const float top =
-        DrawSystemTabs(view, head + Vec2{0, theme.space.huge}, width) + theme.space.medium;
+    const float top = DrawSystemTabs(view, title_position + Vec2{0, theme.space.huge}, width) +
+                      theme.space.medium;
     if (top < screen.y && width > 0) {
         // A separate id gives each page its own scroll position.
         const std::string id = "###field-" + std::to_string(*view.ui.real_systems_page);
-        BeginPanel(id.c_str(), {{head.x, top}, {head.x + width, screen.y}}, theme.panel, true);
+        BeginPanel(id.c_str(), {{title_position.x, top}, {title_position.x + width, screen.y}},
+                   theme.panel, true);
         const int pages =
             int{ImGui::IsKeyPressed(ImGuiKey_PageDown)} - int{ImGui::IsKeyPressed(ImGuiKey_PageUp)};
         if (pages != 0)
@@ -271,8 +275,8 @@ void DrawRealSystemsPage(const View& view, Vec2 screen) {
     }
     const TextStyle soft{theme.ink_soft, theme.type.body, FontKind::kSemiBold};
     const char* const back = view.Say(_("Back to the course"));
-    if (TextLink(view, "###lessons", back, head + Vec2{width - canvas.MeasureText(back, soft).x, 0},
-                 soft)
+    if (TextLink(view, "###lessons", back,
+                 title_position + Vec2{width - canvas.MeasureText(back, soft).x, 0}, soft)
             .clicked) {
         view.ui.real_systems_page.reset();
     }

@@ -171,13 +171,12 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
     if (card.rule == nullptr) {
         CardText text{ui_context, canvas, corner + Vec2{gap, 0}, width - gap};
         text.Write(card.refuted.question.In(language), {theme.ink_soft, small});
-        text.Write(
-            raft::FormatText(_("Your answer: {thought}"), {{"thought", card.refuted.thought}})
-                .In(language),
-            {theme.ink, small, FontKind::kSemiBold});
-        text.Write(
-            raft::FormatText(_("Explanation: {then}"), {{"then", card.refuted.then}}).In(language),
-            {theme.ink, small});
+        text.Write(raft::FormatText(_("Your answer: {thought}"), {{"thought", card.refuted.answer}})
+                       .In(language),
+                   {theme.ink, small, FontKind::kSemiBold});
+        text.Write(raft::FormatText(_("Explanation: {then}"), {{"then", card.refuted.refutation}})
+                       .In(language),
+                   {theme.ink, small});
         if (canvas != nullptr)
             canvas->FillRect({corner, {corner.x + 2 * theme.line, text.at.y}}, 0, theme.alarm);
         return text.at.y - corner.y + gap;

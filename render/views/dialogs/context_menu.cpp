@@ -412,7 +412,7 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
             ->Is<sim::Restart, sim::Resume, sim::FireTimeout, sim::Heal, sim::Drop, sim::Deliver>())
         return true;
     if (narration.in_sandbox) return command->Is<sim::Isolate, sim::ClientCommand, sim::GetValue>();
-    return std::ranges::any_of(narration.way,
+    return std::ranges::any_of(narration.solution,
                                [&](const sim::Command& one) { return IsLike(one, *command); });
 }
 

@@ -74,7 +74,7 @@ std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
         return translator.Say(
             _("{done} of {all} runs: {lived} of crashes, partitions and message loss"), values);
     }
-    const auto& yours = view.app_state.narration.yours;
+    const auto& yours = view.app_state.narration.chosen_bugs;
     const std::string text =
         translator.Say(_("{all} runs: {lived} of crashes, partitions and message loss."), values) +
         "\n";

@@ -212,7 +212,7 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool outsider) {
     const Theme& theme = view.theme;
     const Slot slot = SlotOf(view.cluster, server.id());
     RingLabel label{{LabelSpec::Kind::kCaption, slot, slot}};
-    if (view.app_state.narration.you == server.id())
+    if (view.app_state.narration.played_server == server.id())
         label.lines.push_back({view.translator.Say(_("You", "the server that the student plays")),
                                theme.accent, true});
     // A server that has never been a member has no log, and says so in its disc.
