@@ -187,7 +187,7 @@ class JsonExplanation {
 
     void AppendChanges() {
         for (const logs::LeaderChange& change : group_.analysis.changes) {
-            const logs::CauseNames names = NamesOfCause(change.reason);
+            const logs::CauseNames names = NamesOfCause(change.diagnosis);
             const logs::LeaderTerm& to = change.to;
             const bool late = to.timing == logs::ElectionTiming::kLate;
             const bool elected = to.leader != kNobody;
@@ -202,10 +202,10 @@ class JsonExplanation {
                                             ? Seconds(*change.leaderless)
                                             : Json()},
                          {"sentence", Text(reporter_.Describe(change))},
-                         {"evidence", EvidenceJson(trace_, change.reason.evidence)}};
+                         {"evidence", EvidenceJson(trace_, change.diagnosis.evidence)}};
             // An election is identified by its term or by its time.
             const bool identified = elected && (to.term != 0 || !late);
-            if (!elected && late) item["until"] = Time(*change.reason.until);
+            if (!elected && late) item["until"] = Time(*change.diagnosis.until);
             if (!identified) item["kind"] = elected ? "leader-seen" : "leader-lost";
             Add(identified ? "changes" : "incidents", std::move(item));
         }
@@ -337,9 +337,9 @@ bool HaveSameHistory(const ExplainedGroup& group, const ExplainedGroup& other) {
            std::ranges::equal(
                group.analysis.changes, other.analysis.changes, [&](const auto& a, const auto& b) {
                    return reporter.Name(a.to.leader) == other_reporter.Name(b.to.leader) &&
-                          a.reason.cause == b.reason.cause &&
+                          a.diagnosis.cause == b.diagnosis.cause &&
                           std::abs(a.to.at - b.to.at) <= kSameTime &&
-                          std::abs(a.reason.length - b.reason.length) <= 2 * raft::kSecond;
+                          std::abs(a.diagnosis.length - b.diagnosis.length) <= 2 * raft::kSecond;
                });
 }
 
