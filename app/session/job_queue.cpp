@@ -239,9 +239,9 @@ void JobQueue::StepTo(StepUnit unit) {
                 document_.SetNotice({NoFurther(unit), raft::sim::Tone::kNotable});
                 return true;
             }
-            const bool there = unit == StepUnit::kBookmark ? BookmarkCount(history_) > marked
-                                                           : PassedStep(document_, before, unit);
-            if (!there) continue;
+            const bool reached = unit == StepUnit::kBookmark ? BookmarkCount(history_) > marked
+                                                             : PassedStep(document_, before, unit);
+            if (!reached) continue;
             document_.SetLastCommand(raft::sim::Print(command));
             return true;
         }
@@ -271,10 +271,10 @@ bool JobQueue::SeekPageSlice(std::size_t page) {
     using State = raft::course::Narration::State;
     const raft::course::Narration now = lesson_.narration();
     if (now.state == State::kEnds || now.state == State::kNothing) return true;
-    const bool there = now.page >= page && now.state != State::kMoves;
-    if (!there) PrependAction([this] { lesson_.Follow({}); });
+    const bool reached = now.page >= page && now.state != State::kMoves;
+    if (!reached) PrependAction([this] { lesson_.Follow({}); });
     if (now.state == State::kTask) PrependCommands(lesson_.narrator().SavedSolution());
-    return there;
+    return reached;
 }
 
 void JobQueue::PrependCommands(const std::vector<std::string>& lines) {
@@ -292,8 +292,8 @@ void JobQueue::ResumeLesson() {
         return;
     }
     Homework saved = std::exchange(homework, {.lesson = homework.lesson});
-    homework.number = saved.number == 0 ? RandomHomeworkId() : saved.number;
-    if (saved.page < 2 && saved.here.empty()) return;
+    homework.session_id = saved.session_id == 0 ? RandomHomeworkId() : saved.session_id;
+    if (saved.page < 2 && saved.pending_commands.empty()) return;
     AppendAction([this, known = std::move(saved.answered)] {
         lesson_.narrator().SetAnswered(known);
         lesson_.narrator().SetRunning(false);
@@ -301,7 +301,7 @@ void JobQueue::ResumeLesson() {
         document_.SetNotice({});
         document_.SetContinued(!lesson_.narrator().ended());
     });
-    PrependCommands(saved.here);
+    PrependCommands(saved.pending_commands);
     tasks_.push_front([this, page = saved.page] { return SeekPageSlice(page); });
 }
 

@@ -1,9 +1,8 @@
-// Loads scripts from assets, files and links, and reads and writes the saved-session format.
+// Loads scripts from assets, files and links.
 
 #include "app/session/scenarios.h"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <ctime>
 #include <filesystem>
@@ -16,209 +15,14 @@
 #include "app/os/system.h"
 #include "app/session/assets.h"
 #include "app/session/link.h"
-#include "app/session/parse_values.h"
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/course/referee.h"
-#include "raft/course/review_state.h"
-#include "raft/sim/script/profiles.h"
+#include "raft/course/systems_guide.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
 namespace app::session {
-
-// ---- The saved-session format ----
-
-namespace {
-
-constexpr std::string_view kNames = "# names: class";
-constexpr std::string_view kScenario = "# scenario: ";
-constexpr std::string_view kActed = "# acted: yes";
-constexpr std::string_view kPage = "# page: ";  // The current page of a scenario.
-constexpr std::string_view kBranch = "# branch: ";
-constexpr std::string_view kThen = "# then: ";
-constexpr std::string_view kEnd = "# end";
-
-// Removes the first line from `text` and returns it without its line ending.
-std::string_view TakeLine(std::string_view& text) {
-    std::string_view line = raft::TakeUpTo(text, '\n');
-    if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
-    return line;
-}
-
-bool Takes(std::string_view line, std::string_view mark, std::string_view& rest) {
-    if (!line.starts_with(mark)) return false;
-    rest = line.substr(mark.size());
-    return true;
-}
-
-// Replaces line breaks with spaces.
-std::string OneLine(std::string text) {
-    for (char& c : text) {
-        if (c == '\n' || c == '\r') c = ' ';
-    }
-    return text;
-}
-
-// Returns how the comment line of a translated field begins: "# title: ", "# title-zh: ".
-std::string MarkOf(const char* field, std::size_t language) {
-    const std::string code = language == 0 ? "" : "-" + std::string(raft::Languages()[language]);
-    return "# " + (field + code) + ": ";
-}
-
-// Returns the comment lines for `value` in English, and in each language in which it differs.
-std::string FieldLines(const char* field, const raft::LocalizedText& value) {
-    std::string lines;
-    for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-        const std::string own = value.In(static_cast<raft::Language>(i));
-        if (i == 0 || own != value.english()) lines += MarkOf(field, i) + OneLine(own) + "\n";
-    }
-    return lines;
-}
-
-// Returns a source that reopens the session's original script from any working directory.
-std::string ScenarioOf(const LoadedScript& script) {
-    if (script.saved) return script.saved->scenario;
-    std::error_code problem;
-    if (!std::filesystem::exists(script.source, problem)) return script.source;
-    // A lesson is saved in full, and a submission should not reveal the student's paths.
-    if (!script.lesson.empty()) return std::filesystem::path(script.source).filename().string();
-    return ResolvePath(script.source);
-}
-
-struct SessionParser {
-    SavedSession saved{};
-    bool ended = false;
-    raft::LocalizedText error{};
-
-    void Take(std::string_view line, int number) {
-        std::string_view rest;
-        if (line == kEnd) {
-            ended = true;
-        } else if (line == kActed) {
-            saved.acted = true;
-        } else if (line.starts_with("# error")) {
-            for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-                if (Takes(line, MarkOf("error", i), rest))
-                    saved.error.Write(static_cast<raft::Language>(i), std::string(rest));
-            }
-        } else if (Takes(line, kScenario, rest)) {
-            saved.scenario = raft::course::CurrentScenarioId(rest);
-        } else if (Takes(line, kBranch, rest)) {
-            saved.rests.push_back({.branch = std::string(rest)});
-        } else if (Takes(line, kThen, rest)) {
-            TakeThen(rest, number);
-        } else if (Takes(line, kPage, rest)) {
-            saved.homework.page = ParseExactNumber<std::size_t>(rest).value_or(0);
-        } else if (raft::course::ParseHomeworkLine(line, saved.homework)) {
-            return;
-        } else if (!line.empty() && line.front() != '#') {
-            ended = false;  // "# end" counts only if no command follows it.
-        }
-    }
-
-    void TakeThen(std::string_view text, int number) {
-        const auto there = [&](const raft::LocalizedText& what) {
-            return raft::FormatText(_("line {line}, after \"# then:\", {what}"),
-                                    {{"line", number}, {"what", what}});
-        };
-        if (saved.rests.empty()) {
-            error = there(_("this line does not belong to a branch"));
-            return;
-        }
-        const auto parsed = raft::sim::ParseLine(text);
-        if (!parsed) return;
-        if (const auto* wrong = std::get_if<raft::sim::SyntaxError>(&*parsed)) {
-            if (error.empty()) error = there(wrong->error);
-            return;
-        }
-        saved.rests.back().script.lines.push_back(
-            {.line = 0, .text = std::string(text), .command = std::get<0>(*parsed)});
-    }
-};
-
-// A session's commands always name the version of a profile. If they do not, it was saved before
-// profiles had versions: returns its text with the profiles that it meant. Otherwise returns
-// nullopt.
-std::optional<std::string> WithLegacyProfiles(std::string_view text) {
-    const auto pin = [](std::string_view lines) {
-        return raft::sim::PinProfiles(lines, raft::sim::UnversionedName::kLegacy);
-    };
-    const bool possible =
-        text.starts_with(raft::course::kSessionFileHeader) && text.find("like ") != text.npos;
-    if (!possible || pin(text) == text) return std::nullopt;
-    std::string pinned;
-    while (!text.empty()) {
-        const std::string_view line =
-            text.substr(0, std::min(text.find('\n'), text.size() - 1) + 1);
-        text.remove_prefix(line.size());
-        // These comments hold script lines.
-        const bool nested = line.starts_with(kThen) || line.starts_with("# did: ") ||
-                            line.starts_with("# here: ") || line.starts_with("# text: ");
-        pinned += nested ? "#" + pin(line.substr(1)) : pin(line);
-    }
-    return pinned;
-}
-
-std::optional<SessionParser> Read(std::string_view text) {
-    const auto legacy = WithLegacyProfiles(text);
-    if (legacy) text = *legacy;
-    if (TakeLine(text) != raft::course::kSessionFileHeader) return std::nullopt;
-    SessionParser reading;
-    for (int number = 2; !text.empty(); ++number) reading.Take(TakeLine(text), number);
-    return reading;
-}
-
-// Returns nullopt if `text` is not a saved session, and an error if it is a damaged one.
-Result<std::optional<SavedSession>> ParseSavedSession(std::string_view text) {
-    auto reading = Read(text);
-    if (!reading) return std::optional<SavedSession>();
-    if (!reading->ended) {
-        return Error{_("the session is truncated: its last line, \"# end\", is missing")};
-    }
-    if (!reading->error.empty()) return Error{reading->error};
-    return std::optional<SavedSession>(std::move(reading->saved));
-}
-
-}  // namespace
-
-std::optional<SavedSession> ParsePartialSession(std::string_view text) {
-    auto reading = Read(text);
-    if (!reading) return std::nullopt;
-    // Pending script lines are usable only if they are complete.
-    if (!reading->ended || !reading->error.empty()) reading->saved.rests.clear();
-    return std::move(reading->saved);
-}
-
-std::string WriteSession(const LoadedScript& script, bool acted,
-                         const std::vector<std::string>& lines,
-                         const std::vector<PendingLines>& rests, const Homework& homework,
-                         const raft::LocalizedText& error) {
-    std::size_t size = 1000;
-    for (const std::string& line : lines) size += line.size() + 1;
-    std::string text;
-    text.reserve(size);
-    text.append(raft::course::kSessionFileHeader).append("\n");
-    text.append(FieldLines("title", script.title));
-    if (script.class_names) text.append(kNames).append("\n");
-    if (const std::string scenario = ScenarioOf(script); !scenario.empty()) {
-        text.append(kScenario).append(scenario).append("\n");
-    }
-    if (acted) text.append(kActed).append("\n");
-    if (!error.empty()) text.append(FieldLines("error", error));
-    for (const std::string& line : lines) text.append(line).append("\n");
-    for (const PendingLines& rest : rests) {
-        if (rest.lines.empty()) continue;
-        text.append(kBranch).append(OneLine(rest.branch)).append("\n");
-        for (const std::string& line : rest.lines) text.append(kThen).append(line).append("\n");
-    }
-    if (homework.number != 0) {
-        raft::course::AppendHomework(text, homework);
-    } else if (homework.page > 0) {
-        text.append(kPage).append(std::to_string(homework.page)).append("\n");
-    }
-    return text.append(kEnd).append("\n");
-}
 
 // ---- Scenarios and files ----
 
@@ -248,7 +52,7 @@ std::vector<Scenario> ReadScenarios() {
 }  // namespace
 
 std::optional<std::string_view> FindScenario(std::string_view id) {
-    return FindAsset("scenarios/" + raft::course::CurrentScenarioId(id) + ".raft");
+    return FindAsset("scenarios/" + std::string(id) + ".raft");
 }
 
 const std::vector<Scenario>& Scenarios() {
@@ -318,13 +122,13 @@ void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
     // `cluster` resets the seed, so the `seed` line must follow each one.
     const raft::sim::Script::Line line{
         .line = 0, .text = raft::sim::Print(command), .command = command};
-    bool made = false;
+    bool inserted = false;
     for (std::size_t i = 0; i < script.lines.size(); ++i) {
         if (!script.lines[i].command.Is<raft::sim::MakeCluster>()) continue;
         script.lines.insert(script.lines.begin() + static_cast<std::ptrdiff_t>(i + 1), line);
-        made = true;
+        inserted = true;
     }
-    if (!made) script.lines.insert(script.lines.begin(), line);
+    if (!inserted) script.lines.insert(script.lines.begin(), line);
 }
 
 // ---- Opening ----
@@ -361,8 +165,6 @@ raft::LocalizedText HowMuch(std::size_t lines, bool ends_early) {
 }  // namespace
 
 Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
-    const auto legacy = WithLegacyProfiles(text);
-    if (legacy) text = *legacy;
     auto parsed = raft::sim::ParseScript(text);
     auto saved = ParseSavedSession(text);
     const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed);
@@ -392,58 +194,27 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
-    const auto legacy = WithLegacyProfiles(text);
-    if (legacy) text = *legacy;
     auto whole = LoadScriptText(source, text);
     if (whole.ok()) return std::move(whole.value());
     const auto parsed = raft::sim::ParseScript(text);
-    const auto* wrong = std::get_if<raft::sim::SyntaxError>(&parsed);
-    std::string_view good = wrong != nullptr ? FirstLines(text, wrong->line - 1) : text;
+    const auto* syntax_error = std::get_if<raft::sim::SyntaxError>(&parsed);
+    std::string_view good =
+        syntax_error != nullptr ? FirstLines(text, syntax_error->line - 1) : text;
     good = WholeLines(good);
     auto again = raft::sim::ParseScript(good);
     auto* script = std::get_if<raft::sim::Script>(&again);
     if (script == nullptr || script->lines.empty()) return Error{whole.error()};
     const Scenario head = ReadScenario(std::filesystem::path(source).stem().string(), good);
     const std::size_t lines = script->lines.size();
-    return DamagedScript{.sentence = whole.error(),
-                         .good = {.source = source,
-                                  .title = head.title,
-                                  .class_names = head.class_names,
-                                  .script = std::move(*script),
-                                  .saved = ParsePartialSession(text)},
-                         .how_much = HowMuch(lines, wrong == nullptr || IsCutOff(text, *wrong))};
+    return DamagedScript{
+        .sentence = whole.error(),
+        .good = {.source = source,
+                 .title = head.title,
+                 .class_names = head.class_names,
+                 .script = std::move(*script),
+                 .saved = ParsePartialSession(text)},
+        .how_much = HowMuch(lines, syntax_error == nullptr || IsCutOff(text, *syntax_error))};
 }
-
-namespace {
-
-// Generates the script for an id like "practice:who-can-win:7:2" (seed 7, level 2; both optional).
-std::optional<std::string> ExerciseNamed(std::string_view source) {
-    if (!source.starts_with(kPracticePrefix)) return std::nullopt;
-    const raft::course::RuleCard* const card = raft::course::CardOfPuzzle(source);
-    source.remove_prefix(kPracticePrefix.size());
-    const std::size_t end = std::min(source.find(':'), source.size());
-    std::uint64_t seed = 1;
-    std::size_t level = 2;
-    std::string_view rest = source.substr(end);
-    const auto take = [&](auto& number) {
-        if (rest.empty()) return true;
-        const char* const last = rest.data() + rest.size();
-        const auto read = std::from_chars(rest.data() + 1, last, number);
-        rest.remove_prefix(static_cast<std::size_t>(read.ptr - rest.data()));
-        return read.ec == std::errc() && (rest.empty() || rest.front() == ':');
-    };
-    if (!take(seed) || !take(level) || !rest.empty()) return std::nullopt;
-    if (level < 1 || level > raft::course::kLevels) return std::nullopt;
-    if (card != nullptr) return "# lesson: practice\n" + raft::course::MakePuzzle(*card, seed);
-    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
-        const auto exercise = static_cast<raft::course::Exercise>(i);
-        if (source.substr(0, end) != RowOf(exercise).id) continue;
-        return "# lesson: practice\n" + raft::course::MakeExercise(exercise, seed, level);
-    }
-    return std::nullopt;
-}
-
-}  // namespace
 
 // ", did you mean "figure-8"?", or nothing.
 static raft::LocalizedText NearestTo(const std::string& source) {
@@ -463,25 +234,12 @@ std::string ResolveGameId(const std::string& id) {
     return missing + FormatUtc(ToLocalTime(std::chrono::system_clock::to_time_t(now)), "%Y-%m-%d");
 }
 
-std::span<const raft::course::SystemsGuideSection> FieldGuide() {
-    static const auto guide = [] {
-        std::vector<raft::course::SystemsGuideSection> read;
-        for (const std::string_view code : raft::Languages()) {
-            const std::string ending = code == "en" ? "" : "." + std::string(code);
-            const auto text = FindAsset("docs/real-systems" + ending + ".md");
-            raft::course::ReadSystemsGuide(text.value_or(""), *raft::LanguageOf(code), read);
-        }
-        return read;
-    }();
-    return guide;
-}
-
 Result<LoadedScript> LoadBuiltin(const std::string& id) {
-    if (const auto scenario = FindScenario(id))
-        return LoadScriptText(raft::course::CurrentScenarioId(id), *scenario);
-    if (const auto exercise = ExerciseNamed(id)) return LoadScriptText(id, *exercise);
+    if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
+    if (const auto question = raft::course::FindQuestion(id))
+        return LoadScriptText(id, question->script);
     if (id.starts_with(raft::course::kProfileScenarioPrefix)) {
-        if (const auto scenario = raft::course::SystemsGuideScript(FieldGuide(), id))
+        if (const auto scenario = raft::course::SystemsGuideScript(id))
             return LoadScriptText(scenario->id, scenario->script);
         std::string_view rest =
             std::string_view(id).substr(raft::course::kProfileScenarioPrefix.size());
@@ -500,8 +258,8 @@ Result<LoadedScript> LoadBuiltin(const std::string& id) {
 }
 
 OpenedScript OpenScript(const std::string& source) {
-    std::error_code problem;
-    if (std::filesystem::exists(source, problem)) {
+    std::error_code error;
+    if (std::filesystem::exists(source, error)) {
         const auto text = ReadScriptFile(source);
         if (!text.ok()) return Error{text.error()};
         return OpenScriptText(source, text.value());
@@ -511,9 +269,9 @@ OpenedScript OpenScript(const std::string& source) {
         if (!linked.ok()) return Error{linked.error()};
         return std::move(linked.value());
     }
-    auto shipped = LoadBuiltin(source);
-    if (shipped.ok()) return std::move(shipped.value());
-    if (source.starts_with(raft::course::kProfileScenarioPrefix)) return Error{shipped.error()};
+    auto builtin = LoadBuiltin(source);
+    if (builtin.ok()) return std::move(builtin.value());
+    if (source.starts_with(raft::course::kProfileScenarioPrefix)) return Error{builtin.error()};
     return Error{raft::FormatText(_("there is no file or scenario \"{source}\"{hint}; run "
                                     "\"raftarium list\" to see all scenarios"),
                                   {{"source", source}, {"hint", NearestTo(source)}})};
@@ -532,7 +290,7 @@ DamagedScript TruncateBeforeLine(LoadedScript script, int line,
     const auto first =
         std::find_if(lines.begin(), lines.end(), [&](const auto& one) { return one.line >= line; });
     lines.erase(first, lines.end());
-    if (script.saved) script.saved->rests.clear();
+    if (script.saved) script.saved->pending.clear();
     const raft::LocalizedText how_much = HowMuch(lines.size(), false);
     return {.sentence = sentence, .good = std::move(script), .how_much = how_much};
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "raft/course/homework.h"
+#include "raft/course/question.h"
 
 namespace raft::sim {
 struct Script;
@@ -19,21 +20,16 @@ struct Script;
 
 namespace raft::course {
 
-namespace practice {
-class Puzzle;
-}
-
-// A flash card for one rule of Raft.
+// A flash card for one rule of Raft. The members are its keys in assets/data/rule_cards.json.
 struct RuleCard {
-    std::string_view id;
-    std::string_view lesson;  // The number of the lesson that teaches it.
-    std::string_view at;      // The start of the English text of the page that teaches it.
-    const char* view;         // The view that illustrates it best.
-    const char* section;      // In the Raft paper, unless stated otherwise.
-    MsgId name;               // Its standard name, as used in the paper.
-    MsgId rule;               // One sentence.
-    MsgId why;
-    void (*puzzle)(practice::Puzzle& puzzle);  // Generates its puzzle.
+    std::string id{};
+    LocalizedText name{};  // Its standard name, as used in the paper.
+    LocalizedText rule{};  // One sentence.
+    LocalizedText why{};
+    std::string section{};  // In the Raft paper, unless stated otherwise.
+    std::string lesson{};   // The number of the lesson that teaches it.
+    std::string page{};     // The start of the English text of the page that teaches it.
+    std::string view{};     // The id of the view that illustrates it best.
 };
 // Returns all cards in course order.
 [[nodiscard]] std::span<const RuleCard> RuleCards();
@@ -46,18 +42,18 @@ constexpr std::string_view kRulePuzzlePrefix = "practice:rule-";
 [[nodiscard]] const RuleCard* CardOfPuzzle(std::string_view name);
 // The scenario id "rule:majority" opens the lesson page that teaches that rule.
 constexpr std::string_view kRuleLessonPrefix = "rule:";
-// Returns the script of the card's puzzle: a lesson with one constructed answer. Deterministic in
-// `seed` on all platforms.
-[[nodiscard]] std::string MakePuzzle(const RuleCard& card, std::uint64_t seed);
+// Returns the card's puzzle. Its answer is constructed, so it has only an interactive form.
+// Deterministic in `seed` on all platforms.
+[[nodiscard]] Question MakePuzzle(const RuleCard& card, std::uint64_t seed);
 
 // Days since 1970 in the student's time zone.
 using Day = std::uint32_t;
 
-// A wrong answer that the student once gave, for display as "I thought ..., and then ...".
+// A wrong answer that the student once gave, for display with its refutation.
 struct RefutedBelief {
     LocalizedText question{};
-    LocalizedText thought{};  // The answer chosen.
-    LocalizedText then{};     // The lesson's refutation.
+    LocalizedText answer{};      // The answer chosen.
+    LocalizedText refutation{};  // The lesson's refutation.
 };
 
 // One student's review schedule and past mistakes.

@@ -98,9 +98,6 @@ struct LessonTopic {
 [[nodiscard]] std::vector<std::size_t> SearchScenarios(std::span<const Scenario> all,
                                                        std::string_view query);
 
-// Returns the current id of a scenario or lesson that was renamed, and any other `id` unchanged.
-[[nodiscard]] std::string CurrentScenarioId(std::string_view id);
-
 // Returns the id of the lesson after the one with this number, `kChallengeId` after the last, or ""
 // if there is no such lesson.
 // REQUIRES: the lessons in `all` are in course order.

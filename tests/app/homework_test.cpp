@@ -112,7 +112,7 @@ TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
     CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
     REQUIRE(opened.value().lesson().narrator().answered().size() == 1);
     CHECK(opened.value().lesson().narrator().answered()[0].choice == 0);
-    CHECK(opened.value().lesson().homework().number == session.lesson().homework().number);
+    CHECK(opened.value().lesson().homework().session_id == session.lesson().homework().session_id);
     opened.value().Apply(views::RunCommandText{"timeout S1"});
     PlayFor(opened.value(), 5 * kSecond);
     CHECK(opened.value().narration().state == State::kDone);
@@ -121,7 +121,7 @@ TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
 
     opened.value().Apply(views::Restart{});
     CHECK(opened.value().lesson().narrator().answered().empty());
-    CHECK(opened.value().lesson().homework().number != session.lesson().homework().number);
+    CHECK(opened.value().lesson().homework().session_id != session.lesson().homework().session_id);
 }
 
 TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the answers") {
@@ -129,7 +129,7 @@ TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the
     session::Session session = Told();
     ReadOn(session, State::kAsks);
     session.Apply(views::GiveAnswer{1});
-    session.Apply(NarratorRequest{NarratorRequest::Wish::kFreely});
+    session.Apply(NarratorRequest{NarratorRequest::Kind::kExperiment});
     session.Apply(views::RunCommandText{"crash S3"});
     folder.Write("last.raft", session::SessionText(session));
     session::SessionFile file(folder.last());
@@ -304,38 +304,18 @@ TEST_CASE(
     CHECK_FALSE(after.narration().outdated);
 }
 
-TEST_CASE("homework: answers to generated questions count under their former wording") {
+TEST_CASE("homework: answers to generated questions are graded") {
     session::Session session = Told(
         "# lesson: X\nseed 7\ncluster 3\nbe S2\ntimeout S1\nrun until leader S1\ndone\n"
         "say \"That was all.\"\n");
     ReadOn(session, State::kEnds);
-    std::string text = session::SessionText(session);
-    for (const auto& [current, former] :
-         {std::pair<std::string, std::string>{"How do you reply, and why?",
-                                              "What do you answer, and why?"},
-          {"What happens to your election timer?", "What does your election timer do?"}}) {
-        const std::size_t at = text.find(current);
-        REQUIRE(at != std::string::npos);
-        text.replace(at, current.size(), former);
-    }
+    const std::string text = session::SessionText(session);
     const TempDir folder;
     folder.Write("a.raft", text);
     const auto all = cli::GradeFiles({folder.At("a.raft")});
     REQUIRE(all.size() == 1);
     REQUIRE(all[0].items.size() >= 2);
     for (const auto& item : all[0].items) CHECK(item.mark != raft::course::Mark::kOpen);
-}
-
-TEST_CASE("homework: former lesson ids work in settings and links, but their positions do not") {
-    views::UiState ui;
-    CHECK(session::ApplySettings(R"({"opened": ["lesson-06-short-beats-long"]})", ui).empty());
-    CHECK(ui.opened == std::vector<std::string>{"lesson-08-election-restriction"});
-    session::Session session = Told();
-    session::OpenLink(session, ui, "#lesson-10-on-a-majority-and-gone&page=5&do=30-40");
-    session.FinishWork();
-    CHECK(session.script().source == "lesson-10-figure-8");
-    CHECK(session.narration().page == 1);
-    CHECK(ui.told.starts_with("This lesson has been rewritten"));
 }
 
 }  // namespace app::homework_test

@@ -86,12 +86,6 @@ TEST_CASE("scenarios: they cover the topic table, with exactly one per injectabl
     }
 }
 
-TEST_CASE("scenarios: a bug's scenario is also found by its former id") {
-    REQUIRE(session::FindScenario("bug-forget-vote").has_value());
-    CHECK(session::FindScenario("g03-forget-vote") == session::FindScenario("bug-forget-vote"));
-    CHECK_FALSE(session::FindScenario("g03-figure-8").has_value());
-}
-
 TEST_CASE("scenarios: lessons cover every demonstrated topic and every misconception") {
     constexpr int kBeliefs = 25;
     std::set<std::string> taught;

@@ -13,7 +13,7 @@ run_test --seeds 1..6 -- "${raft[@]}" && [ "$(grep -c passed said) $(wc -l <said
 
 # finds BUG STAGE MOST_STEPS TEXT
 finds() {
-    run_test --stage "$2" --seeds 1..200 --out "$1" -- "${raft[@]}" "$1"
+    run_test --stage "$2" --seeds 1..200 --out-dir "$1" -- "${raft[@]}" "$1"
     [ $? = 1 ] || fail "$1 was not found"
     says "$4"
     says "gave the same replies"
@@ -21,10 +21,6 @@ finds() {
     local verdict detail
     verdict=$(grep ^FAILED said)
     run_test --replay "$1"/*.raft -- "${raft[@]}" "$1"
-    says "$verdict"
-    # Older versions wrote another header, without the network, and another name for the recovery step.
-    sed 's/^# test-plan:\(.*\) udp$/# storm:\1/; /^# step:/s/ recover / calm /' "$1"/*.raft >older.raft
-    run_test --replay older.raft -- "${raft[@]}" "$1"
     says "$verdict"
     run_test --replay "$1"/*.raft -- "${raft[@]}" || fail "$1, fixed: $(cat said)"
     # The simulator's monitor finds the same violation in the replay file.
@@ -47,13 +43,13 @@ fi
 "$program" run --all length/*.raft >said
 says 'AppendEntriesReply #'
 
-run_test --stage elections --out unseeded -- "${raft[@]}" old-reply unseeded
+run_test --stage elections --out-dir unseeded -- "${raft[@]}" old-reply unseeded
 says "recorded as it happened"
 
 # A crash is the end of a process: the first ones of a run, and all in a replay.
 run_test --stage persistence --seeds 1..3 --servers 3 -- sh -c 'echo $$ >>pids; exec "$@"' sh "${raft[@]}"
 [ "$(wc -l <pids)" -gt 3 ] || fail "nothing crashed"
-{ echo '# test-plan: disk 1 1' && printf '# step: %d crash 1\n' 1 2 3 4 5; } >crashes.raft
+{ echo '# test-plan: persistence 1 1 udp' && printf '# step: %d crash 1\n' 1 2 3 4 5; } >crashes.raft
 run_test --replay crashes.raft -- sh -c 'echo $$ >>replayed; exec "$@"' sh "${raft[@]}"
 [ "$(wc -l <replayed)" = 6 ] || fail "five crashes took $(wc -l <replayed) processes"
 for pid in $(cat pids); do [ ! -d "/proc/$pid" ] || fail "process $pid is left"; done

@@ -9,17 +9,17 @@
 #include <variant>
 #include <vector>
 
-#include "raft/logs/jsonl_run.h"
-#include "raft/logs/log_reader.h"
-#include "raft/logs/text_report.h"
-#include "raft/logs/trace_scripts.h"
+#include "raft/log_analysis/jsonl_run.h"
+#include "raft/log_analysis/log_reader.h"
+#include "raft/log_analysis/text_report.h"
+#include "raft/log_analysis/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
 #include "tests/seeds.h"
 
-namespace raft::logs::jsonl_trace_test {
+namespace raft::log_analysis::jsonl_trace_test {
 
 namespace {
 
@@ -68,7 +68,7 @@ std::string StoryOf(const sim::Cluster& cluster) {
     const sim::Translator words(Language::kEnglish, false, cluster.recorded()->ShortNames());
     std::string story;
     for (const sim::Event& event : cluster.events())
-        story += std::to_string(event.at / kMillisecond) + " " + words.Tell(event).text + "\n";
+        story += std::to_string(event.at / kMillisecond) + " " + words.Describe(event).text + "\n";
     return story;
 }
 
@@ -288,13 +288,13 @@ TEST_CASE("JSON trace: faults and messages give each leader change its cause") {
         const ChangeCause cause = one.first;
         const std::string& text = one.second;
         const LogImport reading = Read({Healthy() + text + Of(1, 700, "'role':'leader'")});
-        const Diagnosis reason = AnalyzeTrace(reading.traces.at(0)).changes.at(1).reason;
+        const Diagnosis reason = AnalyzeTrace(reading.traces.at(0)).changes.at(1).diagnosis;
         CHECK_MESSAGE(reason.cause == cause, text);
         if (cause == kTimedOut) CHECK(reason.length == 395 * kMillisecond);
     }
     const LogImport rival =
         Read({election + Of(0, 610, "'term':1,'role':'leader'") + Of(1, 700, "'role':'leader'")});
-    CHECK(AnalyzeTrace(rival.traces.at(0)).changes.at(1).reason.cause == kRivalCandidate);
+    CHECK(AnalyzeTrace(rival.traces.at(0)).changes.at(1).diagnosis.cause == kRivalCandidate);
 }
 
 TEST_CASE("JSON trace: an endless run takes bounded memory, and its failure is still reported") {
@@ -363,4 +363,4 @@ TEST_CASE("JSON trace: random lines give a report and a script that runs") {
     }
 }
 
-}  // namespace raft::logs::jsonl_trace_test
+}  // namespace raft::log_analysis::jsonl_trace_test

@@ -2,10 +2,22 @@
 
 #include "raft/sim/cluster/options.h"
 
+#include <algorithm>
+
 #include "raft/base/check.h"
 #include "raft/base/random.h"
 
 namespace raft::sim {
+
+std::span<const char* const> OptionSpec::Choices() const {
+    return {syntax.choices.begin(), std::ranges::find(syntax.choices, nullptr)};
+}
+
+std::string OptionSpec::ValueHint() const {
+    std::string hint = syntax.example;
+    for (const char* choice : Choices()) hint.append(hint.empty() ? "" : "|").append(choice);
+    return hint;
+}
 
 const OptionSpec& RowOf(OptionName name) {
     for (const OptionSpec& row : kOptions) {
@@ -33,10 +45,10 @@ BugSet ClusterOptions::BugsOn(NodeId server) const {
 }
 
 NodeOptions EffectiveNodeOptions(const ClusterOptions& options, NodeId server) {
-    NodeOptions nodes = options.node;
-    nodes.bugs = options.BugsOn(server);
-    if (options.hidden_bug != 0) nodes.bugs.Set(HiddenBug(options.hidden_bug), true);
-    return nodes;
+    NodeOptions node_options = options.node;
+    node_options.bugs = options.BugsOn(server);
+    if (options.hidden_bug != 0) node_options.bugs.Set(HiddenBug(options.hidden_bug), true);
+    return node_options;
 }
 
 // Drawing from more bugs would change the bug that each number selects in existing links.

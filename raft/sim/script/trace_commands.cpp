@@ -1,38 +1,21 @@
-// Parser, help entry, formatting and execution of the commands that replay an imported trace.
+// Arguments, help and execution of the commands that replay an imported trace.
 #include "raft/sim/script/trace_commands.h"
 
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cstdio>
 #include <memory>
 #include <utility>
 
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 
 namespace raft::sim {
 
 // ---- recorded ----
-
-// Formats microseconds since 1970 as "2026-12-23T05:49:51.210000".
-static std::string PrintWallClock(Micros at) {
-    namespace chrono = std::chrono;
-    const chrono::sys_time<chrono::microseconds> time{chrono::microseconds(at)};
-    const auto midnight = chrono::floor<chrono::days>(time);
-    const chrono::year_month_day date(midnight);
-    const chrono::hh_mm_ss clock(time - midnight);
-    std::array<char, 96> text{};
-    std::snprintf(text.data(), text.size(), "%04d-%02u-%02uT%02d:%02d:%02d.%06d",
-                  static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                  static_cast<unsigned>(date.day()), static_cast<int>(clock.hours().count()),
-                  static_cast<int>(clock.minutes().count()),
-                  static_cast<int>(clock.seconds().count()),
-                  static_cast<int>(clock.subseconds().count()));
-    return text.data();
-}
 
 // The inverse of `PrintWallClock`. The fraction of a second may be shorter or missing.
 static Micros ReadWallClock(TokenReader& reader) {
@@ -56,42 +39,40 @@ static Micros ReadWallClock(TokenReader& reader) {
     return time;
 }
 
-static Command ParseRecorded(TokenReader& reader) {
-    BeginTrace begin{.logs = reader.TakeWord("logs")};
-    begin.messages = reader.TakeWord("messages");
-    begin.unchecked = reader.TakeWord("unchecked");
-    begin.incomplete = reader.TakeWord("incomplete");
-    if (reader.TakeWord("start")) begin.start = ReadWallClock(reader);
-    while (!reader.AtEnd()) begin.names.push_back(reader.TakeText(_("a server's name in quotes")));
-    return begin;
+constexpr ArgumentType<Micros> kWallClockArg{
+    "\"DATE-AND-TIME\"", [](TokenReader& reader, Micros& time) { time = ReadWallClock(reader); },
+    [](const Micros& time) { return PrintText(PrintWallClock(time)); }};
+
+constexpr ArgumentType<std::vector<std::string>> kServerNamesArg{
+    "\"NAME\"...",
+    [](TokenReader& reader, std::vector<std::string>& names) {
+        while (!reader.AtEnd()) names.push_back(reader.TakeText(_("a server's name in quotes")));
+    },
+    [](const std::vector<std::string>& names) { return PrintEach(names, PrintText); }};
+
+static Arguments RecordedArguments(BeginTrace& trace) {
+    return {OptionalFlag("logs", trace.logs),
+            OptionalFlag("messages", trace.messages),
+            OptionalFlag("unchecked", trace.unchecked),
+            OptionalFlag("incomplete", trace.incomplete),
+            Optional("start", trace.start, kWallClockArg),
+            Optional(trace.names, kServerNamesArg)};
 }
 
 constexpr CommandSpec kRecordedCommand{
     .word = "recorded",
     .category = CommandCategory::kSetUp,
-    .usage =
-        "recorded [logs] [messages] [unchecked] [incomplete] [start \"DATE-AND-TIME\"] "
-        "[\"NAME\"...]",
-    .sentence = _("Marks this script as an imported trace of a real cluster, as written by "
-                  "raftarium explain."),
+    .summary = _("Marks this script as an imported trace of a real cluster, as written by "
+                 "raftarium explain."),
     .example = "recorded \"db1\" \"db2\" \"db3\"",
-    .parts = _("Nothing is simulated; only \"seen\" lines take effect. With \"logs\", entries and "
-               "commits are known too.\n\"start\" gives the wall-clock time of time 0, like "
-               "\"2026-12-23T05:49:51.210\", for the axes of figures.\nWith \"messages\", "
-               "all messages are known. With \"unchecked\", the trace brings its own verdict.\n"
-               "With \"incomplete\", some of its lines were left out."),
-    .parse = &ParseRecorded,
+    .details =
+        _("Nothing is simulated; only \"seen\" lines take effect. With \"logs\", entries and "
+          "commits are known too.\n\"start\" gives the wall-clock time of time 0, like "
+          "\"2026-12-23T05:49:51.210\", for the axes of figures.\nWith \"messages\", "
+          "all messages are known. With \"unchecked\", the trace brings its own verdict.\n"
+          "With \"incomplete\", some of its lines were left out."),
+    .forms = {Form<RecordedArguments>()},
 };
-
-std::string BeginTrace::Text() const {
-    std::string line = logs ? "recorded logs" : "recorded";
-    if (messages) line += " messages";
-    if (unchecked) line += " unchecked";
-    if (incomplete) line += " incomplete";
-    if (start) line += " start " + PrintText(PrintWallClock(*start));
-    for (const std::string& name : names) line += " " + PrintText(name);
-    return line;
-}
 
 Status BeginTrace::Do(Simulation& sim) const {
     if (sim.begun || sim.now > 0 || !sim.scheduled.empty() || !sim.givens.empty()) {
@@ -124,6 +105,14 @@ static Observation::Sent ReadSeenSent(TokenReader& reader, NodeId from) {
     return sent;
 }
 
+static std::string PrintSeenSent(const Observation::Sent& sent) {
+    std::string text = std::string(NameOf(sent.type)) + " " + PrintServer(sent.to) + " " +
+                       PrintDuration(sent.takes);
+    if (sent.whole) text += " {" + PrintFields(sent.whole->message).erase(0, 1) + "}";
+    if (sent.lost) text += " lost";
+    return sent.raw.empty() ? text : text + " as " + PrintText(sent.raw);
+}
+
 static Property ReadViolatedProperty(TokenReader& reader) {
     constexpr MsgId kWanted = _("a property like \"Election Safety\"");
     const std::size_t at = reader.Offset();
@@ -135,72 +124,100 @@ static Property ReadViolatedProperty(TokenReader& reader) {
     return {};
 }
 
-static Command ParseSeen(TokenReader& reader) {
-    Observation seen{.server = ReadServer(reader)};
-    seen.state = reader.TakeOptionalEnum<ObservedServerState>();
-    if (reader.TakeWord("term")) seen.term = ReadNumber(reader, kATerm);
-    if (reader.TakeWord("vote"))
-        seen.vote = reader.TakeWord("none") ? NodeId{} : ReadServer(reader);
-    if (reader.TakeWord("log")) {
+constexpr ArgumentType<std::optional<ObservedServerState>> kSeenStateArg{
+    "[STATE]",
+    [](TokenReader& reader, std::optional<ObservedServerState>& state) {
+        state = reader.TakeOptionalEnum<ObservedServerState>();
+    },
+    [](const std::optional<ObservedServerState>& state) {
+        return std::string(state ? NameOf(*state) : "");
+    }};
+
+constexpr ArgumentType<NodeId> kSeenVoteArg{
+    "SERVER|none",
+    [](TokenReader& reader, NodeId& vote) {
+        if (!reader.TakeWord("none")) vote = ReadServer(reader);
+    },
+    [](const NodeId& vote) { return vote == NodeId{} ? "none" : PrintServer(vote); }};
+
+constexpr ArgumentType<Observation> kSeenLogArg{
+    "INDEX [ENTRY ...]",
+    [](TokenReader& reader, Observation& seen) {
         seen.first = ReadCount(reader, kAnIndex);
         seen.entries = ReadEntries(reader);
-    }
-    if (reader.TakeWord("commit")) seen.commit = ReadNumber(reader, kAnIndex);
-    if (reader.TakeWord("applied")) seen.applied = ReadNumber(reader, kAnIndex);
-    if (reader.TakeWord("reaches")) seen.reaches = ReadSet(reader, /*may_be_empty=*/true);
-    while (reader.TakeWord("sends")) seen.sent.push_back(ReadSeenSent(reader, seen.server));
-    const bool has_cause = reader.TakeWord("because");
-    seen.because_delivery = has_cause && reader.TakeWord("delivery");
-    if (has_cause && !seen.because_delivery) {
+    },
+    [](const Observation& seen) {
+        return seen.first == 0 ? "" : std::to_string(seen.first) + " " + PrintEntries(seen.entries);
+    }};
+
+constexpr ArgumentType<std::vector<NodeId>> kReachedArg{
+    "{SERVER ...}",
+    [](TokenReader& reader, std::vector<NodeId>& servers) {
+        servers = ReadSet(reader, /*may_be_empty=*/true);
+    },
+    [](const std::vector<NodeId>& servers) { return PrintSet(servers); }};
+
+// Each further message repeats the keyword.
+constexpr ArgumentType<Observation> kSendsArg{
+    "TYPE SERVER TIME ...",
+    [](TokenReader& reader, Observation& seen) {
+        do {
+            seen.sent.push_back(ReadSeenSent(reader, seen.server));
+        } while (reader.TakeWord("sends"));
+    },
+    [](const Observation& seen) {
+        std::string text;
+        for (const Observation::Sent& sent : seen.sent)
+            text += (text.empty() ? "" : " sends ") + PrintSeenSent(sent);
+        return text;
+    }};
+
+constexpr ArgumentType<Observation> kBecauseArg{
+    "N|delivery",
+    [](TokenReader& reader, Observation& seen) {
+        seen.because_delivery = reader.TakeWord("delivery");
+        if (seen.because_delivery) return;
         seen.because =
             static_cast<std::uint32_t>(ReadNumber(reader, kANumber, Observation::kBecauseMax));
-    }
-    if (reader.TakeWord("violates")) seen.violates = ReadViolatedProperty(reader);
-    seen.fails = reader.TakeWord("fails");
-    if (!reader.AtEnd()) seen.text = ReadLocalizedText(reader);
-    return seen;
+    },
+    [](const Observation& seen) {
+        return seen.because_delivery ? "delivery" : std::to_string(seen.because);
+    }};
+
+constexpr ArgumentType<Property> kPropertyArg{
+    "\"PROPERTY\"",
+    [](TokenReader& reader, Property& property) { property = ReadViolatedProperty(reader); },
+    [](const Property& property) { return PrintText(NameOf(property)); }};
+
+static Arguments SeenArguments(Observation& seen) {
+    return {Required(seen.server, kServerArg),
+            Required(seen.state, kSeenStateArg),
+            Optional("term", seen.term, kTermArg),
+            Optional("vote", seen.vote, kSeenVoteArg),
+            Optional("log", seen, kSeenLogArg),
+            Optional("commit", seen.commit, kIndexArg),
+            Optional("applied", seen.applied, kIndexArg),
+            Optional("reaches", seen.reaches, kReachedArg),
+            Optional("sends", seen, kSendsArg),
+            Optional("because", seen, kBecauseArg),
+            Optional("violates", seen.violates, kPropertyArg),
+            OptionalFlag("fails", seen.fails),
+            Optional(seen.text, kLocalizedArg)};
 }
 
 constexpr CommandSpec kSeenCommand{
     .word = "seen",
     .category = CommandCategory::kSetUp,
-    .usage = "seen S1 [STATE] [term N] [vote S2|none] [log INDEX [ENTRIES]] [commit N] \"TEXT\"",
-    .sentence = _("In an imported trace, records what a server logged at this time."),
+    .summary = _("In an imported trace, records what a server logged at this time."),
     .example = "seen S1 leader term 4 \"S1 won (db1.log:412).\"",
-    .parts =
+    .details =
         _("STATE: follower, precandidate, candidate, leader, down, up, paused, unknown, cut, "
-          "healed.\nTerm 0 means unknown. The text may be preceded by \"sends TYPE S2 TIME\", for "
-          "a message with that\nlatency, and by \"because N\", for a cause N such lines earlier. "
-          "The message's fields may follow\nTIME, as in inject: {term=2 granted=true}, and then "
-          "\"lost\" and "
-          "as \"RAW FIELDS\".\nOther parts, in this order: applied N, reaches {S2 S3}, sends, "
-          "because N or because delivery,\nviolates \"PROPERTY\", fails. Without a text, the "
-          "line is not shown as an event."),
-    .parse = &ParseSeen,
+          "healed.\nTerm 0 means unknown. \"sends\" records a message with the latency TIME, and "
+          "may be repeated. The\nmessage's fields may follow TIME, as in inject: {term=2 "
+          "granted=true}, and then \"lost\" and\nas \"RAW FIELDS\". \"because N\" names a cause N "
+          "such lines earlier. Without a text, the line is not\nshown as an event."),
+    .forms = {Form<SeenArguments>()},
 };
-
-std::string Observation::Text() const {
-    std::string line = "seen " + PrintServer(server);
-    if (state) line.append(" ").append(NameOf(*state));
-    if (term) line += " term " + std::to_string(*term);
-    line += vote == NodeId{} ? " vote none" : PrintOptionalServer("vote", vote);
-    if (first > 0) line += " log " + std::to_string(first) + " " + PrintEntries(entries);
-    if (commit) line += " commit " + std::to_string(*commit);
-    if (applied) line += " applied " + std::to_string(*applied);
-    if (reaches) line += " reaches " + PrintSet(*reaches);
-    for (const Sent& one : sent) {
-        line += " sends" + PrintOptionalServer(NameOf(one.type), one.to) + " " +
-                PrintDuration(one.takes);
-        if (one.whole) line += " {" + PrintFields(one.whole->message).erase(0, 1) + "}";
-        if (one.lost) line += " lost";
-        if (!one.raw.empty()) line += " as " + PrintText(one.raw);
-    }
-    if (because > 0) line += " because " + std::to_string(because);
-    if (because_delivery) line += " because delivery";
-    if (violates) line += " violates " + PrintText(NameOf(*violates));
-    if (fails) line += " fails";
-    return text.empty() ? line : line + " " + PrintPhrase(text);
-}
 
 static GivenState StateAfter(const Observation& seen, const Node& node) {
     GivenState state{{{seen.term.value_or(node.current_term()), seen.vote}, node.log()},
@@ -225,19 +242,19 @@ static GivenState StateAfter(const Observation& seen, const Node& node) {
 static std::vector<raft::NodeEvent> StepsBetween(const Observation& seen, const Node& before,
                                                  const GivenState& after) {
     std::vector<raft::NodeEvent> steps;
-    const bool led =
+    const bool was_leader =
         before.role() == Role::kLeader && before.current_term() == after.disk.hard.term;
-    if (seen.first > 0 && seen.first <= before.log().last_index() && led) {
+    if (seen.first > 0 && seen.first <= before.log().last_index() && was_leader) {
         steps.emplace_back(LogChanged{LogReason::kConflict, seen.first, before.log().last_index()});
     }
     if (seen.first > 0)
         steps.emplace_back(LogChanged{LogReason::kGiven, seen.first, after.disk.log.last_index()});
-    if (after.role == Role::kLeader && !led && after.disk.hard.term > 0)
+    if (after.role == Role::kLeader && !was_leader && after.disk.hard.term > 0)
         steps.emplace_back(RoleChanged{.to = Role::kLeader});
-    const Index sure =
+    const Index still_committed =
         seen.first > 0 ? std::min(before.commit_index(), seen.first - 1) : before.commit_index();
-    if (after.commit > sure)
-        steps.emplace_back(CommitAdvanced{CommitReason::kGiven, sure, after.commit});
+    if (after.commit > still_committed)
+        steps.emplace_back(CommitAdvanced{CommitReason::kGiven, still_committed, after.commit});
     return steps;
 }
 
@@ -253,20 +270,22 @@ static void ShowOnLinks(Simulation& sim, const Observation& seen, EventId cause)
             if (!cut) sim.network.Heal(from, to);
         }
     }
-    for (const Observation::Sent& one : seen.sent) {
-        Message message{seen.server, one.to, sim.servers[seen.server].node().current_term(),
-                        EmptyBody(one.type)};
-        if (one.type == MessageType::kRequestVoteReply)
+    for (const Observation::Sent& sent_message : seen.sent) {
+        Message message{seen.server, sent_message.to,
+                        sim.servers[seen.server].node().current_term(),
+                        EmptyBody(sent_message.type)};
+        if (sent_message.type == MessageType::kRequestVoteReply)
             message.body = RequestVoteReply{.vote_granted = true};
-        if (one.whole) message = one.whole->message;
+        if (sent_message.whole) message = sent_message.whole->message;
         const Network::Slot slot = sim.network.Send(std::move(message), sim.now, {});
         InFlightMessage& flight = sim.network.at(slot);
         // As in a simulation, a message is lost halfway.
-        flight.due_at = sim.now + (one.lost ? 2 : 1) * one.takes;
-        flight.lost_at = sim.now + one.takes;
-        flight.will_be_lost = one.lost;
-        if (!one.raw.empty())
-            sim.recorded->raw_fields[flight.id] = std::make_shared<const std::string>(one.raw);
+        flight.due_at = sim.now + (sent_message.lost ? 2 : 1) * sent_message.takes;
+        flight.lost_at = sim.now + sent_message.takes;
+        flight.will_be_lost = sent_message.lost;
+        if (!sent_message.raw.empty())
+            sim.recorded->raw_fields[flight.id] =
+                std::make_shared<const std::string>(sent_message.raw);
         flight.cause = sim.EmitMessageEvent(MessageFate::kSent, flight, cause);
         ScheduleMessage(sim, slot);
     }
@@ -274,23 +293,26 @@ static void ShowOnLinks(Simulation& sim, const Observation& seen, EventId cause)
 
 // Sets the server's state and checks safety. Returns the event of the observation, or else `cause`.
 static EventId ShowOnServer(Simulation& sim, const Observation& seen, EventId cause) {
-    Server& one = sim.servers[seen.server];
+    Server& target = sim.servers[seen.server];
     const auto state = seen.state;
-    const GivenState after = StateAfter(seen, one.node());
-    const std::vector<raft::NodeEvent> steps = StepsBetween(seen, one.node(), after);
-    const ObservedEvent event{
-        seen.text, state, after.disk.hard.term, seen.vote.has_value(), seen.commit || seen.applied,
-        !one.up()};
-    sim.roles_changed += state && *state <= ObservedServerState::kLeader && one.up() ? 1U : 0U;
-    sim.terms_changed += state == ObservedServerState::kLeader && one.up() ? 1U : 0U;
+    const GivenState after = StateAfter(seen, target.node());
+    const std::vector<raft::NodeEvent> steps = StepsBetween(seen, target.node(), after);
+    const ObservedEvent event{seen.text,
+                              state,
+                              after.disk.hard.term,
+                              seen.vote.has_value(),
+                              seen.commit || seen.applied,
+                              !target.up()};
+    sim.roles_changed += state && *state <= ObservedServerState::kLeader && target.up() ? 1U : 0U;
+    sim.terms_changed += state == ObservedServerState::kLeader && target.up() ? 1U : 0U;
     sim.commits_advanced += !state && seen.commit ? 1U : 0U;
-    one.SetObservedState(state, after);
+    target.SetObservedState(state, after);
     std::optional<Index>& applied = sim.recorded->servers[Number(seen.server) - 1].applied;
     if (seen.applied || state == ObservedServerState::kDown) applied = seen.applied;
     const bool shown = !seen.text.empty() && !seen.violates && !seen.fails;
     const EventId id = shown ? sim.Emit(seen.server, cause, event) : cause;
     if (!sim.recorded->checked) return id;
-    for (const raft::NodeEvent& step : steps) sim.CheckSafety(one, step, id);
+    for (const raft::NodeEvent& step : steps) sim.CheckSafety(target, step, id);
     return id;
 }
 
@@ -299,26 +321,27 @@ Status Observation::Do(Simulation& sim) const {
         return Refused(
             _("\"seen\" is only for imported traces; add \"recorded\" after \"cluster\""));
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
-    for (const Sent& one : sent) {
-        RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(one.to));
+    for (const Sent& sent_message : sent) {
+        RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(sent_message.to));
     }
     if (first > sim.servers[server].node().log().last_index() + 1) {
         return Refused(FormatText(_("the log of {server} ends before index {index}"),
                                   {{"server", PrintServer(server)}, {"index", first - 1}}));
     }
     sim.Begin();
-    std::vector<EventId>& last = sim.recorded->last_seen;
+    std::vector<EventId>& recent_events = sim.recorded->last_seen;
     const EventId cause = because_delivery ? sim.recorded->servers[Number(server) - 1].last_delivery
-                          : because > 0 && because <= last.size() ? last[last.size() - because]
-                                                                  : 0;
-    if (last.size() == kBecauseMax) last.erase(last.begin());
-    last.push_back(ShowOnServer(sim, *this, cause));
-    ShowOnLinks(sim, *this, last.back());
+                          : because > 0 && because <= recent_events.size()
+                              ? recent_events[recent_events.size() - because]
+                              : 0;
+    if (recent_events.size() == kBecauseMax) recent_events.erase(recent_events.begin());
+    recent_events.push_back(ShowOnServer(sim, *this, cause));
+    ShowOnLinks(sim, *this, recent_events.back());
     if (fails) sim.recorded->failure = text;
     if (violates) {
         const std::size_t before = sim.safety.violations().size();
         sim.safety.Report(*violates, server, text, 0);
-        sim.EmitViolations(before, last.back());
+        sim.EmitViolations(before, recent_events.back());
     }
     return Status::Ok();
 }

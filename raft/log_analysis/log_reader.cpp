@@ -1,0 +1,485 @@
+// Splits input into lines, and parses the lines into segments of log events.
+#include "raft/log_analysis/log_reader.h"
+
+#include <algorithm>
+#include <bitset>
+#include <limits>
+#include <utility>
+
+#include "raft/base/text.h"
+
+namespace raft::log_analysis {
+
+namespace {
+
+// Limits on a line, in bytes.
+constexpr std::size_t kJsonlLineMax = 1U << 20U;    // Read as JSON; it can hold a whole Raft log.
+constexpr std::size_t kSystemLineMax = 4096;        // Matched against the patterns.
+constexpr std::uint64_t kTextLineMax = 64U << 20U;  // A file with a longer line is not text.
+
+constexpr std::size_t kLoggedNamesMax = 20'000;
+constexpr std::size_t kSegmentsMax = 1000;
+
+bool Mentions(std::string_view line, std::string_view text) {
+    return line.find(text) != std::string_view::npos;
+}
+
+// Sets the kind of a connection error. Returns false if it is local or unrecognized.
+bool ClassifyConnectionError(std::string_view line, LogEvent& error) {
+    using enum LogEventKind;
+    constexpr LinePattern kErrors[] = {{kConnectionRefused, "refused"},
+                                       {kUnresponsive, "x509: ", EventDetail::kTls},
+                                       {kUnresponsive, "tls: ", EventDetail::kTls},
+                                       {kUnresponsive, "ID mismatch", EventDetail::kOtherCluster},
+                                       {kUnresponsive, "no such host", EventDetail::kNoSuchHost},
+                                       {kUnresponsive, "route to host", EventDetail::kNoRoute},
+                                       {kUnresponsive, "is unreachable", EventDetail::kNoRoute},
+                                       {kUnresponsive, "timeout"},
+                                       {kConnectionClosed, "EOF"},
+                                       {kConnectionClosed, "by peer"},
+                                       {kUnresponsive, "timed out"},
+                                       {kUnresponsive, "time limit"},
+                                       {kUnresponsive, "deadline"},
+                                       {kUnresponsive, "connect: <nil>"}};
+    for (const LinePattern& row : kErrors) {
+        if (!Mentions(line, row.pattern)) continue;
+        error.event_kind = row.event_kind;
+        if (error.detail == EventDetail::kNone) error.detail = row.detail;
+        return true;
+    }
+    return false;
+}
+
+// Undoes the JSON escapes of Docker's log files. The result points into `line` or `buffer`.
+std::string_view UnescapeDockerLine(std::string_view line, std::string& buffer) {
+    constexpr std::string_view kEscapedGreater = "\\u003e";
+    if (!line.starts_with("{\"log\":")) return line;
+    buffer.clear();
+    line = line.substr(0, line.rfind("\\n\""));
+    for (std::size_t i = 0; i < line.size(); ++i) {
+        if (line[i] != '\\') {
+            buffer += line[i];
+        } else if (line.substr(i).starts_with(kEscapedGreater)) {
+            buffer += '>';
+            i += kEscapedGreater.size() - 1;
+        }
+    }
+    return buffer;
+}
+
+// Returns the kind of archive that begins with `bytes`, or "".
+std::string_view ArchiveKindOf(std::string_view bytes) {
+    constexpr std::pair<std::string_view, std::string_view> kSignatures[] = {
+        {"PK\x03\x04", "zip"}, {"\3757zXZ", "xz"},   {"\x28\xB5\x2F\xFD", "zstd"},
+        {"BZh9", "bzip2"},     {"7z\xBC\xAF", "7z"}, {"\x04\x22\x4D\x18", "lz4"},
+        {"Rar!", "rar"},       {"\x1F\x8B", "gzip"}, {"LPKSHHRH", "journal"},
+        {"\xFF\xFE", "UTF-16"}};
+    for (const auto& [signature, kind] : kSignatures) {
+        if (bytes.starts_with(signature)) return kind;
+    }
+    constexpr std::size_t kTarSignatureAt = 257;
+    const bool is_tar = bytes.size() > kTarSignatureAt && bytes[kTarSignatureAt - 1] == '\0' &&
+                        bytes.substr(kTarSignatureAt).starts_with("ustar");
+    return is_tar ? "tar" : "";
+}
+
+MsgId AdviceOnArchive(std::string_view kind) {
+    if (kind == "journal")
+        return _("{file} is a binary journal; convert it to text with journalctl --file");
+    if (kind == "UTF-16") return _("{file} is encoded in UTF-16; convert it to UTF-8 first");
+    return _(
+        "{file} is an archive ({format}); unpack it first, and pass the files or their folder");
+}
+
+// Returns whether a server logs this repeatedly for as long as a fault lasts.
+bool IsRepeatingError(const LogEvent& log_event) {
+    return log_event.Is(LogEventKind::kConnectionRefused, LogEventKind::kUnresponsive,
+                        LogEventKind::kHasNoLeader, LogEventKind::kError) &&
+           log_event.length == 0;
+}
+
+// A server may call itself by the address on which it listens, and all servers have the same one.
+bool IsWildcard(std::string_view address) {
+    return address.starts_with("[::]:") || address.starts_with("0.0.0.0:");
+}
+
+// Returns the index of the first product before `limit` that has a mark in `line`, or else `limit`.
+std::size_t ProductOf(const LogFormat& system, std::string_view line, std::size_t limit) {
+    for (std::size_t product = 0; product < limit; ++product) {
+        for (const std::string_view mark : SplitAt(system.products[product].marks, '|')) {
+            if (Mentions(line, mark)) return product;
+        }
+    }
+    return limit;
+}
+
+// Returns the event that a matching line reports, without the servers that it names.
+LogEvent EventOf(const LineMatch& match, const LogTimestamp& timestamp) {
+    return {.at = timestamp.at,
+            .length = match.length,
+            .term = match.term,
+            .last_log_term = match.last_log_term,
+            .earlier_term = match.earlier_term,
+            .event_kind = match.row->event_kind,
+            .detail = match.row->detail,
+            .voters = match.voters,
+            .whole_seconds = timestamp.whole_seconds};
+}
+
+// Keeps only the first and the last of a series of equal errors. If `next` repeats a recent error
+// at the end of `events`, sets its `repeats`, and removes that error unless it began the series.
+// Returns whether an event was removed.
+bool CollapseRepeatedError(std::deque<NamedLogEvent>& events, NamedLogEvent& next) {
+    constexpr std::size_t kLookBackMax = 8;  // Errors about several peers are interleaved.
+    constexpr Micros kIntervalMax = 12 * kSecond;
+    LogEvent& error = next.log_event;
+    if (!IsRepeatingError(error)) return false;
+    for (std::size_t back = 1; back <= std::min(events.size(), kLookBackMax); ++back) {
+        const auto previous = events.end() - static_cast<std::ptrdiff_t>(back);
+        const LogEvent& earlier = previous->log_event;
+        if (!IsRepeatingError(earlier) || error.at - earlier.at > kIntervalMax) return false;
+        const bool same = previous->peer == next.peer && previous->group == next.group &&
+                          earlier.event_kind == error.event_kind &&
+                          (!error.Is(LogEventKind::kError) || earlier.detail == error.detail);
+        if (!same) continue;
+        // The extra microsecond marks a repetition even if both have the same timestamp.
+        error.repeats = earlier.repeats + error.at - earlier.at + 1;
+        if (earlier.repeats == 0) return false;
+        events.erase(previous);
+        return true;
+    }
+    return false;
+}
+
+}  // namespace
+
+// ---- Files ----
+
+void LogReader::BeginFile(std::string name) {
+    EndFile();
+    jsonl_reader_.BeginFile(name);
+    file_names_.push_back(std::move(name));
+    file_ = {.first_segment = segments_.size()};
+}
+
+void LogReader::EndFile() {
+    if (file_names_.empty()) return;
+    if (!file_.partial_line.empty()) ReadLine(file_.partial_line, file_.last_line);
+    // The unrecognized lines of a file show what time it covers, if it has only one writer.
+    if (FileHasOneSegment() && segments_.back().has_timestamps) {
+        LoggedPeriod& period = segments_.back().period;
+        const auto last = ParseLinePrefix(file_.last_line, now_).timestamp;
+        period.from = std::min(period.from, file_.begins_at.value_or(period.from));
+        if (last) period.until = std::max(period.until, last->at);
+    }
+    if (FileIsReversed()) {
+        for (; segments_.size() > file_.first_segment; segments_.pop_back())
+            event_count_ -= segments_.back().log_events.size();
+        caveats_.push_back(FormatText(_("{file} was skipped, because its lines are not in "
+                                        "chronological order (tac reverses a file)"),
+                                      {{"file", file_names_.back()}}));
+    }
+    ReportUnreadLines();
+}
+
+bool LogReader::FileHasOneSegment() const {
+    return segments_.size() == file_.first_segment + 1;
+}
+
+bool LogReader::FileIsReversed() const {
+    const std::uint64_t forward = file_.forward_steps;
+    const std::uint64_t backward = file_.backward_steps;
+    if (backward >= 3 && 3 * backward > 2 * forward) return true;
+    // A short reversed excerpt with whole seconds may have only one backward step. The first
+    // timestamp always counts as a forward step.
+    return forward <= 1 && backward > 0 && file_.last_timestamp % kSecond == 0 &&
+           FileHasOneSegment() && segments_.back().lines > 3;
+}
+
+void LogReader::ReportUnreadLines() {
+    if (file_.invalid_lines == 1) caveats_.push_back(file_.first_error);
+    if (file_.invalid_lines > 1) {
+        caveats_.push_back(
+            FormatText(_("{sentence} ({n} lines were skipped)"),
+                       {{"sentence", file_.first_error}, {"n", file_.invalid_lines}}));
+    }
+    const std::string& name = file_names_.back();
+    const auto refuse = [&](const MsgId& advice, std::string_view format) {
+        caveats_.push_back(FormatText(advice, {{"file", name}, {"format", format}}));
+        if (refusal_.empty()) refusal_ = caveats_.back();
+    };
+    if (file_is_archive()) {
+        refuse(AdviceOnArchive(file_.archive_kind), file_.archive_kind);
+    } else if (!file_.unsupported_system.empty()) {
+        refuse(_("{file} has lines of {format}, which is not supported; search it for \"leader\" "
+                 "and \"election\" instead, or convert it to the JSON lines that raftarium explain "
+                 "--help describes"),
+               file_.unsupported_system);
+    } else if (!file_.recognized && file_.invalid_lines == 0) {
+        caveats_.push_back(FormatText(_("{file}: no Raft log lines were found"), {{"file", name}}));
+    }
+}
+
+// ---- Lines ----
+
+bool LogReader::Feed(std::string_view bytes) {
+    if (file_.line_number == 0 && file_.partial_line.empty() && !file_is_archive())
+        file_.archive_kind = ArchiveKindOf(bytes);
+    if (file_is_archive()) return false;
+    const auto extend_partial_line = [&](std::string_view part) {
+        file_.partial_line += part.substr(0, kJsonlLineMax - file_.partial_line.size());
+        file_.partial_line_size += part.size();
+    };
+    // Lines within this chunk are not copied. Only the last one goes to `file_.last_line`.
+    std::string_view last_line;
+    for (auto end = bytes.find('\n'); end != std::string_view::npos; end = bytes.find('\n')) {
+        const std::string_view line = bytes.substr(0, end);
+        if (file_.partial_line.empty()) {
+            ReadLine(line.substr(0, kJsonlLineMax),
+                     last_line.empty() ? file_.last_line : last_line);
+            if (!line.empty()) last_line = line;
+        } else {
+            extend_partial_line(line);
+            ReadLine(file_.partial_line, file_.last_line);
+            file_.last_line = std::exchange(file_.partial_line, {});
+            file_.partial_line_size = 0;
+        }
+        bytes.remove_prefix(end + 1);
+    }
+    if (!last_line.empty()) file_.last_line = last_line.substr(0, kSystemLineMax);
+    extend_partial_line(bytes);
+    return file_.partial_line_size < kTextLineMax;
+}
+
+void LogReader::ReadLine(std::string_view line, std::string_view previous_line) {
+    // Test output may precede the first JSONL line. Detection is slow, so give up eventually.
+    constexpr std::uint64_t kLinesBeforeJsonlMax = 100'000;
+    constexpr std::size_t kSystemLineMin = 12;
+    file_.line_number += 1;
+    const bool may_be_jsonl =
+        file_.is_jsonl || (!file_.recognized && file_.line_number < kLinesBeforeJsonlMax);
+    if (may_be_jsonl && LooksLikeJsonl(line, file_.is_jsonl)) return ReadJsonlLine(line);
+    if (may_be_jsonl && !file_.is_jsonl && LooksLikeJsonl(line, /*in_trace=*/true)) {
+        if (file_.early_lines == 0) file_.first_early_line = file_.line_number;
+        file_.early_lines += 1;
+    }
+    if (may_be_jsonl || line.starts_with("--- FAIL: ") || line.starts_with("FAIL\t"))
+        jsonl_reader_.ReadTestOutput(line.substr(0, kSystemLineMax), file_.line_number);
+    if (file_.is_jsonl || line.size() < kSystemLineMin) return;
+    if (!file_.begins_at) FindFirstTimestamp(line);
+    ReadSystemLine(UnescapeDockerLine(line.substr(0, kSystemLineMax), unescaped_), previous_line);
+}
+
+void LogReader::FindFirstTimestamp(std::string_view line) {
+    constexpr std::uint64_t kLinesSearched = 100;
+    if (file_.line_number > kLinesSearched) return;
+    // The "name: value" lines of a banner may hold other times, such as that of the build.
+    if (line.find(": ") <= line.find_first_of("0123456789")) return;
+    if (const auto first = ParseLinePrefix(line, now_).timestamp) file_.begins_at = first->at;
+}
+
+void LogReader::ReadJsonlLine(std::string_view line) {
+    const LocalizedText error = jsonl_reader_.ReadTraceLine(line, file_.line_number);
+    if (error.empty()) {
+        if (!file_.is_jsonl && file_.early_lines > 0)
+            jsonl_reader_.IgnoreEarlyLines(file_.first_early_line, file_.early_lines);
+        file_.recognized = file_.is_jsonl = true;
+    } else if (file_.invalid_lines++ == 0) {
+        file_.first_error = FormatText(
+            _("{file}: line {line}: {sentence}"),
+            {{"file", file_names_.back()}, {"line", file_.line_number}, {"sentence", error}});
+    }
+}
+
+void LogReader::ReadSystemLine(std::string_view line, std::string_view previous_line) {
+    matcher_.Match(line, matches_);
+    // The Go runtime writes these without a prefix. They are too short for a pattern.
+    if (matches_.empty() && (line.starts_with("panic: ") || line.starts_with("fatal error: ")))
+        matches_.push_back({.system = &kAnyProgram, .row = kAnyProgram.lines.data()});
+    if (matches_.empty()) return;
+    const LogFormat& system = *matches_[0].system;
+    if (&system == &kUnsupported) {
+        const auto product = static_cast<std::size_t>(matches_[0].row - system.lines.data());
+        file_.unsupported_system = system.products[product].name;
+        return;
+    }
+    LinePrefix prefix = ParseLinePrefix(line, now_);
+    // A crash report has no timestamp, so the line before it is the best guess.
+    if (&system == &kAnyProgram && !prefix.timestamp)
+        prefix.timestamp = ParseLinePrefix(previous_line.substr(0, kSystemLineMax), now_).timestamp;
+    LogSegment* const segment = AssignToSegment(system, line, prefix);
+    if (segment == nullptr) return;
+    if (!std::exchange(file_.recognized, true)) jsonl_reader_.IgnoreTestOutput();
+    const LogTimestamp timestamp =
+        prefix.timestamp.value_or(LogTimestamp{.zone = segment->zone, .whole_seconds = true});
+    segment->zone = timestamp.zone;
+    // Timestamps of different hosts are not comparable.
+    if (prefix.timestamp && segment->host == segments_[file_.first_segment].host)
+        CountTimeStep(timestamp);
+    AddMatchedEvents(*segment, line, timestamp);
+}
+
+void LogReader::CountTimeStep(const LogTimestamp& timestamp) {
+    // Concurrent threads write their lines slightly out of order.
+    const Micros tolerance = timestamp.whole_seconds ? kSecond : 20 * kMillisecond;
+    const Micros step = timestamp.at - std::exchange(file_.last_timestamp, timestamp.at);
+    if (step > 0) file_.forward_steps += 1;
+    if (step <= -tolerance) file_.backward_steps += 1;
+}
+
+// ---- Segments ----
+
+LogSegment* LogReader::AssignToSegment(const LogFormat& system, std::string_view line,
+                                       const LinePrefix& prefix) {
+    constexpr std::size_t kLinesWithMarks = 100;  // Only these are searched for `Product::marks`.
+    const NameId host = Intern(prefix.host);
+    const NameId program = Intern(prefix.program);
+    const LogFormat* const format = &system == &kAnyProgram ? LastFormatOf(host, program) : &system;
+    if (format == nullptr) return nullptr;
+    const auto at = prefix.timestamp ? std::optional(prefix.timestamp->at) : std::nullopt;
+    LogSegment& segment = SegmentFor(format, host, program, at);
+    if (++segment.lines <= kLinesWithMarks)
+        segment.product = ProductOf(*format, line, segment.product);
+    segment.year_assumed |= prefix.year_assumed;
+    if (!year_error_) year_error_ = prefix.year_error;
+    return &segment;
+}
+
+const LogFormat* LogReader::LastFormatOf(NameId host, NameId program) const {
+    for (std::size_t i = segments_.size(); i-- > file_.first_segment;) {
+        if (segments_[i].host == host && segments_[i].program == program)
+            return segments_[i].system;
+    }
+    return nullptr;
+}
+
+LogSegment& LogReader::SegmentFor(const LogFormat* system, NameId host, NameId program,
+                                  std::optional<Micros> at) {
+    const bool at_limit = segments_.size() >= kSegmentsMax;
+    for (std::size_t i = segments_.size(); i-- > file_.first_segment;) {
+        LogSegment& segment = segments_[i];
+        if (segment.system != system) continue;
+        if (!at_limit && (segment.host != host || segment.program != program)) continue;
+        if (at && !segment.has_timestamps) {
+            for (NamedLogEvent& named : segment.log_events) named.log_event.at = *at;
+            segment.has_timestamps = true;
+            segment.period = {*at, *at};
+        }
+        // A jump back in time means that another server's log was concatenated.
+        const bool jumps_back = at && !segment.log_events.empty() &&
+                                *at < segment.log_events.back().log_event.at - 2 * kSecond;
+        if (!jumps_back || at_limit) return segment;
+        break;
+    }
+    const auto file = static_cast<std::uint32_t>(file_names_.size() - 1);
+    return segments_.emplace_back(LogSegment{.system = system,
+                                             .file = file,
+                                             .host = host,
+                                             .program = program,
+                                             .has_timestamps = at.has_value(),
+                                             .product = system->products.size() - 1,
+                                             .period = {at.value_or(0), at.value_or(0)}});
+}
+
+// ---- Events ----
+
+void LogReader::AddMatchedEvents(LogSegment& segment, std::string_view line,
+                                 const LogTimestamp& timestamp) {
+    using enum LogEventKind;
+    const LogFormat& system = *segment.system;
+    const std::optional<NameId> group = GroupOf(system, line);
+    if (!group) return;
+    std::bitset<64> kinds_matched;  // By `LogEventKind`. Only the first match of a kind counts.
+    for (const LineMatch& match : matches_) {
+        const auto kind = static_cast<std::size_t>(match.row->event_kind);
+        if (kinds_matched.test(kind) && match.row->event_kind != kNamesServer) continue;
+        kinds_matched.set(kind);
+        NamedLogEvent named{.log_event = EventOf(match, timestamp),
+                            .self = IsWildcard(match.self) ? 0 : Intern(match.self),
+                            .peer = Intern(match.peer),
+                            .label = Intern(match.label),
+                            .group = *group};
+        LearnNames(segment, named, Intern(match.alias));
+        LogEvent& log_event = named.log_event;
+        if (log_event.Is(kAlias)) continue;
+        if (log_event.Is(kConnectionError) && !ClassifyConnectionError(line, log_event)) continue;
+        if (system.refine_event != nullptr) system.refine_event(line, log_event);
+        AddEvent(segment, std::move(named));
+    }
+}
+
+std::optional<NameId> LogReader::GroupOf(const LogFormat& system, std::string_view line) {
+    if (system.group_of == nullptr) return 0;
+    const std::string name = matches_[0].system == &system ? system.group_of(line) : "";
+    if (name.empty()) return Intern(system.group_of(file_names_.back()));
+    const NameId group = Intern(name);
+    return group != 0 ? std::optional(group) : std::nullopt;
+}
+
+void LogReader::LearnNames(LogSegment& segment, const NamedLogEvent& named, NameId alias) {
+    if (named.self != 0) segment.self = named.self;
+    const NameId subject = named.peer != 0 ? named.peer : segment.self;
+    if (subject != 0 && alias != 0 && names_.aliases.size() < kLoggedNamesMax)
+        names_.aliases.insert({subject, alias});
+    if (named.peer != 0 && named.label != 0) names_.labels[named.peer] = named.label;
+}
+
+NameId LogReader::Intern(std::string_view name) {
+    if (name.empty()) return 0;
+    if (const auto found = name_ids_.find(name); found != name_ids_.end()) return found->second;
+    // Names are printed, so reject control characters and terminal escape sequences.
+    const bool printable = std::ranges::all_of(name, [](char c) { return c >= ' ' && c <= '~'; });
+    // Addresses with ephemeral ports must leave room for ids and groups.
+    const std::size_t limit = Mentions(name, ":") ? kLoggedNamesMax / 2 : kLoggedNamesMax;
+    if (!printable || names_.texts.size() >= limit) return 0;
+    const auto id = static_cast<NameId>(names_.texts.size());
+    return name_ids_[names_.texts.emplace_back(name)] = id;
+}
+
+void LogReader::AddEvent(LogSegment& segment, NamedLogEvent named) {
+    LogEvent& log_event = named.log_event;
+    auto& log_events = segment.log_events;
+    log_event.file = segment.file;
+    log_event.line = file_.line_number;
+    // Within a segment, time never decreases.
+    if (!log_events.empty()) log_event.at = std::max(log_event.at, log_events.back().log_event.at);
+    log_event.at = std::max(log_event.at, segment.period.from);
+    segment.period.until = std::max(segment.period.until, log_event.at);
+    if (CollapseRepeatedError(log_events, named)) event_count_ -= 1;
+    log_events.push_back(std::move(named));
+    if (++event_count_ >= kLogEventsMax) DropOldestEvents();
+}
+
+void LogReader::DropOldestEvents() {
+    LogSegment& longest = *std::ranges::max_element(
+        segments_, {}, [](const LogSegment& segment) { return segment.log_events.size(); });
+    auto& log_events = longest.log_events;
+    const std::size_t count = log_events.size() / 4;
+    log_events.erase(log_events.begin(), log_events.begin() + static_cast<std::ptrdiff_t>(count));
+    event_count_ -= count;
+    longest.period.from = log_events.front().log_event.at;
+    // Keep `EndFile` from extending the period back over the dropped events.
+    file_.begins_at = std::numeric_limits<Micros>::max();
+    dropped_events_ = true;
+}
+
+LogImport LogReader::Finish() {
+    EndFile();
+    if (dropped_events_) {
+        caveats_.emplace_back(
+            _("the logs are too long, so their beginnings were skipped; pass those parts "
+              "separately to analyze them"));
+    }
+    for (LogSegment& segment : segments_) {
+        if (!segment.year_assumed || !year_error_) continue;
+        segment.year_assumed = false;
+        segment.period = {segment.period.from + *year_error_, segment.period.until + *year_error_};
+        for (NamedLogEvent& named : segment.log_events) named.log_event.at += *year_error_;
+    }
+    LogImport result{.caveats = std::move(caveats_), .refusal = std::move(refusal_)};
+    jsonl_reader_.Finish(result);
+    BuildTraces(segments_, names_, file_names_, result);
+    return result;
+}
+
+}  // namespace raft::log_analysis
