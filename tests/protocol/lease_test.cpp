@@ -118,7 +118,7 @@ TEST_CASE("lease: a round whose start time is no longer stored grants no lease")
 
         server.Step(AcceptRound({S2, S1, 1}, {.match = 1, .round = round}));
 
-        const bool remembered = since < static_cast<int>(Leader::kRoundsKept);
+        const bool remembered = since < static_cast<int>(LeaderLease::kRoundsKept);
         CHECK(server.node.LeaseLeft().has_value() == remembered);
         if (remembered) CHECK(server.node.LeaseLeft() == Micros{800 - since});
     }
@@ -203,7 +203,7 @@ TEST_CASE("lease: is void during a transfer, and permanently once TimeoutNow was
     revoked.Heartbeat();
     AnswerRound(revoked, {S2, S3});
     revoked.Transfer(S2);
-    REQUIRE(revoked.node.leading()->sent_timeout_now);
+    REQUIRE(revoked.node.leading()->lease.forfeited());
     CHECK_FALSE(revoked.node.LeaseLeft().has_value());
     revoked.Tick(500);
     AnswerRound(revoked, {S3});
