@@ -517,8 +517,7 @@ std::string WithLegacyBugId(const std::string& line) {
         return line;
     const auto bug = raft::sim::BugNamed(tokens.back());
     if (!bug) return line;
-    return line.substr(0, line.find(tokens[verb])) + (tokens[verb] == "fix" ? "mend " : "break ") +
-           raft::sim::LegacyBugId(*bug);
+    return line.substr(0, line.rfind(tokens.back())) + raft::sim::LegacyBugId(*bug);
 }
 
 Json EntryJson(raft::Index index, const raft::Entry& entry) {

@@ -17,8 +17,7 @@ class ModelCheckJob;
 
 namespace app::session {
 
-// Returns a printed command as the JSON has it: a bug is identified by its legacy id, not by name,
-// and `fix` has its former name.
+// Returns a printed command as the JSON has it: a bug is identified by its legacy id, not by name.
 [[nodiscard]] std::string WithLegacyBugId(const std::string& line);
 
 [[nodiscard]] Json EntryJson(raft::Index index, const raft::Entry& entry);
