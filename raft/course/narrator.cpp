@@ -70,12 +70,12 @@ LocalizedText DescribeChoice(const sim::Choice& choice) {
         list =
             list.empty() ? part : FormatText(_("{list}, {more}"), {{"list", list}, {"more", part}});
     };
-    for (const NodeId server : choice.things.servers) add(LocalizedText(PrintServer(server)));
-    for (const auto& entry : choice.things.entries) {
+    for (const NodeId server : choice.targets.servers) add(LocalizedText(PrintServer(server)));
+    for (const auto& entry : choice.targets.entries) {
         add(FormatText(_("entry {index} of {server}"),
                        {{"index", entry.index}, {"server", PrintServer(entry.server)}}));
     }
-    return list.empty() ? LocalizedText(sim::PrintScreenTargets(choice.things)) : list;
+    return list.empty() ? LocalizedText(sim::PrintScreenTargets(choice.targets)) : list;
 }
 
 // Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
@@ -152,9 +152,9 @@ Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> known)
     : script_(std::move(script)), answered_(std::move(known)) {
     for (std::size_t i = 0; i < script_.lines.size(); ++i) {
         const sim::Script::Line& line = script_.lines[i];
-        const bool says = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
+        const bool feedback = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
         const bool prompt = line.command.As<sim::Question>() || line.command.As<sim::Task>();
-        page_count_ += says || prompt ? 1 : 0;
+        page_count_ += feedback || prompt ? 1 : 0;
     }
     on_ = page_count_ > 0;
 }
@@ -191,7 +191,7 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
             if (const auto* const offer = next.command.As<sim::OptionButton>())
                 page.offers.push_back(*offer);
             if (next.command.Is<sim::EndOfTask>()) break;
-            page.way.push_back(next.command);
+            page.solution.push_back(next.command);
         }
     } else {
         return std::nullopt;
@@ -273,10 +273,11 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
     ahead_->Take(history.cluster().events());
     history.ClearEvents();
     if (ahead_->server) {
-        if (end != End::kWaits && end != End::kPauseHere) ahead_->end_cursor = history.cursor();
+        if (end != End::kReachedLimit && end != End::kPauseHere)
+            ahead_->end_cursor = history.cursor();
         return std::nullopt;
     }
-    ahead_->jumped = ahead_->jumped || end == End::kArrives;
+    ahead_->jumped = ahead_->jumped || end == End::kJumped;
     const bool new_cluster =
         end == End::kAboutToJump && StartsNewCluster(script_, runner.next_line(history));
     constexpr std::size_t kKeptBytesMax = std::size_t{128} << 20U;
@@ -339,9 +340,9 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run) {
                       .kind = Page::Kind::kAsks,
                       .line = runner.next_line(history),
                       .prompt = question.text,
-                      .you = ahead.server,
+                      .played_server = ahead.server,
                       .message = message,
-                      .judged = question.explanation};
+                      .explanation = question.explanation};
             for (const Question::Choice& choice : question.choices) {
                 page.choices.push_back({.text = choice.text,
                                         .verdict = choice.correct ? sim::Choice::Verdict::kRight
@@ -558,12 +559,12 @@ void Narrator::GoBack(Run run) {
 
 bool Narrator::AnsweredByClick(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(),
-                       [](const sim::Choice& choice) { return !choice.things.empty(); });
+                       [](const sim::Choice& choice) { return !choice.targets.empty(); });
 }
 
 bool Narrator::SelectsSeveral(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(), [](const sim::Choice& choice) {
-        return choice.things.servers.size() + choice.things.entries.size() > 1;
+        return choice.targets.servers.size() + choice.targets.entries.size() > 1;
     });
 }
 
@@ -629,10 +630,10 @@ void Narrator::Answer(Run run, std::size_t which) {
     const bool scene = !choice.scene.empty();
     // A wrong answer without a scene is refuted by the rest of the lesson. A "be the server"
     // question allows only one attempt.
-    page.done = choice.verdict == sim::Choice::Verdict::kRight || page.you ||
+    page.done = choice.verdict == sim::Choice::Verdict::kRight || page.played_server ||
                 (choice.verdict == sim::Choice::Verdict::kWrong && !scene);
     back_to_question_ = !page.done;
-    reply_ = page.you ? page.judged : choice.says;
+    reply_ = page.played_server ? page.explanation : choice.feedback;
     page.chosen = which;
     page.verdict = choice.verdict == sim::Choice::Verdict::kRight  ? Narration::Verdict::kRight
                    : choice.verdict == sim::Choice::Verdict::kHalf ? Narration::Verdict::kHalf
@@ -670,11 +671,11 @@ bool SameTargets(const Targets& a, const Targets& b) {
 void Narrator::AnswerClicked(Run run) {
     const auto& choices = current_page().choices;
     auto found = std::find_if(choices.begin(), choices.end(), [&](const sim::Choice& choice) {
-        return !choice.things.empty() && SameTargets(TargetsOf(choice.things), clicked_);
+        return !choice.targets.empty() && SameTargets(TargetsOf(choice.targets), clicked_);
     });
     if (found == choices.end()) {
         found = std::find_if(choices.begin(), choices.end(), [](const sim::Choice& choice) {
-            return choice.text.empty() && choice.things.empty();
+            return choice.text.empty() && choice.targets.empty();
         });
     }
     if (found == choices.end()) return clicked_.clear();
@@ -689,7 +690,7 @@ bool Narrator::AnswerByClick(Run run, const Target& target) {
         target.kind == TargetKind::kMessage ? run.history.cluster().network().Find(target.first)
                                             : nullptr;
     for (std::size_t i = 0; i < page.choices.size() && flight != nullptr; ++i) {
-        const auto& wanted = page.choices[i].things.messages;
+        const auto& wanted = page.choices[i].targets.messages;
         if (!wanted || !sim::Matches(*wanted, flight->message)) continue;
         Answer(run, i);
         return true;
@@ -740,7 +741,7 @@ std::optional<sim::Command> PageLinkAt(const sim::Script& script, std::size_t li
 sim::ScreenTargets FocusAt(const sim::Script& script, std::size_t line) {
     while (line > 0) {
         const sim::Script::Line& before = script.lines[--line];
-        if (const auto* const focus = before.command.As<sim::Focus>()) return focus->things;
+        if (const auto* const focus = before.command.As<sim::Focus>()) return focus->targets;
         const bool text = SayIn(before) != nullptr ||
                           before.command.Is<sim::Choice, sim::BuildAnswer, sim::AnswerPiece,
                                             sim::Question, sim::Task, sim::Show, sim::LessonLink>();
@@ -797,11 +798,11 @@ void Narrator::AddPromptTo(Narration& narration) const {
     }
     narration.hints.assign(page.hints.begin(),
                            page.hints.begin() + static_cast<std::ptrdiff_t>(page.shown_hints));
-    narration.way = page.way;
-    if (ended_) narration.yours = ChosenBugs();
+    narration.solution = page.solution;
+    if (ended_) narration.chosen_bugs = ChosenBugs();
     narration.more_hints = page.shown_hints < page.hints.size();
     narration.was_shown = page.was_shown;
-    if (!page.done) narration.missing = unmet_fact_;
+    if (!page.done) narration.unmet_fact = unmet_fact_;
     if (!page.built_question) return;
     narration.build = page.built_question->build;
     narration.built = page.built;
@@ -840,14 +841,14 @@ Narration Narrator::Present() const {
     }
     // The text after a question explains its answer. A new question keeps only the verdict.
     if (moving_) narration.judged = JudgedAt(page);
-    if (!moving_ && page_index_ > 0 && !pages_[page_index_ - 1].you &&
+    if (!moving_ && page_index_ > 0 && !pages_[page_index_ - 1].played_server &&
         ExplainedNext(script_, pages_[page_index_ - 1].line) &&
         page.verdict == Narration::Verdict::kNone) {
         const Page& asked = pages_[page_index_ - 1];
         narration.judged = JudgedAt(asked);
         // A reply has already marked it wrong. Repeating that would seem to refer to this text.
         if (asked.verdict == Narration::Verdict::kWrong && asked.chosen < asked.choices.size() &&
-            !asked.choices[asked.chosen].says.empty())
+            !asked.choices[asked.chosen].feedback.empty())
             narration.judged.verdict = Narration::Verdict::kShown;
         if (page.kind != Page::Kind::kSays) narration.judged.choices.clear();
     }
@@ -856,7 +857,7 @@ Narration Narrator::Present() const {
         narration.ran_ahead = RanAhead();
         return narration;
     }
-    narration.you = page.you;
+    narration.played_server = page.played_server;
     narration.message = page.message;
     narration.focus = FocusAt(script_, line);
     narration.link = PageLinkAt(script_, line);
@@ -924,7 +925,7 @@ void Narrator::ShowSolution(Run run) {
     RestartTask(run);
     const auto script_branch = runner.BranchAtScript(history);
     const sim::EventId last = history.cluster().last_event() + sim::kQuickCheckEvents;
-    for (const sim::Command& command : current_page().way) {
+    for (const sim::Command& command : current_page().solution) {
         const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
         if (!is_action && sim::KindOf(command) != sim::CommandKind::kTime) continue;
         const sim::HistoryCursor from = history.cursor();
@@ -1092,12 +1093,12 @@ bool Narrator::IsAbout(const AnswerRecord& record) const {
 }
 
 void Narrator::RecordAttempt(std::optional<std::size_t> choice, bool right,
-                             std::vector<std::string> way) {
+                             std::vector<std::string> commands) {
     const bool known = std::any_of(answered_.begin(), answered_.end(),
                                    [&](const AnswerRecord& record) { return IsAbout(record); });
     if (known) return;
     answered_.push_back({current_page().line, current_page().message, current_page().prompt, choice,
-                         right, std::move(way)});
+                         right, std::move(commands)});
 }
 
 std::vector<std::string> Narrator::SavedSolution() const {
@@ -1105,9 +1106,10 @@ std::vector<std::string> Narrator::SavedSolution() const {
                                     [&](const AnswerRecord& record) { return IsAbout(record); });
     if (known == answered_.end()) return {};
     const auto begins =
-        std::find(known->way.begin(), known->way.end(), sim::Print(sim::PauseHere{}));
-    return begins == known->way.end() ? std::vector<std::string>()
-                                      : std::vector<std::string>(begins + 1, known->way.end());
+        std::find(known->commands.begin(), known->commands.end(), sim::Print(sim::PauseHere{}));
+    return begins == known->commands.end()
+               ? std::vector<std::string>()
+               : std::vector<std::string>(begins + 1, known->commands.end());
 }
 
 std::vector<std::string> Narrator::TaskCommandsSoFar(const sim::History& history) const {
