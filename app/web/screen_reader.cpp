@@ -85,7 +85,7 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
         std::string rules = translator.Say(views::ReviewSummary(ui));
         for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
             if (!ui.knowledge.ScheduleOf(card)) continue;
-            for (const raft::MsgId& wording : {card.name, card.rule, card.why})
+            for (const raft::LocalizedText& wording : {card.name, card.rule, card.why})
                 rules.append("\n").append(translator.Say(wording));
         }
         add(text_, rules);
@@ -98,7 +98,7 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
     }
     if (narration.state != raft::course::Narration::State::kMoves) add(text_, text);
     // The reminder comes and goes during a task, which must not repeat the rest of the page.
-    add(reminder_, translator.Say(narration.missing));
+    add(reminder_, translator.Say(narration.unmet_fact));
     return announcement;
 }
 

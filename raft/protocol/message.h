@@ -43,7 +43,7 @@ struct AppendEntries {
     Index leader_commit = 0;
     std::uint64_t round = 0;  // Leader::round, echoed in the reply.
     // Grants a follower lease of length `lease` (0 for none), starting at `lease_since`, which is
-    // the `clock` of an earlier reply from this follower. See leases.cpp.
+    // the `clock` of an earlier reply from this follower. See leases.h.
     Micros lease = 0;
     Micros lease_since = 0;
 };
@@ -153,7 +153,7 @@ struct MessageField {
     std::variant<std::uint64_t*, Micros*, bool*, Entries*, std::shared_ptr<const std::string>*,
                  std::shared_ptr<const Configuration>*>
         value;
-    bool otherwise = false;  // The value of a boolean field that a script omits.
+    bool default_flag = false;  // The value of a boolean field that a script omits.
 };
 
 // Lists `term`, then the fields of the body, as pointers into `message`. All code that parses,

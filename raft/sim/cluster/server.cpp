@@ -188,7 +188,7 @@ void LocalClock::SetManual(Micros now, bool manual) {
 
 Server::Server(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
                std::uint64_t seed)
-    : node_(id, std::move(initial), options, seed) {}
+    : node_(id, std::move(initial), options, seed, StateMachine::CanRestore) {}
 
 std::optional<Stage> Server::stage() const {
     if (busy_) return next_stage_;
@@ -273,7 +273,7 @@ void Server::LoseVolatile() {
     next_stage_ = Stage::kTake;
     timer_first_ = false;
     ready_.Clear();
-    promises_.clear();
+    deferred_messages_.clear();
     pending_.clear();
     reads_.clear();
     compacts_ = false;

@@ -11,8 +11,11 @@ namespace raft::sim {
 namespace {
 
 const Event* FindIn(const std::deque<Event>& events, EventId id) {
+    if (events.empty() || id > events.back().id) return nullptr;
+    // Every frame looks up the latest events. Ids increase, so these are close to the end.
+    const EventId candidates = std::min<EventId>(events.back().id - id + 1, events.size());
     const auto found =
-        std::lower_bound(events.begin(), events.end(), id,
+        std::lower_bound(events.end() - static_cast<std::ptrdiff_t>(candidates), events.end(), id,
                          [](const Event& event, EventId wanted) { return event.id < wanted; });
     return found != events.end() && found->id == id ? &*found : nullptr;
 }
@@ -25,7 +28,7 @@ bool IsHeartbeatOrReply(const Message& message) {
 }
 
 StoryLine StoryLineOf(const Event& event, const Translator& translator) {
-    EventDescription sentence = translator.Tell(event);
+    EventDescription sentence = translator.Describe(event);
     return {.event = event,
             .time = TimeText(event.at),
             .sentence = std::move(sentence.text),
@@ -144,9 +147,9 @@ const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator
             continue;
         }
         StoryLine& first = cache.lines.back();
-        first.alike.push_back(std::move(line));
+        first.copies.push_back(std::move(line));
         std::string servers;
-        for (const StoryLine& one : first.alike) {
+        for (const StoryLine& one : first.copies) {
             const auto& message = std::get<MessageEvent>(one.event.body).message;
             servers += (servers.empty() ? "" : " ") + translator.Server(message.to);
         }
