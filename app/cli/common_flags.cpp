@@ -280,12 +280,9 @@ Result<session::LoadedScript> ScriptFlags::Load(const std::string& source,
 }
 
 void AddBreakFlag(CommandLine& args, raft::BugSet& bugs) {
-    std::vector<const char*> names;
+    const std::vector<const char*> names = raft::sim::AllBugNames();
     std::string list;
-    for (std::size_t i = 0; i < raft::kBugCount; ++i) {
-        names.push_back(raft::sim::BugName(static_cast<raft::Bug>(i)));
-        list.append(list.empty() ? "" : ", ").append(names.back());
-    }
+    for (const char* const name : names) list.append(list.empty() ? "" : ", ").append(name);
     const auto store = [&bugs, names](const std::string& word) {
         if (const auto bug = raft::sim::BugNamed(word)) {
             bugs.Set(*bug, true);

@@ -97,14 +97,6 @@ void ReplayWithBug(Bug bug, const std::vector<verify::TimedCommand>& actions, Mi
 
 }  // namespace
 
-bool WhatIf::Matters(Bug bug) {
-    // A premature membership change is rejected at once with an explanation. forget-term
-    // would only repeat forget-vote.
-    return !sim::SpecOf(bug).liveness && bug != Bug::kLeaseWithoutDriftBound &&
-           bug != Bug::kChangeBeforeCommit && bug != Bug::kOverlappingChanges &&
-           bug != Bug::kForgetTerm;
-}
-
 bool WhatIf::WasFound(Bug bug) const {
     return std::any_of(found_.begin(), found_.end(),
                        [&](const Found& found) { return found.bug == bug; });
@@ -145,9 +137,9 @@ bool WhatIf::CatchUp(sim::History& history, const ShouldYield& should_yield) {
 
 void WhatIf::ForkCopies(const sim::Cluster& real, std::size_t action_index) {
     constexpr std::ptrdiff_t kCopiesPerBugMax = 4;
-    for (std::size_t i = 0; i < kBugCount; ++i) {
-        const auto bug = static_cast<Bug>(i);
-        if (!Matters(bug) || WasFound(bug)) continue;
+    for (const sim::BugSpec& spec : sim::BugSpecs()) {
+        const Bug bug = spec.bug;
+        if (!spec.challenge || WasFound(bug)) continue;
         const auto same = [&](const BuggyRun& trial) { return trial.bug == bug; };
         const auto last = std::find_if(trials_.rbegin(), trials_.rend(), same);
         if (last != trials_.rend() && LookAlike(last->cluster, real)) continue;
@@ -326,9 +318,7 @@ Referee::Referee(std::string_view id) {
     if (game_.kind == Game::Kind::kMissing) {
         game_.name = id.substr(kHiddenBugPrefix.size());
     }
-    for (std::size_t i = 0; i < kBugCount; ++i) {
-        game_.rules += WhatIf::Matters(static_cast<Bug>(i)) ? 1 : 0;
-    }
+    for (const sim::BugSpec& spec : sim::BugSpecs()) game_.rules += spec.challenge ? 1 : 0;
 }
 
 LocalizedText Referee::WhyNot(const sim::Command& command) const {

@@ -44,9 +44,6 @@ class WhatIf {
         Micros until = 0;  // The violation occurs by this time.
     };
 
-    // Returns whether a player can cause a violation without this rule, given no leases.
-    [[nodiscard]] static bool Matters(Bug bug);
-
     // Catches up with the history's current position. Returns true if it yielded with work left.
     bool CatchUp(sim::History& history, const ShouldYield& should_yield);
     [[nodiscard]] const std::vector<Found>& found() const { return found_; }

@@ -1,7 +1,7 @@
-// The injectable bugs: 26 common mistakes in Raft implementations, all disabled by default.
+// The injectable bugs: common mistakes in Raft implementations, all disabled by default.
 //
-// Search for an enumerator to find the line that injects its bug. The names and descriptions that
-// users see are in raft/sim/script/bug_table.cpp.
+// Search for an enumerator to find the line that injects its bug. assets/data/bugs.json describes
+// each bug.
 #pragma once
 
 #include <cstddef>
@@ -10,7 +10,7 @@
 
 namespace raft {
 
-// Do not reorder: old scripts and the `hidden-rule` option identify a bug by its position.
+// Add a bug at the end: bugs.json and the `hidden-rule` option identify a bug by its position.
 enum class Bug : std::uint8_t {
     kCountOldTerms,           // Commits earlier terms by counting replicas.
     kVoteWithoutLogCheck,     // Skips the up-to-date check.
@@ -38,9 +38,10 @@ enum class Bug : std::uint8_t {
     kObeyOldLeader,           // Accepts AppendEntries from a stale term.
     kForgetTerm,              // Persists the log, but not currentTerm or votedFor.
     kOverlappingChanges,      // Starts a membership change while another is uncommitted.
+    kEnd,                     // Not a bug.
 };
 
-constexpr std::size_t kBugCount = 26;
+constexpr auto kBugCount = static_cast<std::size_t>(Bug::kEnd);
 
 // A set of enabled bugs. Initially empty.
 class BugSet {
@@ -58,6 +59,7 @@ class BugSet {
         return std::uint32_t{1} << static_cast<std::uint32_t>(bug);
     }
 
+    static_assert(kBugCount <= 32, "widen bits_");
     std::uint32_t bits_ = 0;
 };
 

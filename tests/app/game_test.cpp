@@ -84,7 +84,7 @@ TEST_CASE("games: the daily game is named after the date, and is reproducible") 
 
 TEST_CASE("challenge: each bug's demonstration is stopped by the corresponding rule") {
     for (const auto& [bug, id] : Demonstrations()) {
-        if (!raft::course::WhatIf::Matters(bug)) continue;
+        if (!raft::sim::SpecOf(bug).challenge) continue;
         const std::string name = raft::sim::BugName(bug);
         CAPTURE(name);
         session::Session shown = Opened(id);

@@ -5,6 +5,7 @@
 #include <fstream>
 #include <iterator>
 #include <map>
+#include <regex>
 #include <set>
 #include <string>
 #include <vector>
@@ -106,11 +107,14 @@ std::string Options() {
 
 std::string Bugs() {
     std::string text = "\n## Injectable bugs\n\nThese are the arguments of [`break`](#break).\n" +
-                       TableHead({"Bug", "Mistake", "Correct behavior", "In real systems"});
-    for (std::size_t i = 0; i < raft::kBugCount; ++i) {
-        const raft::sim::BugSpec& row = raft::sim::SpecOf(static_cast<raft::Bug>(i));
-        text += Row({Code(row.name), row.description.english(), row.rule.english(),
-                     raft::sim::DescribeSightings(row.bug).english()});
+                       TableHead({"Bug", "Mistake", "Correct behavior",
+                                  "Steps of the shortest counterexample", "In real systems"});
+    for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
+        const std::string steps = spec.liveness
+                                      ? "(violates liveness)"
+                                      : std::to_string(spec.search.At("shortest").Integer());
+        text += Row({Code(spec.name), spec.description.english(), spec.rule.english(), steps,
+                     raft::sim::DescribeSightings(spec.bug).english()});
     }
     return text;
 }
@@ -197,8 +201,9 @@ TEST_CASE("reference: the help of every subcommand") {
         if (!line.starts_with("  raftarium ")) continue;
         const std::string name = cli::FindSubcommand({std::string(words[1])}).subcommand();
         if (name.empty()) continue;
-        // The list of script commands has its own page.
-        const std::string help = HelpOf(name);
+        // The lists of script commands and of bugs are on another page.
+        const std::regex bugs(R"((\(repeatable\), one of):\s+[a-z-]+(,\s+[a-z-]+)+)");
+        const std::string help = std::regex_replace(HelpOf(name), bugs, "$1 the injectable bugs");
         text +=
             "\n## " + name + "\n" + Block("text", help.substr(0, help.find("\nScript commands:")));
     }

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "raft/sim/events/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "tests/app/helpers.h"
@@ -96,6 +97,7 @@ TEST_CASE("scenarios: lessons cover every demonstrated topic and every misconcep
     }
     for (int number = 1; number <= kBeliefs; ++number) wanted.insert("M" + std::to_string(number));
     for (const std::string& row : wanted) {
+        if (raft::sim::BugNamed(row)) continue;  // A bug needs only its own scenario.
         CHECK_MESSAGE(taught.contains(row), row << " is covered by no lesson");
     }
 }

@@ -56,20 +56,22 @@ TEST_CASE("systems guide: each row is translated, and its link runs") {
 }
 
 TEST_CASE("systems guide: the guide and each bug's scenario name the releases that have it") {
-    for (const raft::sim::BugSighting& sighting : raft::sim::BugSightings()) {
-        const std::string id = std::string("bug-") + raft::sim::BugName(sighting.bug);
-        INFO(id, ": ", sighting.release);
-        CHECK(session::FindScenario(id)->find(sighting.release) != std::string_view::npos);
-        const bool measured = sighting.evidence == raft::sim::BugEvidence::kMeasured;
+    const auto check = [](const std::string& id, const std::string& release, bool measured) {
+        INFO(id, ": ", release);
+        CHECK(session::FindScenario(id)->find(release) != std::string_view::npos);
         int rows = 0;
         for (const raft::course::SystemsGuideSection& section : raft::course::SystemsGuide()) {
             for (const raft::course::SystemsGuideRow& row : section.rows) {
-                if (row.scenario != id || row.system != sighting.release) continue;
+                if (row.scenario != id || row.system != release) continue;
                 CHECK((row.behavior.english().find("Measured: ") != std::string::npos) == measured);
                 rows += 1;
             }
         }
         CHECK(rows == 1);
+    };
+    for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
+        for (const auto& release : spec.measured_in) check("bug-" + spec.name, release, true);
+        for (const auto& release : spec.read_in_source) check("bug-" + spec.name, release, false);
     }
 }
 

@@ -55,7 +55,8 @@ TEST_CASE("golden: the outcome of every scenario, and one example of every kind 
     std::map<std::string, std::string> examples;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         session::Session session = PlayedToEnd(scenario.text);
-        outcomes += Summary(scenario, session.cluster());
+        // tests/app/scenarios_test.cpp checks the outcome of each bug's scenario.
+        if (!scenario.id.starts_with("bug-")) outcomes += Summary(scenario, session.cluster());
         ForEachEvent(session, [&](const raft::sim::Event& event) {
             const std::string kind = session::EventJson(event).at("kind");
             if (!examples.contains(kind)) examples[kind] = scenario.id + "\n" + Example(event);

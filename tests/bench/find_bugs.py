@@ -124,8 +124,7 @@ def mutants(args, folder):
 
 def injectable_bugs(args):
     """Yields (name, command) for each injectable bug."""
-    table = (args.root / "raft/sim/script/bug_table.cpp").read_text()
-    for name in re.findall(r'"([a-z-]+)", BugTopic', table):
+    for name in json.loads((args.root / "assets/data/bugs.json").read_text()):
         yield name, [str(args.root / "build/release/raftarium"), "fuzz", "--break", name]
 
 

@@ -3,9 +3,11 @@
 
 #include <doctest/doctest.h>
 
+#include <fstream>
+#include <regex>
 #include <string>
-#include <vector>
 
+#include "raft/base/text.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::bug_table_test {
@@ -20,20 +22,22 @@ TEST_CASE("bug table: a bug is found by its full name or legacy id, ignoring cas
     CHECK(BugNamed("g10") == Bug::kReadOwnState);
     CHECK(BugNamed("G24") == Bug::kObeyOldLeader);
     CHECK(BugNamed("Count-Old-TERMS") == Bug::kCountOldTerms);
-    for (const char* const word : {"G27", "G", "", "count-old"}) {
+    for (const char* const word : {"G99", "G", "", "count-old"}) {
         CHECK_FALSE(BugNamed(word).has_value());
     }
 }
 
-TEST_CASE("bug table: five bugs violate liveness, the others safety") {
-    std::vector<std::string> liveness;
-    for (std::size_t i = 0; i < kBugCount; ++i) {
-        const BugSpec& spec = SpecOf(static_cast<Bug>(i));
-        if (spec.liveness) liveness.emplace_back(spec.name);
+TEST_CASE("bug table: bugs.json names the enumerators of bugs.h, in their order") {
+    std::string header;
+    std::getline(std::ifstream("raft/protocol/bugs.h"), header, '\0');
+    const std::regex enumerator(R"(\n    k(\w+),)");
+    std::sregex_iterator found(header.begin(), header.end(), enumerator);
+    for (const BugSpec& spec : BugSpecs()) {
+        std::string letters = spec.name;
+        std::erase(letters, '-');
+        REQUIRE(found != std::sregex_iterator());
+        CHECK(ToLower((found++)->str(1)) == letters);
     }
-    CHECK(liveness == std::vector<std::string>{"ignore-heartbeats", "equal-timeouts",
-                                               "noop-as-heartbeat", "leave-at-once",
-                                               "refusal-restarts-timer"});
 }
 
 TEST_CASE("bug table: help keeps what was measured apart from what was read in the source") {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "raft/sim/history/script_runner.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "tests/seeds.h"
@@ -286,38 +287,19 @@ TEST_CASE("explore: partial-order reduction loses no state, and traces replay in
 }
 
 TEST_CASE("explore: each safety bug has a shortest counterexample, with no redundant step") {
-    const std::map<std::string, std::size_t> shortest{{"count-old-terms", 18},
-                                                      {"vote-without-log-check", 8},
-                                                      {"forget-vote", 6},
-                                                      {"answer-before-disk", 8},
-                                                      {"always-truncate", 10},
-                                                      {"switch-at-once", 9},
-                                                      {"read-own-state", 12},
-                                                      {"lease-without-drift-bound", 15},
-                                                      {"change-before-commit", 22},
-                                                      {"apply-when-appended", 6},
-                                                      {"retry-without-session", 15},
-                                                      {"commit-own-log", 10},
-                                                      {"read-before-commit", 14},
-                                                      {"heartbeat-without-check", 12},
-                                                      {"keep-after-conflict", 15},
-                                                      {"count-old-answers", 7},
-                                                      {"vote-for-all", 6},
-                                                      {"longer-log-wins", 12},
-                                                      {"obey-old-leader", 12},
-                                                      {"forget-term", 6},
-                                                      {"overlapping-changes", 10}};
-    for (const auto& row : shortest) {
+    for (const BugSpec& spec : BugSpecs()) {
+        if (spec.liveness) continue;
+        const auto shortest = static_cast<std::size_t>(spec.search.At("shortest").Integer());
         // change-before-commit alone takes as long as all others: RAFTARIUM_SEEDS=2000 has it, too.
-        if (row.second > std::max<std::uint64_t>(9, Scaled(20))) continue;
-        CAPTURE(row.first);
-        const verify::ModelCheckQuery query = verify::QueryOfText("break " + row.first, Cluster());
+        if (shortest > std::max<std::uint64_t>(9, Scaled(20))) continue;
+        CAPTURE(spec.name);
+        const verify::ModelCheckQuery query = verify::QueryOfText("break " + spec.name, Cluster());
         const verify::PreparedCluster hand = std::get<verify::PreparedCluster>(
             verify::PrepareForSearch(After(query.set_up), query.bounds));
         const verify::Explorer explorer = Explored(hand.cluster, query.bounds);
         REQUIRE(explorer.status() == verify::Explorer::Status::kFound);
         const verify::Witness run = verify::WitnessOf(hand.cluster, explorer, {}).value();
-        CHECK(run.moves.size() == row.second);
+        CHECK(run.moves.size() == shortest);
 
         const auto violated = [&](const Cluster& start, const std::vector<verify::Move>& moves) {
             const auto other = verify::ReplayMoves(start, explorer.space(), moves, false);
@@ -332,7 +314,7 @@ TEST_CASE("explore: each safety bug has a shortest counterexample, with no redun
         }
         const verify::Counterexample told = verify::CounterexampleOf(hand, run);
         CHECK(std::ranges::count_if(told.steps, &verify::Counterexample::Step::diverges) ==
-              (row.first.starts_with("forget-") ? 2 : 1));
+              (spec.name.starts_with("forget-") ? 2 : 1));
         const auto marked =
             std::ranges::find_if(told.steps, &verify::Counterexample::Step::diverges);
         CHECK(marked->buggy_event.english().find("timer") == std::string::npos);
@@ -493,9 +475,9 @@ TEST_CASE("explore: the step where the bug matters is described with and without
 }
 
 TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has none") {
-    for (const std::string rule : {"ignore-heartbeats", "equal-timeouts", "noop-as-heartbeat",
-                                   "leave-at-once", "refusal-restarts-timer"}) {
-        if (IsQuickRun() && rule != "equal-timeouts") continue;
+    for (const BugSpec& spec : BugSpecs()) {
+        const std::string& rule = spec.name;
+        if (!spec.liveness || (IsQuickRun() && rule != "equal-timeouts")) continue;
         CAPTURE(rule);
         const verify::Counterexample told =
             Asked(verify::QueryOfText("break " + rule, Cluster())).found().value();

@@ -4,7 +4,9 @@
 #include <string>
 
 #include "raft/base/random.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/script/token_reader.h"
 #include "tests/translation_checks.h"
 
 namespace raft::sim::script_error_test {
@@ -63,24 +65,7 @@ constexpr Row kWords[] = {
      "\"at\" cannot be scheduled with \"at\", because it changes the time"},
     {"at 5ms cluster 3", 8,
      "\"cluster\" cannot be scheduled with \"at\", because it changes the time"},
-    {"break G27", 7,
-     "unknown bug G27; the bugs are count-old-terms, vote-without-log-check, forget-vote, "
-     "answer-before-disk, always-truncate, ignore-heartbeats, equal-timeouts, noop-as-heartbeat, "
-     "switch-at-once, read-own-state, lease-without-drift-bound, change-before-commit, "
-     "apply-when-appended, retry-without-session, commit-own-log, read-before-commit, "
-     "heartbeat-without-check, keep-after-conflict, count-old-answers, leave-at-once, "
-     "vote-for-all, longer-log-wins, refusal-restarts-timer, obey-old-leader, "
-     "forget-term or overlapping-changes"},
     {"fix forget-votes", 5, "unknown bug forget-votes; did you mean \"forget-vote\"?"},
-    {"break", 6,
-     "expected a bug: count-old-terms, vote-without-log-check, "
-     "forget-vote, answer-before-disk, always-truncate, ignore-heartbeats, equal-timeouts, "
-     "noop-as-heartbeat, switch-at-once, read-own-state, lease-without-drift-bound, "
-     "change-before-commit, apply-when-appended, retry-without-session, commit-own-log, "
-     "read-before-commit, heartbeat-without-check, keep-after-conflict, count-old-answers, "
-     "leave-at-once, vote-for-all, longer-log-wins, refusal-restarts-timer, obey-old-leader, "
-     "forget-term or overlapping-changes, "
-     "found the end of the line"},
     {"break count-old-terms vote-without-log-check", 23,
      "expected on SERVER or the end of the line, found \"vote-without-log-check\""},
     {"at 5ms cras S1", 8, "unknown command \"cras\"; did you mean \"crash\"?"},
@@ -286,6 +271,14 @@ SyntaxError ToSyntaxError(std::string_view script) {
 
 TEST_CASE("script errors: an unexpected word is named, with the alternatives") {
     CheckRows(kWords);
+}
+
+TEST_CASE("script errors: a missing or unknown bug lists all bugs") {
+    const std::string names = JoinWithOr(AllBugNames()).english();
+    CHECK(ToSyntaxError("break G99").error.english() ==
+          "line 1, column 7: unknown bug G99; the bugs are " + names);
+    CHECK(ToSyntaxError("break").error.english() ==
+          "line 1, column 6: expected a bug: " + names + ", found the end of the line");
 }
 TEST_CASE("script errors: servers and clients must exist") {
     CheckRows(kServers);

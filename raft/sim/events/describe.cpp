@@ -2,10 +2,12 @@
 
 #include "raft/sim/events/describe.h"
 
+#include <algorithm>
 #include <string>
 #include <variant>
 
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/script/bug_table.h"
 
 namespace raft::sim {
 
@@ -40,22 +42,38 @@ MsgId RoleText(Role role) {
 }  // namespace
 
 std::string EventFormatter::FormatText(const MsgId& text, FormatArgs args) const {
+    return Substitute(In(text), args);
+}
+
+std::string EventFormatter::Substitute(std::string_view pattern, FormatArgs args) const {
     const auto lookup = [&](std::string_view name) -> std::optional<std::string> {
         for (const auto& [placeholder, value] : args) {
             if (placeholder == name) return value;
         }
         return name == "server" ? std::optional(Server(event_.server)) : std::nullopt;
     };
-    return FormatPattern(In(text), language_, lookup);
+    return FormatPattern(pattern, language_, lookup);
 }
 
 EventDescription EventFormatter::Say(const DescriptionTemplate& description,
                                      FormatArgs args) const {
-    return {.text = FormatText(description.text, args),
-            .rule = In(description.source.rule),
-            .paper = description.source.paper,
-            .dissertation = description.source.dissertation,
-            .tone = description.tone};
+    EventDescription result{.text = FormatText(description.text, args),
+                            .rule = In(description.source.rule),
+                            .paper = description.source.paper,
+                            .dissertation = description.source.dissertation,
+                            .tone = description.tone};
+    if (event_.plain || event_.bugs.empty()) return result;
+    for (const Bug bug : event_.bugs.List()) {
+        // Without a caption, only the usual sentence can tell whether the bug made a difference.
+        const BugSpec& spec = SpecOf(bug);
+        if ((spec.caption.empty() && description.tone != Tone::kBad) || !ActsIn(bug, event_))
+            continue;
+        if (!spec.caption.empty()) result.text = Substitute(In(spec.caption), args);
+        result.rule = FormatText(_("Bug {name} is injected. The correct behavior: {rule}"),
+                                 {{"name", spec.name}, {"rule", In(spec.rule)}});
+        result.tone = Tone::kBad;
+    }
+    return result;
 }
 
 std::string EventFormatter::Server(std::optional<NodeId> id) const {
@@ -327,6 +345,20 @@ LocalizedText DescribeInAllLanguages(const Event& event) {
         text.Write(language, Describe(event, language).text);
     }
     return text;
+}
+
+bool ActsIn(Bug bug, const Event& event) {
+    const std::vector<std::string>& listed = SpecOf(bug).acts_in;
+    if (listed.empty()) return false;
+    const std::string verdict = VisitBody(event, [](const auto& body) -> const char* {
+        if constexpr (requires { SpecOf(body.verdict); }) return SpecOf(body.verdict).name;
+        if constexpr (requires { SpecOf(body.reason); }) return SpecOf(body.reason).name;
+        return "";
+    });
+    const std::string kind = ClassifyEvent(event).kind;
+    return std::ranges::any_of(listed, [&](const std::string& name) {
+        return name == kind || name == kind + "/" + verdict;
+    });
 }
 
 }  // namespace raft::sim

@@ -63,6 +63,8 @@ struct EventClass {
     EventIcon icon = EventIcon::kMessage;
 };
 [[nodiscard]] EventClass ClassifyEvent(const Event& event);
+// Returns whether `event` is one of those that `BugSpec::acts_in` lists for `bug`.
+[[nodiscard]] bool ActsIn(Bug bug, const Event& event);
 [[nodiscard]] inline const char* KindName(const Event& event) {
     return ClassifyEvent(event).kind;
 }
@@ -112,6 +114,8 @@ class EventFormatter {
     [[nodiscard]] std::string Content(const Message& message) const;  // ": vote granted", or empty.
 
   private:
+    [[nodiscard]] std::string Substitute(std::string_view pattern, FormatArgs args) const;
+
     const Event& event_;
     Language language_;
 };

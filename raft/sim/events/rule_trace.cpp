@@ -956,19 +956,13 @@ bool CanCause(Bug bug, const StallEvent& stall) {
 
 // Whether `bug` can violate `property` in a run that has had no other violation.
 bool CanCause(Bug bug, Property property) {
-    const BugSpec& spec = SpecOf(bug);
-    if (spec.liveness) return false;
-    if (property == Property::kElectionSafety) {
-        return spec.topic == BugTopic::kMembers || bug == Bug::kVoteForAll ||
-               bug == Bug::kForgetVote || bug == Bug::kForgetTerm || bug == Bug::kCountOldAnswers;
-    }
-    if (property != Property::kLinearizability) return spec.topic != BugTopic::kClients;
-    // The logs are still intact, or another property would have failed first.
-    return spec.topic == BugTopic::kClients || bug == Bug::kApplyWhenAppended ||
-           bug == Bug::kCountOldAnswers;
+    const BugViolations& violates = SpecOf(bug).violates;
+    if (property == Property::kElectionSafety) return violates.election_safety;
+    return property == Property::kLinearizability ? violates.linearizability : violates.logs;
 }
 
 // Collects the injected bugs that have made a server deviate from Raft, from events in order.
+// A bug needs code here only if `BugSpec::acts_in` cannot express when it deviates.
 class BugWitness {
   public:
     explicit BugWitness(const NodeOptions& options) : options_(options) {}
@@ -1080,6 +1074,7 @@ void BugWitness::Take(const Event& event) {
     injected_ = event.bugs;
     server_ = &servers_[event.server.value_or(NodeId{})];
     VisitBody(event, [this](const auto& body) { this->See(body); });
+    for (const Bug bug : injected_.List()) Blame(bug, ActsIn(bug, event));
 }
 
 // If `event` is a violation or a stall, returns the injected bugs that have acted before it and can

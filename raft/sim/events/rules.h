@@ -33,6 +33,7 @@ struct RuleSource {
 
 struct RuleSpec {
     Rule rule{};
+    const char* id = "";      // In assets/data/bugs.json: "consistency-check".
     const char* number = "";  // Its step number in the source, such as "2a"; empty if it has none.
     MsgId text{};
     RuleSource source{};
@@ -53,7 +54,7 @@ struct RuleHandler {
 struct RuleEdit {
     Bug bug{};
     Rule rule{};
-    MsgId replacement{};  // Empty if the bug removes the rule.
+    LocalizedText replacement{};  // Empty if the bug removes the rule.
 };
 
 [[nodiscard]] std::span<const RuleHandler> RuleHandlers();

@@ -1,4 +1,7 @@
-// The names and descriptions of the injectable bugs (raft/protocol/bugs.h).
+// What the program knows about each injectable bug (raft/protocol/bugs.h), apart from its effect.
+//
+// assets/data/bugs.json has one member per bug, in the order of the enumerators. Its key is the
+// bug's name, and its own keys are the fields of `BugSpec`.
 #pragma once
 
 #include <cstddef>
@@ -7,7 +10,9 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "raft/base/data_file.h"
 #include "raft/base/i18n.h"
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/options.h"
@@ -16,29 +21,51 @@ namespace raft::sim {
 
 enum class BugTopic : std::uint8_t { kVotes, kLogs, kCommit, kClients, kMembers };
 
+// The safety properties that a bug can violate in a run that has had no other violation.
+struct BugViolations {
+    bool election_safety = false;
+    bool logs = false;  // Any of the other properties that `SafetyMonitor` checks.
+    bool linearizability = false;
+};
+
+// How a bug alters one line of the Rules panel.
+struct BugEdit {
+    std::string rule{};           // The rule's id, such as "consistency-check".
+    LocalizedText replacement{};  // Empty if the bug removes the rule.
+};
+
 struct BugSpec {
     Bug bug{};
-    const char* name = "";  // In scripts, flags and the UI: "forget-vote".
+    std::string name{};  // In scripts, flags and the UI: "forget-vote".
     BugTopic topic{};
-    MsgId description{};    // One sentence on the mistake.
-    MsgId rule{};           // One sentence on what a correct server does.
-    bool liveness = false;  // Whether the bug violates liveness rather than safety.
+    LocalizedText description{};   // One sentence on the mistake.
+    LocalizedText rule{};          // One sentence on what a correct server does.
+    bool liveness = false;         // Whether the bug violates liveness rather than safety.
+    BugViolations violates{};      // In the file, a list such as ["election-safety", "logs"].
+    std::vector<BugEdit> edits{};  // At least one.
+    // The events in which the bug can make a server deviate from Raft, as "KIND" or "KIND/VERDICT"
+    // with the names of the JSON output, such as "commit/majority". The Rules panel blames a
+    // violation only on bugs that have acted. Empty if `BugWitness` has code for the bug.
+    std::vector<std::string> acts_in{};
+    // Optional: replaces the usual sentence of those events, and may use its placeholders.
+    LocalizedText caption{};
+    // The model in which the model checker looks for the bug: "bounds", and optionally "servers"
+    // and "settings" (see `verify::SearchCase`). For a safety bug, "shortest" is the number of
+    // steps in the shortest counterexample.
+    DataValue search{};
+    // Whether the challenge (raft/course/referee.h) tests the student's attacks against this bug.
+    // Set it only if a player can cause a violation with the bug, given no leases, and no other
+    // bug teaches the same rule.
+    bool challenge = false;
+    // The releases of real systems in which the bug was observed, such as "PySyncObj 0.3.15", and
+    // those in which it was only read in the source. docs/real-systems.md has the details.
+    std::vector<std::string> measured_in{};
+    std::vector<std::string> read_in_source{};
 };
 
-// How it is known that a real system has a bug.
-enum class BugEvidence : std::uint8_t {
-    kMeasured,  // It was observed in a running system or library.
-    kSource,    // It was only read in the source code.
-};
+// Returns all bugs, in the order of the enumerators.
+[[nodiscard]] std::span<const BugSpec> BugSpecs();
 
-// A release of a real system that has an injectable bug. docs/real-systems.md has the details.
-struct BugSighting {
-    Bug bug{};
-    const char* release = "";  // "PySyncObj 0.3.15"
-    BugEvidence evidence = BugEvidence::kMeasured;
-};
-
-[[nodiscard]] std::span<const BugSighting> BugSightings();
 // Returns "Measured in A 1.0, B 2.0.", "Read in the source of C 3.0." or both; empty if no real
 // system is known to have `bug`.
 [[nodiscard]] LocalizedText DescribeSightings(Bug bug);
@@ -47,8 +74,10 @@ struct BugSighting {
 
 [[nodiscard]] const BugSpec& SpecOf(Bug bug);
 [[nodiscard]] inline const char* BugName(Bug bug) {
-    return SpecOf(bug).name;
+    return SpecOf(bug).name.c_str();
 }
+// Returns the names of all bugs.
+[[nodiscard]] std::vector<const char*> AllBugNames();
 // Returns the names of `bugs`, with `separator` between them.
 [[nodiscard]] std::string BugNames(std::span<const Bug> bugs, std::string_view separator);
 // Like the above for the first `most` injected bugs. One that a single server has is written as

@@ -239,8 +239,7 @@ std::string Print(const Command& command) {
 // ---- Shared helpers ----
 
 Bug ReadBug(TokenReader& reader) {
-    std::array<const char*, kBugCount> all_names{};
-    for (std::size_t i = 0; i < kBugCount; ++i) all_names.at(i) = BugName(static_cast<Bug>(i));
+    const std::vector<const char*> all_names = AllBugNames();
     for (const char* const name : all_names) reader.AddCompletion(name);
 
     const std::size_t at = reader.Offset();

@@ -117,12 +117,21 @@ std::string ProfilesList() {
     return text;
 }
 
+std::string BugsList(Language language) {
+    constexpr std::size_t kWidth = 29;
+    std::string text;
+    for (const BugSpec& spec : BugSpecs())
+        text += Padded("  " + spec.name, kWidth) + spec.description.In(language) + "\n";
+    return text;
+}
+
 std::string HelpOn(const CommandSpec& spec, Language language) {
     const std::string details = spec.details.In(language);
     std::string text = UsageOf(spec, "\n") + "\n" + spec.summary.In(language) + "\n";
     if (!details.empty()) text += details + "\n";
     if (EqualsIgnoreCase(spec.word, "set")) text += OptionsList(language);
     if (EqualsIgnoreCase(spec.word, "like")) text += ProfilesList();
+    if (spec.category == CommandCategory::kBugs) text += BugsList(language);
     if (EqualsIgnoreCase(spec.word, "events")) text += KindsList();
     if (EqualsIgnoreCase(spec.word, "inject")) text += FieldsList();
     text += std::string(kExample.In(language)) + spec.example + "\n";

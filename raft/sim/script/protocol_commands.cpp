@@ -318,13 +318,7 @@ Status ChangeMembers::Do(Simulation& sim) const {
 // ---- Bug injection ----
 
 constexpr MsgId kBugDetails =
-    _("BUG: count-old-terms, vote-without-log-check, forget-vote, answer-before-disk,\n"
-      "always-truncate, ignore-heartbeats, equal-timeouts, noop-as-heartbeat, switch-at-once,\n"
-      "read-own-state, lease-without-drift-bound, change-before-commit, apply-when-appended,\n"
-      "retry-without-session, commit-own-log, read-before-commit, heartbeat-without-check,\n"
-      "keep-after-conflict, count-old-answers, leave-at-once, vote-for-all, longer-log-wins,\n"
-      "refusal-restarts-timer, obey-old-leader, forget-term, overlapping-changes.\n"
-      "\"help forget-term\" describes one bug, and names the real systems known to have it.");
+    _("\"help forget-term\" describes one bug, and names the real systems known to have it.");
 
 constexpr ArgumentType<Bug> kBugArg{"BUG",
                                     [](TokenReader& reader, Bug& bug) { bug = ReadBug(reader); },

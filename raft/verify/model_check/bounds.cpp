@@ -1,7 +1,8 @@
 // The table of bounds, and a small model for each injectable bug.
 #include "raft/verify/model_check/bounds.h"
 
-#include "raft/base/check.h"
+#include <algorithm>
+
 #include "raft/sim/script/bug_table.h"
 #include "raft/verify/model_check/fingerprint.h"
 
@@ -53,51 +54,21 @@ std::string BoundsText(const Bounds& bounds, Language language) {
 }
 
 static SearchCase CaseOfBug(Bug bug) {
-    switch (bug) {
-        case Bug::kCountOldTerms:
-            return {3, {"max-entries 1"}, {.terms = 4, .timeouts = 4}};
-        case Bug::kVoteWithoutLogCheck:
-        case Bug::kForgetVote:
-        case Bug::kForgetTerm:
-        case Bug::kAnswerBeforeDisk:
-        case Bug::kApplyWhenAppended:
-        case Bug::kCountOldAnswers:
-        case Bug::kVoteForAll:
-            return {.bounds = {.commands = 1, .crashes = 1}};
-        case Bug::kAlwaysTruncate:
-            return {.bounds = {.commands = 1, .duplicates = 1, .heartbeats = 1}};
-        case Bug::kIgnoreHeartbeats:
-        case Bug::kEqualTimeouts:
-        case Bug::kNoopAsHeartbeat:
-        case Bug::kRefusalRestartsTimer:
-            return {.bounds = {.commands = 1, .steps = 6}};
-        case Bug::kLeaveAtOnce:
-            return {2, {"membership single"}, {.changes = 1, .steps = 8}};
-        case Bug::kSwitchAtOnce:
-            return {.bounds = {.changes = 1}};
-        case Bug::kReadOwnState:
-        case Bug::kReadBeforeCommit:
-            return {.bounds = {.commands = 1, .reads = 1}};
-        case Bug::kLeaseWithoutDriftBound:
-            return {3, {"checkquorum on"}, {.timeouts = 2, .commands = 1, .reads = 1, .waits = 1}};
-        case Bug::kChangeBeforeCommit:
-            return {4,
-                    {"membership single"},
-                    {.terms = 3, .timeouts = 3, .changes = 2, .in_flight = 2}};
-        case Bug::kOverlappingChanges:
-            return {3, {"membership single"}, {.timeouts = 2, .changes = 2}};
-        case Bug::kRetryWithoutSession:
-            return {.bounds = {.timeouts = 2, .commands = 1, .retries = 1}};
-        case Bug::kCommitOwnLog:
-        case Bug::kHeartbeatWithoutCheck:
-            return {.bounds = {.commands = 1, .heartbeats = 1}};
-        case Bug::kKeepAfterConflict:
-            return {5, {}, {.timeouts = 2, .commands = 1}};
-        case Bug::kObeyOldLeader:
-        case Bug::kLongerLogWins:
-            return {.bounds = {.terms = 3, .commands = 1}};
+    const DataValue& search = sim::SpecOf(bug).search;
+    search.CheckKeys({"servers", "settings", "bounds", "shortest"});
+    SearchCase model;
+    if (const DataValue* const servers = search.Find("servers"))
+        model.servers = static_cast<std::uint32_t>(servers->Integer());
+    if (const DataValue* const settings = search.Find("settings")) {
+        for (const DataValue& setting : settings->Items())
+            model.settings.push_back(setting.String());
     }
-    RAFT_CHECK(false);
+    for (const DataValue& limit : search.At("bounds").Items()) {
+        const auto row = std::ranges::find(BoundSpecs(), limit.key(), &BoundSpec::name);
+        if (row == BoundSpecs().end()) limit.Fail("unknown bound");
+        model.bounds.*row->bound = static_cast<std::uint32_t>(limit.Integer());
+    }
+    return model;
 }
 
 SearchCase CaseFor(const BugSet& bugs) {

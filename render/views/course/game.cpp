@@ -48,7 +48,8 @@ std::string ChallengeStatus(const View& view) {
     if (game.stopped.empty()) return score;
     return view.translator.Say(
         _("{score} Latest: {rule}"),
-        {{"score", score}, {"rule", view.Say(raft::sim::SpecOf(game.stopped.back().bug).rule)}});
+        {{"score", score},
+         {"rule", raft::sim::SpecOf(game.stopped.back().bug).rule.In(view.ui.language)}});
 }
 
 constexpr MsgId kPenaltyRule = _(
@@ -58,7 +59,7 @@ std::string LastGuess(const View& view) {
     const Game& game = view.app_state.game;
     return view.translator.Say(
         _("Wrong guess. The servers follow this rule: {rule}"),
-        {{"rule", view.Say(raft::sim::SpecOf(game.wrong_guesses.back()).rule)}});
+        {{"rule", raft::sim::SpecOf(game.wrong_guesses.back()).rule.In(view.ui.language)}});
 }
 
 std::string HiddenBugStatus(const View& view) {
@@ -88,8 +89,8 @@ void DrawStopped(TextColumn& column, std::size_t number) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     const Game::Stopped& stopped = view.app_state.game.stopped[number];
-    column.Say(view.Say(raft::sim::SpecOf(stopped.bug).rule), FontKind::kSemiBold, theme.type.body,
-               theme.ink);
+    column.Say(raft::sim::SpecOf(stopped.bug).rule.In(view.ui.language), FontKind::kSemiBold,
+               theme.type.body, theme.ink);
     column.Say(view.translator.Say(_("Without this rule: {violation}."),
                                    {{"violation", view.translator.Say(stopped.violation_detail)}}),
                FontKind::kRegular, theme.type.small, theme.ink_soft);
@@ -124,7 +125,7 @@ void DrawGuess(TextColumn& column, Bug bug) {
     const auto& wrong_guesses = view.app_state.game.wrong_guesses;
     const bool known =
         std::find(wrong_guesses.begin(), wrong_guesses.end(), bug) != wrong_guesses.end();
-    const char* const text = view.Say(raft::sim::SpecOf(bug).rule);
+    const std::string text = raft::sim::SpecOf(bug).rule.In(view.ui.language);
     const float pad = theme.space.small;
     const float left = 2.5F * pad;
     const float text_width = column.width - left - pad;
@@ -165,10 +166,9 @@ void DrawGuesses(TextColumn& body) {
         TextColumn& column = columns[0].at.y <= columns[1].at.y ? columns[0] : columns[1];
         column.at.y += theme.space.small;
         column.Say(view.Say(TitleOf(topic)), FontKind::kSemiBold, theme.type.small, theme.accent);
-        for (std::size_t i = 0; i < raft::kBugCount; ++i) {
-            const auto bug = static_cast<Bug>(i);
-            if (!raft::sim::CanBeHidden(bug)) continue;
-            if (raft::sim::SpecOf(bug).topic == topic) DrawGuess(column, bug);
+        for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
+            if (spec.topic == topic && raft::sim::CanBeHidden(spec.bug))
+                DrawGuess(column, spec.bug);
         }
     }
     body.at.y = std::max(columns[0].at.y, columns[1].at.y);
@@ -179,8 +179,8 @@ void DrawFoundRule(TextColumn& column) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     const Game& game = view.app_state.game;
-    column.Say(view.Say(raft::sim::SpecOf(*game.found).rule), FontKind::kSemiBold, theme.type.title,
-               theme.good);
+    column.Say(raft::sim::SpecOf(*game.found).rule.In(view.ui.language), FontKind::kSemiBold,
+               theme.type.title, theme.good);
     column.at.y += theme.space.small;
     const auto& scenarios = view.app_state.scenarios;
     const auto found_scenario =

@@ -68,7 +68,7 @@ std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
             "\n" + view.Say(ViolatedStatement(check));
         if (check.blamed.empty()) return text;
         return text + "\n\n" + view.Say(_("Cause:")) + "\n" +
-               view.Say(raft::sim::SpecOf(check.blamed.front()).description);
+               raft::sim::SpecOf(check.blamed.front()).description.In(view.ui.language);
     }
     if (!check.over() || check.cancelled) {
         return translator.Say(
@@ -82,7 +82,7 @@ std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
         return text + view.Say(_("No property was violated, and your answers match Raft's rules."));
     }
     return text + view.Say(_("No run exposed it, but this answer differs from Raft:")) + "\n" +
-           view.Say(raft::sim::SpecOf(yours->List().front()).description);
+           raft::sim::SpecOf(yours->List().front()).description.In(view.ui.language);
 }
 
 std::string TitleOfWork(const View& view) {

@@ -404,8 +404,7 @@ void AddBugRows(const raft::BugSet& bugs, const MenuPlace& place, MenuBuilder& m
         menu.AddPage(_("Clients and reads…"), MenuPage::kBugs).topic = kClients;
         menu.AddPage(_("Membership changes…"), MenuPage::kBugs).topic = kMembers;
     }
-    for (std::size_t i = 0; i < raft::kBugCount; ++i) {
-        const sim::BugSpec& spec = sim::SpecOf(static_cast<raft::Bug>(i));
+    for (const sim::BugSpec& spec : sim::BugSpecs()) {
         const bool injected = bugs.Has(spec.bug);
         if (place.page == MenuPage::kBugs ? spec.topic != place.topic : !injected) continue;
         MenuRow& row = menu.Add(spec.name, sim::Command(sim::SetBug{spec.bug, !injected}));

@@ -84,10 +84,11 @@ std::string CommandSentence(const View& view, const std::string& text) {
         view.cluster.requests().back().awaits_leader)
         return AwaitsLeaderSentence(view, view.cluster.requests().back());
     if (const auto* const set = known->As<sim::SetBug>()) {
-        return translator.Say(set->enabled ? _("The bug {name} was injected. {description}")
-                                           : _("The bug {name} was fixed."),
-                              {{"name", sim::BugName(set->bug)},
-                               {"description", view.Say(sim::SpecOf(set->bug).description)}});
+        return translator.Say(
+            set->enabled ? _("The bug {name} was injected. {description}")
+                         : _("The bug {name} was fixed."),
+            {{"name", sim::BugName(set->bug)},
+             {"description", sim::SpecOf(set->bug).description.In(view.ui.language)}});
     }
     if (const auto* const partition = known->As<sim::Partition>()) {
         std::string groups;

@@ -172,7 +172,7 @@ class RuleSheetBuilder {
         Wrap(row.text, text, font, type.body, width - aside);
         for (const raft::sim::RuleEdit& edit : raft::sim::RuleEdits()) {
             if (edit.rule != rule.rule || !trace.bugs.Has(edit.bug)) continue;
-            const MsgId instead =
+            const raft::LocalizedText instead =
                 edit.replacement.empty() ? _("This rule is skipped") : edit.replacement;
             Wrap(row.edits,
                  view_.translator.Say(_("Bug {name}: {change}"),
