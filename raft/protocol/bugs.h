@@ -38,6 +38,7 @@ enum class Bug : std::uint8_t {
     kObeyOldLeader,           // Accepts AppendEntries from a stale term.
     kForgetTerm,              // Persists the log, but not currentTerm or votedFor.
     kOverlappingChanges,      // Starts a membership change while another is uncommitted.
+    kKeepLeading,             // Adopts a higher term without stepping down.
     kEnd,                     // Not a bug.
 };
 

@@ -213,6 +213,7 @@ void Node::Dispatch(const Message& message) {
 void Node::AdoptTerm(Term term, NodeId source, bool pre) {
     Emit(TermChanged{current_term_, term, source, pre});
     EnterTerm(term, std::nullopt);
+    if (HasBug(Bug::kKeepLeading) && leading() != nullptr) return SetLeader(id_);
     // As in etcd's becomeFollower. A leader's timer is reset anyway when it steps down.
     if (HasVariant(options_.term_resets_timer) && leading() == nullptr) {
         ResetElectionTimer(TimerReason::kHigherTerm);

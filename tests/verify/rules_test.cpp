@@ -595,6 +595,9 @@ class RunChecker {
                 if (event.server)
                     REQUIRE(AgreesOnSimulation(step, event, cluster_.server(*event.server)));
             } else if (!IsRpc(*trace.handler)) {
+                // These checks assume that a leader was elected in its current term.
+                if (handled->Has(Bug::kKeepLeading) && handled->before.role() == Role::kLeader)
+                    continue;
                 auto agrees = AgreesOnElection(step, *handled);
                 if (!agrees) agrees = AgreesOnReplication(step, *handled);
                 if (!agrees) agrees = AgreesOnExtension(step, *handled);

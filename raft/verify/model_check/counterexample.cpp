@@ -164,8 +164,10 @@ class SideBySide {
         const sim::Status status = ExecuteLines(bug_free_, step.lines);
         const sim::Event* const correct_event = FirstOnlyIn(bug_free_, buggy_, true);
         // Compare a verdict with a verdict, not with the timer reset that accompanied it.
+        const auto* const role = correct_event ? NodeEventAs<RoleChanged>(*correct_event) : nullptr;
         const bool verdict =
-            correct_event != nullptr && NodeEventAs<AppendJudged>(*correct_event) != nullptr;
+            (role != nullptr && role->reason == RoleReason::kHigherTerm) ||
+            (correct_event != nullptr && NodeEventAs<AppendJudged>(*correct_event) != nullptr);
         const sim::Event* const buggy_event = FirstOnlyIn(buggy_, bug_free_, !verdict);
         if (buggy_event != nullptr &&
             (correct_event == nullptr || buggy_event->at <= correct_event->at))

@@ -266,10 +266,12 @@ StateSpace::Verdict StateSpace::VerdictOn(const CacheMiss& miss) {
     if (miss.kind == CacheMiss::Kind::kCompleteness) {
         monitor = records_[miss.first].monitor;
         CheckEvent(monitor, RoleChanged{.to = Role::kLeader}, node);
-    } else {
-        const LogChanged whole{LogReason::kGiven, 1, node.log().last_index()};
-        CheckEvent(monitor, whole, node, &replicas_[miss.first].node());
+        // This is not an election: with the bug keep-leading, a server leads a term without one.
+        const ViolationMask completeness = ViolationBit(Property::kLeaderCompleteness);
+        return {.violated = static_cast<ViolationMask>(ViolationMaskOf(monitor) & completeness)};
     }
+    const LogChanged whole{LogReason::kGiven, 1, node.log().last_index()};
+    CheckEvent(monitor, whole, node, &replicas_[miss.first].node());
     return {.violated = ViolationMaskOf(monitor)};
 }
 
