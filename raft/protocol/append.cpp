@@ -57,6 +57,10 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
 
     // 2. Reject unless the entry at prevLogIndex exists and has term prevLogTerm (§5.3).
     if (!log_.Matches(request.prev_log)) {
+        if (HasBug(Bug::kNoConsistencyCheck)) {
+            AcceptUnchecked(message, request);
+            return;
+        }
         if (HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty()) {
             return AcceptUnchecked(message, request);
         }
@@ -98,6 +102,7 @@ std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
     const bool in_order = TermsInOrder(message, request) || HasBug(Bug::kForgetTerm);
     if (!in_order) return AppendVerdict::kInvalidRequest;
     if (HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty()) return std::nullopt;
+    if (HasBug(Bug::kNoConsistencyCheck)) return std::nullopt;
     // A rejection would make the sender back off and overwrite a committed entry.
     const bool committed =
         request.prev_log.index == commit_index_ && !log_.Matches(request.prev_log);

@@ -24,9 +24,23 @@ void Node::AcceptStaleReply(const Message& message) {
 
 // heartbeat-without-check: skips step 2 of AppendEntries if the request has no entries. The leader
 // then counts this log as a replica up to prevLogIndex.
+// no-consistency-check: skips it for every request, and goes on with steps 3 to 5. If the log ends
+// before prevLogIndex, the entries are appended at its end, and so at the wrong indexes.
 void Node::AcceptUnchecked(const Message& message, const AppendEntries& request) {
     Emit(trace::Append(*this, message, request, AppendVerdict::kUnchecked));
-    ReplyTrue(message, request, request.prev_log.index);
+    if (HasBug(Bug::kNoConsistencyCheck)) {
+        AppendEntries placed = request;
+        placed.prev_log.index = std::min(request.prev_log.index, log_.last_index());
+        Index index = placed.prev_log.index;
+        for (const Entry& entry : request.entries) {
+            index += 1;
+            if (log_.TermAt(index).value_or(entry.term) != entry.term) DeleteEntriesFrom(index);
+        }
+        AppendNewEntries(placed);
+        const Index commit = std::min(request.leader_commit, index);
+        if (commit > commit_index_) AdvanceCommit(commit, CommitReason::kLeaderCommit);
+    }
+    ReplyTrue(message, request, request.prev_log.index + request.entries.size());
 }
 
 // always-truncate: step 3 treats any entry after `prev` as a conflict, so a delayed request deletes

@@ -39,6 +39,7 @@ enum class Bug : std::uint8_t {
     kForgetTerm,              // Persists the log, but not currentTerm or votedFor.
     kOverlappingChanges,      // Starts a membership change while another is uncommitted.
     kKeepLeading,             // Adopts a higher term without stepping down.
+    kNoConsistencyCheck,      // Accepts entries whether or not the logs match.
     kEnd,                     // Not a bug.
 };
 

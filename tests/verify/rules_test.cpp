@@ -138,8 +138,10 @@ Steps ExpectedSteps(const Handled& in, const AppendEntries& request) {
     const EntryId prev = request.prev_log;
     const auto own = in.before.log().TermAt(prev.index);
     const bool committed = prev.index < in.before.commit_index();
+    const bool unchecked = in.Has(Bug::kNoConsistencyCheck);
     const bool skipped =
-        in.Has(Bug::kHeartbeatWithoutCheck) && request.entries.empty() && own != prev.term;
+        own != prev.term &&
+        (unchecked || (in.Has(Bug::kHeartbeatWithoutCheck) && request.entries.empty()));
     std::string values = "prevLogIndex = " + Text(prev.index);
     if (committed) {
         values += ", commitIndex = " + Text(in.before.commit_index());
@@ -150,7 +152,9 @@ Steps ExpectedSteps(const Handled& in, const AppendEntries& request) {
         values += "; the last log index is " + Text(in.before.log().last_index());
     }
     Expect(steps, kConsistencyCheck, committed || skipped || own == prev.term, values);
-    if (!committed && own == prev.term) ExpectLogChanges(steps, in, request);
+    AppendEntries placed = request;
+    placed.prev_log.index = std::min(prev.index, in.before.log().last_index());
+    if (!committed && (own == prev.term || unchecked)) ExpectLogChanges(steps, in, placed);
     return steps;
 }
 

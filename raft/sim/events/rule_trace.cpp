@@ -494,7 +494,9 @@ void RuleTracer::operator()(const AppendJudged& event) {
     if (!Check(Rule::kAppendTerm, verdict, TermValues(event.term, event.current_term))) return;
     if (!Check(Rule::kConsistencyCheck, verdict, ConsistencyValues(event))) return;
     Highlight(Rule::kConsistencyCheck);
-    if (verdict == AppendVerdict::kAccepted) AcceptEntries(event);
+    const bool goes_on =
+        verdict == AppendVerdict::kUnchecked && event_.bugs.Has(Bug::kNoConsistencyCheck);
+    if (verdict == AppendVerdict::kAccepted || goes_on) AcceptEntries(event);
 }
 
 // Steps 3 to 5. The first of them that changed something decides.
