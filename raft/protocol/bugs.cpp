@@ -69,6 +69,25 @@ void Node::CommitBeyond(Index last_new, Index leader_commit) {
     if (commit > std::max(last_new, commit_index_)) AdvanceCommit(commit, CommitReason::kOwnLog);
 }
 
+// small-quorum: returns the highest index that one voter fewer than a majority stores, but at least
+// one. In a joint configuration, that holds for both sets.
+Index Node::IndexOnSmallQuorum() const {
+    Index lowest = log_.last_index();
+    for (const auto* const voters : {&configuration().voters, &configuration().outgoing}) {
+        if (voters->empty()) continue;
+        std::vector<Index> matched;
+        for (const NodeId id : *voters) {
+            const Progress* const progress = leader_state().Of(id);
+            matched.push_back(progress == nullptr ? 0 : progress->match_index);
+            if (id == id_) matched.back() = saved_index_;
+        }
+        std::sort(matched.rbegin(), matched.rend());
+        const std::size_t needed = std::max<std::size_t>(MajorityOf(voters->size()) - 1, 1);
+        lowest = std::min(lowest, matched[needed - 1]);
+    }
+    return lowest;
+}
+
 // read-own-state: the leader serves a read without checking that it has not been deposed.
 void Node::ReadWithoutConfirming(std::uint64_t read, NodeId from) {
     Emit(PendingRead{read, from, last_applied_}.Event(id_, ReadReason::kOwnState));

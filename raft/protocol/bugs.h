@@ -40,6 +40,7 @@ enum class Bug : std::uint8_t {
     kOverlappingChanges,      // Starts a membership change while another is uncommitted.
     kKeepLeading,             // Adopts a higher term without stepping down.
     kNoConsistencyCheck,      // Accepts entries whether or not the logs match.
+    kSmallQuorum,             // Commits with one replica fewer than a majority.
     kEnd,                     // Not a bug.
 };
 

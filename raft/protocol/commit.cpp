@@ -12,7 +12,8 @@ void Node::MaybeCommit() {
     if (HasBug(Bug::kLeaveAtOnce) && !IsVoter(id_)) return StepDown(RoleReason::kLeftEarly);
 
     // The leader's own matchIndex is what it has on disk (dissertation §10.2.1).
-    const Index replicated = MajorityValue(&Progress::match_index, saved_index_);
+    Index replicated = MajorityValue(&Progress::match_index, saved_index_);
+    if (HasBug(Bug::kSmallQuorum)) replicated = IndexOnSmallQuorum();
     // Not in Figure 2: follower leases can hold a commit back. Without them, n == replicated.
     Leader& leader = leader_state();
     const Index n =

@@ -442,6 +442,7 @@ class Node {
     // bugs.cpp: the injectable bugs that need more than their HasBug line.
     void AcceptStaleReply(const Message& message);
     void AcceptUnchecked(const Message& message, const AppendEntries& request);
+    [[nodiscard]] Index IndexOnSmallQuorum() const;
     [[nodiscard]] std::optional<Index> FirstIndexAfter(EntryId prev) const;
     void OverwriteInPlace(const AppendEntries& request, Index conflict);
     void CommitBeyond(Index last_new, Index leader_commit);
