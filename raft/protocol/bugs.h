@@ -41,6 +41,7 @@ enum class Bug : std::uint8_t {
     kKeepLeading,             // Adopts a higher term without stepping down.
     kNoConsistencyCheck,      // Accepts entries whether or not the logs match.
     kSmallQuorum,             // Commits with one replica fewer than a majority.
+    kLastTermOnly,            // Compares logs by their last terms alone.
     kEnd,                     // Not a bug.
 };
 

@@ -25,6 +25,7 @@ VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy,
     const bool shorter = candidacy.last_log.index < ballot.last_log.index;
     bool behind = candidacy.last_log < ballot.last_log;
     if (bugs.Has(Bug::kLongerLogWins)) behind = shorter;
+    if (bugs.Has(Bug::kLastTermOnly)) behind = candidacy.last_log.term < ballot.last_log.term;
     if (behind && !bugs.Has(Bug::kVoteWithoutLogCheck)) return VoteVerdict::kLogBehind;
 
     // This is safe, but two servers can reject each other forever.

@@ -98,6 +98,7 @@ Steps ExpectedSteps(const Handled& in, const RequestVote& request) {
     const bool long_enough = request.last_log.index >= own.index;
     bool fresh = request.last_log.term == own.term ? long_enough : request.last_log.term > own.term;
     if (in.Has(Bug::kLongerLogWins)) fresh = long_enough;
+    if (in.Has(Bug::kLastTermOnly)) fresh = request.last_log.term >= own.term;
     Steps steps;
     if (Expect(steps, kVoteTerm, message.term >= in.before.current_term(), Terms(in)) &&
         Expect(steps, kVotedFor, free, "votedFor = " + Text(vote)) &&

@@ -170,8 +170,8 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& voter,
         (theirs.index == 0 && voter_last_log.index == 0))
         return std::nullopt;
     const bool same_term = theirs.term == voter_last_log.term;
-    const bool by_index =
-        same_term || vote.verdict == kLogShorter || bugs.Has(raft::Bug::kLongerLogWins);
+    const bool by_index = (same_term && !bugs.Has(raft::Bug::kLastTermOnly)) ||
+                          vote.verdict == kLogShorter || bugs.Has(raft::Bug::kLongerLogWins);
     const std::uint64_t left = by_index ? theirs.index : theirs.term;
     const std::uint64_t right = by_index ? voter_last_log.index : voter_last_log.term;
     const char* const relation = left < right ? " < " : left > right ? " > " : " = ";
