@@ -42,6 +42,7 @@ enum class Bug : std::uint8_t {
     kNoConsistencyCheck,      // Accepts entries whether or not the logs match.
     kSmallQuorum,             // Commits with one replica fewer than a majority.
     kLastTermOnly,            // Compares logs by their last terms alone.
+    kAnswerByIndex,           // Answers a client with whatever entry is applied at its index.
     kEnd,                     // Not a bug.
 };
 

@@ -617,7 +617,8 @@ void Clients::AnswerApplied(Simulation& sim, Server& server, EntryId entry,
         Reply reply{answered.request, 0, server.id(), RequestStatus::kDone};
         reply.entry = answered.entry;
         reply.cause = cause;
-        if (answered.entry.term != entry.term) {
+        if (answered.entry.term != entry.term &&
+            !server.node().options().bugs.Has(Bug::kAnswerByIndex)) {
             reply.status = RequestStatus::kLost;  // Another leader's entry replaced it.
         } else if (result.verdict == ApplyVerdict::kExpired) {
             reply.status = RequestStatus::kExpired;
@@ -632,6 +633,7 @@ void Clients::AnswerApplied(Simulation& sim, Server& server, EntryId entry,
 }
 
 void Clients::LosePending(Simulation& sim, Server& server, Index from, Index to, EventId cause) {
+    if (server.node().options().bugs.Has(Bug::kAnswerByIndex)) return;
     std::vector<UnansweredRequest> lost;
     std::erase_if(server.pending_, [&](const UnansweredRequest& pending) {
         const bool removed = pending.entry.index >= from && pending.entry.index <= to;

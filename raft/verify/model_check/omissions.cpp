@@ -50,7 +50,7 @@ bool HasUncheckedAnswer(const sim::Cluster& start, const SearchTarget& target) {
         return false;
     const BugSet& bugs = start.options().node.bugs;
     const bool implied = target.violated == kAnyViolation && !bugs.Has(Bug::kApplyWhenAppended) &&
-                         !bugs.Has(Bug::kRetryWithoutSession);
+                         !bugs.Has(Bug::kRetryWithoutSession) && !bugs.Has(Bug::kAnswerByIndex);
     return !implied && std::ranges::any_of(start.requests(), &sim::Request::waiting);
 }
 

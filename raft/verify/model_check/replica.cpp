@@ -325,9 +325,10 @@ MoveOutput Replica::Take(const Move& move, const Message* message, const Workloa
 
 void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& output) {
     const Log& log = node_.log();
+    const bool by_index = node_.options().bugs.Has(Bug::kAnswerByIndex);
     // An entry that was overwritten, or replaced by an installed snapshot, gets no answer.
     const auto is_replaced = [&](EntryId entry) {
-        return entry.index <= log.base().index || !log.Matches(entry);
+        return entry.index <= log.base().index || (!log.Matches(entry) && !by_index);
     };
     std::erase_if(pending_, is_replaced);
     std::erase_if(blocking_,
@@ -352,7 +353,10 @@ void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& ou
         const bool is_put =
             entry.command() != nullptr && entry.command()->operation.key == workload.key();
         const bool answered = std::erase(pending_, EntryId{entry.term, index}) > 0;
+        const bool misanswered =
+            by_index && std::erase_if(pending_, [&](EntryId id) { return id.index == index; }) > 0;
         if (is_put) last_put_ = index;
+        if (misanswered) output.stale = true;
         if (answered && is_put) output.written = index;
         if (answered && !is_put && !output.counted) output.counted = result.value;
         std::erase_if(blocking_, [&](const BlockingEntry& blocking) {

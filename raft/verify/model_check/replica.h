@@ -133,7 +133,8 @@ struct MoveOutput {
     std::optional<std::uint32_t> arrived{};  // This request reached the server.
     std::uint8_t answered = 0;               // A bit for each blocking request that was answered.
     bool expired = false;                    // A blocking request found its session expired.
-    bool stale = false;                      // A read was answered from before its oldest_state.
+    // A read was answered from before its oldest_state, or a write with another entry's result.
+    bool stale = false;
 };
 
 // A copyable server state on which moves are executed.
