@@ -11,8 +11,6 @@
 #include <utility>
 #include <vector>
 
-#include "raft/logs/trace_scripts.h"
-
 namespace app::blackbox {
 
 namespace {
@@ -240,7 +238,7 @@ std::string SayLabSentence(const Json& sentence, Language language) {
     const auto number = [&](const char* name) {
         return raft::FormatArg(name, sentence.value(name, std::int64_t{0}));
     };
-    const auto words = [&](const char* name) {
+    const auto text_argument = [&](const char* name) {
         std::string text = sentence.value(name, "");
         std::ranges::replace_if(
             text, [](unsigned char c) { return c < ' '; }, ' ');
@@ -248,7 +246,7 @@ std::string SayLabSentence(const Json& sentence, Language language) {
     };
     return FormatText(row->text,
                       {number("server"), number("other"), number("term"), number("index"),
-                       number("count"), words("text"), words("other_text")})
+                       number("count"), text_argument("text"), text_argument("other_text")})
         .In(language);
 }
 
@@ -276,15 +274,15 @@ class LabReporter {
                 .detail = Say(failure_["detail"]),
                 .rule = rule_ == nullptr ? MsgId() : rule_->source,
                 .text = Heading() + "\n" + Timeline() + Verdict() + Repeatability(),
-                .script = Script()};
+                .json_trace = JsonTrace()};
     }
 
   private:
     [[nodiscard]] std::string Say(const Json& sentence) const {
         return SayLabSentence(sentence, language_);
     }
-    [[nodiscard]] std::string LineOf(const MsgId& words, raft::FormatArgs args = {}) const {
-        return FormatText(words, args).In(language_) + "\n";
+    [[nodiscard]] std::string LineOf(const MsgId& pattern, raft::FormatArgs args = {}) const {
+        return FormatText(pattern, args).In(language_) + "\n";
     }
     [[nodiscard]] raft::FormatArg Clause(const char* name, const Json& sentence) const {
         return {name, LocalizedText(Say(sentence))};
@@ -443,11 +441,6 @@ class LabReporter {
         if (kind_.in_figure_3) verdict["property"] = kind_.name.english();
         add(std::move(verdict), end);
         return trace;
-    }
-
-    [[nodiscard]] std::string Script() const {
-        return raft::logs::ScriptOfJsonTrace(JsonTrace()).script +
-               "\n# For raftarium test --replay:\n" + LabPlanText(plan_);
     }
 
     const LabFinding& finding_;

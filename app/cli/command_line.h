@@ -27,12 +27,11 @@ struct ValueSyntax {
 
 // The definition of a flag and, after parsing, its values.
 struct Flag {
-    std::string name{};          // "--seed".
-    std::string short_name{};    // "-o", or empty.
-    std::string old_name{};      // A former name, which is accepted but not shown.
-    std::string placeholder{};   // Empty: the flag takes no value.
-    raft::LocalizedText help{};  // Empty: the flag is hidden.
-    MsgId group{};               // Its heading in --help.
+    std::string name{};         // "--seed".
+    std::string short_name{};   // "-o", or empty.
+    std::string placeholder{};  // Empty: the flag takes no value.
+    raft::LocalizedText help{};
+    MsgId group{};  // Its heading in --help.
     bool repeatable = false;
     // Converts and stores one value. Returns why it is invalid, or an empty text.
     std::function<raft::LocalizedText(const std::string&)> store{};

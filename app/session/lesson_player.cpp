@@ -3,7 +3,6 @@
 #include "app/session/lesson_player.h"
 
 #include <utility>
-#include <variant>
 
 #include "app/session/session.h"
 #include "raft/sim/script/history_commands.h"
@@ -43,8 +42,8 @@ void LessonPlayer::WithNarrator(const std::function<void()>& action) {
     if (auto scene = narrator_.TakeScene()) PlayScene(std::move(*scene));
 }
 
-void LessonPlayer::Advance(raft::sim::Micros real) {
-    WithNarrator([&] { narrator_.Advance(run(), real); });
+void LessonPlayer::Advance(raft::sim::Micros elapsed) {
+    WithNarrator([&] { narrator_.Advance(run(), elapsed); });
 }
 
 void LessonPlayer::NextPage() {
@@ -52,74 +51,64 @@ void LessonPlayer::NextPage() {
 }
 
 void LessonPlayer::Follow(const views::NarratorRequest& request) {
-    using Wish = views::NarratorRequest::Wish;
+    using Navigation = views::NarratorRequest::Kind;
     if (scene_) {
         LessonPlayer& scene = scene_->lesson();
-        if (request.wish == Wish::kAgain && !scene.scene_) {
+        if (request.kind == Navigation::kRetry && !scene.scene_) {
             KeepScene();
             return scene_->Begin(scene_->script());
         }
         const bool over =
-            scene.narrator_.ended() || !scene.narrator_.on() || request.wish == Wish::kLeave;
+            scene.narrator_.ended() || !scene.narrator_.on() || request.kind == Navigation::kLeave;
         if (!over || scene.scene_) scene.Follow(request);
         // Close the scene after its last page.
-        if (over || (request.wish == Wish::kOn && scene.narrator_.ended())) CloseScene();
+        if (over || (request.kind == Navigation::kNext && scene.narrator_.ended())) CloseScene();
         return;
     }
     WithNarrator([&] {
-        switch (request.wish) {
-            case Wish::kOn:
+        switch (request.kind) {
+            case Navigation::kNext:
                 return narrator_.GoOn(run());
-            case Wish::kBack:
+            case Navigation::kBack:
                 return narrator_.GoBack(run());
-            case Wish::kHint:
+            case Navigation::kHint:
                 return narrator_.ShowHint();
-            case Wish::kShow:
+            case Navigation::kShowSolution:
                 return narrator_.ShowSolution(run());
-            case Wish::kAgain:
+            case Navigation::kRetry:
                 return narrator_.TryAgain(run());
-            case Wish::kFreely:
+            case Navigation::kExperiment:
                 return narrator_.SetSandbox(run(), true);
-            case Wish::kReturn:
+            case Navigation::kReturn:
                 return narrator_.SetSandbox(run(), false);
-            case Wish::kLeave:
+            case Navigation::kLeave:
                 return;
         }
     });
-    if (request.wish == Wish::kFreely || request.wish == Wish::kAgain) document_.Pause();
+    if (request.kind == Navigation::kExperiment || request.kind == Navigation::kRetry)
+        document_.Pause();
 }
 
-bool LessonPlayer::ApplyToPage(const views::Intent& intent) {
-    const bool plays = std::holds_alternative<views::Play>(intent);
-    if (const auto* answer = std::get_if<views::GiveAnswer>(&intent)) {
-        WithNarrator([&] { narrator_.Answer(run(), answer->choice); });
-    } else if (narrator_.on() && std::holds_alternative<views::StepEvents>(intent)) {
-        // Step without running script lines, which belong to the transition to the next page.
-        WithNarrator([&] { narrator_.Step(run()); });
-    } else if (narrator_.on() && std::holds_alternative<views::StepForward>(intent)) {
-        StepForward(std::get<views::StepForward>(intent).coarse);
-    } else if (narrator_.on() && std::holds_alternative<views::StepBack>(intent)) {
-        StepBack(std::get<views::StepBack>(intent).coarse);
-    } else if (narrator_.on() && (plays || std::holds_alternative<views::Pause>(intent))) {
-        narrator_.SetRunning(plays);
-    } else {
-        return false;
-    }
-    return true;
+void LessonPlayer::Answer(std::size_t choice) {
+    WithNarrator([&] { narrator_.Answer(run(), choice); });
+}
+
+void LessonPlayer::StepOneEvent() {
+    WithNarrator([&] { narrator_.Step(run()); });
 }
 
 void LessonPlayer::StepForward(bool coarse) {
     // Outside a task, time passes only between pages.
-    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Wish::kOn});
+    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Kind::kNext});
     document_.StepForward(coarse, [this] {
         const raft::sim::Position before = document_.history().position();
-        WithNarrator([&] { narrator_.Step(run()); });
+        StepOneEvent();
         return document_.history().position() != before;
     });
 }
 
 void LessonPlayer::StepBack(bool coarse) {
-    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Wish::kBack});
+    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Kind::kBack});
     WithNarrator([&] {
         narrator_.BeforeAct(run());
         document_.StepBack(coarse);
@@ -162,9 +151,10 @@ raft::course::Narration LessonPlayer::narration() const {
     if (script.lesson.empty()) return narration;
     if (const auto proposal = narrator_.Proposal(document_.cluster())) {
         narration.prompt = proposal->text;
-        narration.experiment = proposal->command;
+        narration.suggestion = proposal->command;
     }
-    narration.given = !FindScenario(script.source) && !script.source.starts_with(kPracticePrefix);
+    narration.is_homework =
+        !FindScenario(script.source) && !script.source.starts_with(kPracticePrefix);
     if (script.source.starts_with(kPracticePrefix)) {
         narration.next_lesson = kPracticePrefix;
         return narration;
@@ -185,12 +175,12 @@ Homework LessonPlayer::homework() const {
     // A user who has only read a scenario resumes at the same page.
     const bool reads = script.lesson.empty() && narrator_.on() && !document_.modified();
     if (reads && document_.undo_stack().undo_text().empty()) work.page = narrator_.Present().page;
-    if (work.number == 0 || !narrates_) return work;
-    const raft::course::Narration told = narrator_.Present();
-    work.page = told.page + (narrator_.ended() ? 1 : 0);
-    work.in_sandbox = told.in_sandbox;
+    if (work.session_id == 0 || !narrates_) return work;
+    const raft::course::Narration narration = narrator_.Present();
+    work.page = narration.page + (narrator_.ended() ? 1 : 0);
+    work.in_sandbox = narration.in_sandbox;
     work.answered = narrator_.answered();
-    work.here = narrator_.TaskCommandsSoFar(document_.history());
+    work.pending_commands = narrator_.TaskCommandsSoFar(document_.history());
     return work;
 }
 
@@ -262,33 +252,25 @@ raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
 
 // ---- Games and scenes ----
 
-bool LessonPlayer::ApplyToGame(const views::Intent& intent) {
-    if (const auto* const named = std::get_if<views::GuessMissingRule>(&intent)) {
-        referee_.Name(named->bug, document_.cluster());
-        return true;
-    }
-    if (const auto* const without = std::get_if<views::ReplayWithoutRule>(&intent)) {
-        document_.Pause();
-        const auto found = referee_.Stopped(without->which);
-        if (!found) return true;
-        const LoadedScript scene{.title = document_.script().title,
-                                 .lesson = std::string(kChallengeId),
-                                 .script = raft::course::SceneOf(*found)};
-        BeginScene(scene, found->from);
-        return true;
-    }
-    if (const auto* const found = std::get_if<views::WatchRun>(&intent)) {
-        document_.Pause();
-        LoadedScript scene{.title = _("Model checker counterexample"),
-                           .lesson = std::string(raft::course::kFoundId)};
-        for (const Command& command : found->commands)
-            scene.script.lines.push_back({0, raft::sim::Print(command), command});
-        BeginScene(std::move(scene), found->from_here
-                                         ? std::make_shared<raft::sim::Cluster>(document_.cluster())
-                                         : nullptr);
-        return true;
-    }
-    return false;
+void LessonPlayer::BeginScene(const views::ReplayWithoutRule& replay) {
+    document_.Pause();
+    const auto found = referee_.Stopped(replay.which);
+    if (!found) return;
+    const LoadedScript scene{.title = document_.script().title,
+                             .lesson = std::string(kChallengeId),
+                             .script = raft::course::SceneOf(*found)};
+    BeginScene(scene, found->from);
+}
+
+void LessonPlayer::BeginScene(const views::WatchRun& watch) {
+    document_.Pause();
+    LoadedScript scene{.title = _("Model checker counterexample"),
+                       .lesson = std::string(raft::course::kFoundId)};
+    for (const Command& command : watch.commands)
+        scene.script.lines.push_back({0, raft::sim::Print(command), command});
+    BeginScene(std::move(scene), watch.from_here
+                                     ? std::make_shared<raft::sim::Cluster>(document_.cluster())
+                                     : nullptr);
 }
 
 void LessonPlayer::PlayScene(raft::sim::Script scene) {

@@ -73,8 +73,7 @@ def late_texts():
         # The start page lists the header comments, and the default scenario is open behind it.
         if path.stem != "first-election":
             yield re.sub(rb"\A(#.*\n)*", b"", path.read_bytes())
-    for path in sorted(root.glob("docs/real-systems*.md")):
-        yield path.read_bytes()
+    yield (root / "assets/data/real_systems.json").read_bytes()
 
 
 def defer_texts(first, rest):
@@ -109,8 +108,8 @@ def program():
 
 def chinese():
     """Returns the Chinese catalog without the messages that only the desktop program uses."""
-    patterns = ("raft/**/*", "render/**/*", "app/session/*", "app/web/*", "app/os/files.*",
-                "app/export/figure.*")
+    patterns = ("raft/**/*", "render/**/*", "app/log_import/*", "app/session/*", "app/web/*",
+                "app/os/files.*", "app/export/figure.*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
                   if path.suffix in (".h", ".cpp") and not path.match("raft/course/exam*"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",

@@ -1,6 +1,9 @@
 // The bodies of the injectable bugs that do not fit on their guard line (bugs.h lists all bugs).
 // Everything here is deliberately wrong, and a correct server depends on none of it.
+#include <algorithm>
+
 #include "raft/protocol/node.h"
+#include "raft/protocol/trace.h"
 
 namespace raft {
 
@@ -12,15 +15,32 @@ std::vector<Bug> BugSet::List() const {
     return bugs;
 }
 
-// heartbeat-without-check: skips step 2 of AppendEntries if the request has no entries. The leader
-// then counts this log as a replica up to prevLogIndex.
-bool Node::SkipsConsistencyCheck(const AppendEntries& request) const {
-    return HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty();
+// count-old-answers: a reply from an earlier term is processed as if it belonged to this one.
+void Node::AcceptStaleReply(const Message& message) {
+    Emit(MessageIgnored{message.from, TypeOf(message), message.term, IgnoreReason::kNotIgnored,
+                        current_term_});
+    Dispatch(message);
 }
 
+// heartbeat-without-check: skips step 2 of AppendEntries if the request has no entries. The leader
+// then counts this log as a replica up to prevLogIndex.
+// no-consistency-check: skips it for every request, and goes on with steps 3 to 5. If the log ends
+// before prevLogIndex, the entries are appended at its end, and so at the wrong indexes.
 void Node::AcceptUnchecked(const Message& message, const AppendEntries& request) {
-    EmitAppend(message, request, AppendVerdict::kUnchecked);
-    ReplyTrue(message, request, request.prev_log.index);
+    Emit(trace::Append(*this, message, request, AppendVerdict::kUnchecked));
+    if (HasBug(Bug::kNoConsistencyCheck)) {
+        AppendEntries placed = request;
+        placed.prev_log.index = std::min(request.prev_log.index, log_.last_index());
+        Index index = placed.prev_log.index;
+        for (const Entry& entry : request.entries) {
+            index += 1;
+            if (log_.TermAt(index).value_or(entry.term) != entry.term) DeleteEntriesFrom(index);
+        }
+        AppendNewEntries(placed);
+        const Index commit = std::min(request.leader_commit, index);
+        if (commit > commit_index_) AdvanceCommit(commit, CommitReason::kLeaderCommit);
+    }
+    ReplyTrue(message, request, request.prev_log.index + request.entries.size());
 }
 
 // always-truncate: step 3 treats any entry after `prev` as a conflict, so a delayed request deletes
@@ -37,16 +57,41 @@ void Node::OverwriteInPlace(const AppendEntries& request, Index conflict) {
     if (last_new >= log_.last_index()) return DeleteEntriesFrom(conflict);
     const Entries tail = log_.Slice(last_new + 1, log_.last_index() - last_new);
     TruncateLog(conflict - 1);
-    EmitLogDeletion(conflict, last_new);
+    Emit(trace::LogDeletion(*this, conflict, last_new));
     AppendNewEntries(request);
     for (const Entry& entry : tail) AppendToLog(entry);
-    EmitLogChange(LogReason::kKept, last_new + 1, log_.last_index());
+    Emit(trace::LogChange(log_, LogReason::kKept, last_new + 1, log_.last_index()));
+}
+
+// commit-own-log: step 5 limits leaderCommit by the end of this log instead of by `last_new`.
+void Node::CommitBeyond(Index last_new, Index leader_commit) {
+    const Index commit = std::min(leader_commit, log_.last_index());
+    if (commit > std::max(last_new, commit_index_)) AdvanceCommit(commit, CommitReason::kOwnLog);
+}
+
+// small-quorum: returns the highest index that one voter fewer than a majority stores, but at least
+// one. In a joint configuration, that holds for both sets.
+Index Node::IndexOnSmallQuorum() const {
+    Index lowest = log_.last_index();
+    for (const auto* const voters : {&configuration().voters, &configuration().outgoing}) {
+        if (voters->empty()) continue;
+        std::vector<Index> matched;
+        for (const NodeId id : *voters) {
+            const Progress* const progress = leader_state().Of(id);
+            matched.push_back(progress == nullptr ? 0 : progress->match_index);
+            if (id == id_) matched.back() = saved_index_;
+        }
+        std::sort(matched.rbegin(), matched.rend());
+        const std::size_t needed = std::max<std::size_t>(MajorityOf(voters->size()) - 1, 1);
+        lowest = std::min(lowest, matched[needed - 1]);
+    }
+    return lowest;
 }
 
 // read-own-state: the leader serves a read without checking that it has not been deposed.
 void Node::ReadWithoutConfirming(std::uint64_t read, NodeId from) {
-    EmitLeaderRead({read, from, last_applied_}, ReadReason::kOwnState);
-    FinishRead(read, from, last_applied_);
+    Emit(PendingRead{read, from, last_applied_}.Event(id_, ReadReason::kOwnState));
+    outbox().FinishRead(read, from, last_applied_);
 }
 
 }  // namespace raft

@@ -1,11 +1,11 @@
 # Everything that the window shows.
 raftarium_library(render_views
     actions.cpp
-    bands.cpp
+    annotations.cpp
     cluster_actions.cpp
     cluster_display.cpp
-    annotations.cpp
     intent.cpp
+    lanes.cpp
     layout.cpp
     log_row.cpp
     presenter.cpp
@@ -22,12 +22,9 @@ raftarium_library(render_views
     course/start_page.cpp
     course/timeout_tradeoff.cpp
     dialogs/branches_dialog.cpp
-    dialogs/compare.cpp
     dialogs/context_menu.cpp
     dialogs/edit_disk_dialog.cpp
-    dialogs/evidence.cpp
-    dialogs/experiment_charts.cpp
-    dialogs/experiment_page.cpp
+    dialogs/evidence_dialog.cpp
     dialogs/figure_dialog.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp
@@ -36,12 +33,14 @@ raftarium_library(render_views
     dialogs/palette.cpp
     dialogs/settings_dialog.cpp
     dialogs/typed_input.cpp
-    dialogs/what_if.cpp
+    pages/experiment_charts.cpp
+    pages/experiment_page.cpp
+    pages/what_if_page.cpp
     panels/action_bar.cpp
     panels/bars.cpp
     panels/caption.cpp
+    panels/futures_panel.cpp
     panels/inspector.cpp
-    panels/risk_strip.cpp
     panels/rules_panel.cpp
     panels/story_panel.cpp
     panels/timeline.cpp
@@ -60,4 +59,21 @@ raftarium_library(render_views
     stage/ring_stage.cpp
     stage/roles.cpp
     stage/terms.cpp)
-target_link_libraries(render_views PUBLIC raft_course raft_logs render_widgets)
+target_link_libraries(render_views PUBLIC raft_course render_widgets)
+
+# Where each library is one unity unit, split this largest one into three of similar size, so that
+# editing a view recompiles only a third of it. More units would mostly repeat the headers' cost.
+if(CMAKE_UNITY_BUILD_BATCH_SIZE EQUAL 0 AND NOT EMSCRIPTEN)
+    set_target_properties(render_views PROPERTIES UNITY_BUILD_MODE GROUP)
+    get_target_property(sources render_views SOURCES)
+    foreach(source ${sources})
+        if(source MATCHES "^stage/")
+            set(group stage)
+        elseif(source MATCHES "^(dialogs|panels)/")
+            set(group panels)
+        else()
+            set(group screens)
+        endif()
+        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+    endforeach()
+endif()

@@ -82,7 +82,7 @@ done
 expect 0 export "$folder/good.raft" -o "$folder/way.raft"
 expect 0 export "$folder/good.raft" -o "$folder/way"
 expect 0 export "$folder/good.raft" -o "$folder/way"
-expect 0 export "$folder/good.raft" --whole -o "$folder/tree.raft"
+expect 0 export "$folder/good.raft" --all-branches -o "$folder/tree.raft"
 expect 0 export "$folder/good.raft" -o -
 grep -q '^run ' "$folder/out" || { echo "- is not standard output"; failures=1; }
 exit $((failures > 0))

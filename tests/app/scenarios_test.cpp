@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "raft/sim/events/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "tests/app/helpers.h"
@@ -86,12 +87,6 @@ TEST_CASE("scenarios: they cover the topic table, with exactly one per injectabl
     }
 }
 
-TEST_CASE("scenarios: a bug's scenario is also found by its former id") {
-    REQUIRE(session::FindScenario("bug-forget-vote").has_value());
-    CHECK(session::FindScenario("g03-forget-vote") == session::FindScenario("bug-forget-vote"));
-    CHECK_FALSE(session::FindScenario("g03-figure-8").has_value());
-}
-
 TEST_CASE("scenarios: lessons cover every demonstrated topic and every misconception") {
     constexpr int kBeliefs = 25;
     std::set<std::string> taught;
@@ -102,6 +97,7 @@ TEST_CASE("scenarios: lessons cover every demonstrated topic and every misconcep
     }
     for (int number = 1; number <= kBeliefs; ++number) wanted.insert("M" + std::to_string(number));
     for (const std::string& row : wanted) {
+        if (raft::sim::BugNamed(row)) continue;  // A bug needs only its own scenario.
         CHECK_MESSAGE(taught.contains(row), row << " is covered by no lesson");
     }
 }

@@ -1,13 +1,13 @@
-// Golden tests of the program's text output: events, JSON, help and completion.
+// Golden tests of the program's text output: events and JSON.
 #include <doctest/doctest.h>
 
 #include <map>
 #include <string>
 
 #include "app/session/json.h"
+#include "raft/base/text.h"
 #include "raft/sim/events/story.h"
 #include "raft/sim/events/translator.h"
-#include "raft/sim/script/command_table.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
 #include "tests/translation_checks.h"
@@ -55,7 +55,8 @@ TEST_CASE("golden: the outcome of every scenario, and one example of every kind 
     std::map<std::string, std::string> examples;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         session::Session session = PlayedToEnd(scenario.text);
-        outcomes += Summary(scenario, session.cluster());
+        // tests/app/scenarios_test.cpp checks the outcome of each bug's scenario.
+        if (!scenario.id.starts_with("bug-")) outcomes += Summary(scenario, session.cluster());
         ForEachEvent(session, [&](const raft::sim::Event& event) {
             const std::string kind = session::EventJson(event).at("kind");
             if (!examples.contains(kind)) examples[kind] = scenario.id + "\n" + Example(event);
@@ -85,22 +86,6 @@ TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an even
                    {"branches", session::BranchesJson(session.history())},
                    {"why", session::WhyJson(session.history(), session.cluster().last_event())}};
     CheckGolden("text/state.json", all.dump(1) + "\n");
-}
-
-TEST_CASE("golden: the help, completions and printed form of each script command") {
-    std::string text;
-    for (const auto& row : raft::sim::CommandSpecs()) {
-        text += std::string("== ") + row.word + "\n" +
-                raft::sim::Help(row.word, Language::kEnglish).value_or("") + "\nCompletions:";
-        for (const auto& one : raft::sim::Suggest(std::string(row.word) + " ", {3})) {
-            text += " " + one.shown;
-        }
-        const auto parsed = raft::sim::ParseLine(row.example, {9});
-        if (const auto* command = parsed ? std::get_if<raft::sim::Command>(&*parsed) : nullptr)
-            text += "\nPrinted: " + Print(*command);
-        text += "\n\n";
-    }
-    CheckGolden("text/commands.txt", text);
 }
 
 }  // namespace app::texts_test

@@ -58,11 +58,11 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
 
 // The folders from the bottom up: each includes only itself and those before it.
 constexpr std::string_view kLayers[] = {
-    "raft/base/",        "raft/protocol/",   "raft/sim/cluster/", "raft/sim/script/",
-    "raft/sim/history/", "raft/sim/events/", "raft/logs/",        "raft/verify/",
-    "raft/course/",      "render/widgets/",  "render/views/",     "app/os/",
-    "app/session/",      "app/export/",      "app/blackbox/",     "app/cli/",
-    "app/desktop/",      "app/web/"};
+    "raft/base/",       "raft/protocol/",    "raft/sim/cluster/", "raft/sim/verdicts/",
+    "raft/sim/script/", "raft/sim/history/", "raft/sim/events/",  "raft/log_analysis/",
+    "raft/verify/",     "raft/course/",      "render/widgets/",   "render/views/",
+    "app/os/",          "app/log_import/",   "app/session/",      "app/export/",
+    "app/blackbox/",    "app/cli/",          "app/desktop/",      "app/web/"};
 
 std::size_t LayerOf(std::string_view path) {
     std::size_t layer = std::size(kLayers) - 1;
@@ -70,11 +70,29 @@ std::size_t LayerOf(std::string_view path) {
     return layer;
 }
 
-bool ReachesUp(const std::string& path, std::string_view line) {
+// The leaves: folders that the visualizer does not depend on.
+constexpr std::string_view kLeaves[] = {"raft/log_analysis/", "app/log_import/", "app/blackbox/"};
+
+// Apart from a leaf's own files, only these may include it. All are .cpp files, so that no header
+// passes a leaf on.
+bool MayIncludeLeaf(std::string_view path, std::string_view leaf) {
+    if (path.starts_with(leaf)) return true;
+    if (path.starts_with("app/cli/")) return path.ends_with(".cpp");
+    if (leaf == "app/blackbox/") return false;
+    return path.starts_with("app/log_import/") || path == "app/session/dropped_files.cpp";
+}
+
+// Returns why `line` of the file `path` breaks the layering, or "" if it does not.
+std::string_view LayeringError(std::string_view path, std::string_view line) {
     constexpr std::string_view kInclude = "#include \"";
-    if (path.starts_with("tests/") || !line.starts_with(kInclude)) return false;
-    line.remove_prefix(kInclude.size());
-    return LayerOf(line) > LayerOf(path);
+    if (path.starts_with("tests/") || !line.starts_with(kInclude)) return "";
+    const std::string_view header = line.substr(kInclude.size());
+    if (LayerOf(header) > LayerOf(path)) return "includes a folder of a higher layer";
+    for (const std::string_view leaf : kLeaves) {
+        if (header.starts_with(leaf) && !MayIncludeLeaf(path, leaf))
+            return "only the entry points may include log analysis or the black-box testers";
+    }
+    return "";
 }
 
 bool IsSystemSpecific(const std::string& path, const std::string& line) {
@@ -105,7 +123,8 @@ int CountErrors(const std::string& path) {
             report(number, "Chinese belongs in assets/translations, where translators find it");
         }
         if (IsSystemSpecific(path, line)) report(number, "only app/os/ includes system headers");
-        if (ReachesUp(path, line)) report(number, "includes a folder of a higher layer");
+        if (const auto error = LayeringError(path, line); !error.empty())
+            report(number, std::string(error));
         for (const Ban& ban : kBans) {
             if (path.starts_with(ban.folder) && line.find(ban.text) != std::string::npos) {
                 report(number, std::string(ban.text) + ": " + std::string(ban.because));
@@ -113,6 +132,12 @@ int CountErrors(const std::string& path) {
         }
     }
     return errors;
+}
+
+std::string TextOf(const std::filesystem::path& path) {
+    std::string text;
+    std::getline(std::ifstream(path), text, '\0');
+    return text;
 }
 
 // Files that a text names with their folders, but that do not exist.
@@ -151,6 +176,19 @@ TEST_CASE("lint: every source file obeys its folder's bans and the layout limits
     CHECK(errors == 0);
 }
 
+TEST_CASE("lint: only the entry points may include a leaf") {
+    const auto allowed = [](std::string_view path, const std::string& folder) {
+        return LayeringError(path, "#include \"" + folder + "any.h\"").empty();
+    };
+    CHECK(allowed("app/cli/explain.cpp", "raft/log_analysis/"));
+    CHECK(allowed("app/session/dropped_files.cpp", "app/log_import/"));
+    CHECK_FALSE(allowed("app/cli/subcommands.h", "app/blackbox/"));
+    CHECK_FALSE(allowed("app/session/session.cpp", "app/log_import/"));
+    CHECK_FALSE(allowed("render/views/stage/diagram.cpp", "raft/log_analysis/"));
+    CHECK_FALSE(allowed("app/blackbox/lab_report.cpp", "raft/log_analysis/"));
+    CHECK_FALSE(allowed("app/desktop/window.cpp", "app/blackbox/"));
+}
+
 TEST_CASE("lint: every file that documents and comments mention exists") {
     int missing = 0;
     for (const char* page :
@@ -179,17 +217,12 @@ TEST_CASE("lint: file names are unique") {
 }
 
 TEST_CASE("lint: the model checker's fingerprint covers every field of a node, or says why not") {
-    const auto text_of = [](const char* path) {
-        std::string text;
-        std::getline(std::ifstream(path), text, '\0');
-        return text;
-    };
-    const std::string print = text_of("raft/verify/model_check/fingerprint.cpp");
+    const std::string print = TextOf("raft/verify/model_check/fingerprint.cpp");
     const std::regex field(R"(\n    \w[^(\n=/]* (\w+)(\{\}| = [^;(]+)?;)");
     for (const auto& [path, begin] : {std::pair{"raft/protocol/node.h", "  private:"},
-                                      {"raft/protocol/roles.h", "struct Leader {"},
+                                      {"raft/protocol/leader.h", "struct Leader {"},
                                       {"raft/protocol/progress.h", "struct Progress {"}}) {
-        std::string text = text_of(path);
+        std::string text = TextOf(path);
         text.erase(0, text.find(begin));
         int fields = 0;
         for (std::sregex_iterator one(text.begin(), text.end(), field), end; one != end; ++one) {
@@ -199,5 +232,43 @@ TEST_CASE("lint: the model checker's fingerprint covers every field of a node, o
             CHECK_MESSAGE(std::regex_search(print, std::regex("\\b" + name + "\\b")), missing);
         }
         CHECK(fields > 10);
+    }
+    // The components of a node are the other classes that let the fingerprint see their fields.
+    const std::regex private_field(R"(\n    \w.* (\w+_)(\{\}| = [^;(]+)?;)");
+    for (const auto& file : std::filesystem::directory_iterator("raft/protocol")) {
+        if (file.path().extension() != ".h" || file.path().stem() == "safety") continue;
+        std::string text = TextOf(file.path());
+        text.erase(0, text.find("friend class Fingerprint;"));
+        for (std::sregex_iterator match(text.begin(), text.end(), private_field), end; match != end;
+             ++match) {
+            const std::string name = (*match)[1];
+            const std::string missing = name + " is not in fingerprint.cpp";
+            CHECK_MESSAGE(std::regex_search(print, std::regex("\\b" + name + "\\b")), missing);
+        }
+    }
+}
+
+TEST_CASE("lint: the protocol follows the reading rules of its README") {
+    std::string options = TextOf("raft/protocol/node_options.h");
+    options.erase(0, options.find("// Variants that imitate"));
+    const std::regex field(R"(\n    \w+(?:::\w+)? (\w+) = )");
+    std::string variants;
+    for (std::sregex_iterator match(options.begin(), options.end(), field), end; match != end;
+         ++match) {
+        variants += (variants.empty() ? "" : "|") + (*match)[1].str();
+    }
+    REQUIRE(variants.find("leader_disk") != std::string::npos);
+    const std::regex reads_variant(R"(options_?\.()" + variants + R"()\b)");
+    const std::regex returns_emit(R"(return (outbox(\(\))?\.)?Emit)");
+
+    for (const auto& file : std::filesystem::directory_iterator("raft/protocol")) {
+        if (file.path().extension() != ".cpp") continue;
+        std::ifstream source(file.path());
+        for (std::string line; std::getline(source, line);) {
+            CHECK_MESSAGE(!std::regex_search(line, returns_emit), line);
+            if (file.path().stem() == "variants" || !std::regex_search(line, reads_variant))
+                continue;
+            CHECK_MESSAGE(line.find("HasVariant(") != std::string::npos, line);
+        }
     }
 }

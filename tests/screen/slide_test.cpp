@@ -64,7 +64,7 @@ TEST_CASE("render: no view contains interactive-only text, at the start or in mi
         for (const views::ViewSpec& row : views::kViewSpecs) {
             CAPTURE(row.id);
             CHECK(WordOfWindowIn(
-                      TextOf(WordsOf(session, {"a.png", "--alone", "--stage", row.id}))) == "");
+                      TextOf(WordsOf(session, {"a.png", "--alone", "--main-view", row.id}))) == "");
             CHECK(WordOfWindowIn(TextOf(WordsOf(session, {"a.gif", "--view", row.id}))) == "");
             views::UiState ui;
             ui.selected = {raft::course::TargetKind::kServer, 1, 0};

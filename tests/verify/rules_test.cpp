@@ -98,6 +98,7 @@ Steps ExpectedSteps(const Handled& in, const RequestVote& request) {
     const bool long_enough = request.last_log.index >= own.index;
     bool fresh = request.last_log.term == own.term ? long_enough : request.last_log.term > own.term;
     if (in.Has(Bug::kLongerLogWins)) fresh = long_enough;
+    if (in.Has(Bug::kLastTermOnly)) fresh = request.last_log.term >= own.term;
     Steps steps;
     if (Expect(steps, kVoteTerm, message.term >= in.before.current_term(), Terms(in)) &&
         Expect(steps, kVotedFor, free, "votedFor = " + Text(vote)) &&
@@ -138,8 +139,10 @@ Steps ExpectedSteps(const Handled& in, const AppendEntries& request) {
     const EntryId prev = request.prev_log;
     const auto own = in.before.log().TermAt(prev.index);
     const bool committed = prev.index < in.before.commit_index();
+    const bool unchecked = in.Has(Bug::kNoConsistencyCheck);
     const bool skipped =
-        in.Has(Bug::kHeartbeatWithoutCheck) && request.entries.empty() && own != prev.term;
+        own != prev.term &&
+        (unchecked || (in.Has(Bug::kHeartbeatWithoutCheck) && request.entries.empty()));
     std::string values = "prevLogIndex = " + Text(prev.index);
     if (committed) {
         values += ", commitIndex = " + Text(in.before.commit_index());
@@ -150,7 +153,9 @@ Steps ExpectedSteps(const Handled& in, const AppendEntries& request) {
         values += "; the last log index is " + Text(in.before.log().last_index());
     }
     Expect(steps, kConsistencyCheck, committed || skipped || own == prev.term, values);
-    if (!committed && own == prev.term) ExpectLogChanges(steps, in, request);
+    AppendEntries placed = request;
+    placed.prev_log.index = std::min(prev.index, in.before.log().last_index());
+    if (!committed && (own == prev.term || unchecked)) ExpectLogChanges(steps, in, placed);
     return steps;
 }
 
@@ -418,7 +423,7 @@ std::optional<bool> AgreesOnExtension(const RuleStep& step, const Handled& in) {
                    passed == after.LeaseLeft().has_value() &&
                    (!passed || Shows(step, DurationText(*after.LeaseLeft())));
         case kAwaitLeaseHolders:
-            return leader != nullptr && leader->commit_again_at != 0;
+            return leader != nullptr && leader->lease_barrier.retry_at() != 0;
         case kCatchUp:
             return in.before.role() == Role::kLeader;
         case kAppendJoint:
@@ -595,6 +600,9 @@ class RunChecker {
                 if (event.server)
                     REQUIRE(AgreesOnSimulation(step, event, cluster_.server(*event.server)));
             } else if (!IsRpc(*trace.handler)) {
+                // These checks assume that a leader was elected in its current term.
+                if (handled->Has(Bug::kKeepLeading) && handled->before.role() == Role::kLeader)
+                    continue;
                 auto agrees = AgreesOnElection(step, *handled);
                 if (!agrees) agrees = AgreesOnReplication(step, *handled);
                 if (!agrees) agrees = AgreesOnExtension(step, *handled);

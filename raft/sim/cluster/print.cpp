@@ -3,6 +3,9 @@
 #include "raft/sim/cluster/print.h"
 
 #include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstdio>
 #include <string>
 #include <variant>
 
@@ -47,13 +50,29 @@ std::string PrintDuration(Micros length) {
     return std::to_string(length) + "us";
 }
 
+std::string PrintWallClock(Micros at) {
+    namespace chrono = std::chrono;
+    const chrono::sys_time<chrono::microseconds> time{chrono::microseconds(at)};
+    const auto midnight = chrono::floor<chrono::days>(time);
+    const chrono::year_month_day date(midnight);
+    const chrono::hh_mm_ss clock(time - midnight);
+    std::array<char, 96> text{};
+    std::snprintf(text.data(), text.size(), "%04d-%02u-%02uT%02d:%02d:%02d.%06d",
+                  static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
+                  static_cast<unsigned>(date.day()), static_cast<int>(clock.hours().count()),
+                  static_cast<int>(clock.minutes().count()),
+                  static_cast<int>(clock.seconds().count()),
+                  static_cast<int>(clock.subseconds().count()));
+    return text.data();
+}
+
 std::string PrintRange(const Range& range) {
     if (range.low == range.high) return PrintDuration(range.low);
     return PrintDuration(range.low) + ".." + PrintDuration(range.high);
 }
 
-std::string PrintPercent(PartsPerMillion share) {
-    return PrintDecimal(share, kRatioOne / 100) + "%";
+std::string PrintPercent(PartsPerMillion fraction) {
+    return PrintDecimal(fraction, kRatioOne / 100) + "%";
 }
 
 std::string PrintRate(PartsPerMillion rate) {
@@ -147,11 +166,11 @@ std::string PrintLogItems(const std::vector<LogItem>& items) {
     return text + "]";
 }
 
-std::string PrintScreenTargets(const ScreenTargets& things) {
+std::string PrintScreenTargets(const ScreenTargets& targets) {
     std::string text;
     const auto add = [&](const std::string& one) { text += (text.empty() ? "" : " ") + one; };
-    for (const NodeId server : things.servers) add(PrintServer(server));
-    const auto& entries = things.entries;
+    for (const NodeId server : targets.servers) add(PrintServer(server));
+    const auto& entries = targets.entries;
     for (std::size_t i = 0; i < entries.size();) {
         const auto [server, first] = entries[i];
         Index count = 1;
@@ -161,14 +180,14 @@ std::string PrintScreenTargets(const ScreenTargets& things) {
         add("log " + PrintServer(server) + " " + std::to_string(first) +
             (count > 1 ? ".." + std::to_string(first + count - 1) : ""));
     }
-    if (things.messages) add(PrintFilter(*things.messages));
+    if (targets.messages) add(PrintFilter(*targets.messages));
     return text;
 }
 
-std::string PrintPhrase(const LocalizedText& phrase) {
-    std::string text = PrintText(phrase.english());
+std::string PrintPhrase(const LocalizedText& localized) {
+    std::string text = PrintText(localized.english());
     for (std::size_t i = 1; i < Languages().size(); ++i) {
-        const std::string* const own = phrase.LiteralIn(static_cast<Language>(i));
+        const std::string* const own = localized.LiteralIn(static_cast<Language>(i));
         if (own != nullptr) text.append(" ").append(Languages()[i]).append(" " + PrintText(*own));
     }
     return text;

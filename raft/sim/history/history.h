@@ -95,9 +95,9 @@ struct HistoryLimits {
     EventId checkpoint_every = 8192;  // In events.
     std::size_t checkpoints = 256;
     std::size_t checkpoint_bytes = std::size_t{1} << 26;  // Unshared memory of all checkpoints.
-    std::size_t notes = std::size_t{1} << 22;             // Event summaries in all branches.
+    std::size_t summaries = std::size_t{1} << 22;         // Event summaries in all branches.
     // The current branch's last pages always keep their summaries.
-    std::size_t fresh_pages = 64;
+    std::size_t protected_pages = 64;
     // Total memory, including logs and uncleared events. Beyond it, time does not advance.
     std::size_t bytes = std::size_t{3} << 27;  // Keeps the process below 500 MB.
     std::size_t branches = 1000;               // Pruned ones do not count.
@@ -241,7 +241,7 @@ class History {
 
     // The number of checkpoints, and of event summaries, in memory.
     [[nodiscard]] std::size_t checkpoints() const;
-    [[nodiscard]] std::size_t noted() const;
+    [[nodiscard]] std::size_t summary_count() const;
     // The estimated memory in bytes, without the cluster at the cursor and its events.
     [[nodiscard]] std::size_t retained_bytes() const { return retained_bytes_; }
     // An estimate of the computation so far, including replays. The unit is the cost of one simple
@@ -282,7 +282,7 @@ class History {
     [[nodiscard]] Replay At(BranchId branch, Micros at);
     // The next action on the replay's path; null after the last one.
     [[nodiscard]] const HistoryAction* NextAction(const Replay& replay) const;
-    void ReplayAction(Replay& replay, const HistoryAction& act) const;
+    void ReplayAction(Replay& replay, const HistoryAction& action) const;
     // REQUIRES: `to` lies ahead on the replay's path.
     void ReplayTo(Replay& replay, const Position& to) const;
     void ReplayUntil(Replay& replay, Micros at) const;
@@ -340,13 +340,13 @@ class History {
     void CountCommandWork(std::uint64_t work);
     void CountSteps(std::uint64_t steps) const;  // Deducts from the shared step budget.
     // Accounts for the events since the last call. Returns false and sets `failure_` if they exceed
-    // the budget or if `living` (about to simulate new events) and the history is full.
-    bool CheckMemoryBudget(bool living);
+    // the budget or if `simulating` (about to simulate new events) and the history is full.
+    bool CheckMemoryBudget(bool simulating);
     // Adds the events since the last call to `event_bytes_`, and returns by how much that grew.
     std::size_t CountNewEvents();
-    // Returns whether the backlog exceeds `most` bytes. Measures it only if it may have grown much
-    // since it was last within `kBacklogBytesMax`.
-    bool BacklogExceeds(std::size_t most);
+    // Returns whether the backlog exceeds `max_bytes` bytes. Measures it only if it may have grown
+    // much since it was last within `kBacklogBytesMax`.
+    bool BacklogExceeds(std::size_t max_bytes);
     // Return an error if there is no room for another action, or for another branch.
     Status CheckRoomForAction();
     [[nodiscard]] Status CheckRoomForBranch() const;

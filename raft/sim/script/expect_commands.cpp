@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of the expect commands.
+// Arguments, help and execution of the expect commands.
 
 #include "raft/sim/script/expect_commands.h"
 
@@ -8,7 +8,9 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/verdicts/verdicts.h"
 
 namespace raft::sim {
 
@@ -16,89 +18,79 @@ namespace raft::sim {
 
 namespace {
 
-// "x=1", or "x=none" for a key without a value.
-struct ExpectedValue {
-    std::string key{};
-    std::optional<std::string> value{};
-};
+// The fields `key` and `value`: "x=1", or "x=none" for a key without a value.
+template <class Struct>
+constexpr ArgumentType<Struct> kKeyAndValueArg{
+    "KEY=VALUE",
+    [](TokenReader& reader, Struct& expect) {
+        expect.key = reader.TakeName(_("a key and its value, like x=1 or x=none"));
+        if (!reader.TakeAdjacent('=')) {
+            reader.FailExpected(_("= and a value, or =none for no value"));
+        }
+        const bool quoted = reader.NextIs('"');
+        std::string value = reader.TakeName(_("a value, or none"));
+        if (quoted || value != "none") expect.value = std::move(value);
+    },
+    [](const Struct& expect) {
+        return PrintName(expect.key) + "=" + PrintStoredValue(expect.value);
+    }};
 
-ExpectedValue ReadKeyAndValue(TokenReader& reader) {
-    ExpectedValue read{.key = reader.TakeName(_("a key and its value, like x=1 or x=none"))};
-    if (!reader.TakeAdjacent('=')) {
-        reader.FailExpected(_("= and a value, or =none for no value"));
-    }
-    const bool quoted = reader.NextIs('"');
-    std::string value = reader.TakeName(_("a value, or none"));
-    if (quoted || value != "none") read.value = std::move(value);
-    return read;
+constexpr ArgumentType<Configuration> kConfigurationArg{
+    "{SERVER ...}",
+    [](TokenReader& reader, Configuration& configuration) {
+        configuration = ReadConfiguration(reader, /*may_be_empty=*/true);
+    },
+    [](const Configuration& configuration) { return PrintConfiguration(configuration); }};
+
+// The sender of an injected vote request need not exist.
+constexpr ArgumentType<NodeId> kCandidateArg{
+    "CANDIDATE", [](TokenReader& reader, NodeId& candidate) { candidate = ReadAnyServer(reader); },
+    [](const NodeId& candidate) { return PrintServer(candidate); }};
+
+constexpr ArgumentType<VoteVerdict> kRejectionArg{
+    "REASON",
+    [](TokenReader& reader, VoteVerdict& verdict) {
+        static_assert(VoteVerdict{} == VoteVerdict::kGranted);
+        const std::vector<const char*> names = AllEnumNames<VoteVerdict>();
+        verdict = static_cast<VoteVerdict>(1 + reader.TakeOneOf(std::span(names).subspan(1)));
+    },
+    [](const VoteVerdict& verdict) { return std::string(NameOf(verdict)); }};
+
+constexpr ArgumentType<Condition> kExpectedConditionArg{
+    "CONDITION",
+    [](TokenReader& reader, Condition& condition) {
+        // After a lone "expect", the error also names the other forms.
+        if (reader.AtEnd())
+            reader.FailExpected(
+                _("log, state, members, refused, read or a condition like S1 leader"));
+        condition = ReadCondition(reader);
+    },
+    PrintCondition};
+
+Arguments ExpectConditionArguments(ExpectCondition& expect) {
+    return {Required(expect.condition, kExpectedConditionArg)};
 }
 
-// "x=1", "x=none".
-std::string KeyAndValue(const std::string& key, const std::optional<std::string>& value) {
-    return PrintName(key) + "=" + PrintStoredValue(value);
+Arguments ExpectStateArguments(ExpectState& expect) {
+    return {Keyword("state"), Required(expect.server, kServerArg),
+            Required(expect, kKeyAndValueArg<ExpectState>)};
 }
 
-ExpectState ReadExpectState(TokenReader& reader) {
-    const NodeId server = ReadServer(reader);
-    auto [key, value] = ReadKeyAndValue(reader);
-    return {server, std::move(key), std::move(value)};
+Arguments ExpectMembersArguments(ExpectMembers& expect) {
+    return {Keyword("members"), Required(expect.server, kServerArg),
+            Required(expect.configuration, kConfigurationArg)};
 }
 
-ExpectRead ReadExpectRead(TokenReader& reader) {
-    const ClientId client = ReadClient(reader);
-    auto [key, value] = ReadKeyAndValue(reader);
-    return {client, std::move(key), std::move(value)};
+Arguments ExpectRefusedArguments(ExpectVoteRejected& expect) {
+    return {Keyword("refused"), Required(expect.voter, kServerArg).Named("VOTER"),
+            Required(expect.candidate, kCandidateArg),
+            Required("because", expect.because, kRejectionArg)
+                .Expecting(_("because term, vote, log, lease, leads or restart"))};
 }
 
-ExpectVoteRejected ReadExpectVoteRejected(TokenReader& reader) {
-    ExpectVoteRejected expect;
-    expect.voter = ReadServer(reader);
-    expect.candidate = ReadAnyServer(reader);
-    if (!reader.TakeWord("because")) {
-        reader.FailExpected(_("because term, vote, log, lease, leads or restart"));
-    }
-    static_assert(VoteVerdict{} == VoteVerdict::kGranted);
-    const std::vector<const char*> verdicts = AllEnumNames<VoteVerdict>();
-    expect.because = static_cast<VoteVerdict>(1 + reader.TakeOneOf(std::span(verdicts).subspan(1)));
-    return expect;
-}
-
-Command ParseExpect(TokenReader& reader) {
-    if (reader.TakeWord("state")) return ReadExpectState(reader);
-    if (reader.TakeWord("members")) {
-        const NodeId server = ReadServer(reader);
-        return ExpectMembers{server, ReadConfiguration(reader, true)};
-    }
-    if (reader.TakeWord("refused")) return ReadExpectVoteRejected(reader);
-    if (reader.TakeWord("read")) return ReadExpectRead(reader);
-    if (reader.AtEnd()) {
-        reader.FailExpected(_("log, state, members, refused, read or a condition like S1 leader"));
-    }
-    return ExpectCondition{ReadCondition(reader)};
-}
-
-MsgId FoundRefusal(VoteVerdict verdict) {
-    switch (verdict) {
-        case VoteVerdict::kGranted:
-            return {};
-        case VoteVerdict::kStaleTerm:
-            return _("{voter} rejected {candidate} because the candidate's term was stale");
-        case VoteVerdict::kAlreadyVoted:
-            return _("{voter} rejected {candidate} because it had already voted");
-        case VoteVerdict::kLogBehind:
-            return _("{voter} rejected {candidate} because its own log was more up-to-date");
-        case VoteVerdict::kLeaderHeard:
-            return _("{voter} rejected {candidate} because it had recently heard from a leader");
-        case VoteVerdict::kLogShorter:
-            return _("{voter} rejected {candidate} because its own log was longer");
-        case VoteVerdict::kLeaderNamed:
-            return _("{voter} rejected {candidate} because it still had a leader");
-        case VoteVerdict::kLeads:
-            return _("{voter} rejected {candidate} because it was the leader");
-        case VoteVerdict::kRestarted:
-            return _("{voter} rejected {candidate} because it had just restarted");
-    }
-    RAFT_CHECK(false);
+Arguments ExpectReadArguments(ExpectRead& expect) {
+    return {Keyword("read"), Required(expect.client, kClientArg),
+            Required(expect, kKeyAndValueArg<ExpectRead>)};
 }
 
 Status NotExpected(LocalizedText found) {
@@ -110,10 +102,9 @@ Status NotExpected(LocalizedText found) {
 constexpr CommandSpec kExpectCommand{
     .word = "expect",
     .category = CommandCategory::kChecks,
-    .usage = "expect CONDITION | expect log|state|members|refused|read ...",
-    .sentence = _("Asserts a condition, and reports the actual state if it does not hold."),
+    .summary = _("Asserts a condition, and reports the actual state if it does not hold."),
     .example = "expect log S1 [1 2 4]",
-    .parts =
+    .details =
         _("expect CONDITION\nexpect log S1 [1 2 4] compares terms; [1:x=1 2:noop] also compares "
           "the commands\n    (see \"help given\" for the syntax of entries)\nexpect state S1 x=1, "
           "or x=none for a key without a value\nexpect members S1 {S1 S2 S3}\nexpect refused VOTER "
@@ -121,12 +112,10 @@ constexpr CommandSpec kExpectCommand{
           "from a leader; leads: it was the leader; restart: it had just\n    restarted and may "
           "have granted a lease before; lease also matches the last two)\nexpect read C1 x=1 "
           "checks the client's last read; x=none stands for a key without a value"),
-    .parse = &ParseExpect,
+    .forms = {Form<ExpectConditionArguments>(), Form<ExpectStateArguments>(),
+              Form<ExpectMembersArguments>(), Form<ExpectRefusedArguments>(),
+              Form<ExpectReadArguments>()},
 };
-
-std::string ExpectCondition::Text() const {
-    return "expect " + PrintCondition(condition);
-}
 
 Status ExpectCondition::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(CheckServersExist(sim, condition));
@@ -141,25 +130,17 @@ Status ExpectCondition::Do(Simulation& sim) const {
     return Status::Ok();
 }
 
-std::string ExpectState::Text() const {
-    return "expect state " + PrintServer(server) + " " + KeyAndValue(key, value);
-}
-
 Status ExpectState::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     const auto& values = sim.servers[server].machine().values();
     const auto found = values.find(key);
     const bool absent = found == values.end();
-    const auto held = absent ? std::nullopt : std::optional(found->second);
-    if (held == value) return Status::Ok();
+    const auto actual = absent ? std::nullopt : std::optional(found->second);
+    if (actual == value) return Status::Ok();
     return NotExpected(FormatText(_("in the state machine of {server}, {key} is {value}"),
                                   {{"server", PrintServer(server)},
                                    VerbatimArg("key", PrintName(key)),
-                                   VerbatimArg("value", PrintStoredValue(held))}));
-}
-
-std::string ExpectMembers::Text() const {
-    return "expect members " + PrintServer(server) + " " + PrintConfiguration(configuration);
+                                   VerbatimArg("value", PrintStoredValue(actual))}));
 }
 
 Status ExpectMembers::Do(Simulation& sim) const {
@@ -171,38 +152,32 @@ Status ExpectMembers::Do(Simulation& sim) const {
         {{"server", PrintServer(server)}, VerbatimArg("members", PrintConfiguration(found))}));
 }
 
-std::string ExpectVoteRejected::Text() const {
-    return "expect refused " + PrintLink(voter, candidate, false) + " because " + NameOf(because);
-}
-
 Status ExpectVoteRejected::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(voter));
-    const FormatArg who = {"voter", PrintServer(voter)};
-    const FormatArg whom = {"candidate", PrintServer(candidate)};
+    const FormatArg voter_arg = {"voter", PrintServer(voter)};
+    const FormatArg candidate_arg = {"candidate", PrintServer(candidate)};
     const auto refused = sim.sightings.VoteRejection(voter, candidate);
     if (!refused.has_value()) {
-        return NotExpected(FormatText(
-            _("{voter} has never rejected a vote request from {candidate}"), {who, whom}));
+        return NotExpected(
+            FormatText(_("{voter} has never rejected a vote request from {candidate}"),
+                       {voter_arg, candidate_arg}));
     }
     const bool for_leader =
         because == VoteVerdict::kLeaderHeard &&
         (*refused == VoteVerdict::kLeads || *refused == VoteVerdict::kRestarted);
     if (*refused == because || for_leader) return Status::Ok();
-    return NotExpected(FormatText(FoundRefusal(*refused), {who, whom}));
-}
-
-std::string ExpectRead::Text() const {
-    return "expect read " + PrintClient(client) + " " + KeyAndValue(key, value);
+    return NotExpected(FormatText(SpecOf(*refused).extras.error, {voter_arg, candidate_arg}));
 }
 
 Status ExpectRead::Do(Simulation& sim) const {
-    const auto unexpected = [&](const MsgId& words, const std::string& held) {
-        return Status{Status::Code::kExpect, FormatText(words, {{"client", PrintClient(client)},
-                                                                VerbatimArg("key", PrintName(key)),
-                                                                VerbatimArg("value", held)})};
+    const auto unexpected = [&](const MsgId& message, const std::string& actual) {
+        return Status{Status::Code::kExpect,
+                      FormatText(message, {{"client", PrintClient(client)},
+                                           VerbatimArg("key", PrintName(key)),
+                                           VerbatimArg("value", actual)})};
     };
     const auto reader = std::find_if(sim.clients.all().begin(), sim.clients.all().end(),
-                                     [&](const Client& c) { return c.id == client; });
+                                     [&](const Client& other) { return other.id == client; });
     if (reader == sim.clients.all().end() || !reader->reads.contains(key)) {
         return unexpected(_("{client} has not completed a read of {key}"), "");
     }

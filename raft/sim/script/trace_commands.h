@@ -28,7 +28,6 @@ struct BeginTrace {
     bool unchecked = false;   // Only `seen ... violates` reports a violation.
     bool incomplete = false;  // Some lines of the trace were left out.
 
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const BeginTrace&) const = default;
 };
@@ -40,12 +39,12 @@ struct Observation {
     static constexpr bool kAllowedOnTrace = true;
     static constexpr std::uint32_t kBecauseMax = 256;
 
-    // A message that the server sent, which arrives or is lost after `takes`.
+    // A message that the server sent, which arrives or is lost after `latency`.
     struct Sent {
         MessageType type = MessageType::kRequestVote;
         NodeId to{};
-        Micros takes = 0;
-        std::optional<Inject> whole{};  // The full message, if its fields are known.
+        Micros latency = 0;
+        std::optional<Inject> contents{};  // The full message, if its fields are known.
         bool lost = false;
         std::string raw{};  // Its fields as the real server printed them; may be empty.
 
@@ -70,7 +69,6 @@ struct Observation {
     bool fails = false;  // A failure that is not the violation of a safety property.
     LocalizedText text{};
 
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Observation&) const = default;
 };

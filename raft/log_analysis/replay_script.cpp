@@ -1,0 +1,382 @@
+// Converts the logs of a real system to observations, interleaved with inferred faults, and checks
+// their safety.
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "raft/log_analysis/analysis_report.h"
+#include "raft/log_analysis/jsonl_run.h"
+#include "raft/log_analysis/trace_scripts.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/token_reader.h"
+
+namespace raft::log_analysis {
+
+namespace {
+
+using sim::Observation;
+using sim::ObservedServerState;
+using StepNumber = sim::RecordedTrace::StepNumber;
+
+// Converts an event to a `seen` command, leaving the text empty.
+Observation ObservationOf(const LogEvent& log_event) {
+    using enum LogEventKind;
+    Observation seen{.server = log_event.server};
+    const bool follows = log_event.Is(kSeesLeader, kVotes) && log_event.term != 0 &&
+                         log_event.peer != log_event.server;
+    if (follows || log_event.Is(kStarts, kFollows, kNoQuorum, kHigherTerm))
+        seen.state = ObservedServerState::kFollower;
+    if (log_event.Is(kSeesLeader, kHasNoLeader) && log_event.peer != log_event.server)
+        seen.state = ObservedServerState::kFollower;
+    if (log_event.Is(kAsksPreVote)) seen.state = ObservedServerState::kPreCandidate;
+    if (log_event.Is(kCampaigns)) seen.state = ObservedServerState::kCandidate;
+    if (log_event.Is(kWins)) seen.state = ObservedServerState::kLeader;
+    if (seen.state && !log_event.Is(kNoQuorum)) seen.term = log_event.term;
+    if (log_event.Is(kVotes) && log_event.peer != kNobody) seen.vote = log_event.peer;
+    return seen;
+}
+
+// Collects steps from the log events and from the analysis, sorts them by time, and records them
+// with their causes.
+class SystemReplayBuilder {
+  public:
+    SystemReplayBuilder(const ClusterTrace& trace, const LogAnalysis& analysis)
+        : trace_(trace), analysis_(analysis), reporter_(trace, true), events_(trace) {}
+
+    sim::RecordedTrace Build(Micros from, Micros until) {
+        constexpr std::ptrdiff_t kLogEventsShown = 10'000;
+        const auto& events = trace_.log_events;
+        auto end = std::ranges::upper_bound(events, until, {}, &LogEvent::at);
+        end = std::max(end, events.begin() + 1);
+        auto begin = std::ranges::lower_bound(events.begin(), end - 1,
+                                              std::max(from, end[-1].at - sim::kScriptTimeMax / 2),
+                                              {}, &LogEvent::at);
+        begin = end - std::min(end - begin, kLogEventsShown);
+        start_ = begin->at - 2 * trace_.election_timeout;
+        until_ = std::min(end[-1].at, start_ + sim::kScriptTimeMax / 2 + sim::kMaxDuration);
+        AddLeaderBefore();
+        AddFaults();
+        AddLogEvents({begin, end});
+        AddChanges();
+        AddMessages();
+        std::ranges::stable_sort(steps_, {}, &Step::at);
+        SetHeader();
+        const Micros end_of_replay = until_ + CaptionDelay();
+        for (const Step& step : steps_) {
+            if (step.at > end_of_replay) break;
+            if (step.captioned_change != nullptr) {
+                RecordCaption(step.at, *step.captioned_change);
+            } else {
+                RecordObservation(step);
+            }
+        }
+        Say(end_of_replay, _("The logs end here. Click an event to see its causes."));
+        return std::move(replay_);
+    }
+
+  private:
+    struct Step {
+        Micros at = 0;
+        Observation seen{};
+        const LogEvent* log_event = nullptr;             // Null if the step is inferred.
+        const LeaderChange* captioned_change = nullptr;  // If set, the step is only a caption.
+    };
+
+    // Captions are delayed by this much, so that the new leader is already shown as leader.
+    [[nodiscard]] Micros CaptionDelay() const { return trace_.election_timeout / 4; }
+
+    void AddInferredState(Micros at, NodeId server, ObservedServerState state, LocalizedText text,
+                          std::optional<Term> term = {}) {
+        steps_.push_back(
+            {std::max(at, start_),
+             {.server = server, .state = state, .term = term, .text = std::move(text)}});
+    }
+    [[nodiscard]] LocalizedText About(NodeId server, const MsgId& wording) const {
+        return FormatText(wording, {{"server", reporter_.Name(server)}});
+    }
+
+    void AddLeaderBefore() {
+        std::optional<LeaderTerm> before = analysis_.before;
+        for (const LeaderChange& change : analysis_.changes) {
+            if (change.to.at < start_) before = change.to;
+        }
+        if (!before || before->leader == kNobody) return;
+        AddInferredState(start_, before->leader, ObservedServerState::kLeader,
+                         About(before->leader, _("{server} was already the leader.")),
+                         before->term);
+    }
+
+    void AddFaults() {
+        using Kind = Incident::Kind;
+        for (const Incident& incident : analysis_.incidents) {
+            if (incident.until.value_or(start_) < start_ || incident.from > until_ ||
+                incident.kind == Kind::kFailedElections)
+                continue;
+            // A follower did not answer its leader, and no line shows whether it was running.
+            if (incident.kind == Kind::kUnresponsive && incident.count > 0 &&
+                trace_.HasLog(incident.server) &&
+                events_.Of(incident.server, incident.from, *incident.until).empty()) {
+                AddInferredState(incident.from, incident.server, ObservedServerState::kUnknown,
+                                 reporter_.Describe(incident));
+                AddInferredState(*incident.until, incident.server, ObservedServerState::kFollower,
+                                 About(incident.server, _("{server} was reachable again.")));
+                continue;
+            }
+            if (incident.kind > Kind::kCutOff) {
+                steps_.push_back(
+                    {std::max(incident.from, start_),
+                     {.server = incident.server, .text = reporter_.Describe(incident)}});
+                continue;
+            }
+            const ObservedServerState state =
+                incident.kind == Kind::kDown    ? ObservedServerState::kDown
+                : incident.kind == Kind::kStall ? ObservedServerState::kPaused
+                                                : ObservedServerState::kCut;
+            AddInferredState(
+                state == ObservedServerState::kDown ? TimeOfExit(incident) : incident.from,
+                incident.server, state, reporter_.Describe(incident));
+            if (!incident.until) continue;
+            if (state == ObservedServerState::kPaused)
+                AddInferredState(*incident.until, incident.server, ObservedServerState::kUp,
+                                 About(incident.server, _("{server} was running again.")));
+            if (state == ObservedServerState::kCut)
+                AddInferredState(*incident.until, incident.server, ObservedServerState::kHealed,
+                                 About(incident.server, _("{server} was connected again.")));
+            if (state == ObservedServerState::kDown && !trace_.HasLog(incident.server))
+                AddUnknownState(incident.server, *incident.until);
+        }
+    }
+
+    // Returns when the server went down. Follower timeouts show this earlier than refused
+    // connections.
+    [[nodiscard]] Micros TimeOfExit(const Incident& down) const {
+        const auto next =
+            std::ranges::lower_bound(analysis_.changes, down.from - kSecond, {},
+                                     [](const LeaderChange& change) { return change.to.at; });
+        const bool matches = next != analysis_.changes.end() && next->from == down.server &&
+                             next->diagnosis.cause == ChangeCause::kProcessEnded;
+        return matches ? std::min(down.from, *next->diagnosis.since) : down.from;
+    }
+
+    void AddUnknownState(NodeId server, Micros at) {
+        AddInferredState(at, server, ObservedServerState::kUnknown,
+                         About(server, _("The state of {server} from here on is unknown.")), 0);
+    }
+
+    // Adds a step per event, skipping events that only repeat the previous one.
+    void AddLogEvents(std::span<const LogEvent> log_events) {
+        using enum LogEventKind;
+        std::map<std::pair<NodeId, NodeId>, const LogEvent*> previous_events;
+        for (const LogEvent& log_event : log_events) {
+            const bool about_itself = log_event.peer == log_event.server && !log_event.Is(kVotes);
+            if (log_event.server == kNobody || about_itself ||
+                log_event.Is(kLostLeader, kBootstraps, kReaches, kVoteDenied))
+                continue;
+            const LogEvent* const last =
+                std::exchange(previous_events[{log_event.server, log_event.peer}], &log_event);
+            const bool repeats = last != nullptr && last->event_kind == log_event.event_kind &&
+                                 last->term == log_event.term;
+            if (repeats && log_event.Is(kConnectionRefused, kConnectionClosed, kUnresponsive,
+                                        kRejectsStaleTerm, kHigherTerm, kKeepsLeader, kHasNoLeader))
+                continue;
+            // etcd logs both "higher term" and "became follower" for a single step.
+            const bool redundant = log_event.Is(kFollows) && !steps_.empty() &&
+                                   steps_.back().seen.server == log_event.server &&
+                                   steps_.back().seen.state == ObservedServerState::kFollower &&
+                                   steps_.back().seen.term == log_event.term;
+            if (redundant) continue;
+            Observation seen = ObservationOf(log_event);
+            seen.text = reporter_.Describe(log_event);
+            if (seen.text.empty()) continue;
+            step_of_event_[&log_event] = steps_.size();
+            steps_.push_back({log_event.at, std::move(seen), &log_event});
+        }
+    }
+
+    void AddChanges() {
+        for (const LeaderChange& change : analysis_.changes) {
+            const LeaderTerm& to = change.to;
+            if (to.at < start_ || to.at > until_) continue;
+            const ChangeCause cause = change.diagnosis.cause;
+            if (cause == ChangeCause::kLogMissing || cause == ChangeCause::kLogEnds ||
+                cause == ChangeCause::kPauseOrPartition || cause == ChangeCause::kExitOrPartition ||
+                (change.from != kNobody && !trace_.HasLog(change.from) &&
+                 cause < ChangeCause::kCrashed)) {
+                AddUnknownState(change.from, change.diagnosis.since.value_or(to.at));
+            }
+            if (to.proof != nullptr && to.proof->Is(LogEventKind::kWins) &&
+                step_of_event_.contains(to.proof)) {
+                steps_[step_of_event_[to.proof]].seen.text = reporter_.Describe(change);
+            } else if (to.leader != kNobody) {
+                AddInferredState(to.at, to.leader, ObservedServerState::kLeader,
+                                 reporter_.Describe(change), to.term);
+            }
+            steps_.push_back({.at = to.at + CaptionDelay(), .captioned_change = &change});
+        }
+    }
+
+    // Adds the messages whose sending and arrival were both logged.
+    void AddMessages() {
+        using enum LogEventKind;
+        std::map<std::tuple<LogEventKind, NodeId, Term>, Step*> sendings;
+        const auto key = [](LogEventKind event_kind, NodeId server, Term term) {
+            return std::tuple(event_kind, server, event_kind == kTransfersLeadership ? 0 : term);
+        };
+        for (Step& step : steps_) {
+            if (step.log_event == nullptr) continue;
+            const LogEvent& log_event = *step.log_event;
+            if (log_event.Is(kCampaigns, kVotes, kTransfersLeadership))
+                sendings[key(log_event.event_kind, log_event.server, log_event.term)] = &step;
+            if (!log_event.Is(kVotes, kCountsVote, kToldToCampaign) ||
+                log_event.peer == log_event.server)
+                continue;
+            const auto [event_kind, type] =
+                log_event.Is(kVotes) ? std::pair(kCampaigns, MessageType::kRequestVote)
+                : log_event.Is(kCountsVote)
+                    ? std::pair(kVotes, MessageType::kRequestVoteReply)
+                    : std::pair(kTransfersLeadership, MessageType::kTimeoutNow);
+            const auto sending = sendings.find(key(event_kind, log_event.peer, log_event.term));
+            if (sending == sendings.end() || step.at - sending->second->at > 60 * kSecond) continue;
+            sending->second->seen.sent.push_back(
+                {type, log_event.server, step.at - sending->second->at});
+        }
+    }
+
+    void SetHeader() {
+        replay_.title = reporter_.Title().english();
+        replay_.view = "terms";
+        replay_.servers = static_cast<std::uint32_t>(trace_.servers.size());
+        if (trace_.has_timestamps) replay_.begin.start = start_ + trace_.zone;
+        std::string legend;
+        for (const NodeId id : trace_.ids()) {
+            replay_.begin.names.push_back(trace_[id].name);
+            legend += (legend.empty() ? "" : ", ") + reporter_.Name(id) + " = " + trace_[id].name;
+        }
+        Say(start_,
+            FormatText(
+                trace_.has_timestamps
+                    ? _("From the logs of {who}, which stay on this machine. Time 0 is {time}.")
+                    : _("From the logs of {who}, which stay on this machine. They have no "
+                        "timestamps, "
+                        "so only the order of events is accurate."),
+                {{"who", LocalizedText(legend)}, {"time", reporter_.Time(start_)}}));
+    }
+
+    void Say(Micros at, const LocalizedText& text) {
+        replay_.Add(at - start_, sim::Say{InEveryLanguage(text)});
+    }
+
+    // Returns the step that caused this event, or 0 if unknown.
+    StepNumber CauseOf(const LogEvent& log_event) {
+        using enum LogEventKind;
+        const auto since_win = [&](NodeId server, auto... kinds) {
+            const StepNumber step = std::max({latest_[{server, kinds}]...});
+            return step >= latest_[{leader_, kWins}] ? step : 0;
+        };
+        if (log_event.Is(kWins))
+            return since_win(log_event.server, kCampaigns, kAsksPreVote, kTimesOut);
+        if (log_event.Is(kCampaigns, kAsksPreVote))
+            return since_win(log_event.server, kTimesOut, kToldToCampaign);
+        if (log_event.Is(kTimesOut, kNoQuorum)) return leader_fault_;
+        if (log_event.Is(kToldToCampaign))
+            return since_win(leader_, kTransfersLeadership, kTransfersToCompact);
+        if (log_event.Is(kVotes, kRejectsVote, kKeepsLeader, kHigherTerm))
+            return latest_[{log_event.peer, kTimesOut}];
+        if (log_event.Is(kCountsVote)) return latest_[{log_event.peer, kVotes}];
+        return log_event.Is(kSeesLeader) ? latest_[{log_event.peer, kWins}] : 0;
+    }
+
+    void RecordCaption(Micros at, const LeaderChange& change) {
+        const std::string time = reporter_.Time(change.to.at);
+        const LocalizedText sentence = reporter_.Describe(change, false);
+        const NodeId server = change.to.leader != kNobody ? change.to.leader : change.from;
+        if (server != kNobody) {
+            replay_.Add(at - start_,
+                        sim::Footnote{server, change.to.at - start_, InEveryLanguage(sentence)});
+        }
+        Say(at, time.empty() ? sentence
+                             : FormatText(_("{source}: {sentence}"),
+                                          {{"source", time}, {"sentence", sentence}}));
+    }
+
+    void RecordObservation(const Step& step) {
+        const LogEvent* const log_event = step.log_event;
+        Observation seen = step.seen;
+        seen.text = InEveryLanguage(seen.text);
+        // Lines logged during a shutdown do not mark the server as up again.
+        if (states_[seen.server] == ObservedServerState::kDown && log_event != nullptr &&
+            !log_event->Is(LogEventKind::kStarts, LogEventKind::kWins))
+            seen.state.reset();
+        const StepNumber number =
+            replay_.Add(step.at - start_, seen, log_event == nullptr ? 0 : CauseOf(*log_event));
+        if (log_event != nullptr) latest_[{seen.server, log_event->event_kind}] = number;
+        if (!seen.state) return;
+        if (*seen.state < ObservedServerState::kCut) states_[seen.server] = seen.state;
+        if (seen.state == ObservedServerState::kLeader) {
+            leader_ = seen.server;
+            leader_fault_ = 0;
+        } else if (seen.state != ObservedServerState::kUnknown && seen.server == leader_ &&
+                   leader_fault_ == 0) {
+            leader_fault_ = number;
+        }
+    }
+
+    const ClusterTrace& trace_;
+    const LogAnalysis& analysis_;
+    const AnalysisReporter reporter_;
+    const LogEventIndex events_;
+    std::vector<Step> steps_{};
+    std::map<const LogEvent*, std::size_t> step_of_event_{};  // Index into `steps_`, until sorted.
+    Micros start_ = 0;  // The trace's time at the replay's time 0.
+    Micros until_ = 0;
+
+    // The replay so far, and what it has shown.
+    sim::RecordedTrace replay_{};
+    std::map<std::pair<NodeId, LogEventKind>, StepNumber> latest_{};  // Of each server and kind.
+    std::map<NodeId, std::optional<ObservedServerState>> states_{};
+    NodeId leader_{};
+    StepNumber leader_fault_ = 0;  // The first change of the leader's state since it won.
+};
+
+}  // namespace
+
+std::string ReplayScript(const ClusterTrace& trace, const LogAnalysis& analysis, Micros from,
+                         Micros until) {
+    return sim::TraceScript(trace.run ? JsonlReplay(trace, analysis, until)
+                                      : SystemReplayBuilder(trace, analysis).Build(from, until));
+}
+
+std::vector<TraceViolation> FindTraceViolations(const ClusterTrace& trace) {
+    std::vector<TraceViolation> trace_violations;
+    if (trace.run) {
+        for (const JsonlFailure& failure : trace.run->failures) {
+            if (failure.property)
+                trace_violations.push_back(
+                    {{*failure.property, failure.line.server, failure.text}, &failure.line});
+        }
+        return trace_violations;
+    }
+    sim::Cluster cluster({.voters = static_cast<std::uint32_t>(trace.servers.size())});
+    cluster.SetRecording(false);
+    (void)cluster.Do(sim::BeginTrace{});
+    std::set<Property> broken;
+    for (const LogEvent& log_event : trace.log_events) {
+        if (log_event.server == kNobody || !log_event.Is(LogEventKind::kWins) ||
+            log_event.term == 0)
+            continue;
+        std::size_t next = cluster.violations().size();
+        (void)cluster.Do(ObservationOf(log_event));
+        for (; next < cluster.violations().size(); ++next) {
+            const Violation& violation = cluster.violations()[next];
+            if (broken.insert(violation.property).second)
+                trace_violations.push_back({violation, &log_event});
+        }
+    }
+    return trace_violations;
+}
+
+}  // namespace raft::log_analysis
