@@ -1,5 +1,5 @@
 # Registers the tests: one executable per folder, every *_test.sh script, the benchmarks and the
-# fuzzers.
+# fuzzers. raft/, render/ and app/ mirror the source; the other folders test across it.
 #
 # Test files are found by name instead of being listed, so that none can be forgotten. A script runs
 # in the source root, receives the path of raftarium as its first argument, and can skip itself with
@@ -27,7 +27,8 @@ set(test_environment "UBSAN_OPTIONS=print_stacktrace=1" "ASAN_OPTIONS=detect_sta
 add_compile_options($<$<CONFIG:Release>:-Og>)
 
 # This file replaces `operator new`, which must not be inlined into other tests.
-set_source_files_properties(sim/allocation_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(raft/sim/cluster/allocation_test.cpp
+    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 add_library(test_main STATIC main.cpp)
 target_link_libraries(test_main PUBLIC doctest::doctest project_options)
@@ -70,9 +71,11 @@ function(raftarium_test_program name folder)
     raftarium_test(${folder} COMMAND ${name}_tests LABELS ${labels} TIMEOUT 900)
 endfunction()
 
-raftarium_test_program(protocol protocol CORE LIBRARIES raft_protocol)
-raftarium_test_program(sim sim CORE LIBRARIES raft_course raft_log_analysis)
-raftarium_test_program(verify verify CORE LIBRARIES raft_verify)
+raftarium_test_program(protocol raft/protocol CORE LIBRARIES raft_protocol)
+raftarium_test_program(sim raft/sim CORE LIBRARIES raft_verify)
+raftarium_test_program(verify raft/verify CORE LIBRARIES raft_verify)
+raftarium_test_program(course raft/course CORE LIBRARIES raft_course)
+raftarium_test_program(log_analysis raft/log_analysis CORE LIBRARIES raft_log_analysis)
 raftarium_test_program(regression regressions CORE LIBRARIES raft_course raft_log_analysis)
 raftarium_test_program(paper paper LIBRARIES raft_course)
 raftarium_test_program(render render LIBRARIES frame_text app_session)
@@ -81,10 +84,12 @@ add_dependencies(app_tests raftarium)  # It starts the program as a subprocess.
 raftarium_test_program(screen screen LIBRARIES frame_text app_desktop)
 raftarium_test_program(lint lint LIBRARIES raft_base)
 
-# The quick tests make fewer random runs in the two slowest test programs.
-set_property(TEST sim verify APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=100)
-raftarium_test(sim/all_seeds COMMAND sim_tests LABELS full TIMEOUT 900)
-raftarium_test(verify/all_seeds COMMAND verify_tests LABELS verify TIMEOUT 900)
+# The quick tests make fewer random runs in the slowest test programs.
+foreach(name sim verify course log_analysis)
+    set_property(TEST raft/${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=100)
+    raftarium_test(raft/${name}/all_seeds COMMAND ${name}_tests LABELS full TIMEOUT 1800)
+endforeach()
+set_property(TEST raft/verify/all_seeds PROPERTY LABELS raft)  # CI runs these too.
 
 # Prints every event of some runs, so that the builds of two compilers can be compared.
 add_executable(dump_runs determinism/dump_runs.cpp)
@@ -112,11 +117,11 @@ if(TARGET raftarium)
         string(REPLACE "_test.sh" "" name ${script})
         raftarium_test(${name} COMMAND bash tests/${script} $<TARGET_FILE:raftarium>
             LABELS ${folder} TIMEOUT 1200)
-        if(name MATCHES "^(protocol|screen)/")
+        if(name MATCHES "^(raft/protocol|screen)/")
             set_tests_properties(${name} PROPERTIES COST 100)
         endif()
         # With `tests/run --full` these take much longer.
-        if(name MATCHES "^(protocol/mutations|blackbox/.*|lint/clang_tidy)$")
+        if(name MATCHES "^(raft/protocol/mutations|app/blackbox/.*|lint/clang_tidy)$")
             set_tests_properties(${name} PROPERTIES TIMEOUT 7200)
         endif()
         # Browsers start early, and one at a time, because each runs many processes.
@@ -124,7 +129,7 @@ if(TARGET raftarium)
             set_tests_properties(${name} PROPERTIES COST 200 RESOURCE_LOCK browser)
         endif()
         # These take seconds, and need only a shell.
-        if(name MATCHES "^app/(conventions|exit_codes|experiment|fuzz|output)$")
+        if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|output)$")
             set_property(TEST ${name} APPEND PROPERTY LABELS quick)
         endif()
         # These do not fit into the time limit of CI.
@@ -189,9 +194,9 @@ endif()
 if(RAFTARIUM_OTHER_BUILDS)
     set(asan_ctest ${CMAKE_CTEST_COMMAND} --test-dir ${PROJECT_SOURCE_DIR}/build/asan
         --no-tests=error --output-on-failure)
-    add_test(NAME asan/protocol COMMAND ${asan_ctest} --tests-regex "^protocol$")
+    add_test(NAME asan/protocol COMMAND ${asan_ctest} --tests-regex "^raft/protocol$")
     add_test(NAME asan/simulator COMMAND ${asan_ctest} --label-regex "^(core|fuzz)$"
-        --exclude-regex "^protocol$")
+        --exclude-regex "^raft/protocol$")
     # The highest COST starts first.
     set_tests_properties(asan/protocol asan/simulator PROPERTIES TIMEOUT 1200 COST 1000
         ENVIRONMENT "RAFTARIUM_SEEDS=50" FAIL_REGULAR_EXPRESSION "\\(Skipped\\)")

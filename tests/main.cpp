@@ -69,7 +69,9 @@ void CheckGolden(const std::string& name, const std::string& actual, int toleran
         return;
     }
     const bool update = std::getenv("RAFTARIUM_UPDATE_GOLDEN") != nullptr;
-    const std::filesystem::path written = update ? golden.string() : "build/golden/" + name;
+    // The names of the reference pages lead out of tests/golden.
+    const std::filesystem::path written =
+        update ? golden : "build/golden" / golden.lexically_normal();
     std::filesystem::create_directories(written.parent_path());
     std::ofstream(written) << normalized;
     if (update) {

@@ -1,7 +1,7 @@
 // The light, dark and projector themes.
 // No term is red or green, which mean failure and success. Consecutive terms differ in lightness,
 // so they can be told apart in grayscale, and rims differ where fills look alike to color-blind
-// users. tests/render/theme_test.cpp checks all three.
+// users. tests/render/widgets/theme_test.cpp checks all three.
 
 #include "render/widgets/theme.h"
 

@@ -13,7 +13,7 @@ program, size, root = sys.argv[1], int(sys.argv[2]) * 10**6, sys.argv[3]
 tables = ''.join(open(f).read() for f in glob.glob(root + '/raft/log_analysis/systems/*.cpp'))
 rows = [raw or plain.replace('\\"', '"') for raw, plain in re.findall(r'LogEventKind::\w+,\s+(?:R"\((.*)\)"|"(.*)")[,}]', tables)]
 keys = [max(re.split(r'\{\w*\}|=', row.split('|')[0]), key=len) for row in rows]
-incident = gzip.open(root + '/tests/app/logs/etcd/s1.log.gz').read()
+incident = gzip.open(root + '/tests/app/cli/logs/etcd/s1.log.gz').read()
 chatter = (b'{"level":"warn","ts":"2026-12-25T11:00:00.000Z","caller":"etcdserver/util.go:163",'
            b'"msg":"apply request took too long","took":"218.5ms","expected-duration":"100ms"}\n')
 

@@ -3,7 +3,7 @@
 
 Without MUTATIONS, it measures each injectable bug. Otherwise it links a program with each mutation
 in the given files. NAME.txt changes raft/protocol/NAME.cpp, in the format of
-tests/protocol/mutations.sh, except that one mutation may have several replacements.
+tests/raft/protocol/mutations.sh, except that one mutation may have several replacements.
 
 Each row gives the median over disjoint seed ranges, and how the ranges ended. A bug counts as found
 if the failure occurs within the limit, even if shrinking it takes longer. So does a crash, which is
@@ -12,7 +12,7 @@ usually a failed RAFT_CHECK. Needs Linux and a finished release build.
 Examples:
   tests/bench/find_bugs.py
   tests/bench/find_bugs.py tests/bench/snapshot_bug/compaction.txt --limit 30
-  tests/bench/find_bugs.py tests/protocol/mutations/{reads,leases}.txt --ranges 1
+  tests/bench/find_bugs.py tests/raft/protocol/mutations/{reads,leases}.txt --ranges 1
 """
 import argparse
 import collections

@@ -3,7 +3,7 @@
 #
 # Runs CTest on real tests from which ImageMagick or Go is hidden, and passes its report to report_skips.
 set -uo pipefail
-. "$(dirname "$0")/../app/program.sh"
+. tests/app/program.sh
 
 mkdir "$folder/no-tools"
 for tool in dirname realpath mktemp rm; do ln -s "$(command -v $tool)" "$folder/no-tools"; done
@@ -24,10 +24,10 @@ expect_skip() {
 }
 
 expect_skip app/video "identify is not installed" 1 \
-    "env \"PATH=$folder/no-tools\" $BASH tests/app/video_test.sh \"$program\""
+    "env \"PATH=$folder/no-tools\" $BASH tests/app/export/video_test.sh \"$program\""
 expect_skip blackbox/etcd "go is not installed" 1 \
-    "env \"PATH=$folder/no-tools\" $BASH tests/blackbox/etcd_test.sh \"$program\""
-expect_skip app/privileged "no permission" 0 'bash -c ". tests/skip.sh && skip no permission"'
+    "env \"PATH=$folder/no-tools\" $BASH tests/app/blackbox/etcd_test.sh \"$program\""
+expect_skip app/cli/privileged "no permission" 0 'bash -c ". tests/skip.sh && skip no permission"'
 
 run_test passes true
 [ -z "$(CI=true tests/report_skips "$folder/report.xml" 2>&1)" ] || fail "a passed test is listed"

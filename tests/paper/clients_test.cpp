@@ -3,7 +3,7 @@
 // Covers paper 8 and 5.1, and dissertation §6.1 to §6.3. A retry proposes the same entry again.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft::clients_test {
 

@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "raft/base/random.h"
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft::elections_test {
 

@@ -6,7 +6,7 @@
 
 #include <map>
 
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft::figure_7_test {
 

@@ -3,7 +3,7 @@
 // Covers paper 5.4.2, steps (a) to (e). As in the figure, no leader appends a no-op.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft::figure_8_test {
 

@@ -4,7 +4,7 @@
 // 4.8. S1 to S3 are the old voters; S1 to S5 or S3 to S5 are the new ones.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft::joint_consensus_test {
 

@@ -1,7 +1,7 @@
 // Starting states that the tests of several chapters share.
 #pragma once
 
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft {
 

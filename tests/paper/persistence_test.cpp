@@ -4,7 +4,7 @@
 // §10.2.1.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft::persistence_test {
 

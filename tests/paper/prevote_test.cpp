@@ -3,7 +3,7 @@
 // Covers §9.6, and §4.2.3 on why comparing logs alone does not prevent disruption.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft::prevote_test {
 

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "raft/sim/script/profiles.h"
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::real_systems_test {
 

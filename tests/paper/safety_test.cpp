@@ -2,7 +2,7 @@
 // figure_8_test.cpp covers Fig. 8.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft::safety_test {
 

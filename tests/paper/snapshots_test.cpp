@@ -3,7 +3,7 @@
 // Covers paper 7 with Fig. 12 and 13, and dissertation §5.1 with Fig. 5.3.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/raft/protocol/helpers.h"
 
 namespace raft::snapshots_test {
 

@@ -2,7 +2,7 @@
 // at the old deadline overflowed.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::clock_sped_up_test {
 

@@ -2,7 +2,7 @@
 // configurations in which none of them could be elected.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::config_when_applied_test {
 

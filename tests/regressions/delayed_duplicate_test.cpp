@@ -7,7 +7,7 @@
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/print.h"
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::late_copy_test {
 

@@ -2,7 +2,7 @@
 // Ready. Here that is the request to apply the log, which apply-when-appended makes at once.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::dropped_ready_test {
 

@@ -8,7 +8,7 @@
 
 #include "raft/base/random.h"
 #include "tests/seeds.h"
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::exactly_once_test {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "raft/sim/events/describe.h"
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::lost_disk_test {
 

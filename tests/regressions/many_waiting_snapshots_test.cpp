@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::many_waiting_snapshots_test {
 

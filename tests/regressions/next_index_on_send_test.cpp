@@ -2,7 +2,7 @@
 // advances when the request succeeds.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::next_index_on_send_test {
 

@@ -4,7 +4,7 @@
 // sees its term. The leader, or a follower of it, rejected every pre-vote.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::prevote_stale_leader_test {
 

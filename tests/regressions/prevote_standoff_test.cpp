@@ -7,7 +7,7 @@
 // complete.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::prevote_standoff_test {
 

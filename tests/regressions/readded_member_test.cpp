@@ -6,7 +6,7 @@
 // the entries after it, and ignores every rejection as stale.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::member_again_test {
 

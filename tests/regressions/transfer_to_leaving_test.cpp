@@ -6,7 +6,7 @@
 // election timeout.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::transfer_to_leaving_test {
 

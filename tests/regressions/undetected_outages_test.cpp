@@ -6,7 +6,7 @@
 // stall, however long the timeouts are.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::outages_unseen_test {
 

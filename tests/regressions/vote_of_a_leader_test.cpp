@@ -6,7 +6,7 @@
 // stepped down. With bug vote-for-all they are granted, and the term has two leaders.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::vote_of_a_leader_test {
 

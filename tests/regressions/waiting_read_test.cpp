@@ -5,7 +5,7 @@
 // remaining leader gets no replies, so all later reads blocked too.
 #include <doctest/doctest.h>
 
-#include "tests/sim/helpers.h"
+#include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::waiting_read_test {
 

@@ -759,7 +759,7 @@ testExtended('buttons do not overlap at a width of 360 pixels', async () => {
 
 testExtended('dropped gzipped logs are imported', async () => {
   await visit();
-  const logs = [1, 2, 3].map(n => [...readFileSync(`tests/app/logs/ovsdb/s${n}.log.gz`)]);
+  const logs = [1, 2, 3].map(n => [...readFileSync(`tests/app/cli/logs/ovsdb/s${n}.log.gz`)]);
   await run(all => {
     const files = all.map((bytes, i) => new File([new Uint8Array(bytes)], `s${i + 1}.log.gz`));
     document.dispatchEvent(Object.assign(new Event('drop'), {dataTransfer: {files}}));

@@ -1,0 +1,88 @@
+#!/bin/bash
+# Tests exit codes, and that a usage error prints one line on standard error.
+#
+# 0: success. 1: a failed expectation. 2: an invalid flag, file or script.
+set -uo pipefail
+. tests/app/program.sh
+
+# expect CODE ARGUMENT... : checks the exit status, and that an error is exactly one line.
+expect() {
+    local code=$1
+    shift
+    "$program" "$@" >"$folder/out" 2>"$folder/err" </dev/null
+    local got=$?
+    local lines
+    lines=$(wc -l <"$folder/err")
+    if [ "$got" != "$code" ] || { [ "$code" != 0 ] && [ "$lines" != 1 ]; }; then
+        echo "raftarium $*: ended with $got instead of $code, and said:"
+        cat "$folder/err"
+        failures=$((failures + 1))
+    fi
+}
+
+printf 'run until leader\nexpect leader\n' >"$folder/good.raft"
+printf 'run 10ms\nexpect leader\n' >"$folder/fails.raft"
+printf 'run 10ms\nexpct leader\n' >"$folder/wrong.raft"
+
+expect 0 --help
+expect 0 --version
+expect 0 list
+expect 0 list --json
+expect 0 drive
+expect 0 run first-election
+expect 0 run "$folder/good.raft" --json
+expect 1 run "$folder/fails.raft"
+grep -q 'line 2: expected "leader"' "$folder/err" || { echo "no line number"; failures=1; }
+expect 2 run "$folder/wrong.raft"
+grep -q 'line 2, column 1' "$folder/err" || { echo "no column"; failures=1; }
+[ -s "$folder/out" ] && { echo "a wrong script was started"; failures=1; }
+grep -q -- '--partial' "$folder/err" || { echo "no word of the good part"; failures=1; }
+"$program" run "$folder/wrong.raft" --partial >/dev/null 2>"$folder/err" ||
+    { echo "the good part was not played"; failures=1; }
+grep -q 'line 2, column 1' "$folder/err" || { echo "the damage was not told"; failures=1; }
+: >"$folder/empty.raft"
+printf 'run 1ms\n\0\n' >"$folder/bytes.raft"
+expect 2 run "$folder/empty.raft"
+expect 2 run "$folder/bytes.raft"
+expect 2 run "$folder"
+printf '# raftarium session\n# title: x\nrun 10ms\nrun 2' >"$folder/early.raft"
+expect 2 run "$folder/early.raft"
+grep -q 'is truncated' "$folder/err" || { echo "no word of the missing end"; failures=1; }
+expect 0 export first-election -o "$folder/way.raft"
+expect 0 run "$folder/way.raft"
+expect 0 export "$folder/good.raft" --all-branches -o "$folder/tree.raft"
+expect 0 run "$folder/tree.raft"
+printf '# raftarium session\n# title: x\nrun 10ms\n# branch: main\n# then: crash S1\n# end\n' >"$folder/kept.raft"
+expect 0 export "$folder/kept.raft" -o "$folder/kept-way.raft"
+grep -q crash "$folder/kept-way.raft" && { echo "what was still to come was exported"; failures=1; }
+expect 2 grade
+expect 2 grade "$folder/good.raft" --csv --json
+expect 2 export "$folder/good.raft" --branch none -o "$folder/x.raft"
+expect 2 run "$folder/none.raft"
+expect 2 run
+expect 2 --no-such-flag
+expect 2 no-such-scenario
+expect 2 render first-election -o "$folder/x.bmp"
+expect 2 render first-election -o "$folder/no/such/folder/x.png"
+expect 2 render first-election -o "$folder/x.png" --select S9
+expect 2 render lesson-01-leader-election -o "$folder/x.png" --page 999
+grep -q 'has [0-9]* texts' "$folder/err" || { echo "no word of how many pages there are"; failures=1; }
+expect 2 render first-election -o "$folder/x.png" --page 0
+
+# An export overwrites only a file of the same kind, and never its input.
+cp "$folder/good.raft" "$folder/read.raft"
+cp "$folder/kept.raft" "$folder/other.raft"
+echo "what to say tomorrow" >"$folder/notes"
+for call in "read.raft read.raft" "read.raft other.raft" "read.raft notes" "other.raft other.raft"; do
+    sum=$(cat "$folder"/{read.raft,other.raft,notes} | cksum)
+    expect 2 export "$folder/${call% *}" -o "$folder/${call#* }"
+    [ "$(cat "$folder"/{read.raft,other.raft,notes} | cksum)" = "$sum" ] ||
+        { echo "export $call: something is lost"; failures=1; }
+done
+expect 0 export "$folder/good.raft" -o "$folder/way.raft"
+expect 0 export "$folder/good.raft" -o "$folder/way"
+expect 0 export "$folder/good.raft" -o "$folder/way"
+expect 0 export "$folder/good.raft" --all-branches -o "$folder/tree.raft"
+expect 0 export "$folder/good.raft" -o -
+grep -q '^run ' "$folder/out" || { echo "- is not standard output"; failures=1; }
+exit $((failures > 0))

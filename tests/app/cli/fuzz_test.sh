@@ -1,0 +1,77 @@
+#!/bin/bash
+# Tests the exit codes, JSON output, shards and failure scripts of `raftarium fuzz`.
+#
+# 0: nothing found. 1: found. 2: usage error. A failure's script must fail again. Uses a few seeds
+# of the correct protocol, then an injected bug that nearly every seed exposes.
+set -uo pipefail
+. tests/app/program.sh
+
+# expect CODE WORDS... : the call ends with the code; a wrong one says one line on standard error.
+expect() {
+    local code=$1
+    shift
+    "$program" fuzz "$@" >"$folder/out" 2>"$folder/err" </dev/null
+    local got=$?
+    [ "$got" = "$code" ] || fail "fuzz $*: ended with $got instead of $code: $(cat "$folder/err")"
+    if [ "$code" = 2 ] && [ "$(wc -l <"$folder/err")" != 1 ]; then
+        fail "fuzz $*: said more or less than one sentence: $(cat "$folder/err")"
+    fi
+}
+
+expect 0 --seeds 1..60 --jobs 2
+grep -q '^60 runs, .*: nothing found$' "$folder/out" || fail "no summary: $(cat "$folder/out")"
+expect 0 --seeds 7 --servers 5
+expect 0 --seeds 18446744073709551600..18446744073709551610 --jobs 3
+expect 0 --time 300ms --jobs 1
+
+# Three shards run every seed once, and their lines concatenate.
+for shard in 1 2 3; do
+    expect 0 --seeds 1..31 --shard $shard/3 --json
+    cat "$folder/out" >>"$folder/lines"
+done
+runs=$(sed -n 's/.*"runs":\([0-9]*\).*/\1/p' "$folder/lines" | paste -sd+)
+[ $((runs)) = 31 ] || fail "three shards of 31 seeds ran $((runs))"
+
+# Entries applied as soon as they are appended: the script shows it, and is short.
+expect 1 --seeds 1..500 --break apply-when-appended --out-dir "$folder/found"
+script=$(find "$folder/found" -name '*.raft' | head -n 1)
+[ -n "$script" ] || fail "no script was written"
+lines=$(grep -vc '^#' "$script")
+[ "$lines" -le 25 ] || fail "the script has $lines lines"
+tail -n 1 "$script" | grep -q '^expect violation ' || fail "the script does not end by expecting"
+"$program" run "$script" >"$folder/out" 2>&1 ||
+    fail "the script does not fail: $(cat "$folder/out")"
+expect 1 --seeds 1..500 --break apply-when-appended --json --failures 2
+[ "$(grep -c '"kind":"failure"' "$folder/out")" = 2 ] || fail "not two failures"
+tail -n 1 "$folder/out" | grep -q '"kind":"summary"' || fail "no summary in JSON"
+
+# The failures and their order do not depend on the number of threads.
+for jobs in 1 4; do
+    expect 1 --break vote-for-all --failures 5 --jobs $jobs --json
+    sed 's/"seconds":[^,]*,//' "$folder/out" >"$folder/jobs-$jobs"
+done
+cmp -s "$folder/jobs-1" "$folder/jobs-4" || fail "--jobs changes the result"
+
+# A verdict never rests on zero runs.
+expect 2 --time 0s
+expect 2 --seeds 1..3 --shard 7/16
+expect 2 --shard 20000/30000
+expect 0 --time 1us --jobs 2
+grep -q '^[1-9]' "$folder/out" || fail "no run was made: $(cat "$folder/out")"
+
+# A crash of the program names its seed.
+(ulimit -c 0 && timeout --foreground -s ABRT 1 "$program" fuzz --time 20s --jobs 1) 2>"$folder/err"
+grep -q 'crashed while running seed [1-9]' "$folder/err" || fail "a crash: $(cat "$folder/err")"
+
+expect 2 --seeds 9..1
+expect 2 --seeds many
+expect 2 --shard 5
+expect 2 --shard 4/3
+expect 2 --shard 1/0
+expect 2 --jobs some
+expect 2 --time soon
+expect 2 --servers 0
+expect 2 --break G99
+expect 2 --no-such-flag
+expect 2 --out-dir /dev/null/folder
+exit $((failures > 0))

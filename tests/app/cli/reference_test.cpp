@@ -1,0 +1,302 @@
+// Generates the pages of docs/reference and the guide to real systems from the program's tables,
+// and checks that the committed pages are up to date. RAFTARIUM_UPDATE_GOLDEN=1 rewrites them.
+#include <doctest/doctest.h>
+
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <regex>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "app/cli/subcommands.h"
+#include "app/session/json.h"
+#include "app/session/link.h"
+#include "raft/base/text.h"
+#include "raft/course/systems_guide.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/views/actions.h"
+#include "render/views/views.h"
+#include "tests/app/helpers.h"
+#include "tests/harness.h"
+
+namespace app::reference_test {
+
+namespace {
+
+constexpr auto kEnglish = raft::Language::kEnglish;
+constexpr std::string_view kMarker =
+    "<!-- tests/app/cli/reference_test.cpp generates the rest of this page. -->\n";
+
+// Returns the handwritten part of a page, up to and including the marker.
+std::string Introduction(const std::string& page) {
+    std::ifstream file("docs/" + page);
+    const std::string text(std::istreambuf_iterator<char>(file), {});
+    const std::size_t marker = text.find(kMarker);
+    REQUIRE_MESSAGE(marker != std::string::npos, (page + " has no marker"));
+    return text.substr(0, marker + kMarker.size());
+}
+
+// `page` is relative to docs/.
+void CheckPage(const std::string& page, const std::string& generated) {
+    CheckGolden("../../docs/" + page, Introduction(page) + generated);
+}
+
+// ---- Markdown ----
+
+std::string Code(std::string_view text) {
+    return "`" + std::string(text) + "`";
+}
+
+std::string Block(const char* language, std::string text) {
+    while (text.ends_with('\n')) text.pop_back();
+    return std::string("\n```") + language + "\n" + text + "\n```\n";
+}
+
+std::string Row(const Lines& cells) {
+    std::string row = "|";
+    for (const std::string& cell : cells) row += " " + cell + " |";
+    return row + "\n";
+}
+
+std::string TableHead(const Lines& cells) {
+    return "\n" + Row(cells) + Row(Lines(cells.size(), "---"));
+}
+
+// ---- Scripts ----
+
+std::string Commands() {
+    std::string text;
+    // The overview has a heading for each category, followed by one indented line per command.
+    const std::string overview = raft::sim::Help();
+    for (const std::string_view line :
+         raft::SplitAt(std::string_view(overview).substr(0, overview.rfind("\n\n")), '\n')) {
+        if (line.empty()) continue;
+        if (!line.starts_with(' ')) {
+            text += "\n## " + std::string(line) + "\n";
+            continue;
+        }
+        const raft::sim::CommandSpec& row = *raft::sim::FindCommand(raft::SplitWords(line).front());
+        text += std::string("\n### ") + row.word + "\n\n" + row.summary.english() + "\n";
+        const std::string details =
+            row.details.empty() ? "" : row.details.In(kEnglish) + std::string("\n\n");
+        text += Block("text", UsageOf(row, "\n") + "\n\n" + details + "Example: " + row.example);
+    }
+    return text;
+}
+
+std::string Options() {
+    std::string text = "\n## Options\n\nThese are the arguments of [`set`](#set).\n" +
+                       TableHead({"Option", "Default", "Meaning"});
+    for (const raft::sim::OptionSpec& row : raft::sim::kOptions) {
+        const auto usual =
+            raft::sim::PrintOptionValue(ValueOf(raft::sim::ClusterOptions{}, row.id));
+        std::string meaning = row.summary.english();
+        const char* separator = " Values: ";
+        for (const char* word : row.Choices())
+            meaning += std::exchange(separator, ", ") + Code(word);
+        text += Row({Code(row.name), Code(usual), meaning});
+    }
+    return text;
+}
+
+std::string Bugs() {
+    std::string text = "\n## Injectable bugs\n\nThese are the arguments of [`break`](#break).\n" +
+                       TableHead({"Bug", "Mistake", "Correct behavior",
+                                  "Steps of the shortest counterexample", "In real systems"});
+    for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
+        const std::string steps = spec.liveness
+                                      ? "(violates liveness)"
+                                      : std::to_string(spec.search.At("shortest").Integer());
+        text += Row({Code(spec.name), spec.description.english(), spec.rule.english(), steps,
+                     raft::sim::DescribeSightings(spec.bug).english()});
+    }
+    return text;
+}
+
+std::string Profiles() {
+    std::string text =
+        "\n## Profiles\n\nThese are the arguments of [`like`](#like). A name without a version, "
+        "such as `etcd`, selects the system's newest profile. Name the version in a script or link "
+        "that must keep its meaning.\n" +
+        TableHead({"Profile", "System", "Changes between releases"});
+    for (const raft::sim::Profile& row : raft::sim::Profiles().subspan(1))
+        text += Row({Code(row.name), row.Release(), row.release_changes.english()});
+    return text;
+}
+
+// ---- Real systems ----
+
+// `columns` names the first two columns of each table, and `play` is the text of a row's link.
+std::string SystemsGuide(raft::Language language, const std::string& columns,
+                         const std::string& play) {
+    std::string text;
+    for (const raft::course::SystemsGuideSection& section : raft::course::SystemsGuide()) {
+        text += "\n## " + section.title.In(language) + "\n";
+        std::string commands;
+        for (const std::string& command : section.commands)
+            commands += (commands.empty() ? "" : "; ") + command;
+        if (!commands.empty()) text += "\n" + Code(commands) + "\n";
+        for (const raft::LocalizedText& paragraph : section.paragraphs)
+            text += "\n" + paragraph.In(language) + "\n";
+        if (!section.rows.empty()) text += "\n| " + columns + " | |\n|---|---|---|\n";
+        for (const raft::course::SystemsGuideRow& row : section.rows) {
+            text += "| " + row.system + " | " + row.behavior.In(language) + " | ";
+            if (!row.scenario.empty())
+                text += "[" + play + "](../build/page/index.html#" + row.scenario + ") ";
+            text += "|\n";
+        }
+    }
+    return text;
+}
+
+// ---- Command line ----
+
+std::string HelpOf(const std::string& subcommand) {
+    cli::CommandLine args(subcommand, {"--help", "--lang", "en"});
+    REQUIRE(cli::RunSubcommand(args, nullptr).ok());
+    return args.Help();
+}
+
+// ---- JSON ----
+
+// Adds the names of all fields in `json` to `names`, except in maps from servers or keys to values.
+void CollectFields(const Json& json, std::set<std::string>& names) {
+    if (!json.is_structured()) return;
+    for (const auto& [key, value] : json.items()) {
+        if (json.is_object()) names.insert(key);
+        if (key != "kv" && key != "next" && key != "match" && key != "progress")
+            CollectFields(value, names);
+    }
+}
+
+// The first event of one kind, and the fields that only later ones had.
+struct EventExample {  // NOLINT(bugprone-exception-escape): the destructor of Json allocates.
+    Json json{};
+    std::string description{};
+    std::set<std::string> other_fields{};
+};
+
+}  // namespace
+
+TEST_CASE("reference: script commands, options, bugs and profiles") {
+    CheckPage("reference/scripts.md", Commands() + Options() + Bugs() + Profiles());
+}
+
+TEST_CASE("reference: the guide to real systems") {
+    CheckPage("real-systems.md", SystemsGuide(kEnglish, "System | Behavior", "play"));
+    CheckPage("real-systems.zh.md", SystemsGuide(*raft::LanguageOf("zh"), "系统 | 行为", "播放"));
+}
+
+TEST_CASE("reference: the help of every subcommand") {
+    const std::string overview = HelpOf("");
+    std::string text = "\n## raftarium\n" + Block("text", overview);
+    for (const std::string_view line : raft::SplitAt(overview, '\n')) {
+        const auto words = raft::SplitWords(line);
+        if (!line.starts_with("  raftarium ")) continue;
+        const std::string name = cli::FindSubcommand({std::string(words[1])}).subcommand();
+        if (name.empty()) continue;
+        // The lists of script commands and of bugs are on another page.
+        const std::regex bugs(R"((\(repeatable\), one of):\s+[a-z-]+(,\s+[a-z-]+)+)");
+        const std::string help = std::regex_replace(HelpOf(name), bugs, "$1 the injectable bugs");
+        text +=
+            "\n## " + name + "\n" + Block("text", help.substr(0, help.find("\nScript commands:")));
+    }
+    CheckPage("reference/cli.md", text);
+}
+
+TEST_CASE("reference: the parameters of links") {
+    std::string text = TableHead({"Parameter", "Example", "Meaning"});
+    for (const session::LinkParameter& row : session::LinkParameters()) {
+        const std::string value = *row.example == '\0' ? "" : std::string("=") + row.example;
+        text += Row({Code(row.key), Code(std::string(row.key) + value), row.meaning});
+    }
+    CheckPage("reference/links.md", text);
+}
+
+TEST_CASE("reference: shortcuts, actions and views") {
+    namespace views = render::views;
+    ImGuiContext* const context = ImGui::CreateContext();  // For the names of the keys.
+    std::string text;
+    std::optional<views::ActionGroup> group;
+    for (const views::ActionSpec& row : views::Actions()) {
+        if (row.chords.empty()) continue;
+        if (group != row.group) {
+            text += std::string("\n## ") + NameOf(row.group).english() + "\n" +
+                    TableHead({"Keys", "Action", "Effect"});
+        }
+        group = row.group;
+        std::string keys;
+        for (const views::KeyChord& chord : row.chords)
+            keys += (keys.empty() ? "" : ", ") +
+                    Code(ShortcutLabel(views::ActionSpec{.chords = {chord}}, kEnglish));
+        text += Row({keys, row.title.english(), row.about.english()});
+    }
+    ImGui::DestroyContext(context);
+    text += "\n## View names\n\nLinks and `render` identify the views by these names.\n" +
+            TableHead({"Name", "Contents"});
+    for (const views::ViewSpec& row : views::kViewSpecs)
+        text += Row({Code(row.id), row.about.english()});
+    CheckPage("reference/keys.md", text);
+}
+
+TEST_CASE("reference: every field of the state is described, and every kind of event is listed") {
+    std::set<std::string> fields;
+    std::map<std::string, EventExample> examples;
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        session::Session session = PlayedToEnd(scenario.text);
+        Json state = session::StateJson(session.history());
+        state["messages"] = Json::array();  // Their fields are generated below.
+        CollectFields(state, fields);
+        for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
+            const auto* const event = session.document().Find(id);
+            if (event == nullptr) continue;
+            Json json = session::EventJson(*event);
+            for (const char* common : {"id", "cause", "at_us"}) json.erase(common);
+            EventExample& example = examples[json.at("kind")];
+            if (example.json.is_null())
+                example = {json, raft::sim::Describe(*event, kEnglish).text};
+            for (const auto& [key, value] : json.items()) {
+                if (!example.json.contains(key)) example.other_fields.insert(key);
+            }
+        }
+    }
+    const std::string introduction = Introduction("reference/json.md");
+    for (const std::string& field : fields)
+        CHECK_MESSAGE(introduction.find(Code(field)) != std::string::npos, field);
+
+    std::string text = "\n## Message fields\n" + TableHead({"`type`", "Fields"});
+    for (std::size_t type = 0; type < raft::kMessageTypes; ++type) {
+        raft::Message message{.body = raft::EmptyBody(static_cast<raft::MessageType>(type))};
+        std::string names;
+        for (const auto& field : raft::FieldsOf(message))
+            names += (names.empty() ? "" : ", ") + Code(field.name);
+        text += Row({raft::NameOf(raft::TypeOf(message)), names});
+    }
+    text +=
+        "\n## Event kinds\n\nThe examples come from the built-in scenarios, and omit `id`, `cause` "
+        "and `at_us`.\n";
+    std::string others;
+    for (const char* kind : raft::sim::kEventKinds) {
+        const auto found = examples.find(kind);
+        if (found == examples.end()) {
+            others += (others.empty() ? "" : ", ") + Code(kind);
+            continue;
+        }
+        const EventExample& example = found->second;
+        text += std::string("\n### ") + kind + "\n\n> " + example.description + "\n" +
+                Block("json", Line(example.json));
+        const char* separator = "\nOther events of this kind also have: ";
+        for (const std::string& field : example.other_fields)
+            text += std::exchange(separator, ", ") + Code(field);
+        if (!example.other_fields.empty()) text += ".\n";
+    }
+    CheckPage("reference/json.md", text + "\n### Other kinds\n\n" + others + ".\n");
+}
+
+}  // namespace app::reference_test

@@ -1,0 +1,23 @@
+#!/bin/bash
+# Tests app/run without a display: subcommands are forwarded, and a scenario is rendered to images.
+#
+# The subcommands are taken from the program's help, so that new ones are covered too.
+set -uo pipefail
+. tests/app/program.sh
+unset DISPLAY WAYLAND_DISPLAY
+mkdir -p "$folder"/{app,third_party,build/release,bin}
+cp app/run "$folder/app/run"
+cp third_party/environment "$folder/third_party"
+ln -s "$program" "$folder/build/release/raftarium"
+touch "$folder/build/release/build.ninja"
+printf '#!/bin/sh\n' | tee "$folder/third_party/install" "$folder/bin/cmake" >"$folder/bin/none"
+chmod +x "$folder/third_party/install" "$folder/bin/cmake"
+export PATH=$folder/bin:$PATH
+
+for command in $("$program" --help | sed -n 's/^  raftarium \([a-z]\+\) .*/\1/p'); do
+    "$folder/app/run" "$command" no-such-file >"$folder/said" 2>/dev/null </dev/null
+    ! grep -q "Rendering images of" "$folder/said" || fail "$command: $(cat "$folder/said")"
+done
+"$folder/app/run" leader-crash >"$folder/said" 2>&1
+grep -q "Rendering images of leader-crash" "$folder/said" || fail "a scenario: $(cat "$folder/said")"
+exit $((failures > 0))

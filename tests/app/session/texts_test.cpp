@@ -1,0 +1,91 @@
+// Golden tests of the program's text output: events and JSON.
+#include <doctest/doctest.h>
+
+#include <map>
+#include <string>
+
+#include "app/session/json.h"
+#include "raft/base/text.h"
+#include "raft/sim/events/story.h"
+#include "raft/sim/events/translator.h"
+#include "tests/app/helpers.h"
+#include "tests/harness.h"
+#include "tests/translation_checks.h"
+
+namespace app::texts_test {
+
+namespace {
+
+using raft::Language;
+
+template <class Visit>
+void ForEachEvent(session::Session& session, const Visit& visit) {
+    for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
+        if (const auto* const event = session.document().Find(id)) visit(*event);
+    }
+}
+
+// The event as JSON and in each language, followed by the rule that it cites.
+std::string Example(const raft::sim::Event& event) {
+    const auto english = raft::sim::Describe(event, Language::kEnglish);
+    std::string text = Line(session::EventJson(event)) + "\n" + english.text + "\n" +
+                       raft::sim::Describe(event, kChinese).text + "\n";
+    if (english.rule.empty()) return text;
+    return text + "Rule: " + english.rule + " (paper " + english.paper + "; dissertation " +
+           english.dissertation + ")\n";
+}
+
+// "leader-crash: 312 events, 900.0 ms; 2/3/4 2/3/3 ...": the current term, commit index and last
+// log index of each server.
+std::string Summary(const raft::course::Scenario& scenario, const raft::sim::Cluster& cluster) {
+    std::string text = scenario.id + ": " + std::to_string(cluster.last_event()) + " events, " +
+                       raft::sim::TimeText(cluster.now()) + ";";
+    for (const auto& server : cluster.servers()) {
+        const raft::Node& node = server.node();
+        text += " " + std::to_string(node.current_term()) + "/" +
+                std::to_string(node.commit_index()) + "/" + std::to_string(node.log().last_index());
+    }
+    return text + "\n";
+}
+
+}  // namespace
+
+TEST_CASE("golden: the outcome of every scenario, and one example of every kind of event") {
+    std::string outcomes = "# Scenario: events, duration; term/commitIndex/last index per server\n";
+    std::map<std::string, std::string> examples;
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        session::Session session = PlayedToEnd(scenario.text);
+        // tests/app/session/scenarios_test.cpp checks the outcome of each bug's scenario.
+        if (!scenario.id.starts_with("bug-")) outcomes += Summary(scenario, session.cluster());
+        ForEachEvent(session, [&](const raft::sim::Event& event) {
+            const std::string kind = session::EventJson(event).at("kind");
+            if (!examples.contains(kind)) examples[kind] = scenario.id + "\n" + Example(event);
+        });
+    }
+    CheckGolden("text/scenarios.txt", outcomes);
+    std::string text;
+    for (const auto& [kind, example] : examples) text += "== " + kind + ", in " + example + "\n";
+    CheckGolden("text/events.txt", text);
+}
+
+TEST_CASE("golden: the transcript of Figure 8") {
+    session::Session session = PlayedToEnd(*session::FindScenario("figure-8"));
+    std::string transcript;
+    ForEachEvent(session, [&](const raft::sim::Event& event) {
+        if (!raft::sim::IsMajorEvent(event)) return;
+        transcript += raft::sim::TimeText(event.at) + "  " +
+                      raft::sim::Describe(event, Language::kEnglish).text + "\n";
+    });
+    CheckGolden("text/figure-8.txt", transcript);
+}
+
+TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an event") {
+    session::Session session =
+        PlayedToEnd("cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
+    const Json all{{"state", session::StateJson(session.history())},
+                   {"branches", session::BranchesJson(session.history())},
+                   {"why", session::WhyJson(session.history(), session.cluster().last_event())}};
+    CheckGolden("text/state.json", all.dump(1) + "\n");
+}
+
+}  // namespace app::texts_test

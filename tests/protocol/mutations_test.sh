@@ -1,4 +1,0 @@
-#!/bin/bash
-# Runs the protocol's mutation tests; see mutations.sh.
-set -euo pipefail
-exec tests/protocol/mutations.sh

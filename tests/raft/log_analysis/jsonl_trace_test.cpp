@@ -1,0 +1,366 @@
+// Tests JSON traces: test output, runs, instances, snapshots, messages, faults, and their replay.
+//
+// tests/app/cli/explain_test.sh covers exit statuses and the examples of the guide.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <random>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "raft/log_analysis/jsonl_run.h"
+#include "raft/log_analysis/log_reader.h"
+#include "raft/log_analysis/text_report.h"
+#include "raft/log_analysis/trace_scripts.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/events/translator.h"
+#include "raft/sim/history/script_runner.h"
+#include "raft/sim/script/script.h"
+#include "tests/seeds.h"
+
+namespace raft::log_analysis::jsonl_trace_test {
+
+namespace {
+
+// Returns a line of a trace. Single quotes in `keys` stand for double ones.
+std::string Json(int ms, std::string keys) {
+    std::ranges::replace(keys, '\'', '"');
+    return "{\"at\":" + std::to_string(ms) + "e-3," + keys + "}\n";
+}
+
+std::string Of(int server, int ms, const std::string& keys) {
+    return Json(ms, "'server':" + std::to_string(server) + "," + keys);
+}
+
+LogImport Read(const std::vector<std::string>& files) {
+    LogReader reader(0);
+    for (const std::string& file : files) {
+        reader.BeginFile("out");
+        reader.Feed(file);
+    }
+    return reader.Finish();
+}
+
+std::string VerdictOf(const ClusterTrace& trace) {
+    const LogAnalysis analysis = AnalyzeTrace(trace);
+    return TextReport(trace, analysis, FindOutcome(trace, analysis))
+        .Verdict(FindTraceViolations(trace), Language::kEnglish);
+}
+
+std::string VerdictOf(const std::string& text) {
+    const LogImport reading = Read({text});
+    REQUIRE(reading.traces.size() == 1);
+    return VerdictOf(reading.traces[0]);
+}
+
+sim::Cluster Played(const std::string& text) {
+    const auto script = sim::ParseScript(ScriptOfJsonTrace(text).script);
+    REQUIRE_MESSAGE(std::holds_alternative<sim::Script>(script), text);
+    sim::Cluster cluster;
+    for (const auto& line : std::get<sim::Script>(script).lines)
+        REQUIRE_MESSAGE(cluster.Do(line.command).ok(), Print(line.command));
+    return cluster;
+}
+
+// Returns every event of the replay as the window words it, after its time in milliseconds.
+std::string StoryOf(const sim::Cluster& cluster) {
+    const sim::Translator words(Language::kEnglish, false, cluster.recorded()->ShortNames());
+    std::string story;
+    for (const sim::Event& event : cluster.events())
+        story += std::to_string(event.at / kMillisecond) + " " + words.Describe(event).text + "\n";
+    return story;
+}
+
+void CheckHas(const std::string& text, const std::string& part) {
+    CHECK_MESSAGE(text.find(part) != std::string::npos, "no \"", part, "\" in ", text);
+}
+
+constexpr const char* kAllHold = "\nAll five properties hold in this run.\n";
+constexpr const char* kSomeIgnored =
+    "\nNo violation was found, but some lines of the trace were ignored.\n";
+
+// Of three servers, `leader` leads term 1 from 100 ms on, and has committed one entry.
+std::string Healthy(int leader = 0, const std::string& more = "") {
+    std::string text;
+    for (int server = 0; server < 3; ++server) text += Of(server, 0, more + "'term':0");
+    text += Of(leader, 100, more + "'term':1,'role':'leader'");
+    for (int server = 0; server < 3; ++server)
+        text += Of(server, 110, more + "'term':1,'log':[[1,7]],'commit':1");
+    return text;
+}
+
+std::string Send(int from, int ms, int id, int to, const std::string& more = "") {
+    return Of(from, ms,
+              "'send':{'id':" + std::to_string(id) + ",'to':" + std::to_string(to) +
+                  ",'type':'AppendEntries'" + more + "}");
+}
+
+}  // namespace
+
+TEST_CASE("JSON trace: a test's own failure is quoted, and nothing is said to hold") {
+    CHECK(VerdictOf(Healthy() + "PASS\nok  \tlab/raft\t1.0s\n") == kAllHold);
+    const std::pair<std::string, std::string> outputs[] = {
+        {"--- FAIL: TestA (1s)\n    config.go:5: no agreement\nFAIL\n", "no agreement"},
+        {"    config.go:5: no agreement\n--- FAIL: TestA (1s)\n", "no agreement"},
+        {"panic: boom\n\ngoroutine 1:\nraft.f()\n\t/lab/raft.go:12 +0x1\n", "raft.go:12"},
+        {"12:00:00 apply error: order\nexit status 1\n", "apply error: order"},
+        {"WARNING: DATA RACE\n", "DATA RACE"},
+        {"{\"at\": 1, \"server\": 0, \"te--- FAIL: TestA\n", "--- FAIL: TestA"},
+        {"Traceback (most recent call last):\n  File \"t.py\"\nKeyError: 3\n", "KeyError: 3"},
+        {"FAIL", "FAIL"}};
+    for (const auto& [output, quoted] : outputs) {
+        const std::string verdict = VerdictOf(Healthy() + output);
+        CheckHas(verdict, quoted);
+        CHECK(verdict.find("hold") == std::string::npos);
+        CheckHas(Played(Healthy() + output).recorded()->failure.english(), quoted);
+    }
+    std::string cleanup;
+    for (int server = 0; server < 3; ++server) cleanup += Of(server, 200, "'fault':'crash'");
+    CHECK(Played(Healthy() + cleanup + "--- FAIL: TestA\n").leader() == NodeId{3});
+    CheckHas(VerdictOf("=== RUN   TestA\n" + Healthy()), "before the result");
+    CheckHas(VerdictOf(Healthy() + Of(0, 200, "'term':-1")), "could not be checked");
+    CHECK(Read({Healthy() + "=== RUN   TestB\npanic: boom\n"}).failures.size() == 1);
+    const std::string etcd = "2026-03-09 08:00:10.100 I | raft: a1 became leader at term 7\n";
+    CHECK(Read({"panic: an earlier crash\n" + etcd}).failures.empty());
+    CHECK(Read({etcd + "--- FAIL: TestA (1s)\n"}).failures.size() == 1);
+}
+
+TEST_CASE("JSON trace: tests in one stream are separate runs, and a failed one comes first") {
+    const std::string first = Healthy(0, "'instance':'a',");
+    const std::string second = Healthy(1, "'instance':'b',");
+    const std::string late = Of(0, 120, "'instance':'a','term':1,'role':'leader'");
+    for (const std::string& text :
+         {"=== RUN   TestA\n" + first + "--- PASS: TestA\n=== RUN   TestB\n" + second + late,
+          first + "Test (3A): a ...\n  ... Passed -- 3\n" + second + "Test (3A): b ...\n" + late,
+          Healthy() + "  ... Passed -- 3\nTest (3A): b ...\n" + Healthy(1),
+          Healthy() + Json(0, "'test':'b'") + Healthy(1),
+          Healthy() + Of(0, 900, "'term':1") + Healthy(1)}) {
+        const LogImport reading = Read({text + "--- FAIL: TestB\n"});
+        REQUIRE_MESSAGE(reading.traces.size() == 2, text);
+        CHECK(reading.caveats.size() == (text.ends_with(late) ? 1 : 0));
+        CHECK(reading.traces[0].group != reading.traces[1].group);
+        CHECK(FindTraceViolations(reading.traces[0]).empty());
+        CheckHas(VerdictOf(reading.traces[0]), "--- FAIL: TestB");
+        CHECK(VerdictOf(reading.traces[1]) == kAllHold);
+    }
+    const LogImport merged = Read({Healthy() + Healthy(1)});
+    CheckHas(merged.caveats.at(0).english(), "line 8: a term decreases");
+    CheckHas(VerdictOf(merged.traces.at(0)), "The trace itself may be at fault");
+}
+
+TEST_CASE("JSON trace: a killed instance that keeps printing causes no violation") {
+    const std::string ghost = "'term':1,'role':'leader','log':[[1,7],[1,8]]";
+    CHECK(VerdictOf(Healthy(0, "'instance':1,") + Of(0, 200, "'instance':2,'term':1") +
+                    Of(1, 300, "'term':2,'role':'leader','log':[[1,7],[2,9]],'commit':2") +
+                    Of(0, 400, "'instance':1,'commit':2," + ghost)) == kSomeIgnored);
+    const std::string crashed = Healthy() + Of(0, 200, "'fault':'crash'") + Of(0, 210, ghost);
+    CHECK_FALSE(Played(crashed).server(NodeId{3}).up());
+    const sim::Cluster restarted = Played(crashed + Of(0, 300, "'fault':'restart'"));
+    CHECK(restarted.server(NodeId{3}).up());
+    CHECK(restarted.server(NodeId{3}).node().log().last_index() == 1);
+    CHECK(restarted.server(NodeId{3}).node().commit_index() == 0);
+}
+
+TEST_CASE("JSON trace: a run with ignored lines does not pass, and a warning names the first") {
+    const std::string rival = "'term':1,'role':'leader'";
+    const std::string named = Healthy(0, "'instance':1,");
+    const std::pair<std::string, const char*> cases[] = {
+        {Healthy() + Of(1, 200, "'fault':'crash'") + Of(1, 900, rival) + Of(1, 910, "'commit':1"),
+         "line 9: this server has crashed"},
+        {named + Of(1, 200, "'instance':2") + Of(1, 300, "'instance':1," + rival),
+         "line 9: this \"instance\" was replaced"},
+        {"{\"server\":1,\"term\":1,\"log\":[[1,8]]}\n" + Healthy(), "line 1: a trace begins"},
+        {Healthy() + Json(200, "'node':1," + rival), "line 8: \"server\" must name"},
+        {Healthy() + Of(1, 200, "'state':'leader'"), "line 8: no key of this line"},
+        {Healthy() + "{\"at\":0.2,\"ser\n", "line 8: this is not a complete"}};
+    for (const auto& [text, warning] : cases) {
+        CheckHas(Read({text}).caveats.at(0).english(), warning);
+        CheckHas(VerdictOf(text), "No violation was found, but");
+        CheckHas(VerdictOf(text + Json(950, "'verdict':'pass'")), "was ignored");
+        CHECK(Played(text).recorded()->incomplete);
+    }
+    CHECK_FALSE(Played(Healthy()).recorded()->incomplete);
+    // A second test that uses the same values of "instance" has no line left.
+    CheckHas(Read({named + "=== RUN   TestB\n" + named}).caveats.at(0).english(),
+             "(7 lines were ignored)");
+    CheckHas(VerdictOf(named + Of(1, 200, "'instance':2") +
+                       Of(1, 300, "'instance':1,'verdict':'fail','text':'late'")),
+             "The test failed");
+}
+
+TEST_CASE("JSON trace: incremental logs and snapshots give the whole logs") {
+    const std::string leader = Of(0, 200, "'from':2,'log':[[1,8],[1,9]]") +
+                               Of(0, 300, "'snapshot':2,'log':[[1,9]]") +
+                               Of(0, 310, "'from':4,'log':[[1,10]]");
+    const std::string follower = Of(1, 320, "'snapshot':2") +
+                                 Of(1, 330, "'from':3,'log':[[1,9],[1,10]]") +
+                                 Of(1, 340, "'from':4,'log':[]");
+    const sim::Cluster cluster = Played(Healthy() + leader + follower);
+    CHECK(cluster.violations().empty());
+    CHECK(cluster.server(NodeId{3}).node().log().last_index() == 4);
+    CHECK(cluster.server(NodeId{1}).node().log().last_index() == 3);
+    CHECK(cluster.server(NodeId{1}).node().log().At(2).command()->operation.value == "8");
+    // The snapshot is read before the entries that it covers.
+    const LogImport apart =
+        Read({Of(1, 0, "'term':1") + follower,
+              Of(0, 100, "'term':1,'role':'leader','log':[[1,7]],'commit':1") + leader});
+    CHECK(VerdictOf(apart.traces.at(0)) == kAllHold);
+    for (const char* const gap : {"'snapshot':5,'log':[[1,3]]", "'from':3,'log':[1]"}) {
+        CheckHas(VerdictOf(Healthy() + Of(1, 200, gap)), "could not be checked");
+        CHECK_FALSE(Played(Healthy() + Of(1, 200, gap)).recorded()->logs);
+    }
+}
+
+TEST_CASE("JSON trace: the meaning of role numbers is inferred, in any order") {
+    std::string roles = "012";
+    do {
+        const auto role = [&](std::size_t which) { return "'role':" + roles.substr(which, 1); };
+        const std::string text = Of(0, 0, "'term':0," + role(0)) + Of(0, 1, "'term':1," + role(1)) +
+                                 Of(1, 2, "'term':1," + role(1)) + Of(0, 3, role(2));
+        CheckHas(VerdictOf(text), "Election Safety holds");
+        CheckHas(VerdictOf(text + Of(1, 4, role(2))), "S1 and S0 were both elected");
+        CheckHas(Read({text}).caveats.at(0).english(), roles.substr(2) + " = leader");
+    } while (std::next_permutation(roles.begin(), roles.end()));
+}
+
+TEST_CASE("JSON trace: different commands at one index are a violation, even without logs") {
+    const std::string text =
+        Of(0, 1, "'apply':1,'command':101") + Of(1, 2, "'apply':1,'command':101");
+    CheckHas(VerdictOf(text), "State Machine Safety hold");
+    const std::string wrong = text + Of(2, 3, "'apply':1,'command':102");
+    CheckHas(VerdictOf(wrong), "S2 applied 102 at index 1, where S0 applied 101 (out:3)");
+    CHECK(Played(wrong).violations().at(0).property == Property::kStateMachineSafety);
+}
+
+TEST_CASE("JSON trace: the replay has messages and faults, with the trace's numbers and times") {
+    const sim::Cluster cluster = Played(
+        Healthy().substr(Healthy().find("{\"at\":100")) +
+        Send(0, 200, 7, 1, ",'entries':2,'fields':'{Term:1}'") + Json(205, "'receive':7") +
+        Json(208, "'receive':7") + Of(1, 209, "'apply':1,'command':7") +
+        Json(300, "'fault':'partition','groups':[[1,2]]") + Send(0, 310, 8, 2) +
+        Json(315, "'lost':8") + Json(400, "'fault':'heal'") + Of(2, 410, "'fault':'disconnect'") +
+        Of(1, 420, "'send':{'id':9,'to':0,'type':'RequestVote','term':2}"));
+    const std::string story = StoryOf(cluster);
+    for (const char* const part :
+         {"100 S0 leads term 1", "205 S1 received AppendEntries #", "(term 1) from S0: {Term:1}.",
+          "208 S1 received AppendEntries #", "209 S1 applied 7 at index 1.",
+          "300 S0 was disconnected", "from S0 to S2 was lost: the link was cut.",
+          "400 S0 was connected", "420 S1 started an election for term 2."})
+        CheckHas(story, part);
+    CHECK(cluster.network().size() == 1);
+    CHECK(cluster.network().cuts().size() == 4);
+    CHECK(cluster.recorded()->servers.at(0).applied == 1);
+}
+
+TEST_CASE("JSON trace: a verdict replaces the checks") {
+    const std::string guessed = Healthy() + Of(1, 200, "'term':2,'role':'leader','log':[]");
+    CHECK(Played(guessed).violations().size() == 1);
+    const sim::Cluster panicked = Played(guessed + Json(300, "'verdict':'fail','text':'a panic'"));
+    CHECK(panicked.violations().empty());
+    CHECK(panicked.recorded()->failure.english() == "a panic");
+    const std::string judged =
+        guessed + Of(2, 300, "'verdict':'fail','property':'Log Matching','text':'Odd.'");
+    REQUIRE(Played(judged).violations().size() == 1);
+    CHECK(Played(judged).violations()[0].server == NodeId{2});
+    CHECK(VerdictOf(judged) == "\nLog Matching is violated: Odd (out:9).\n");
+}
+
+TEST_CASE("JSON trace: faults and messages give each leader change its cause") {
+    using enum ChangeCause;
+    const std::string election = Of(1, 600, "'term':2,'role':'candidate'");
+    const std::string heard = Send(0, 200, 1, 1) + Json(205, "'receive':1");
+    const std::pair<ChangeCause, std::string> cases[] = {
+        {kNoEvidence, election},
+        {kProcessEnded,
+         Of(0, 300, "'fault':'disconnect'") + Of(0, 301, "'fault':'crash'") + election},
+        {kStopped, Of(0, 300, "'role':'down'") + election},
+        {kCutOff, Json(300, "'fault':'partition','groups':[[0],[1,2]]") + election},
+        {kInMinority,
+         Of(2, 200, "'fault':'crash'") + Of(0, 300, "'fault':'disconnect'") + election},
+        {kDisrupted, Of(1, 300, "'fault':'disconnect'") + election + Json(610, "'fault':'heal'") +
+                         Of(0, 620, "'term':2")},
+        {kHeartbeatsLost, heard + Send(0, 300, 2, 1) + Json(305, "'lost':2") + election},
+        {kHeartbeatsLost, heard + Send(0, 300, 2, 1) + election + Json(650, "'receive':2")},
+        {kNoEvidence, heard + Send(0, 300, 2, 1) + election},
+        {kTimedOut, Send(0, 150, 2, 1) + Json(155, "'lost':2") + heard + election}};
+    for (const auto& one : cases) {
+        const ChangeCause cause = one.first;
+        const std::string& text = one.second;
+        const LogImport reading = Read({Healthy() + text + Of(1, 700, "'role':'leader'")});
+        const Diagnosis reason = AnalyzeTrace(reading.traces.at(0)).changes.at(1).diagnosis;
+        CHECK_MESSAGE(reason.cause == cause, text);
+        if (cause == kTimedOut) CHECK(reason.length == 395 * kMillisecond);
+    }
+    const LogImport rival =
+        Read({election + Of(0, 610, "'term':1,'role':'leader'") + Of(1, 700, "'role':'leader'")});
+    CHECK(AnalyzeTrace(rival.traces.at(0)).changes.at(1).diagnosis.cause == kRivalCandidate);
+}
+
+TEST_CASE("JSON trace: an endless run takes bounded memory, and its failure is still reported") {
+    LogReader reader(0);
+    reader.BeginFile("out");
+    reader.Feed(Healthy());
+    for (int i = 0; i < static_cast<int>(JsonlRunBuilder::kMessagesMax) + 10; ++i)
+        reader.Feed(Send(0, 200 + i, i, 1));
+    const std::string note = Json(40'000, "'note':'" + std::string(900, 'x') + "'");
+    for (std::size_t i = 0; i < JsonlRunBuilder::kEventsMax / 9; ++i) reader.Feed(note);
+    reader.Feed("--- FAIL: TestA\n");
+    const LogImport reading = reader.Finish();
+    const JsonlRun& run = *reading.traces.at(0).run;
+    CHECK(run.messages.size() == JsonlRunBuilder::kMessagesMax);
+    CHECK(run.notes.size() <= JsonlRunBuilder::kEventsMax / 10);
+    CHECK_FALSE(run.complete);
+    CHECK(run.failures.size() == 1);
+}
+
+TEST_CASE("JSON trace: random lines give a report and a script that runs") {
+    const std::string keys[] = {
+        "'term':#",
+        "'role':'leader'",
+        "'role':'candidate'",
+        "'role':'down'",
+        "'role':#",
+        "'vote':#",
+        "'vote':null",
+        "'log':[[1,#],[2,'a b']]",
+        "'from':#,'log':[1]",
+        "'snapshot':#",
+        "'commit':#",
+        "'apply':#,'command':#",
+        "'restore':#",
+        "'instance':#",
+        "'fault':'crash'",
+        "'fault':'restart'",
+        "'fault':'disconnect'",
+        "'fault':'connect'",
+        "'receive':#",
+        "'lost':#",
+        "'fault':'partition','groups':[[#,#],[#,'']]",
+        "'note':'\\u0007\\n#'",
+        "'send':{'id':#,'to':#,'type':'AppendEntries','entries':#,'fields':{'a':'\\\\'}}",
+        "'send':{'id':#,'to':#,'type':'RequestVote','term':#}"};
+    for (std::uint32_t seed = 0; seed < Scaled(300); ++seed) {
+        std::mt19937 rng(seed);
+        std::string text = Of(0, 0, "'term':0");
+        for (int ms = 100; ms < 500; ms += 10) {
+            std::string line = keys[rng() % std::size(keys)] + "," + keys[rng() % std::size(keys)];
+            for (char& c : line) c = c == '#' ? static_cast<char>('0' + rng() % 4) : c;
+            text += Of(static_cast<int>(rng() % 3), ms - static_cast<int>(rng() % 30), line);
+        }
+        const LogImport reading = Read({text});
+        const ClusterTrace& trace = reading.traces.at(0);
+        const LogAnalysis analysis = AnalyzeTrace(trace);
+        CHECK_FALSE(TextReport(trace, analysis, FindOutcome(trace, analysis))
+                        .Text(Language::kEnglish)
+                        .empty());
+        const std::string similar = SimulationScript(trace, analysis, Language::kEnglish);
+        const auto parsed = sim::ParseScript(similar);
+        REQUIRE_MESSAGE(std::holds_alternative<sim::Script>(parsed), similar);
+        const auto problem = sim::CheckScript(std::get<sim::Script>(parsed));
+        CHECK_MESSAGE(!problem, (problem ? problem->sentence.english() : ""), similar);
+        CHECK(Played(text).violations().empty() == FindTraceViolations(trace).empty());
+    }
+}
+
+}  // namespace raft::log_analysis::jsonl_trace_test

@@ -1,0 +1,279 @@
+// Tests log import on short hand-written logs: clock alignment, no unproven causes, replay, and
+// robustness to arbitrary bytes.
+//
+// tests/app/cli/explain_test.sh covers real logs.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <random>
+#include <string>
+#include <vector>
+
+#include "raft/base/text.h"
+#include "raft/log_analysis/log_reader.h"
+#include "raft/log_analysis/text_report.h"
+#include "raft/log_analysis/timestamps.h"
+#include "raft/log_analysis/trace_scripts.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/history/event_index.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/script.h"
+#include "tests/seeds.h"
+
+namespace raft::log_analysis::log_import_test {
+
+namespace {
+
+constexpr Micros kNewYear = 1'767'225'600 * kSecond;  // Of 2026.
+
+std::string At(Micros ms, const std::string& text) {
+    return FormatTimestamp(kNewYear + ms * kMillisecond) + "Z " + text + "\n";
+}
+
+LogImport Read(const std::vector<std::string>& files, std::size_t piece = 1000) {
+    LogReader reader(kNewYear);
+    for (const std::string& file : files) {
+        reader.BeginFile(std::to_string(&file - files.data() + 1) + ".log");
+        for (std::size_t i = 0; i < file.size(); i += piece)
+            reader.Feed(std::string_view(file).substr(i, piece));
+    }
+    return reader.Finish();
+}
+
+// etcd: aa leads from 1 s on, and bb wins at 11 s. The clock of bb is 9.4 s ahead.
+std::vector<std::string> Failover(const std::string& rest_of_aa) {
+    return {At(0, "embed: election = 1000ms") + At(1000, "aa became candidate at term 2") +
+                At(1002, "aa received MsgVoteResp from bb at term 2") +
+                At(1002, "aa became leader at term 2") + rest_of_aa,
+            At(10401, "bb [logterm: 1] cast MsgVote for aa [logterm: 1] at term 2") +
+                At(20400, "bb is starting a new election at term 2") +
+                At(20400, "bb became candidate at term 3") +
+                At(20402, "bb received MsgVoteResp from cc at term 3") +
+                At(20402, "bb became leader at term 3"),
+            At(11001, "cc [logterm: 1] cast MsgVote for bb [logterm: 1] at term 3")};
+}
+
+ChangeCause FindingOf(const std::vector<std::string>& files) {
+    return AnalyzeTrace(Read(files).traces.at(0)).changes.back().diagnosis.cause;
+}
+
+std::string ReportOf(const ClusterTrace& trace) {
+    const LogAnalysis analysis = AnalyzeTrace(trace);
+    return TextReport(trace, analysis, FindOutcome(trace, analysis)).Text(Language::kEnglish);
+}
+
+sim::Cluster Played(const std::string& text) {
+    const auto script = sim::ParseScript(text);
+    REQUIRE_MESSAGE(std::holds_alternative<sim::Script>(script), text);
+    sim::Cluster cluster;
+    for (const auto& line : std::get<sim::Script>(script).lines)
+        REQUIRE_MESSAGE(cluster.Do(line.command).ok(), Print(line.command));
+    return cluster;
+}
+
+sim::Cluster Played(const ClusterTrace& trace) {
+    return Played(
+        ReplayScript(trace, AnalyzeTrace(trace), kDistantPast, trace.log_events.back().at));
+}
+
+std::string Own(int server, const std::string& fields) {
+    return "{\"at\": 1, \"server\": " + std::to_string(server) + ", " + fields + "}\n";
+}
+
+// Returns a random line that matches the pattern.
+std::string LineLike(const LinePattern& row, std::mt19937& rng) {
+    std::string pattern;
+    for (std::string_view piece : SplitAt(row.pattern, '|')) {
+        if (piece.starts_with('?')) piece.remove_prefix(1);
+        if (!piece.starts_with('!')) pattern += std::string(piece) + " ";
+    }
+    for (auto at = pattern.find('{'); at != std::string::npos; at = pattern.find('{')) {
+        const std::size_t size = pattern.find('}') - at + 1;
+        const std::string gap = pattern.substr(at, size);
+        pattern.replace(at, size,
+                        gap.ends_with("term}") || gap == "{earlier}" ? std::to_string(rng() % 7)
+                        : gap == "{voters}" || gap == "{quorum}"     ? std::to_string(1 + rng() % 3)
+                        : gap == "{length}"                          ? std::to_string(rng() % 9000)
+                                            : "n" + std::to_string(rng() % 3));
+    }
+    return pattern + (rng() % 2 == 0 ? " refused" : " EOF");
+}
+
+}  // namespace
+
+TEST_CASE("log import: every pattern matches its line at any offset") {
+    const PatternMatcher patterns;
+    std::mt19937 rng;
+    std::vector<LineMatch> matches;
+    for (const LogFormat* system : kLogFormats) {
+        for (const LinePattern& row : system->lines) {
+            for (std::size_t blanks = 0; blanks < 4; ++blanks) {
+                patterns.Match(std::string(blanks, ' ') + LineLike(row, rng), matches);
+                CHECK_MESSAGE(std::ranges::count(matches, &row, &LineMatch::row) == 1,
+                              std::string(row.pattern));
+            }
+        }
+    }
+}
+
+TEST_CASE("log import: timestamps with time zones, leap years and the syslog format") {
+    const auto read = [](const char* line) {
+        return FormatTimestamp(ParseLinePrefix(line, kNewYear).timestamp.value().at);
+    };
+    CHECK(read("2024-03-01T01:30:00.250+08:00 x") == "2024-02-29T17:30:00.250");
+    CHECK(read("raft2026/12/23 06:33:51 INFO") == "2026-12-23T06:33:51.000");
+    CHECK(read("Dec 31 23:59:59 db1 etcd[7]: x") == "2025-12-31T23:59:59.000");
+    CHECK(read("Jan  1 08:00:01 db1 vault[7]: 2026-01-01T00:00:01.500Z") ==
+          "2026-01-01T08:00:01.500");
+    CHECK(read(R"({"level":"info","ts":1531181998.7567253})") == "2018-07-10T00:19:58.756");
+    CHECK(read("[2026/03/09 07:00:00.000 +08:00] [INFO]") == "2026-03-08T23:00:00.000");
+    CHECK(read("I1223 05:49:51.210000 7 node.go:1] x") == "2025-12-23T05:49:51.210");
+    CHECK(ParseLinePrefix("[pod/db1/etcd] x", 0).host == "db1");
+}
+
+TEST_CASE("log import: votes reveal a clock offset of seconds, whatever the read size") {
+    for (const std::size_t piece : {1U, 7U, 1000U}) {
+        const ClockOffset clock = Read(Failover(""), piece).traces.at(0).servers.at(1).clock;
+        CHECK(clock.basis == ClockOffset::Basis::kProved);
+        CHECK(clock.ahead == 9400 * kMillisecond);
+        CHECK(clock.uncertainty == 2 * kMillisecond);
+    }
+}
+
+TEST_CASE("log import: the old leader's log determines the cause of a leader change") {
+    const std::string deposed =
+        "aa [term: 2] received a MsgApp message with higher term from bb [term: 3]";
+    CHECK(FindingOf(Failover("")) == ChangeCause::kLogEnds);
+    CHECK(FindingOf(Failover(At(11500, deposed))) == ChangeCause::kPauseOrPartition);
+    CHECK(FindingOf(Failover(At(16000, deposed))) == ChangeCause::kFellSilent);
+    CHECK(FindingOf(Failover(At(11400, "wal: sync duration of 1.6s") + At(11500, deposed))) ==
+          ChangeCause::kStalledOnDisk);
+    // The quorum check does not run during a write, so a slow one would have been logged.
+    const std::string steps_down =
+        At(11500, "aa stepped down to follower since quorum is not active");
+    CHECK(FindingOf(Failover(steps_down)) == ChangeCause::kNoMajority);
+    CHECK(FindingOf(Failover(steps_down + At(15000, "slow fdatasync took=5.2s"))) ==
+          ChangeCause::kStalledOnDisk);
+    // The followers may have been slow, unless it stays out of contact after the election.
+    const std::string later = At(30000, "any other line");
+    CHECK(FindingOf(Failover(steps_down + later)) == ChangeCause::kNoMajority);
+    CHECK(FindingOf(Failover(steps_down + At(13000, "aa is starting a new election at term 2") +
+                             later)) == ChangeCause::kCutOff);
+    CHECK(FindingOf(Failover(At(16000, "restarting member aa in cluster 1"))) ==
+          ChangeCause::kProcessEnded);
+}
+
+TEST_CASE("log import: silence between two files of one server is not a stall") {
+    std::vector<std::string> files = Failover("");
+    files.push_back(
+        At(16000, "aa [term: 2] received a MsgApp message with higher term from bb [term: 3]"));
+    CHECK(FindingOf(files) == ChangeCause::kLogEnds);
+}
+
+TEST_CASE("log import: without timestamps, events are ordered by term") {
+    const LogImport reading =
+        Read({"bb became leader at term 3\n",
+              "aa became leader at term 2\naa stepped down to follower since quorum\n"});
+    const std::string text = ReportOf(reading.traces.at(0));
+    CHECK_MESSAGE(
+        text.find(" bb leads term 3; the cause is unknown: aa had not heard from a majority") !=
+            std::string::npos,
+        text);
+}
+
+TEST_CASE("log import: a replay shows only what the logs contain, and is read-only") {
+    std::vector<std::string> files = Failover("");
+    files.pop_back();
+    sim::Cluster cluster = Played(Read(files).traces.at(0));
+    CHECK(cluster.leader() == NodeId{2});
+    CHECK(BandOf(cluster.server(NodeId{1}), 0, 0).state == sim::StateBand::State::kUnknown);
+    CHECK(BandOf(cluster.server(NodeId{3}), 0, 0).state == sim::StateBand::State::kUnknown);
+    CHECK(cluster.delivered() == 2);
+    CHECK(!cluster.Do(sim::Crash{NodeId{2}}).ok());
+    CHECK_FALSE(cluster.NextDue().has_value());
+}
+
+TEST_CASE("log import: each safety property is checked in a JSONL trace, with the line number") {
+    const std::string good =
+        Own(1, R"("term": 1, "role": "leader", "log": [[1, "a"], [1, "b"]], "commit": 1)") +
+        Own(3, R"("term": 1, "snapshot": 1, "log": [[1, "b"]], "commit": 1)");
+    CHECK(FindTraceViolations(Read({good}).traces.at(0)).empty());
+    const std::pair<Property, std::string> wrong[] = {
+        {Property::kElectionSafety, Own(2, R"("term": 1, "role": "leader")")},
+        {Property::kLeaderAppendOnly, Own(1, R"("log": [[1, "a"]])")},
+        {Property::kLogMatching, Own(2, R"("term": 1, "log": [[1, "c"]])")},
+        {Property::kLeaderCompleteness, Own(2, R"("term": 2, "role": "leader")")},
+        {Property::kStateMachineSafety, Own(3, R"("term": 2, "log": [[2, "c"]])")}};
+    for (const auto& [property, line] : wrong) {
+        const LogImport reading = Read({good + line});
+        const auto trace_violations = FindTraceViolations(reading.traces.at(0));
+        REQUIRE(trace_violations.size() == 1);
+        CHECK(trace_violations[0].violation.property == property);
+        CHECK(trace_violations[0].line->line == 3);
+        CHECK(Played(reading.traces[0]).violations().at(0).property == property);
+    }
+    CHECK(Read({good + Own(1, R"("term": -1)")}).caveats.at(0).english() ==
+          "1.log: line 3: \"term\" must be a non-negative integer");
+}
+
+TEST_CASE("log import: invalid or deeply nested JSON is reported with its line") {
+    const auto problem = [](const std::string& line) {
+        const LogImport result = Read({Own(1, R"("term": 1, "role": "leader")") + line});
+        return result.caveats.empty() ? "" : result.caveats[0].english();
+    };
+    CHECK(problem(R"(node_test.go:7: {"server": 2, "at": 1.2e-05, "term": 1, "other": {}} (ok))") ==
+          "");
+    for (const char* fields : {R"("role": leader)", R"("log": [1, 2)", "\"vote\": \"\xFF\""})
+        CHECK(problem(Own(2, fields)).starts_with("1.log: line 2: this is not a complete, valid"));
+    const std::string deep = std::string(400'000, '[') + std::string(400'000, ']');
+    CHECK(problem(Own(2, "\"vote\": " + deep + ", \"term\": 1")) ==
+          "1.log: line 2: this JSON object is nested too deeply");
+}
+
+TEST_CASE("log import: equal commands are equal however their JSON is spelled") {
+    const std::string trace = Own(1, R"("term": 1, "log": [[1, {"a": 1, "b": "x"}]])") +
+                              Own(2, R"("term": 1, "log": [[1, {"b":"\u0078","a":1}]])");
+    CHECK(FindTraceViolations(Read({trace}).traces.at(0)).empty());
+}
+
+TEST_CASE("log import: an endlessly repeated warning takes constant memory") {
+    std::vector<std::string> files = Failover("");
+    for (Micros i = 0; i < 2000; ++i)
+        files[1] += At(21000 + i * 500, "health check for peer aa could not connect: refused");
+    CHECK(Read(files).traces.at(0).log_events.size() < 15);
+}
+
+TEST_CASE("log import: corrupted and mixed logs give an analysis and a valid script") {
+    for (std::uint32_t seed = 0; seed < Scaled(1000); ++seed) {
+        CAPTURE(seed);
+        std::mt19937 rng(seed);
+        const auto digit = [&](unsigned count) { return std::to_string(rng() % count); };
+        std::vector<std::string> files(1 + rng() % 3);
+        for (std::string& file : files) {
+            const std::size_t kind =
+                (seed + (rng() % 8 == 0 ? 1U : 0U)) % (std::size(kLogFormats) + 1);
+            for (Micros ms = 0; ms < 20'000; ms += static_cast<Micros>(rng() % 1500) - 100) {
+                const auto rows = kLogFormats[kind % std::size(kLogFormats)]->lines;
+                const char* const role =
+                    std::array{"leader", "candidate", "down", "follower"}[rng() % 4];
+                file += kind < std::size(kLogFormats)
+                            ? At(ms, LineLike(rows[rng() % rows.size()], rng))
+                            : Own(static_cast<int>(rng() % 3),
+                                  "\"term\":" + digit(5) + ",\"role\":\"" + role +
+                                      "\",\"commit\":" + digit(4) + ",\"log\":[" + digit(4) + ",[" +
+                                      digit(4) + ",\"k=v\"]]");
+            }
+            for (auto left = rng() % 12; left > 0; --left)
+                file[rng() % file.size()] = static_cast<char>(rng());
+        }
+        for (const ClusterTrace& trace : Read(files).traces) {
+            const LogAnalysis analysis = AnalyzeTrace(trace);
+            CHECK_FALSE(ReportOf(trace).empty());
+            (void)FindTraceViolations(trace);
+            Played(trace);
+            if (seed % 25 == 0) Played(SimulationScript(trace, analysis, Language::kEnglish));
+        }
+    }
+}
+
+}  // namespace raft::log_analysis::log_import_test

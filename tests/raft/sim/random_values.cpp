@@ -1,0 +1,262 @@
+// Generates texts, entries, messages, conditions and options from a seed, including edge cases.
+#include "tests/raft/sim/random_values.h"
+
+#include <iterator>
+#include <memory>
+
+#include "raft/protocol/safety.h"
+#include "raft/sim/script/setup_commands.h"
+
+namespace raft::sim {
+
+std::string ValueGenerator::Text() {
+    constexpr const char* kPieces[] = {
+        "x",  "key", "a b", "\"", "\\", "none", "-",    ">",    "->", "#",     "17",   "=",
+        "+",  "{",   "]",   ":",  "\n", "\t",   "@",    "/",    "",   "键",    "noop", "S1",
+        "to", ",",   "\r",  "\v", "%",  ".",    "\x7f", "\x01", "é",  "config"};
+    std::string text;
+    for (std::int64_t pieces = In(0, 3); pieces > 0; --pieces) {
+        text += kPieces[In(0, std::ssize(kPieces) - 1)];
+    }
+    return text;
+}
+
+std::string ValueGenerator::Title() {
+    if (In(0, 9) == 0) return std::string(kNameLengthMax - 1, 'y').append("é");
+    return Maybe() ? "branch-" + std::to_string(In(1, 99)) : Text() + "x";
+}
+
+std::vector<NodeId> ValueGenerator::Set(std::uint32_t first, std::uint32_t last) {
+    std::vector<NodeId> set;
+    for (std::uint32_t i = first; i <= last; ++i) {
+        if (Maybe()) set.push_back(NodeId{i});
+    }
+    if (set.empty()) set.push_back(NodeId{first});
+    return set;
+}
+
+Configuration ValueGenerator::Members(bool may_be_empty) {
+    Configuration configuration;
+    if (may_be_empty && Maybe()) return configuration;
+    configuration.voters = Set(1, 6);
+    if (Maybe()) configuration.outgoing = Set(1, 6);
+    if (!Maybe()) return configuration;
+    // A learner may also be a voter of C_old.
+    for (const NodeId id : Set(1, kServers)) {
+        if (!Contains(configuration.voters, id)) configuration.learners.push_back(id);
+    }
+    return configuration;
+}
+
+Operation ValueGenerator::Change() {
+    Operation operation{.kind = OneOf(Operation::Kind::kDelete), .key = Text()};
+    if (operation.kind == Operation::Kind::kPut) operation.value = Text();
+    if (operation.kind == Operation::Kind::kIncrement) operation.amount = In(-50, 50);
+    return operation;
+}
+
+Entry ValueGenerator::LogEntry() {
+    Entry entry{.term = std::max<std::uint64_t>(Number(), 1)};
+    raft::LogCommand command{.operation = Change()};
+    if (Maybe()) command.client = Client();
+    if (command.client != ClientId{} && Maybe())
+        command.serial = std::max<std::uint64_t>(Number(), 1);
+    if (command.serial != 0 && Maybe()) command.session = Number();
+    switch (In(0, 4)) {
+        case 0:
+            break;
+        case 1:
+            entry.payload = std::make_shared<const Payload>(Noop{});
+            break;
+        case 2:
+            entry.payload = std::make_shared<const Payload>(Members());
+            break;
+        case 3:
+            entry.payload = std::make_shared<const Payload>(OpenSession{Client()});
+            break;
+        default:
+            entry.payload = std::make_shared<const Payload>(command);
+    }
+    return entry;
+}
+
+std::vector<Entry> ValueGenerator::Entries() {
+    std::vector<Entry> entries;
+    for (std::int64_t i = In(0, 3); i > 0; --i) entries.push_back(LogEntry());
+    return entries;
+}
+
+MessageBody ValueGenerator::Body() {
+    const EntryId id{Number(), Number()};
+    const bool flag = Maybe();
+    switch (In(0, 10)) {
+        case 0:
+            return RequestVote{id, false, flag};
+        case 1:
+            return RequestVote{id, true, false};
+        case 2:
+            return RequestVoteReply{flag, false};
+        case 3:
+            return RequestVoteReply{flag, true};
+        case 4:
+            return AppendEntries{
+                id, raft::Entries(Entries()), Number(), Number(), AnyDuration(), AnyDuration()};
+        case 5:
+            return AppendEntriesReply{flag,     Number(), Number(), Number(),
+                                      Number(), Number(), Number(), AnyDuration()};
+        case 6: {
+            InstallSnapshot body{id, Number(), nullptr, flag, nullptr, Number()};
+            if (Maybe()) body.data = std::make_shared<const std::string>(Text());
+            if (Maybe()) body.config = std::make_shared<const Configuration>(Members(true));
+            return body;
+        }
+        case 7:
+            return InstallSnapshotReply{flag, Number(), Number(), Maybe(), Number()};
+        case 8:
+            return ReadIndex{Number()};
+        case 9:
+            return ReadIndexReply{Number(), Number()};
+        default:
+            return TimeoutNow{};
+    }
+}
+
+MessageFilter ValueGenerator::Filter() {
+    return {MaybeValue(OneOf(MessageType::kReadIndexReply)), MaybeValue(AnyServerId()),
+            MaybeValue(Server())};
+}
+
+MessageSelector ValueGenerator::Selector() {
+    if (Maybe()) return {.id = Number()};
+    return {.filter = Filter(), .which = OneOf(MessageSelector::Which::kAll)};
+}
+
+std::vector<LogItem> ValueGenerator::LogItems() {
+    std::vector<LogItem> items;
+    for (const Entry& entry : Entries()) {
+        items.push_back({entry.term, Maybe() ? std::optional(entry) : std::nullopt});
+    }
+    return items;
+}
+
+sim::ScreenTargets ValueGenerator::AnyScreenTargets() {
+    sim::ScreenTargets things;
+    if (Maybe()) {
+        things.servers = Set(1, kServers);
+    } else if (Maybe()) {
+        for (std::int64_t i = In(1, 3); i > 0; --i) things.entries.push_back({Server(), Number()});
+    } else {
+        things.messages = Filter();
+        things.messages->type = OneOf(MessageType::kReadIndexReply);
+    }
+    return things;
+}
+
+sim::Condition ValueGenerator::AnyCondition() {
+    sim::Condition condition;
+    for (std::int64_t i = In(1, 3); i > 0; --i) {
+        Fact fact{.kind = OneOf(Fact::Kind::kWaiting), .negated = Maybe()};
+        switch (fact.kind) {
+            case Fact::Kind::kLeader:
+            case Fact::Kind::kIdle:
+            case Fact::Kind::kAnswered:
+                break;
+            case Fact::Kind::kLog:
+                fact.server = Server();
+                fact.log = LogItems();
+                break;
+            case Fact::Kind::kHolds: {
+                if (Maybe()) fact.server = Server();
+                const Entry entry = LogEntry();
+                fact.log = {{entry.term, entry}};
+                break;
+            }
+            case Fact::Kind::kLeaders:
+            case Fact::Kind::kRunning:
+                fact.number = Count();
+                break;
+            case Fact::Kind::kWaiting:
+                fact.number = static_cast<std::uint64_t>(AnyDuration());
+                break;
+            case Fact::Kind::kRole:
+                fact.role = OneOf(Fact::RoleWord::kCrashed);
+                [[fallthrough]];
+            case Fact::Kind::kLeaderIs:
+                fact.server = Server();
+                break;
+            case Fact::Kind::kVoted:
+                fact.server = Server();
+                fact.to = Server();
+                break;
+            case Fact::Kind::kNext:
+            case Fact::Kind::kMatch:
+                fact.server = Server();
+                fact.to = Server();
+                fact.number = Number();
+                break;
+            case Fact::Kind::kTimer:
+                fact.server = Server();
+                fact.number = static_cast<std::uint64_t>(AnyDuration());
+                break;
+            case Fact::Kind::kServerTerm:
+            case Fact::Kind::kServerCommit:
+            case Fact::Kind::kServerApplied:
+                fact.server = Server();
+                [[fallthrough]];
+            case Fact::Kind::kTerm:
+            case Fact::Kind::kCommit:
+                fact.number = Number();
+                break;
+            case Fact::Kind::kSent:
+            case Fact::Kind::kDelivered:
+                fact.type = OneOf(MessageType::kReadIndexReply);
+                fact.from = MaybeValue(AnyServerId());
+                fact.to = MaybeValue(Server());
+                break;
+            case Fact::Kind::kViolation:
+                if (Maybe()) fact.name = NameOf(OneOf(Property::kLinearizability));
+                break;
+        }
+        condition.facts.push_back(fact);
+    }
+    return condition;
+}
+
+SetOption ValueGenerator::Option() {
+    SetOption option{.name = OneOf(OptionName::kClockDriftBound)};
+    switch (option.name) {
+        case OptionName::kElectionTimeout:
+        case OptionName::kLatency:
+            option.range = Between(100);
+            break;
+        case OptionName::kHeartbeat:
+        case OptionName::kFsync:
+        case OptionName::kTick:
+        case OptionName::kLease:
+            option.range.low = AnyDuration(100);
+            option.range.high = option.range.low;
+            break;
+        case OptionName::kLoss:
+        case OptionName::kDuplicate:
+            option.share = Fraction();
+            break;
+        case OptionName::kMaxEntries:
+        case OptionName::kInflight:
+        case OptionName::kSessions:
+        case OptionName::kSnapshotEvery:
+        case OptionName::kChunk:
+            option.count = Count();
+            break;
+        case OptionName::kPreVote:
+            option.count = static_cast<std::uint32_t>(OneOf(PreVote::kLogOnly));
+            break;
+        case OptionName::kClockDriftBound:
+            option.share = kRatioOne + In(0, Maybe() ? 9 : 3'000'000);
+            break;
+        default:
+            option.on = Maybe();
+    }
+    return option;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,70 @@
+// Tests the table of injectable bugs.
+#include "raft/sim/script/bug_table.h"
+
+#include <doctest/doctest.h>
+
+#include <fstream>
+#include <regex>
+#include <string>
+
+#include "raft/base/text.h"
+#include "tests/raft/sim/helpers.h"
+
+namespace raft::sim::bug_table_test {
+
+TEST_CASE("bug table: a bug is found by its full name or legacy id, ignoring case") {
+    for (std::size_t i = 0; i < kBugCount; ++i) {
+        const auto bug = static_cast<Bug>(i);
+        CHECK(BugNamed(BugName(bug)) == bug);
+        CHECK(BugNamed(LegacyBugId(bug)) == bug);
+    }
+    CHECK(BugNamed("G1") == Bug::kCountOldTerms);
+    CHECK(BugNamed("g10") == Bug::kReadOwnState);
+    CHECK(BugNamed("G24") == Bug::kObeyOldLeader);
+    CHECK(BugNamed("Count-Old-TERMS") == Bug::kCountOldTerms);
+    for (const char* const word : {"G99", "G", "", "count-old"}) {
+        CHECK_FALSE(BugNamed(word).has_value());
+    }
+}
+
+TEST_CASE("bug table: bugs.json names the enumerators of bugs.h, in their order") {
+    std::string header;
+    std::getline(std::ifstream("raft/protocol/bugs.h"), header, '\0');
+    const std::regex enumerator(R"(\n    k(\w+),)");
+    std::sregex_iterator found(header.begin(), header.end(), enumerator);
+    for (const BugSpec& spec : BugSpecs()) {
+        std::string letters = spec.name;
+        std::erase(letters, '-');
+        REQUIRE(found != std::sregex_iterator());
+        CHECK(ToLower((found++)->str(1)) == letters);
+    }
+}
+
+TEST_CASE("bug table: help keeps what was measured apart from what was read in the source") {
+    CHECK(Help("forget-term")->find("Measured in PySyncObj 0.3.15.") != std::string::npos);
+    CHECK(DescribeSightings(Bug::kCountOldAnswers).english() ==
+          "Read in the source of PySyncObj 0.3.15.");
+    CHECK(DescribeSightings(Bug::kVoteForAll).empty());
+}
+
+TEST_CASE("bug table: a bug can be injected into one server only") {
+    Cluster cluster;
+    Do(cluster,
+       {"cluster 3", "break forget-term on S2", "seed 4", "timeout S1", "run 100ms", "crash S2",
+        "crash S3", "restart S2", "restart S3", "expect S3 term 1 and not S2 term 1", "add S4"});
+    CHECK(cluster.server(NodeId{4}).node().options().bugs.empty());
+    CHECK(BugNames(cluster.options(), ", ") == "forget-term (S2)");
+    for (const char* line : {"break forget-term on S3", "break retry-without-session on S1"})
+        CHECK_FALSE(Try(cluster, line).ok());
+    Do(cluster, {"fix forget-term"});
+    CHECK(cluster.options() == ClusterOptions{});
+}
+
+TEST_CASE("bug table: numbers select the same hidden bugs as before forget-term was added") {
+    for (std::uint32_t number = 1; number <= 200; ++number) {
+        const auto first = static_cast<Bug>(Rng(number).In(0, 23));
+        if (CanBeHidden(first)) CHECK(HiddenBug(number) == first);
+    }
+}
+
+}  // namespace raft::sim::bug_table_test

@@ -1,0 +1,126 @@
+// Tests the `like` profiles and the features that real systems add around the protocol.
+//
+// Covers edge cases that tests/paper/real_systems_test.cpp does not, and random runs of each
+// profile.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+
+#include "raft/sim/script/profiles.h"
+#include "raft/verify/fuzz/fuzzer.h"
+#include "tests/seeds.h"
+#include "tests/raft/sim/helpers.h"
+
+namespace raft::sim::like_test {
+
+namespace {
+
+Cluster WithLeader(std::string_view like) {
+    Cluster cluster;
+    Do(cluster, {"cluster 3", like, "timeout S1", "run 3s", "expect leader S1"});
+    return cluster;
+}
+
+}  // namespace
+
+TEST_CASE("like: switching profiles mid-run works, and \"paper\" restores the defaults") {
+    Cluster cluster = WithLeader("like paper");
+    for (const Profile& profile : Profiles()) {
+        Do(cluster,
+           {std::string("like ") + profile.name, "run 3s", "expect leader S1 and not term 2"});
+        CHECK(cluster.options() == OptionsLike(*FindProfile(profile.name)));
+    }
+    Do(cluster, {"set loss 1%", "like paper"});
+    CHECK(cluster.options() == ClusterOptions{.loss = 10'000});
+    CHECK(Help("etcd")->find("Not simulated: ") != std::string::npos);
+}
+
+TEST_CASE("like: a name without a version means the newest, and is printed with it") {
+    const auto printed = [](const std::string& line) {
+        const auto parsed = *ParseLine(line);
+        const auto* const error = std::get_if<SyntaxError>(&parsed);
+        return error != nullptr ? error->error.english() : Print(std::get<Command>(parsed));
+    };
+    CHECK(printed("like ETCD") == "like etcd-3.5");
+    CHECK(printed("like etcd-3.4.23") == "like etcd-3.4");
+    CHECK(printed("like ovsdb") == "like ovsdb-4.0");
+    CHECK(printed("like nats") == "like nats-2.15");
+    CHECK(printed("like rabbitmq") == "like rabbitmq-4.3");
+    for (const char* line : {"like etcd-3.6", "like zookeeper"})
+        CHECK(printed(line).find("etcd-3.4, etcd-3.5") != std::string::npos);
+}
+
+TEST_CASE("like: with manual apply, a committed configuration waits to be applied") {
+    Cluster cluster = WithLeader("like etcd");
+    Do(cluster, {"set apply manual", "remove S3", "run 1s", "expect S1 commit 2",
+                 "expect members S1 {S1 S2 S3}", "timeout S2", "run 10ms", "expect S2 follower",
+                 "apply S1", "expect members S1 {S1 S2}"});
+}
+
+TEST_CASE("like: config-when-applied can leave two voters without a leader, as in etcd") {
+    for (const std::string applied : {"on", "off"}) {
+        Cluster cluster;
+        // S2 acknowledges the leader's removal, but receives neither its commit nor the next entry.
+        Do(cluster, {"cluster 2", "like etcd", "set config-when-applied " + applied, "timeout S1",
+                     "run 1s", "remove S1", "run 2ms", "cut S1 -> S2", "put x 1 to S1", "run 500ms",
+                     "heal", "run 60s", applied == "on" ? "expect no leader" : "expect leader S2"});
+    }
+}
+
+TEST_CASE("like: stop transfers leadership to a live follower, or times out") {
+    Cluster cluster = WithLeader("like etcd");
+    Do(cluster, {"crash S2", "run 1s", "stop S1", "run 100ms", "expect leader S3 and S1 crashed",
+                 "stop S3", "expect not S3 crashed", "run 1100ms", "expect S3 crashed"});
+    CHECK(All<LifecycleEvent>(cluster).back().graceful);
+}
+
+TEST_CASE("like: nothing is forwarded over a cut link, and a step-down is an error") {
+    Cluster cluster = WithLeader("like nomad");
+    Do(cluster, {"isolate S1", "put x 1 to S2", "run 100ms"});
+    CHECK(cluster.requests().back().status == RequestStatus::kRefused);
+    Do(cluster, {"put x 2 to S1", "run 600ms"});
+    CHECK(cluster.requests().back().status == RequestStatus::kFailed);
+}
+
+TEST_CASE("like: a default read fails after a step-down; an explicit mode overrides it") {
+    Cluster cluster = WithLeader("like vault");
+    Do(cluster, {"isolate S1", "get x from S1 mode readindex", "run 100ms"});
+    CHECK(cluster.requests().back().waiting());
+    Do(cluster, {"run 3s", "get x from S1", "run 100ms"});
+    CHECK(cluster.requests().back().status == RequestStatus::kRefused);
+}
+
+TEST_CASE("like: a leader without a majority evicts nobody; a silent learner gets no vote") {
+    Cluster alone = WithLeader("set evict-after 1s");
+    Do(alone, {"isolate S1", "run 3s", "expect members S1 {S1 S2 S3}"});
+    Cluster cluster = WithLeader("like vault");
+    Do(cluster, {"add S4", "run 1s", "pause S4", "run 20s", "resume S4", "run 13s",
+                 "expect S4 learner", "run 2s", "expect not S4 learner"});
+}
+
+TEST_CASE("like: a server that a third server can reach is not evicted") {
+    Cluster cluster = WithLeader("like consul");
+    Do(cluster, {"cut S1 S3", "run 20s", "expect members S1 {S1 S2 S3}", "cut S2 S3", "run 8s",
+                 "expect members S1 {S1 S2}"});
+}
+
+TEST_CASE("like: a dead leader's last heartbeat does not hide its closed connection") {
+    Cluster cluster = WithLeader("like rabbitmq");
+    Do(cluster, {"heartbeat S1", "crash S1", "run until leader within 2s"});
+}
+
+TEST_CASE("like: the fuzzer finds only the known bugs of the real system") {
+    for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
+        bool failed = false;
+        for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(30), 10); ++seed) {
+            CAPTURE(position);
+            CAPTURE(seed);
+            const verify::FuzzResult result = verify::RunFuzzer(seed, {.like = position});
+            failed = failed || result.failure.has_value();
+            if (result.failure) CHECK_FALSE(verify::KnownDeviationBehind(result.script).empty());
+        }
+        if (OptionsLike(position).restart_fresh) CHECK(failed);
+    }
+}
+
+}  // namespace raft::sim::like_test

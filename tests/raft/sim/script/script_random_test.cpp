@@ -1,0 +1,341 @@
+// Round-trip test: 10,000 random commands of every type are printed, parsed, compared and printed
+// again.
+#include <doctest/doctest.h>
+
+#include <set>
+#include <string>
+
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+#include "raft/sim/script/trace_commands.h"
+#include "tests/raft/sim/random_values.h"
+#include "tests/translation_checks.h"
+
+namespace raft::sim::script_random_test {
+
+namespace {
+
+Command AnyFault(ValueGenerator& draw) {
+    const auto [from, to] = draw.Two();
+    switch (draw.In(0, 12)) {
+        case 0:
+            return Crash{draw.Server(), draw.MaybeValue(draw.OneOf(Stage::kAdvance))};
+        case 1:
+            return Restart{draw.Server()};
+        case 2:
+            return Pause{draw.Server()};
+        case 3:
+            return Resume{draw.Server()};
+        case 4:
+            return Wipe{draw.Server()};
+        case 5:
+            return Cut{from, to, draw.Maybe()};
+        case 6:
+            return Heal{draw.MaybeValue(Cut{from, to, draw.Maybe()})};
+        case 7:
+            return draw.Maybe() ? Partition{{draw.Set(1, 4), draw.Set(5, 9)}}
+                                : Partition{{draw.Set(1, 9)}};
+        case 8:
+            return Isolate{draw.Server()};
+        case 9:
+            return SetLinkLatency{from, to, draw.Between()};
+        case 10:
+            return SetLinkLoss{from, to, draw.Fraction()};
+        case 11:
+            return SetClockRate{draw.Server(), draw.In(1'000, 3'000'000)};
+        default:
+            return SetServerFsync{draw.Server(), draw.Between()};
+    }
+}
+
+Command AnyOfProtocol(ValueGenerator& draw) {
+    ChangeMembers change{{draw.OneOf(ChangeKind::kReplace), {}, {}},
+                         draw.MaybeValue(draw.Server())};
+    switch (draw.In(0, 6)) {
+        case 0:
+            return FireTimeout{draw.Server()};
+        case 1:
+            return SendHeartbeats{draw.Server()};
+        case 2:
+            return TransferLeadershipCommand{draw.Server(), draw.MaybeValue(draw.Server())};
+        case 3:
+            return TakeSnapshot{draw.Server(), draw.MaybeValue(draw.Number())};
+        case 4:
+            return SetBug{draw.OneOf(Bug::kReadBeforeCommit), draw.Maybe()};
+        default:
+            if (change.change.kind == ChangeKind::kReplace) {
+                change.change.voters = draw.Set(1, ValueGenerator::kServers);
+            } else {
+                change.change.server = draw.Server();
+            }
+            return change;
+    }
+}
+
+Command AnyCheck(ValueGenerator& draw) {
+    switch (draw.In(0, 7)) {
+        case 0:
+        case 1:
+            return ExpectCondition{draw.AnyCondition()};
+        case 2:
+            return ExpectState{draw.Server(), draw.Text(), draw.MaybeValue(draw.Text())};
+        case 3:
+            return ExpectMembers{draw.Server(), draw.Members(true)};
+        case 4:
+            return ExpectVoteRejected{draw.Server(), draw.AnyServerId(),
+                                      static_cast<VoteVerdict>(draw.In(1, 6))};
+        case 5:
+            return Say{Bilingual(draw.Text(), draw.Text())};
+        case 6:
+            return ExpectRead{draw.Client(), draw.Text(), draw.MaybeValue(draw.Text())};
+        default:
+            return PauseHere{};
+    }
+}
+
+GoTo AnyPlace(ValueGenerator& draw) {
+    GoTo position{.kind = draw.OneOf(GoTo::Kind::kEvent)};
+    if (position.kind == GoTo::Kind::kTime) position.at = draw.In(0, 1'000'000 * kSecond);
+    if (position.kind == GoTo::Kind::kBookmark) position.bookmark = draw.Title();
+    if (position.kind == GoTo::Kind::kEvent) position.event = draw.Number();
+    return position;
+}
+
+Command AnyOfHistory(ValueGenerator& draw) {
+    switch (draw.In(0, 9)) {
+        case 0:
+            return GoBack{draw.OneOf(StepUnit::kBookmark), draw.Count()};
+        case 1:
+            return AnyPlace(draw);
+        case 2:
+            return MakeBranch{draw.Title()};
+        case 3:
+            return SwitchBranch{draw.Title()};
+        case 4:
+            return RenameBranch{draw.Title()};
+        case 5:
+            return PruneBranch{draw.Title()};
+        case 6:
+            return SetBookmark{draw.Title()};
+        case 7:
+            return RemoveBookmark{draw.Title()};
+        case 8:
+            return Undo{};
+        default:
+            return Redo{};
+    }
+}
+
+LocalizedText AnyPhrase(ValueGenerator& draw) {
+    return Bilingual(draw.Text() + "x", draw.Text() + "x");
+}
+
+Command AnyOfFigures(ValueGenerator& draw) {
+    Annotation annotation{.kind = draw.OneOf(Annotation::Kind::kBrace),
+                          .at = draw.AnyScreenTargets()};
+    switch (draw.In(0, 8)) {
+        case 0:
+            return Footnote{draw.Server(), draw.AnyDuration(), AnyPhrase(draw)};
+        case 1:
+            return NameServer{draw.Server(), LocalizedText("db \"1\"")};
+        case 2:
+            if (annotation.at.entries.empty()) return Hide{.targets = annotation.at};
+            return Hide{draw.OneOf(Hide::What::kNone)};
+        case 3:
+            if (draw.Maybe()) return SelectFields{};
+            return SelectFields{{RpcField::kConflictIndex, draw.OneOf(RpcField::kConflictTerm)}};
+        case 4:
+            return BeginTrace{draw.Maybe(), {draw.Title()}, draw.In(0, 4'000'000'000'000'000)};
+        default:
+            break;
+    }
+    if (annotation.at.messages && annotation.kind == Annotation::Kind::kBrace)
+        annotation.kind = Annotation::Kind::kBox;
+    if (annotation.kind == Annotation::Kind::kArrow) {
+        if (!annotation.at.messages || draw.Maybe()) annotation.to = draw.AnyScreenTargets();
+    } else if (!annotation.at.servers.empty() && draw.Maybe()) {
+        annotation.during = Range{kMillisecond, draw.In(1, 500) * kMillisecond};
+    }
+    // A range of entries, sometimes longer than one `log` may be.
+    if (!annotation.at.entries.empty() && draw.Maybe()) {
+        const auto last = static_cast<Index>(draw.In(2, 450));
+        for (Index index = 1; index <= last; ++index)
+            annotation.at.entries.push_back({NodeId{1}, index});
+    }
+    if (annotation.kind == Annotation::Kind::kNote || draw.Maybe())
+        annotation.text = AnyPhrase(draw);
+    return annotation;
+}
+
+Command AnyOfLesson(ValueGenerator& draw) {
+    switch (draw.In(0, 13)) {
+        case 0: {
+            Show show;
+            for (int part = 0; part < 11; ++part) {
+                if (part == 3 || draw.Maybe()) show.parts.push_back(static_cast<ScreenPart>(part));
+            }
+            return show;
+        }
+        case 1:
+            return Focus{draw.AnyScreenTargets()};
+        case 2:
+            return Question{AnyPhrase(draw)};
+        case 3: {
+            Choice choice{.verdict = draw.OneOf(Choice::Verdict::kWrong)};
+            if (draw.Maybe()) {
+                choice.text = AnyPhrase(draw);
+            } else if (draw.Maybe()) {
+                choice.targets = draw.AnyScreenTargets();
+            }
+            if (draw.Maybe()) choice.scene = draw.Title();
+            if (draw.Maybe()) choice.feedback = AnyPhrase(draw);
+            return choice;
+        }
+        case 4:
+            return Task{AnyPhrase(draw), draw.AnyCondition()};
+        case 5:
+            return Hint{AnyPhrase(draw)};
+        case 6:
+            return PlayAsServer{draw.Server()};
+        case 7:
+            return EndOfTask{};
+        case 8:
+            return OptionButton{AnyPhrase(draw), draw.Option()};
+        case 9:
+            return RenderCommand{draw.Title()};
+        case 10:
+        case 11:
+            return AnyOfFigures(draw);
+        case 12:
+            return LessonLink{AnyPhrase(draw), draw.Title()};
+        default:
+            return Scene{draw.Title()};
+    }
+}
+
+Command AnyEdit(ValueGenerator& draw) {
+    Edit edit{.server = draw.Server(), .term = draw.MaybeValue(draw.Number())};
+    if (draw.Maybe()) edit.vote = draw.MaybeValue(draw.Server());
+    edit.has_log = draw.Maybe() || (!edit.term.has_value() && !edit.vote.has_value());
+    if (edit.has_log) edit.log = draw.Entries();
+    return edit;
+}
+
+Command AnyForLater(ValueGenerator& draw) {
+    if (draw.In(0, 9) == 0) return Cancel{draw.Number()};
+    return AnyFault(draw);
+}
+
+// NOLINTNEXTLINE(readability-function-size): a table with one case per command.
+Command Any(ValueGenerator& draw) {
+    switch (draw.In(0, 30)) {
+        case 0:
+            return MakeCluster{{static_cast<std::uint32_t>(draw.In(1, 60)),
+                                static_cast<std::uint32_t>(draw.In(0, 20)),
+                                static_cast<std::uint32_t>(draw.In(0, 19))}};
+        case 1:
+            return SetSeed{draw.Number()};
+        case 2:
+            return draw.Option();
+        case 3:
+            return SetInitialState{
+                draw.Server(), draw.Number(), draw.MaybeValue(draw.Server()), draw.Entries(),
+                draw.Number(), draw.Number(), draw.OneOf(Role::kLeader)};
+        case 4:
+            return RunFor{draw.AnyDuration()};
+        case 5:
+            return RunUntilHolds{draw.AnyCondition(), draw.AnyDuration()};
+        case 6:
+            return StepOnce{draw.OneOf(StepUnit::kBookmark), draw.Count()};
+        case 7:
+            return TickServer{draw.Server(), draw.Count()};
+        case 8:
+            return SetFixedTimeout{draw.Server(), draw.MaybeValue(draw.AnyDuration(100))};
+        case 9:
+            return PersistNow{draw.Server()};
+        case 10:
+            return ApplyNow{draw.Server(), draw.Count()};
+        case 11:
+            return Inject{{draw.AnyServerId(), draw.Server(), draw.Number(), draw.Body()}};
+        case 12:
+            return Deliver{draw.Selector()};
+        case 13:
+            return Drop{draw.Selector()};
+        case 14:
+            return Duplicate{draw.Selector()};
+        case 15:
+            return Delay{draw.Selector(), draw.AnyDuration()};
+        case 16:
+            return Hold{draw.Filter()};
+        case 17:
+            return Release{draw.Filter()};
+        case 18:
+            return ClientCommand{draw.Change(), draw.MaybeValue(draw.Server()),
+                                 draw.MaybeValue(draw.Client()), draw.Maybe()};
+        case 19:
+            return Register{draw.Client(), draw.MaybeValue(draw.Server())};
+        case 20:
+            return Retry{draw.Client(), draw.MaybeValue(draw.Server())};
+        case 21:
+            return Load{draw.Count(), draw.MaybeValue(draw.AnyDuration())};
+        case 22:
+            return AnyOfProtocol(draw);
+        case 23:
+            return At{draw.AnyDuration(), AnyForLater(draw)};
+        case 24:
+            return AnyCheck(draw);
+        case 25:
+            return GetValue{draw.Text(), draw.MaybeValue(draw.Server()),
+                            draw.MaybeValue(draw.Client()), draw.OneOf(ReadMode::kLocal)};
+        case 26:
+            return Cancel{draw.Number()};
+        case 27:
+            return AnyOfHistory(draw);
+        case 28:
+            return AnyEdit(draw);
+        case 29:
+            return AnyOfLesson(draw);
+        default:
+            return AnyFault(draw);
+    }
+}
+
+}  // namespace
+
+TEST_CASE("script: whatever is printed parses to the same, and prints the same again") {
+    ValueGenerator draw(42);
+    std::set<const Command::Type*> kinds;
+    for (int i = 0; i < 10'000; ++i) {
+        const Command command = Any(draw);
+        kinds.insert(&command.type());
+        const std::string printed = Print(command);
+        CAPTURE(printed);
+        CHECK(printed.find('\n') == std::string::npos);
+        const auto parsed = ParseLine(printed, {.servers = 9});
+        REQUIRE(parsed);
+        if (const auto* error = std::get_if<SyntaxError>(&*parsed)) FAIL(error->error.english());
+        const Command& again = std::get<Command>(*parsed);
+        CHECK(command == again);
+        CHECK(Print(again) == printed);
+    }
+    // Commands without a generator above are tested only with their example.
+    CHECK(kinds.size() >= 78);
+    for (const CommandSpec& row : CommandSpecs()) {
+        if (row.is_query()) continue;
+        const Command example = std::get<Command>(*ParseLine(row.example));
+        CHECK_MESSAGE(std::get<Command>(*ParseLine(Print(example))) == example, row.example);
+    }
+}
+
+}  // namespace raft::sim::script_random_test
