@@ -69,7 +69,17 @@ nav:
       - Architecture: ARCHITECTURE.md
       - The protocol code: raft/protocol/README.md
       - Internals: docs/internals/index.md
-      - Drawing in the browser: docs/internals/web-drawing.md
+      - Common changes: docs/internals/recipes.md
+      - Protocol: docs/internals/protocol.md
+      - Simulator: docs/internals/simulator.md
+      - Verification and experiments: docs/internals/verification.md
+      - Sessions and the command line: docs/internals/sessions.md
+      - Course: docs/internals/course.md
+      - Views and export: docs/internals/views.md
+      - Web app: docs/internals/web.md
+      - Log analysis: docs/internals/log-analysis.md
+      - Black-box tester: docs/internals/black-box.md
+      - Build and tests: docs/internals/tests.md
       - Releases and the site: docs/internals/releases.md
       - Contributing: CONTRIBUTING.md
       - Dependencies: third_party/README.md
