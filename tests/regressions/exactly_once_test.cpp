@@ -7,8 +7,8 @@
 #include <map>
 
 #include "raft/base/random.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/helpers.h"
+#include "tests/seeds.h"
 
 namespace raft::sim::exactly_once_test {
 

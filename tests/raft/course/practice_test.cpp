@@ -25,8 +25,8 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/helpers.h"
+#include "tests/seeds.h"
 #include "tests/translation_checks.h"
 
 namespace raft::sim::practice_test {

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "raft/base/random.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/helpers.h"
+#include "tests/seeds.h"
 
 namespace raft::sim::quiz_test {
 

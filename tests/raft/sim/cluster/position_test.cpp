@@ -6,9 +6,9 @@
 
 #include "raft/sim/script/profiles.h"
 #include "raft/verify/fuzz/fuzzer.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/raft/sim/state_text.h"
+#include "tests/seeds.h"
 
 namespace raft::sim::position_test {
 

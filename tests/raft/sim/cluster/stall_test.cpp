@@ -5,8 +5,8 @@
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/verdicts/verdicts.h"
 #include "raft/verify/fuzz/fuzzer.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/helpers.h"
+#include "tests/seeds.h"
 
 namespace raft::sim::stall_test {
 

@@ -16,8 +16,8 @@
 #include "raft/sim/script/why_not_command.h"
 #include "raft/verify/fuzz/fix_search.h"
 #include "raft/verify/fuzz/fuzzer.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/helpers.h"
+#include "tests/seeds.h"
 
 namespace raft::sim::why_not_test {
 

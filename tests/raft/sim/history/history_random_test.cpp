@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "raft/sim/history/history_script.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/history_helpers.h"
 #include "tests/raft/sim/random_values.h"
+#include "tests/seeds.h"
 
 namespace raft::sim::history_random_test {
 

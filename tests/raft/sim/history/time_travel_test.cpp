@@ -15,8 +15,8 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/history_helpers.h"
+#include "tests/seeds.h"
 #include "tests/translation_checks.h"
 
 namespace raft::sim::time_travel_test {

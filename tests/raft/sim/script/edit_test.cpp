@@ -15,10 +15,10 @@
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/time_commands.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/raft/sim/history_helpers.h"
 #include "tests/raft/sim/random_values.h"
+#include "tests/seeds.h"
 
 namespace raft::sim::edit_test {
 

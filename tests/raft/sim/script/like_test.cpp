@@ -8,8 +8,8 @@
 
 #include "raft/sim/script/profiles.h"
 #include "raft/verify/fuzz/fuzzer.h"
-#include "tests/seeds.h"
 #include "tests/raft/sim/helpers.h"
+#include "tests/seeds.h"
 
 namespace raft::sim::like_test {
 
