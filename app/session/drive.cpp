@@ -79,8 +79,7 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     Json fixes = Json::array();
     for (const raft::verify::SuggestedFix& fix : search.found()) {
         Json actions = Json::array();
-        for (const Command& act : fix.actions)
-            actions.push_back(WithLegacyBugId(raft::sim::Print(act)));
+        for (const Command& act : fix.actions) actions.push_back(raft::sim::Print(act));
         fixes.push_back({{"acts", actions}, {"after_us", fix.after}});
     }
     return {{"ok", true},

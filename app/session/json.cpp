@@ -367,9 +367,7 @@ struct AddBody {
         json["from"] = NameJson(event.from);
         json["to"] = NameJson(event.to);
     }
-    void operator()(const raft::sim::CommandEvent& event) const {
-        json["text"] = WithLegacyBugId(event.text);
-    }
+    void operator()(const raft::sim::CommandEvent& event) const { json["text"] = event.text; }
     void operator()(const raft::sim::TimerFired& event) const {
         json["timer"] = NameOf(event.timer);
     }
@@ -436,7 +434,7 @@ Json BugsJson(const raft::sim::ClusterOptions& options) {
     Json broken = Json::array();
     for (const raft::Bug bug : options.node.bugs.List()) {
         const auto server = options.OnlyServerWith(bug);
-        broken.push_back(raft::sim::LegacyBugId(bug) +
+        broken.push_back(std::string(raft::sim::BugName(bug)) +
                          (server ? " on " + raft::PrintServer(*server) : ""));
     }
     return broken;
@@ -488,8 +486,7 @@ Json SideJson(const Server* server) {
 
 // The first of `actions` as a command, or null if there is none.
 Json ActJson(const std::vector<raft::sim::HistoryAction>& actions) {
-    return actions.empty() ? Json(nullptr)
-                           : Json(WithLegacyBugId(raft::sim::Print(actions[0].command)));
+    return actions.empty() ? Json(nullptr) : Json(raft::sim::Print(actions[0].command));
 }
 
 struct Side {
@@ -509,16 +506,6 @@ Json BranchJson(const History& history, BranchId branch, Micros at) {
 }
 
 }  // namespace
-
-std::string WithLegacyBugId(const std::string& line) {
-    const auto tokens = raft::SplitWords(line);
-    const std::size_t verb = line.starts_with("at ") ? 2 : 0;
-    if (tokens.size() != verb + 2 || (tokens[verb] != "break" && tokens[verb] != "fix"))
-        return line;
-    const auto bug = raft::sim::BugNamed(tokens.back());
-    if (!bug) return line;
-    return line.substr(0, line.rfind(tokens.back())) + raft::sim::LegacyBugId(*bug);
-}
 
 Json EntryJson(raft::Index index, const raft::Entry& entry) {
     Json json = {{"index", index}, {"term", entry.term}};
@@ -742,7 +729,7 @@ Json ModelCheckJson(const raft::verify::ModelCheckJob& check_job) {
     if (!check_job.found()) return json;
     json["commands"] = Json::array();
     for (const std::string& line : check_job.found()->Lines(false))
-        json["commands"].push_back(WithLegacyBugId(line));
+        json["commands"].push_back(line);
     return json;
 }
 

@@ -17,9 +17,6 @@ class ModelCheckJob;
 
 namespace app::session {
 
-// Returns a printed command as the JSON has it: a bug is identified by its legacy id, not by name.
-[[nodiscard]] std::string WithLegacyBugId(const std::string& line);
-
 [[nodiscard]] Json EntryJson(raft::Index index, const raft::Entry& entry);
 // Encodes a message in flight.
 [[nodiscard]] Json FlightJson(const raft::sim::InFlightMessage& flight);

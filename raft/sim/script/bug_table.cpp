@@ -128,15 +128,9 @@ LocalizedText DescribeBug(Bug bug) {
     return JoinSentences(SpecOf(bug).description, DescribeSightings(bug));
 }
 
-std::string LegacyBugId(Bug bug) {
-    return "G" + std::to_string(static_cast<int>(bug) + 1);
-}
-
 std::optional<Bug> BugNamed(std::string_view word) {
     for (const BugSpec& spec : BugSpecs()) {
-        if (EqualsIgnoreCase(word, spec.name) || EqualsIgnoreCase(word, LegacyBugId(spec.bug))) {
-            return spec.bug;
-        }
+        if (EqualsIgnoreCase(word, spec.name)) return spec.bug;
     }
     return std::nullopt;
 }

@@ -85,11 +85,7 @@ struct BugSpec {
 [[nodiscard]] std::string BugNames(const ClusterOptions& options, std::string_view separator,
                                    std::size_t most = kBugCount);
 
-// Returns "G1" to "G26", in the order of the enumerators. Old scripts and the JSON of `drive`
-// identify bugs this way; the UI never does.
-[[nodiscard]] std::string LegacyBugId(Bug bug);
-
-// Looks up a bug by name or legacy id, ignoring case. Returns nullopt if there is none.
+// Looks up a bug by name, ignoring case. Returns nullopt if there is none.
 [[nodiscard]] std::optional<Bug> BugNamed(std::string_view word);
 
 }  // namespace raft::sim

@@ -182,12 +182,10 @@ TEST_CASE("json: a read has its mode and key") {
 }
 
 TEST_CASE("json: injected bugs are listed until they are removed") {
-    CHECK(Line(After({"break G16", "break count-old-terms", "state"}).at("broken")) ==
-          R"(["G1","G16"])");
-    CHECK(Line(After({"break G16", "break G1", "fix G1", "state"}).at("broken")) == R"(["G16"])");
-    CHECK(session::WithLegacyBugId("break forget-vote") == "break G3");
-    CHECK(session::WithLegacyBugId("at 1s fix forget-vote") == "at 1s fix G3");
-    CHECK(session::WithLegacyBugId("put break forget-vote") == "put break forget-vote");
+    CHECK(Line(After({"break forget-vote", "break count-old-terms", "state"}).at("broken")) ==
+          R"(["count-old-terms","forget-vote"])");
+    CHECK(Line(After({"break forget-vote", "break forget-term", "fix forget-term", "state"})
+                   .at("broken")) == R"(["forget-vote"])");
 }
 
 TEST_CASE("json: a compacted log starts after its snapshot") {

@@ -12,17 +12,13 @@
 
 namespace raft::sim::bug_table_test {
 
-TEST_CASE("bug table: a bug is found by its full name or legacy id, ignoring case") {
+TEST_CASE("bug table: a bug is found by its full name, ignoring case") {
     for (std::size_t i = 0; i < kBugCount; ++i) {
         const auto bug = static_cast<Bug>(i);
         CHECK(BugNamed(BugName(bug)) == bug);
-        CHECK(BugNamed(LegacyBugId(bug)) == bug);
     }
-    CHECK(BugNamed("G1") == Bug::kCountOldTerms);
-    CHECK(BugNamed("g10") == Bug::kReadOwnState);
-    CHECK(BugNamed("G24") == Bug::kObeyOldLeader);
     CHECK(BugNamed("Count-Old-TERMS") == Bug::kCountOldTerms);
-    for (const char* const word : {"G99", "G", "", "count-old"}) {
+    for (const char* const word : {"G1", "", "count-old"}) {
         CHECK_FALSE(BugNamed(word).has_value());
     }
 }
