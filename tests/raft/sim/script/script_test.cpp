@@ -273,7 +273,7 @@ constexpr Row kRows[] = {
 
     // Rules.
     {"break count-old-terms", nullptr},
-    {"break g16", "break read-before-commit"},
+    {"break Read-Before-Commit", "break read-before-commit"},
     {"Break Read-Before-Commit", "break read-before-commit"},
     {"fix answer-before-disk", nullptr},
 
