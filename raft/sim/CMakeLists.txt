@@ -59,6 +59,8 @@ raftarium_library(raft_sim
     script/script.cpp
     script/setup_commands.cpp
     script/state_table.cpp
+    script/table_markup.cpp
+    script/table_paste.cpp
     script/time_commands.cpp
     script/token_reader.cpp
     script/trace_commands.cpp

@@ -158,6 +158,21 @@ TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked
     }
 }
 
+TEST_CASE("state editor: what a paste leaves out is named, and Undo restores the table") {
+    EditorFixture fixture;
+    fixture.Open();
+    fixture.Paste("Figure 7\nServer\tLog\tNotes\nP1\t1 1 4\tslow\nP2\t1\n");
+    CHECK(FindFrameText("Figure7”wasleftout"));
+    CHECK(FindFrameText("Notes”wasleftout"));
+    fixture.Paste("Index\tS1\tS2\n1\t7\t7\n2\t8\t9\n");
+    CHECK(FindFrameText("Nothingwaspasted"));
+    CHECK(FindFrameText("breaksnoneoftherules"));  // The text did not go into the field either.
+    CHECK(FindFrameText("P2"));
+    fixture.Click("Undo");
+    CHECK_FALSE(FindFrameText("Nothingwaspasted"));
+    CHECK_FALSE(FindFrameText("P2"));
+}
+
 TEST_CASE("state editor: a blank log is not called empty if the table begins after index 1") {
     EditorFixture fixture;
     fixture.Open();

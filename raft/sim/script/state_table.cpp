@@ -1,4 +1,4 @@
-// Reads the cells of a state table, fills in the blank ones, and splits pasted text into cells.
+// Reads the cells of a state table, and fills in the blank ones.
 
 #include "raft/sim/script/state_table.h"
 
@@ -21,48 +21,6 @@ namespace {
 constexpr Term kTableTermMax = kNumberMax - kTableRowsMax - 1;
 
 // ---- Logs ----
-
-// Replaces the punctuation of a Chinese input method, and no-break spaces, by ASCII.
-std::string WithAsciiSeparators(std::string_view text) {
-    std::string ascii;
-    bool in_quotes = false;
-    for (const Utf8Char& character : Utf8Chars(text)) {
-        in_quotes = in_quotes != (character.code_point == U'"');
-        const std::size_t separator_index =
-            std::u32string_view(U"\uFF1A\uFF0C\u3001\u3000\u00A0").find(character.code_point);
-        const bool is_replaced = !in_quotes && separator_index != std::u32string_view::npos;
-        ascii +=
-            is_replaced ? std::string_view(":,,  ").substr(separator_index, 1) : character.bytes;
-    }
-    return ascii;
-}
-
-// Splits a log at spaces, commas and brackets that are outside quotes and braces.
-std::vector<std::string> SplitEntries(std::string_view log) {
-    std::vector<std::string> words(1);
-    char closing_delimiter = 0;
-    bool escaped = false;
-    for (const char c : WithAsciiSeparators(log)) {
-        if (closing_delimiter == 0 &&
-            std::string_view(" \t,[]").find(c) != std::string_view::npos) {
-            if (!words.back().empty()) words.emplace_back();
-            continue;
-        }
-        words.back() += c;
-        if (std::exchange(escaped, !escaped && closing_delimiter == '"' && c == '\\')) continue;
-        if (closing_delimiter != 0) {
-            if (c == closing_delimiter) closing_delimiter = 0;
-        } else if (c == '"' || c == '{') {
-            closing_delimiter = c == '"' ? '"' : '}';
-        }
-    }
-    if (words.back().empty()) words.pop_back();
-    return words;
-}
-
-bool MeansHole(std::string_view word) {
-    return word == "_" || word == "-" || word == "–" || word == "—";
-}
 
 Entry LabeledEntry(Term term, std::string_view label) {
     return {term, std::make_shared<const Payload>(EntryLabel{std::string(label)})};
@@ -246,135 +204,47 @@ std::optional<NodeId> ImpliedVote(const GivenServer& given,
     return std::nullopt;
 }
 
-// ---- Pasting ----
-
-// One line of pasted text.
-struct PastedLine {
-    std::vector<std::string> cells{};
-    bool is_delimited = false;  // By tabs or bars, so a cell may be empty or contain spaces.
-};
-
-bool LooksLikeEntry(std::string_view word) {
-    const std::string_view term = word.substr(0, word.find_first_of(": "));
-    return MeansHole(word) || ParseExactNumber<Term>(term).has_value();
-}
-
-PastedLine SplitPastedLine(std::string_view line) {
-    PastedLine pasted{.is_delimited = line.find_first_of("\t|") != std::string_view::npos};
-    if (pasted.is_delimited) {
-        const char delimiter = line.find('\t') != std::string_view::npos ? '\t' : '|';
-        if (delimiter == '|' && Trim(line).starts_with('|')) line = Trim(line).substr(1);
-        for (const std::string_view cell : SplitAt(line, delimiter))
-            pasted.cells.emplace_back(Trim(cell));
-        while (!pasted.cells.empty() && pasted.cells.back().empty()) pasted.cells.pop_back();
-        return pasted;
-    }
-    // A name is the words before the first entry, or up to a colon, as in "Server 1: 1 1 2".
-    pasted.cells = SplitEntries(line);
-    std::vector<std::string>& cells = pasted.cells;
-    auto end = std::ranges::find_if(cells, LooksLikeEntry);
-    if (end == cells.begin()) return pasted;
-    if (end != cells.end() && end->ends_with(':') && !cells.front().ends_with(':')) ++end;
-    for (auto word = cells.begin() + 1; word != end; ++word) cells.front() += " " + *word;
-    cells.erase(cells.begin() + 1, end);
-    return pasted;
-}
-
-// Whether `cell` is `word` in any language, ignoring case.
-bool IsWordInAnyLanguage(std::string_view cell, const MsgId& word) {
-    for (std::size_t i = 0; i < Languages().size(); ++i) {
-        if (EqualsIgnoreCase(cell, word.In(static_cast<Language>(i)))) return true;
-    }
-    return false;
-}
-
-bool MentionsIndex(const std::string& lowercase_cell) {
-    constexpr MsgId kIndexWord = _("index", "in the heading of a pasted table");
-    for (std::size_t i = 0; i < Languages().size(); ++i) {
-        if (lowercase_cell.find(kIndexWord.In(static_cast<Language>(i))) != std::string::npos)
-            return true;
-    }
-    return false;
-}
-
-// Returns the field that a column with this heading holds, or nullopt for a part of the log.
-std::optional<BrokenRule::Place::Field> FieldOfHeading(const std::string& heading) {
-    using Field = BrokenRule::Place::Field;
-    const std::string name = ToLower(heading);
-    if (IsWordInAnyLanguage(name, _("Term")) || name == "currentterm") return Field::kTerm;
-    if (IsWordInAnyLanguage(name, _("Vote")) || name == "votedfor") return Field::kVote;
-    if (IsWordInAnyLanguage(name, _("Commit", "a column with commitIndex")) ||
-        name == "commitindex")
-        return Field::kCommit;
-    if (IsWordInAnyLanguage(name, _("Role")) || name == "state") return Field::kRole;
-    return std::nullopt;
-}
-
-bool HasPastedName(const PastedLine& line) {
-    return !line.cells.front().empty() && !LooksLikeEntry(line.cells.front());
-}
-
-// Whether the first line is a heading. A row such as "1 2 3" could be a log, unless it alone lacks
-// a name.
-bool HasHeading(const std::vector<PastedLine>& lines) {
-    const std::vector<std::string>& cells = lines.front().cells;
-    if (lines.size() < 2) return false;
-    const std::string first_cell = ToLower(cells.front());
-    if (MentionsIndex(first_cell) ||
-        (lines.front().is_delimited &&
-         (IsWordInAnyLanguage(first_cell, _("Server")) || first_cell == "name")))
-        return true;
-    const auto is_column_name = [](const std::string& cell) {
-        return FieldOfHeading(cell).has_value() || EqualsIgnoreCase(cell, "log");
-    };
-    if (lines.front().is_delimited && std::ranges::any_of(cells, is_column_name)) return true;
-    for (std::size_t i = first_cell.empty() ? 2 : 1; i < cells.size(); ++i) {
-        const auto previous_index = ParseExactNumber<Index>(cells[i - 1]);
-        if (!previous_index || ParseExactNumber<Index>(cells[i]) != *previous_index + 1)
-            return false;
-    }
-    return cells.size() > 1 && std::all_of(lines.begin() + 1, lines.end(), HasPastedName);
-}
-
-// Converts a spreadsheet's cell. It holds a whole log, or one entry such as "3" or "3 mov".
-std::string PastedEntries(const std::string& cell) {
-    if (cell.empty()) return "_";
-    const std::vector<std::string> words = SplitEntries(cell);
-    if (words.size() < 2 || !ParseExactNumber<Term>(words[0]) || LooksLikeEntry(words[1]))
-        return cell;
-    const std::string ascii = WithAsciiSeparators(cell);  // The words are parts of this text.
-    return words[0] + ":" + PrintName(Trim(std::string_view(ascii).substr(ascii.find(words[1]))));
-}
-
-Role PastedRole(const std::string& cell) {
-    if (IsWordInAnyLanguage(cell, _("Leader"))) return Role::kLeader;
-    return IsWordInAnyLanguage(cell, _("Candidate")) ? Role::kCandidate : Role::kFollower;
-}
-
-void PasteLine(const PastedLine& line, const PastedLine& heading, bool has_name_column,
-               bool has_logs, TableRow& row) {
-    using Field = BrokenRule::Place::Field;
-    const bool has_name = line.is_delimited ? has_name_column : HasPastedName(line);
-    if (has_name) row[TableColumn::kName] = Trim(line.cells.front(), " :");
-    // As in Figure 7 of the Raft paper.
-    if (has_name && PastedRole(row[TableColumn::kName]) == Role::kLeader) row.role = Role::kLeader;
-    std::vector<std::string> entries;
-    for (std::size_t i = has_name ? 1 : 0; i < line.cells.size(); ++i) {
-        const std::string& cell = line.cells[i];
-        const auto field = heading.is_delimited && i < heading.cells.size()
-                               ? FieldOfHeading(heading.cells[i])
-                               : std::nullopt;
-        if (!field) entries.push_back(cell);
-        if (field == Field::kTerm) row[TableColumn::kTerm] = cell;
-        if (field == Field::kVote) row[TableColumn::kVote] = cell;
-        if (field == Field::kCommit) row[TableColumn::kCommit] = cell;
-        if (field == Field::kRole) row.role = PastedRole(cell);
-    }
-    while (!entries.empty() && entries.back().empty()) entries.pop_back();
-    if (has_logs) row[TableColumn::kLog] = PrintEach(entries, PastedEntries);
-}
-
 }  // namespace
+
+std::string WithAsciiSeparators(std::string_view text) {
+    std::string ascii;
+    bool in_quotes = false;
+    for (const Utf8Char& character : Utf8Chars(text)) {
+        in_quotes = in_quotes != (character.code_point == U'"');
+        const std::size_t separator_index =
+            std::u32string_view(U"\uFF1A\uFF0C\u3001\u3000\u00A0").find(character.code_point);
+        const bool is_replaced = !in_quotes && separator_index != std::u32string_view::npos;
+        ascii +=
+            is_replaced ? std::string_view(":,,  ").substr(separator_index, 1) : character.bytes;
+    }
+    return ascii;
+}
+
+std::vector<std::string> SplitEntries(std::string_view log) {
+    std::vector<std::string> words(1);
+    char closing_delimiter = 0;
+    bool escaped = false;
+    for (const char c : WithAsciiSeparators(log)) {
+        if (closing_delimiter == 0 &&
+            std::string_view(" \t,[]").find(c) != std::string_view::npos) {
+            if (!words.back().empty()) words.emplace_back();
+            continue;
+        }
+        words.back() += c;
+        if (std::exchange(escaped, !escaped && closing_delimiter == '"' && c == '\\')) continue;
+        if (closing_delimiter != 0) {
+            if (c == closing_delimiter) closing_delimiter = 0;
+        } else if (c == '"' || c == '{') {
+            closing_delimiter = c == '"' ? '"' : '}';
+        }
+    }
+    if (words.back().empty()) words.pop_back();
+    return words;
+}
+
+bool MeansHole(std::string_view word) {
+    return word == "_" || word == "-" || word == "–" || word == "—";
+}
 
 std::string NextInSeries(std::string name) {
     const std::size_t end = name.find_last_not_of(").") + 1;
@@ -513,58 +383,6 @@ std::optional<StateTable> TableOf(const Cluster& cluster, const std::vector<std:
              node.role() == Role::kPreCandidate ? Role::kFollower : node.role()});
     }
     return table;
-}
-
-bool PasteIntoTable(StateTable& table, std::size_t row, TableColumn column, std::string_view text) {
-    std::string normalized_text;
-    // In "P1：1 1", the name ends at the colon.
-    for (const std::string_view line : SplitAt(text, '\n')) {
-        std::string converted = WithAsciiSeparators(line);
-        const std::size_t colon = converted.find(':');
-        if (colon != std::string::npos && converted.find_first_of(" \t|") > colon &&
-            !BeginsWithDigit(converted) && !converted.substr(colon).starts_with(":\t"))
-            converted.insert(colon + 1, " ");
-        normalized_text += converted + "\n";
-    }
-    std::vector<PastedLine> lines;
-    for (const std::string_view line : SplitAt(normalized_text, '\n')) {
-        // Skip blank lines and the rule below a Markdown heading.
-        if (Trim(line, " \t\r|-:+=").empty()) continue;
-        PastedLine pasted = SplitPastedLine(Trim(line, "\r"));
-        if (!pasted.cells.empty()) lines.push_back(std::move(pasted));
-    }
-    if (lines.empty()) return false;
-    const bool is_row =
-        lines[0].cells.size() > 1 && column <= TableColumn::kLog &&
-        (lines[0].is_delimited || (HasPastedName(lines[0]) && lines[0].cells.size() > 2));
-    if (lines.size() == 1 && !is_row) return false;
-    PastedLine heading;
-    if (HasHeading(lines)) {
-        heading = lines.front();
-        lines.erase(lines.begin());
-        const auto first_index_cell = std::ranges::find_if(heading.cells, BeginsWithDigit);
-        if (first_index_cell != heading.cells.end())
-            table.first_index = *first_index_cell == "1" ? "" : *first_index_cell;
-    }
-    const auto has_several_cells = [](const PastedLine& line) { return line.cells.size() > 1; };
-    const bool has_name_column = std::ranges::any_of(lines, HasPastedName);
-    const bool has_several_columns = std::ranges::any_of(lines, has_several_cells);
-    lines.resize(std::min(lines.size(), kTableRowsMax - std::min(row, kTableRowsMax)));
-    const std::size_t end_row = row + lines.size();
-    if (table.rows.size() < end_row) table.rows.resize(end_row);
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-        if (!has_several_columns && column != TableColumn::kLog) {
-            table.rows[row + i][column] = lines[i].cells.front();
-        } else {
-            PasteLine(lines[i], heading, has_name_column, has_several_columns || !has_name_column,
-                      table.rows[row + i]);
-        }
-    }
-    // A whole table says how many servers there are.
-    while (row == 0 && end_row > 1 && table.rows.size() > end_row &&
-           table.rows.back() == TableRow())
-        table.rows.pop_back();
-    return true;
 }
 
 }  // namespace raft::sim

@@ -87,13 +87,11 @@ struct ParsedTable {
 // Returns "P2" for "P1" and "(b)" for "(a)", or "" if `name` is not part of a series.
 [[nodiscard]] std::string NextInSeries(std::string name);
 
-// Pastes `text` at a cell, if it is a table or a row with a name. Otherwise returns false and
-// changes nothing, so that the text can be pasted into the cell as it is.
-//
-// Each line is a server: an optional name, then its entries. They are separated by spaces, commas,
-// tabs (from a spreadsheet) or bars (from Markdown). A heading line of indexes sets the first
-// index; with tabs or bars, it may also name the columns term, vote, commit and role. A row
-// named "leader" gets that role.
-bool PasteIntoTable(StateTable& table, std::size_t row, TableColumn column, std::string_view text);
+// Replaces the punctuation of a Chinese input method, and no-break spaces, by ASCII.
+[[nodiscard]] std::string WithAsciiSeparators(std::string_view text);
+// Splits a log at spaces, commas and brackets that are outside quotes and braces.
+[[nodiscard]] std::vector<std::string> SplitEntries(std::string_view log);
+// Whether `word` is an underscore or a dash.
+[[nodiscard]] bool MeansHole(std::string_view word);
 
 }  // namespace raft::sim

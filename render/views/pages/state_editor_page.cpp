@@ -13,6 +13,7 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/state_table.h"
+#include "raft/sim/script/table_paste.h"
 #include "render/views/cluster_display.h"
 #include "render/views/screen.h"
 #include "render/views/views.h"
@@ -62,6 +63,7 @@ struct EditorDraft {
     sim::StateTable table{};
     // Before the last paste, removal, load or clearing.
     std::optional<sim::StateTable> undo_table{};
+    std::optional<sim::PasteReport> paste_report{};  // Until the next of those, or Run.
     std::optional<sim::StateTable> last_parsed_table{};
     sim::ParsedTable parsed{};
 };
@@ -185,7 +187,7 @@ class StateEditorPage {
             Rect{{}, screen}.Inset(is_narrow_ ? theme_.spacing.small : theme_.spacing.large);
         area.min.y = DrawTitle(area);
         const float buttons_top = area.max.y - control_height_;
-        const std::vector<VerdictLine> verdict = Verdict();
+        const std::vector<VerdictLine> verdict = WithPasteReport(Verdict());
         const float verdict_top = buttons_top - theme_.spacing.small - VerdictHeight(verdict, area);
         const Rect body{area.min,
                         {area.max.x, std::max(verdict_top - theme_.spacing.small, area.min.y + 1)}};
@@ -226,7 +228,8 @@ class StateEditorPage {
 
     // Replaces the whole table, in a way that Undo reverses.
     void Replace(sim::StateTable table) {
-        draft_.undo_table = std::exchange(table_, std::move(table));
+        if (table != table_) draft_.undo_table = std::exchange(table_, std::move(table));
+        draft_.paste_report.reset();
         state_.field_id_generation = ImGui::GetFrameCount();
         state_.focus.row = std::min(state_.focus.row, table_.rows.size() - 1);
         state_.is_focus_pending = !is_narrow_;
@@ -240,6 +243,7 @@ class StateEditorPage {
         Parse();
         if (!ready()) return;
         Close();
+        draft_.paste_report.reset();
         if (edits_disks_) {
             for (const sim::Command& command : state_.edit_commands) view_.Do(command);
             return;
@@ -304,8 +308,10 @@ class StateEditorPage {
         sim::StateTable pasted_table = table_;
         const auto column =
             focus.is_cell() ? static_cast<TableColumn>(focus.item) : TableColumn::kLog;
-        if (sim::PasteIntoTable(pasted_table, focus.row, column, clipboard_text))
-            Replace(std::move(pasted_table));
+        auto report = sim::PasteIntoTable(pasted_table, focus.row, column, clipboard_text);
+        if (!report) return;
+        Replace(std::move(pasted_table));
+        draft_.paste_report = std::move(report);
     }
 
     // ---- Fields and buttons ----
@@ -740,6 +746,22 @@ class StateEditorPage {
         for (const sim::BrokenRule& rule : parsed().broken_rules)
             add(rule.rule_name,
                 raft::LocalizedText(translator.Relabel(rule.explanation.In(language))));
+        return lines;
+    }
+
+    // Warnings come first, because the verdict is only about what was pasted.
+    [[nodiscard]] std::vector<VerdictLine> WithPasteReport(std::vector<VerdictLine> verdict) const {
+        if (!draft_.paste_report) return verdict;
+        const sim::PasteReport& report = *draft_.paste_report;
+        const std::string summary = report.summary.In(view_.ui.language);
+        if (report.warnings.empty()) {
+            verdict.push_back({summary, FontKind::kRegular, theme_.text_muted});
+            return verdict;
+        }
+        std::vector<VerdictLine> lines{{summary, FontKind::kSemiBold, theme_.alarm}};
+        for (const raft::LocalizedText& warning : report.warnings)
+            lines.push_back({warning.In(view_.ui.language), FontKind::kRegular, theme_.text});
+        lines.insert(lines.end(), verdict.begin(), verdict.end());
         return lines;
     }
 

@@ -10,6 +10,7 @@
 
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
+#include "raft/sim/script/table_paste.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 
@@ -98,37 +99,6 @@ TEST_CASE("state table: labeled logs begin at the first index, and can be loaded
                  "run 500ms", "expect state S3 x=1", "expect commit 14"});
     CHECK(cluster.server(kS3).node().log().At(12).label()->text == "x:=3");
     CHECK(cluster.violations().empty());
-}
-
-TEST_CASE("state table: the usual ways to write a table paste alike") {
-    const StateTable wanted = Pasted("P1 1 1 2\nP2 1 _ 2");
-    REQUIRE(wanted.rows.size() == 2);
-    CHECK(wanted.rows[1][TableColumn::kLog] == "1 _ 2");
-    for (const char* const text :
-         {"P1: [1, 1, 2]\r\nP2: [1, _, 2]\r\n", "P1\t1\t1\t2\t\nP2\t1\t\t2\t\n",
-          "| | 1 | 2 | 3 |\n|--|--|--|--|\n| P1 | 1 | 1 | 2 |\n| P2 | 1 | | 2 |",
-          "1 2 3\nP1 1 1 2\nP2 1 _ 2", "log index 1 2 3\n\nP1： 1，1，2\nP2：1，_，2"}) {
-        CAPTURE(std::string(text));
-        CHECK(Pasted(text) == wanted);
-    }
-    CHECK(Pasted("1 2 3\n1 2").rows[0][TableColumn::kLog] == "1 2 3");
-    CHECK(Pasted("Server 1: 1 2\nServer 2: 1").rows[1][TableColumn::kName] == "Server 2");
-    StateTable table = wanted;
-    CHECK_FALSE(PasteIntoTable(table, 0, TableColumn::kLog, "1 1 1 4 4 5\n"));
-    CHECK(PasteIntoTable(table, 0, TableColumn::kTerm, "3\n4\n"));
-    CHECK(table.rows[1] == TableRow{{"P2", "1 _ 2", "4"}});
-}
-
-TEST_CASE("state table: an unmatched quote does not affect a later pasted cell") {
-    CHECK(Pasted("P\"\t3 x：y").rows[0][TableColumn::kLog] ==
-          Pasted("P\t3 x:y").rows[0][TableColumn::kLog]);
-}
-
-TEST_CASE("state table: headings and roles may be pasted in Chinese") {
-    CHECK(Pasted("服务器|log|任期|投票|提交|角色\nP1|1 2|2|P1|1|领导者\nP2|1|3|P2|0|候选人").rows ==
-          Pasted("server|log|term|vote|commit|role\nP1|1 2|2|P1|1|leader\nP2|1|3|P2|0|candidate")
-              .rows);
-    CHECK(Pasted("日志索引|10|11\nP1|1|2").first_index == "10");
 }
 
 TEST_CASE("given: only the entries that every log leaves out count as omitted") {
