@@ -97,9 +97,15 @@ ScriptDraft PlayLogKept(const ScriptDraft& question_draft, NodeId server) {
     return scene;
 }
 
-// Each of the three fields is right in two choices, so the answer cannot be guessed by counting.
+constexpr const char* kLogScene = "the log";
+
+// Returns every combination of a right or wrong log with a right or wrong second field, so that
+// neither can be inferred from the other or by counting. Four choices allow that for only two
+// fields, so the third is right in all. `misconceived_state` has the wrong second field, which
+// `scene_name` refutes.
 std::vector<TextChoice> StateChoices(const ServerState& restarted_state,
-                                     const ServerState& misconceived_state) {
+                                     const ServerState& misconceived_state,
+                                     const std::vector<Entry>& wrong_log, const char* scene_name) {
     const auto describe = [](const ServerState& state) {
         return Localize(state.vote ? _("votedFor {V}, commitIndex {c}, log {log}")
                                    : _("votedFor none, commitIndex {c}, log {log}"),
@@ -107,12 +113,11 @@ std::vector<TextChoice> StateChoices(const ServerState& restarted_state,
                          {"c", state.commit},
                          {"log", TermsOf(state.log)}});
     };
-    return {{describe(restarted_state)},
-            {describe({std::nullopt, misconceived_state.commit, restarted_state.log}),
-             "what is committed"},
-            {describe({restarted_state.vote, misconceived_state.commit, misconceived_state.log}),
-             "the log"},
-            {describe({std::nullopt, restarted_state.commit, misconceived_state.log}), "the vote"}};
+    return {
+        {describe(restarted_state)},
+        {describe({restarted_state.vote, restarted_state.commit, wrong_log}), kLogScene},
+        {describe(misconceived_state), scene_name},
+        {describe({misconceived_state.vote, misconceived_state.commit, wrong_log}), scene_name}};
 }
 
 // `last_index` is the index of the server's last entry, and `entry_lost` whether the crash loses
@@ -162,13 +167,11 @@ std::optional<Question> AskWhatACrashLoses(Rng& rng, ExerciseParams params) {
     ScriptDraft after_restart = draft.Fork();
     CrashAndRestart(after_restart, server);
     const ServerState restarted_state = StateOf(after_restart, server);
-    ServerState misconceived_state = state_before;
-    if (!slow_disk)
-        misconceived_state.log.resize(
-            state_before.commit);  // As if only committed entries survived.
+    std::vector<Entry> wrong_log = state_before.log;
+    if (!slow_disk) wrong_log.resize(state_before.commit);  // As if only committed ones survived.
     const bool suitable = draft.NodeOf(leader).commit_index() > 0 && state_before.commit > 0 &&
                           state_before.vote == leader &&
-                          misconceived_state.log.size() != restarted_state.log.size();
+                          wrong_log.size() != restarted_state.log.size();
     const auto vote_scene = PlayVoteForgotten(draft, server, leader, minority);
     if (!suitable || !vote_scene) return std::nullopt;
 
@@ -185,10 +188,16 @@ std::optional<Question> AskWhatACrashLoses(Rng& rng, ExerciseParams params) {
                            "pending disk writes."),
              args)
         .Ask(_("{F} now crashes and restarts. What is its state afterwards?"), args);
-    draft.AddScene("what is committed", PlayCommitForgotten(draft, server, leader));
-    draft.AddScene("the log", PlayLogKept(draft, server));
-    draft.AddScene("the vote", *vote_scene);
-    std::vector<TextChoice> choices = StateChoices(restarted_state, misconceived_state);
+    const bool asks_about_vote = rng.Below(2) == 0;
+    const char* const scene_name = asks_about_vote ? "the vote" : "what is committed";
+    draft.AddScene(scene_name,
+                   asks_about_vote ? *vote_scene : PlayCommitForgotten(draft, server, leader));
+    draft.AddScene(kLogScene, PlayLogKept(draft, server));
+    ServerState misconceived_state = restarted_state;
+    if (asks_about_vote) misconceived_state.vote.reset();
+    if (!asks_about_vote) misconceived_state.commit = state_before.commit;
+    std::vector<TextChoice> choices =
+        StateChoices(restarted_state, misconceived_state, wrong_log, scene_name);
     rng.Shuffle(choices);
     QuestionWriter writer(draft);
     writer.OfferTexts(choices);

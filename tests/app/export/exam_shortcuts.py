@@ -18,6 +18,9 @@ MARGIN = 0.2
 # These topics have so many possible answers that no case of the rule explains a good score.
 OWN_MARGINS = {"whose-timer": 0.1, "who-can-win": 0.1, "who-answers-old": 0.1}
 STANDARD_ERRORS = 3
+# What separates the parts of a choice, in the topics that ask for several things at once.
+SEPARATORS = {"what-does-it-answer": "; ", "what-may-be-applied": ", then ",
+              "what-a-crash-loses": ", "}
 
 
 class Question:
@@ -236,6 +239,18 @@ def who_answers_old(q):
         s for s in q.log if int(q.values[s]["commitIndex"]) < len(q.log[s])]
 
 
+def needless_parts(group, separator):
+    """Yields the numbers of the parts of the answer that always follow from its other parts."""
+    def is_needed(q, i):
+        def others(choice):
+            parts = choice.split(separator)
+            return parts[:i] + parts[i + 1:]
+        return sum(others(choice) == others(min(q.answer)) for choice in q.choices) > 1
+    for i in range(len(group[0].choices[0].split(separator))):
+        if not any(is_needed(q, i) for q in group):
+            yield i + 1
+
+
 def main(paths):
     questions = collections.defaultdict(list)
     for path in paths:
@@ -258,6 +273,9 @@ def main(paths):
         for name, gain in gains.most_common(3):
             print(f"  {guessing + gain:4.0%}  {name}{'  TOO GOOD' * (guessing + gain > limit)}")
             failed = failed or guessing + gain > limit
+        for part in needless_parts(group, SEPARATORS[topic]) if topic in SEPARATORS else ():
+            print(f"  no question needs part {part} of the answer")
+            failed = True
     return failed
 
 

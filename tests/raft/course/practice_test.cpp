@@ -508,6 +508,7 @@ std::vector<std::string> ThingsIn(const std::string& memory) {
 TEST_CASE("what a crash loses: the vote and the durable log survive, and choices are balanced") {
     Tally places;
     Tally logs;
+    Tally second_fields;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
         const Played played = PlayAll(course::Exercise::kWhatACrashLoses, seed);
@@ -528,9 +529,16 @@ TEST_CASE("what a crash loses: the vote and the durable log survive, and choices
                 targets[thing] += 1;
             if (&played.choices[i] == &played.right()) places.Count(std::to_string(i));
         }
-        CHECK(targets.size() == 6);
-        for (const auto& [thing, count] : targets) CHECK(count == 2);
+        // Two fields take two values each, in all four combinations. The log is one of them.
+        std::set<std::string> texts;
+        for (const Choice& choice : played.choices) texts.insert(choice.text.english());
+        CHECK(texts.size() == 4);
+        CHECK(targets.size() == 5);
+        CHECK(targets[ThingsIn(right)[2]] == 2);
+        for (const auto& [thing, count] : targets) CHECK(count % 2 == 0);
+        second_fields.Count(targets.contains("votedFor none, ") ? "votedFor" : "commitIndex");
     }
+    second_fields.CheckEach(2, 250);
     places.CheckEach(4, 100);
     logs.CheckEach(2, 250);
 }
