@@ -33,3 +33,22 @@ else()
         window_recorder.cpp)
     target_link_libraries(app_export PRIVATE cairo_library gif_library png_library webp_library)
 endif()
+
+# The sources that decide how a package for students plays. Their digest is alone in a generated
+# file, so an edit recompiles nothing else.
+set(patterns raft/*.h raft/*.cpp render/*.h render/*.cpp app/session/*.h app/session/*.cpp
+    app/web/*.h app/web/*.cpp app/web/*.js app/web/*.html app/web/*.py app/export/package_file.cpp
+    assets/*.raft assets/*.json assets/*.po)
+list(TRANSFORM patterns PREPEND ${PROJECT_SOURCE_DIR}/)
+file(GLOB_RECURSE paths CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${patterns})
+list(FILTER paths EXCLUDE REGEX "/\\.")  # Hidden files of editors and file managers.
+set(digest ${CMAKE_BINARY_DIR}/source_digest)
+file(CONFIGURE OUTPUT ${digest}.list CONTENT "${paths}")
+list(TRANSFORM paths PREPEND ${PROJECT_SOURCE_DIR}/)
+add_custom_command(OUTPUT ${digest}.cpp ${digest}.txt VERBATIM
+    DEPENDS source_digest.cmake ${digest}.list ${paths}
+    COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=${digest}
+        -P ${CMAKE_CURRENT_LIST_DIR}/source_digest.cmake)
+set_source_files_properties(${digest}.cpp PROPERTIES
+    SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+target_sources(app_export PRIVATE ${digest}.cpp)

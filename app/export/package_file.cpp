@@ -15,9 +15,12 @@
 
 namespace app::exports {
 
+// Defined in the file that app/export/source_digest.cmake generates.
+const char* SourceDigest();
+
 namespace {
 
-// app/web/pack.py puts this element into standalone.html, empty.
+// app/web/pack.py puts this element into standalone.html, empty, and the digest of its sources too.
 constexpr std::string_view kPackageStartTag = R"(<script id="package" type="application/json">)";
 
 // There is one item, because platforms combine the scores of several in surprising ways. Its
@@ -64,6 +67,14 @@ Result<std::string> EncodePackage(const render::views::Package& package,
         return Error{raft::FormatText(
             _("this export needs the web app, but {path} is missing or damaged; in a checkout, "
               "build it with: app/web/build"),
+            {{"path", web_app_path}})};
+    }
+    // Built-in lessons are packaged by id, and `grade` rejects the submissions of other versions.
+    if (page.value().find(SourceDigest()) == std::string::npos) {
+        return Error{raft::FormatText(
+            _("the web app {path} was built from other sources than this program; in a checkout, "
+              "update it with app/web/build and start the program with app/run; otherwise "
+              "reinstall Raftarium or, in a browser, reload the page"),
             {{"path", web_app_path}})};
     }
     std::string json;

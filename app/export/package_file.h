@@ -10,8 +10,8 @@
 namespace app::exports {
 
 // Returns the HTML file or, if `package.is_scorm`, the ZIP archive. `web_app_path` is the file
-// standalone.html of the web app's build. Returns an error if that is missing, or if
-// `PackagePlayer::Load` rejects the package.
+// standalone.html of the web app's build. Returns an error if that is missing or was built from
+// other sources than this program, or if `PackagePlayer::Load` rejects the package.
 [[nodiscard]] Result<std::string> EncodePackage(const render::views::Package& package,
                                                 const std::string& web_app_path);
 

@@ -2,7 +2,7 @@
 
 Usage: pack.py BUILD PAGE
 
-BUILD contains raftarium.js, raftarium.wasm and assets/. PAGE is the output folder.
+BUILD contains raftarium.js, raftarium.wasm, source_digest.txt and assets/. PAGE is the output folder.
 """
 import base64
 import gzip
@@ -149,9 +149,10 @@ def standalone(files, whole_program):
     # Base64 would exceed 2 MiB, PHP's default upload limit. A "<" could begin an HTML comment.
     inlined = base64.b85encode(whole_program).replace(b"<", b".")
     assert not re.search(rb"</script|<!--", files["load.js"], re.I)
-    scripts = (b'<script id="package" type="application/json"></script>\n'
+    scripts = (b"<!-- Sources: %s -->\n"
+               b'<script id="package" type="application/json"></script>\n'
                b"<script>window.inlinedProgram = '%s';</script>\n<script>%s</script>"
-               % (inlined, files["load.js"]))
+               % ((build / "source_digest.txt").read_bytes(), inlined, files["load.js"]))
     html = files["index.html"]
     for pattern, replacement in (
             (rb" *if \(origin.*\n", b""),

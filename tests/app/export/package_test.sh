@@ -16,7 +16,16 @@ refuses() {
 }
 
 refuses app/web/build 1 -o week.html
-echo '<script id="package" type="application/json"></script>' >share/raftarium/standalone.html
+# web_app DIGEST : installs a web app that was built from the sources with that digest.
+web_app() {
+    echo "<!-- Sources: $1 -->"'<script id="package" type="application/json"></script>' \
+        >share/raftarium/standalone.html
+}
+web_app 0123
+refuses 'built from other sources' 1 -o week.html
+refuses app/web/build 1 -o week.zip
+web_app "$(cat "$(dirname "$program")/source_digest.txt")"
+touch -t 200101010000 share/raftarium/standalone.html  # Dates do not survive packaging.
 refuses 'no file or scenario "99"' 1 99 -o week.html
 refuses twice 1 lesson-01-leader-election -o week.zip
 refuses --seed 1 --seed 3 -o week.zip
@@ -32,7 +41,7 @@ import json, re, xml.etree.ElementTree, zipfile
 archive = zipfile.ZipFile("week.zip")
 assert archive.namelist() == ["imsmanifest.xml", "index.html"]
 for page, is_scorm in (open("week.html", "rb").read(), False), (archive.read("index.html"), True):
-    package = json.loads(re.fullmatch(rb"<script[^>]*>([^<]*)</script>\n", page)[1])
+    package = json.loads(re.fullmatch(rb"<!--.*?--><script[^>]*>([^<]*)</script>\n", page)[1])
     assert package == {"title": "A & <B>", "scorm": is_scorm, "scripts": [
         {"id": "lesson-01b-class-election", "text": ""},
         {"id": "own.raft", "text": open("own.raft", encoding="utf-8").read()},

@@ -8,7 +8,8 @@ set -uo pipefail
 require help2man dpkg-deb desktop-file-validate
 
 mkdir "$folder/web-app" && touch "$folder/web-app/index.html"
-echo '<script id="package" type="application/json"></script>' >"$folder/web-app/standalone.html"
+echo '<script id="package" type="application/json"></script>' |
+    cat "$(dirname "$program")/source_digest.txt" - >"$folder/web-app/standalone.html"
 RAFTARIUM_PAGE=$folder/web-app app/packaging/pack linux "$(dirname "$program")" "$folder/first" >/dev/null ||
     fail "packing failed"
 app/packaging/pack web "$folder/web-app" "$folder/first" >/dev/null || fail "packing the web app failed"
