@@ -367,6 +367,7 @@ void CampaignOptions::AddTo(CommandLine& args, const MsgId& seeds_help, const Ms
 Result<Done> CampaignOptions::Prepare(const CommandLine& args,
                                       const std::vector<std::string>& inputs) {
     language = args.language();
+    input_paths = inputs;
     if (time_limit && !args.HasFlag("--seeds") && !args.HasFlag("--seed"))
         last_seed = UINT64_MAX - 1;
     if (const auto seed = FirstSeedOfShard(args, *this); !seed.ok()) return Error{seed.error()};
@@ -389,6 +390,11 @@ Result<Done> CampaignOptions::Prepare(const CommandLine& args,
 
 std::string CampaignOptions::PathFor(const std::string& name) const {
     return output_path.empty() ? (std::filesystem::path(output_dir) / name).string() : output_path;
+}
+
+Result<int> CampaignOptions::Save(const std::string& name, const std::string& text) const {
+    const std::string extension = std::filesystem::path(name).extension().string();
+    return WriteOutput(PathFor(name), text, input_paths, "failure" + extension);
 }
 
 void CampaignOptions::Report(const std::string& text) const {

@@ -144,6 +144,7 @@ struct CampaignOptions : SeedOptions {
     // Where the scripts of failures go. At most one of the two is set.
     std::string output_path{};
     std::string output_dir{};
+    std::vector<std::string> input_paths{};  // Set by `Prepare`.
 
     void AddTo(CommandLine& args, const MsgId& seeds_help, const MsgId& out_dir_help);
     // Call after parsing. Validates the flags, creates `output_dir`, and checks that `output_path`
@@ -152,6 +153,8 @@ struct CampaignOptions : SeedOptions {
                                        const std::vector<std::string>& inputs);
     // Returns `output_path` or, if that is empty, the path of `name` in `output_dir`.
     [[nodiscard]] std::string PathFor(const std::string& name) const;
+    // Writes a failure's file to `PathFor(name)`, unless `CheckSafeToOverwrite` objects.
+    [[nodiscard]] Result<int> Save(const std::string& name, const std::string& text) const;
     // Prints part of the report: on standard error if the scripts go to standard output.
     void Report(const std::string& text) const;
 };

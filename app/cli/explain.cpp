@@ -7,6 +7,7 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/export/output_files.h"
 #include "app/log_import/log_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
@@ -438,6 +439,17 @@ std::string AnnotationAsText(const logs::LogImport& imported, Language language)
     return text;
 }
 
+// Like `WriteOutput`. Status 2 means that a part of the input is missing from the script.
+Result<int> WriteExplainedScript(const ExplainOptions& options, const std::string& script,
+                                 int status) {
+    if (status == 2) {
+        if (auto refusal = exports::CheckIncompleteOutput(options.output_path)) return *refusal;
+    }
+    std::vector<std::string> inputs;
+    for (const std::string& word : options.files) inputs.push_back(InputPath(word));
+    return WriteOutput(options.output_path, script, inputs, "night.raft", status);
+}
+
 // Reports logs that have annotated lines, but no trace.
 Result<int> ReportAnnotation(const ExplainOptions& options, const logs::LogImport& imported) {
     const raft::LocalizedText reason =
@@ -453,8 +465,8 @@ Result<int> ReportAnnotation(const ExplainOptions& options, const logs::LogImpor
         ReportError(failure, options.language);
     const int status = imported.test_failures.empty() ? 0 : 1;
     if (!options.output_path.empty()) {
-        auto written = WriteOutput(options.output_path, imported.annotation.SlidesScript(reason),
-                                   options.files, "night.raft", status);
+        auto written =
+            WriteExplainedScript(options, imported.annotation.SlidesScript(reason), status);
         if (!written.ok() || IsStandardOutput(options.output_path)) return written;
     }
     Print(options.json ? ExplanationAsJson(imported, {}, options.language)
@@ -500,8 +512,7 @@ Result<int> RunExplain(const ExplainOptions& options) {
             options.as_script ? SimulationScript(first_group.trace, first_group.analysis, language)
                               : ReplayScript(first_group.trace, first_group.analysis,
                                              first_group.from, first_group.until);
-        auto written =
-            WriteOutput(options.output_path, script, options.files, "night.raft", status);
+        auto written = WriteExplainedScript(options, script, status);
         if (!written.ok() || options.output_path.empty() || IsStandardOutput(options.output_path))
             return written;
     }

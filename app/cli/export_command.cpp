@@ -97,14 +97,16 @@ Result<int> WritePackage(const CommandLine& args, render::views::Package package
         return Error{raft::FormatText(_("{flag} does not apply to an HTML file or a SCORM package"),
                                       {{"flag", flag.name}})};
     }
+    std::vector<std::string> inputs;
     for (const std::string& operand : args.operands()) {
+        inputs.push_back(InputPath(operand));
         auto script = ScriptToPackage(operand);
         if (!script.ok()) return Error{script.error()};
         package.scripts.push_back(std::move(script.value()));
     }
     const auto bytes = exports::EncodePackage(package, exports::WebAppPathFor(ExecutablePath()));
     if (!bytes.ok()) return Error{bytes.error()};
-    return WriteOutput(output_path, bytes.value(), args.operands(),
+    return WriteOutput(output_path, bytes.value(), inputs,
                        package.is_scorm ? "lessons.zip" : "lessons.html");
 }
 

@@ -234,9 +234,9 @@ class FuzzCampaign {
         if (options_.json_output) Print(ToJsonLine(failure) + "\n");
         std::string script_or_path = script;
         if (!options_.output_path.empty() || !options_.output_dir.empty()) {
-            const std::string path = options_.PathFor(FileNameOf(options_, seed));
-            const auto written = WriteFileAtomically(path, script);
-            if (written.ok()) script_or_path = path;
+            const std::string name = FileNameOf(options_, seed);
+            const auto written = options_.Save(name, script);
+            if (written.ok()) script_or_path = options_.PathFor(name);
             if (!written.ok()) error_ = written.error();
         }
         if (!options_.json_output && options_.output_path != kStandardOutput)

@@ -15,6 +15,7 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/export/output_files.h"
 #include "app/os/files.h"
 #include "app/os/system.h"
 #include "app/os/terminal.h"
@@ -90,6 +91,11 @@ struct FoundFile {
     raft::LocalizedText error{};  // Why it cannot be graded.
 };
 
+raft::LocalizedText CannotRead(const std::string& path, const std::error_code& error) {
+    return raft::FormatText(_("cannot read {path}: {why}"),
+                            {{"path", path}, {"why", error.message()}});
+}
+
 bool IsArchive(const files::path& path) {
     constexpr std::array<std::string_view, 8> kExtensions{".zip", ".rar", ".7z",  ".gz",
                                                           ".tgz", ".tar", ".bz2", ".xz"};
@@ -107,7 +113,7 @@ bool MayBeSubmission(const files::path& path) {
 }
 
 // Recurses, since course systems export a directory per student. `entries_left` is the remaining
-// budget of entries.
+// budget of entries. A folder that is empty or unreadable is added itself, with an error.
 void FindIn(const std::string& folder, std::size_t& entries_left,
             std::vector<FoundFile>& found_files) {
     std::error_code error;
@@ -118,6 +124,8 @@ void FindIn(const std::string& folder, std::size_t& entries_left,
         entries.push_back(*next);
         entries_left -= 1;
     }
+    const std::size_t found_before = found_files.size();
+    if (error) found_files.push_back({.path = folder, .error = CannotRead(folder, error)});
     std::sort(entries.begin(), entries.end());
     for (const files::directory_entry& entry : entries) {
         const std::string name = entry.path().filename().string();
@@ -130,13 +138,11 @@ void FindIn(const std::string& folder, std::size_t& entries_left,
             found_files.push_back(
                 {.path = entry.path().string(), .error = _("links to folders are not followed")});
         } else {
-            const std::size_t found_before = found_files.size();
             FindIn(entry.path().string(), entries_left, found_files);
-            if (found_before < found_files.size()) continue;
-            found_files.push_back(
-                {.path = entry.path().string(), .error = _("no submission was found there")});
         }
     }
+    if (found_files.size() == found_before)
+        found_files.push_back({.path = folder, .error = _("no submission was found there")});
 }
 
 // Expands directories to the files in them.
@@ -273,7 +279,7 @@ void GradeFile(const session::LoadedScript& lesson, const ClassGrades& grades,
         add_note(
             raft::FormatText(_("started over (restarts: {n})"), {{"n", homework.restart_count}}));
     }
-    GradeHomework(lesson.script, grades.lesson_items, homework, graded);
+    GradeHomework(lesson.script, grades.lesson_items, grades.choices, homework, graded);
     if (!graded.provenance.checksum_valid) graded.score.reset();
 }
 
@@ -281,6 +287,12 @@ void GradeFile(const session::LoadedScript& lesson, const ClassGrades& grades,
 
 Result<ClassGrades> GradeFiles(const session::LoadedScript& lesson,
                                const std::vector<std::string>& files) {
+    for (const std::string& path : files) {
+        std::error_code error;
+        if (path != kStandardInput &&
+            !std::filesystem::exists(std::filesystem::status(path, error)))
+            return Error{CannotRead(path, error)};
+    }
     auto grades = EmptyGrades(lesson);
     if (!grades.ok()) return grades;
     std::vector<GradedSubmission>& submissions = grades.value().submissions;
@@ -610,6 +622,15 @@ Result<int> GradeMain(CommandLine& args) {
         return as_json ? ToJsonLine(GradesAsJson(grades, points)) + "\n"
                        : GradesAsCsv(grades, points);
     };
+    const std::string notes = NotesByFile(grades, false, raft::sim::Translator(args.language()));
+    const auto has_score = [](const GradedSubmission& one) { return one.score.has_value(); };
+    if (std::ranges::none_of(grades.submissions, has_score) &&
+        exports::CheckIncompleteOutput(output_path)) {
+        PrintError(notes);
+        return Error{raft::FormatText(
+            _("no file got a score, so {path} was not overwritten; check the folder and --lesson"),
+            {{"path", output_path}})};
+    }
     if (!output_path.empty() && output_path != kStandardOutput) {
         const bool as_json = output_path.ends_with(".json");
         inputs.push_back(lesson_source);
@@ -619,7 +640,6 @@ Result<int> GradeMain(CommandLine& args) {
             WriteOutput(output_path, table(as_json), inputs, as_json ? "class.json" : "class.csv");
         if (!written.ok()) return written;
     }
-    const std::string notes = NotesByFile(grades, false, raft::sim::Translator(args.language()));
     if (json || csv || output_path == kStandardOutput) Print(table(json));
     if (!json && !csv && output_path.empty()) {
         Print(GradesAsText(grades, points, args.language()));

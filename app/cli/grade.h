@@ -29,7 +29,8 @@ struct ClassGrades {
 
 // Grades the submissions in `files`, in order, against `lesson`. Directories are searched
 // recursively; only hidden files and the lesson's own file are passed over. Returns an error if
-// `lesson` is not a lesson with questions or tasks, or cannot be played to its end.
+// one of `files` does not exist, or if `lesson` has no questions or tasks or cannot be played to
+// its end.
 [[nodiscard]] Result<ClassGrades> GradeFiles(const session::LoadedScript& lesson,
                                              const std::vector<std::string>& files);
 

@@ -7,6 +7,7 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/json.h"
 #include "app/session/learning.h"
@@ -123,6 +124,7 @@ Result<int> ListSearchResults(const CommandLine& args, bool as_json,
         json_results.push_back(std::move(row));
     }
     if (json_results.empty()) PrintError(std::string(_("No results.").In(language)) + "\n");
+    if (json_results.empty() && !output_path.empty() && !IsStandardOutput(output_path)) return 1;
     const Result<int> written =
         as_json ? WriteOutput(output_path, ToJsonLine(json_results) + "\n", {}, "list.json")
                 : WriteOutput(output_path, text, {}, "list.txt");

@@ -58,7 +58,7 @@ A video shows a caption, the main view and the dock. It shows the whole window i
 timeline, the story or the inspector. The captions are the script's texts or, without texts or with
 a time range or a pace, the main events. The same arguments always produce the same image.
 
-Exit status: 0 success, 1 the script failed (the output ends there), 2 usage or I/O error.
+Exit status: 0 success, 1 the script failed (only a new file is written), 2 usage or I/O error.
 
 Examples:
   $ raftarium render figure-8 -o logs.pdf --figure logs --width 88.9mm
@@ -508,6 +508,12 @@ void PrintFigureSnippets(const std::string& file, const exports::Figure& figure)
 // Files that are written only once all of them have been rendered.
 using PendingFiles = std::vector<exports::OutputFile>;
 
+// Returns an error if the script has failed, and its output would replace a file.
+std::optional<Error> CheckOutputOf(const session::Session& session, const RenderOptions& options) {
+    if (!session.document().script_problem()) return std::nullopt;
+    return exports::CheckIncompleteOutput(options.output_path);
+}
+
 // Writes the figure or, if `pending` is not null, appends it there.
 Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
                          const RenderOptions& options, PendingFiles* pending) {
@@ -523,6 +529,7 @@ Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
                                               : exports::FigureFormat::kSvg;
     const auto figure_result = exports::DrawFigure(session, ui, *options.figure);
     if (!figure_result.ok()) return Error{figure_result.error()};
+    if (auto refusal = CheckOutputOf(session, options)) return *refusal;
     const exports::Figure& figure = figure_result.value();
     std::string bytes = exports::EncodeFigure(figure, format);
     if (pending != nullptr) {
@@ -539,8 +546,9 @@ Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
 
 Result<bool> WriteScreenshot(session::Session& session, views::UiState& ui,
                              const RenderOptions& options) {
-    const auto written =
-        exports::WritePng(exports::DrawOffscreen(session, ui, options.size), options.output_path);
+    const exports::Image image = exports::DrawOffscreen(session, ui, options.size);
+    if (auto refusal = CheckOutputOf(session, options)) return *refusal;
+    const auto written = exports::WritePng(image, options.output_path);
     return written.ok() ? Result<bool>(true) : Error{written.error()};
 }
 
@@ -655,15 +663,16 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
     const auto written = options.video    ? WriteVideo(session, ui, options)
                          : options.figure ? WriteFigure(session, ui, options, pending)
                                           : WriteScreenshot(session, ui, options);
-    if (!written.ok()) return Error{written.error()};
-    if (!written.value()) return kExitInterrupted;
-    if (options.video) Print(exports::AltTextOf(session.cluster(), options.language) + "\n");
+    if (written.ok() && !written.value()) return kExitInterrupted;
+    if (!written.ok() && !CheckOutputOf(session, options)) return Error{written.error()};
+    if (written.ok() && options.video)
+        Print(exports::AltTextOf(session.cluster(), options.language) + "\n");
     if (!session.document().script_problem()) return 0;
-    // The output shows the run up to the failure.
     ReportError(raft::FormatText(_("{file}: {sentence}"),
                                  {{"file", options.input_path},
                                   {"sentence", session.document().script_problem()->message}}),
                 options.language);
+    if (!written.ok()) ReportError(written.error(), options.language);
     return 1;
 }
 

@@ -5,6 +5,7 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/export/output_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/json.h"
@@ -143,6 +144,10 @@ Result<int> RunMain(CommandLine& args) {
     if (!problem.empty()) PrintError(file + ": " + problem.In(options.language) + "\n");
     const int status = problem.empty() ? 0 : 1;
     if (to_stdout) return status;
+    if (const auto refusal = exports::CheckIncompleteOutput(output_path); refusal && status != 0) {
+        ReportError(refusal->message, options.language);
+        return status;
+    }
     return WriteOutput(output_path, text, {file}, options.json ? "events.jsonl" : "events.txt",
                        status);
 }

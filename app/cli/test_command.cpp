@@ -368,16 +368,16 @@ class StageRunner {
         const bool output_requested =
             !campaign_.output_path.empty() || !campaign_.output_dir.empty();
         if (!output_requested && (campaign_.json_output || !options_.replay_path.empty())) return;
-        const auto save = [this](const std::string& path, const std::string& text) {
-            if (const auto written = WriteFileAtomically(path, text); !written.ok())
+        const auto save = [this](const std::string& name, const std::string& text) {
+            if (const auto written = campaign_.Save(name, text); !written.ok())
                 error_ = written.error();
         };
         const std::string name =
             std::string("test-") + NameOf(stage_) + "-" + ToJsonLine(failure.json["seed"]);
         const std::string path = campaign_.PathFor(name + ".raft");
-        save(path, failure.json.value("script", ""));
+        save(name + ".raft", failure.json.value("script", ""));
         const bool has_log = !failure.output.empty() && campaign_.output_path.empty();
-        if (has_log) save(campaign_.PathFor(name + ".log"), failure.output);
+        if (has_log) save(name + ".log", failure.output);
         if (campaign_.json_output || !error_.empty() || path == kStandardOutput) return;
         std::vector<std::vector<std::string>> rows{
             {_("To view it:").In(language_), "raftarium " + path},

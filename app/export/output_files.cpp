@@ -109,6 +109,13 @@ Result<Done> WriteFilesTogether(std::span<const OutputFile> files) {
     return transaction.Commit();
 }
 
+std::optional<Error> CheckIncompleteOutput(const std::string& path) {
+    if (IsStandardOutput(path) || ReadFileHead(path).empty()) return std::nullopt;
+    return Error{raft::FormatText(
+        _("{path} was not overwritten; to save the incomplete output, choose a new name"),
+        {{"path", path}})};
+}
+
 TemporaryFolder::TemporaryFolder() {
     std::error_code error;
     const fs::path folder = fs::temp_directory_path(error) / RandomFileName();

@@ -1,6 +1,7 @@
-// Exports that consist of several files, or that need another program's working files.
+// Exports that consist of several files, are incomplete, or need another program's working files.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -18,6 +19,11 @@ struct OutputFile {
 // unchanged and no new file or folder remains. If a path occurs twice, the later file wins. The
 // caller should hold a `TerminationSignals`, so that an interrupt does not stop it halfway.
 [[nodiscard]] Result<Done> WriteFilesTogether(std::span<const OutputFile> files);
+
+// Call before saving the output of a command that has failed. Returns an error if that would
+// replace a file, which may hold an earlier, complete result. Standard output, devices and pipes
+// pass.
+[[nodiscard]] std::optional<Error> CheckIncompleteOutput(const std::string& path);
 
 // A new folder in the system's temporary directory. The destructor removes it with its contents.
 class TemporaryFolder {

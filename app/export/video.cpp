@@ -9,6 +9,7 @@
 #include <system_error>
 #include <utility>
 
+#include "app/export/output_files.h"
 #include "app/os/files.h"
 #include "imgui.h"
 #include "raft/base/text.h"
@@ -169,6 +170,9 @@ Result<Done> VideoExport::EncodeNextImage() {
 }
 
 Result<Done> VideoExport::WriteFiles() {
+    if (main_pass_->session.document().script_problem()) {
+        if (auto refusal = CheckIncompleteOutput(path_)) return *refusal;
+    }
     const auto bytes = encoder_->finish();
     if (!bytes.ok()) return Error{bytes.error()};
     const auto poster = EncodePng(main_pass_->renderer->image(), kCompanionMark);

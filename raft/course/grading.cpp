@@ -57,6 +57,13 @@ const AnswerRecord* FirstAnswerTo(const AnswerRecord& item, std::span<const Answ
     return found == answers.end() ? nullptr : &*found;
 }
 
+// `choices` is empty for a task and for a constructed answer.
+bool ClaimsWrongChoiceIsRight(const AnswerRecord& answer, const std::vector<sim::Choice>& choices) {
+    if (!answer.is_correct || choices.empty()) return false;
+    const std::size_t index = answer.choice_index.value_or(choices.size());
+    return index >= choices.size() || choices[index].verdict != sim::Choice::Verdict::kRight;
+}
+
 }  // namespace
 
 double LessonScore(std::span<const AnswerRecord> lesson_items,
@@ -99,7 +106,8 @@ std::string ActionFingerprint(const Homework& homework) {
 }
 
 void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& lesson_items,
-                   const Homework& homework, GradedSubmission& graded) {
+                   const std::vector<std::vector<sim::Choice>>& choices, const Homework& homework,
+                   GradedSubmission& graded) {
     const auto& lines = lesson.lines;
     const sim::HistoryLimits limits = GradingLimits();
     std::vector<AnswerRecord> verified_answers;
@@ -108,10 +116,20 @@ void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& l
             item.script_line_index > 0 && item.script_line_index <= lines.size()
                 ? lines[item.script_line_index - 1].command.As<sim::Task>()
                 : nullptr;
+        const std::vector<sim::Choice>& item_choices = choices.at(graded.items.size());
         graded.items.push_back({.prompt = item.prompt, .is_task = task != nullptr});
         GradedItem& graded_item = graded.items.back();
         const AnswerRecord* const student_answer = FirstAnswerTo(item, homework.answers);
         if (student_answer == nullptr) continue;
+        if (ClaimsWrongChoiceIsRight(*student_answer, item_choices)) {
+            graded.teacher_warnings.push_back(FormatText(
+                _("no point for “{question}”: the answer is recorded as right, but is not the "
+                  "lesson's right choice"),
+                {{"question", item.prompt}}));
+            graded_item.mark = Mark::kWrong;
+            graded_item.choice_index = student_answer->choice_index.value_or(item_choices.size());
+            continue;
+        }
         verified_answers.push_back(*student_answer);
         graded_item.choice_index = student_answer->choice_index.value_or(0);
         graded_item.mark = student_answer->is_correct     ? Mark::kRight

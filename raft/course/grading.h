@@ -1,7 +1,8 @@
 // Grades submitted homework and detects copied submissions.
 //
-// A task counts only if its condition holds when the student's commands are replayed. Answers to
-// questions are taken from the file, which is protected only by a checksum.
+// A task counts only if its condition holds when the student's commands are replayed. A choice
+// counts only if the lesson marks it as right. Which choice was made, and the verdict on a
+// constructed answer, are taken from the file, which is protected only by a checksum.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +13,7 @@
 
 #include "raft/course/homework.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::course {
@@ -22,7 +24,7 @@ namespace raft::course {
 //
 // `lesson_items` has one record per question and task: `Narrator::answers()` after skipping to the
 // lesson's end. Of several `answers` to one item only the first counts, so a later attempt can be
-// appended to an earlier one. Their `is_correct` is trusted; `GradeHomework` replays tasks first.
+// appended to an earlier one. Their `is_correct` is trusted; `GradeHomework` checks it first.
 [[nodiscard]] double LessonScore(std::span<const AnswerRecord> lesson_items,
                                  std::span<const AnswerRecord> answers);
 
@@ -83,9 +85,10 @@ struct GradedSubmission {
 [[nodiscard]] LocalizedText LimitExceededNote();
 
 // Sets the score of `graded`, and appends a mark for each question and task in `lesson_items`,
-// replaying the tasks in `homework`.
+// replaying the tasks in `homework`. `choices` has `Narrator::ChoicesOf` each of `lesson_items`.
 void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& lesson_items,
-                   const Homework& homework, GradedSubmission& graded);
+                   const std::vector<std::vector<sim::Choice>>& choices, const Homework& homework,
+                   GradedSubmission& graded);
 // Returns the task commands of `homework` as a fingerprint, or "" if fewer than two actions were
 // timed by hand. Such times have microsecond precision and do not recur in independent sessions.
 [[nodiscard]] std::string ActionFingerprint(const Homework& homework);

@@ -2,6 +2,7 @@
 # Tests `raftarium grade` on downloads that are named as Moodle and Canvas name them.
 set -uo pipefail
 . tests/app/program.sh
+. tests/app/cli/hand_in.sh
 cd "$folder" || exit 1
 cat >hw.raft <<'END'
 # title: Homework 1
@@ -16,22 +17,6 @@ say "Done."
 END
 sed 's/"S1" right/"S1" wrong/; s/"S2" wrong/"S2" right/' hw.raft >edited.raft
 
-# hand_in FILE NAME LESSON ANSWER [DAY] : writes a submission as "Hand in" does.
-hand_in() {
-    mkdir -p "$(dirname "$1")"
-    python3 - "$@" <<'END'
-import sys, zlib
-path, name, lesson, answer, day = (sys.argv[1:] + ["1"])[:5]
-text = (f"# raftarium session\n# scenario: hw.raft\ncluster 3\n"
-        f"# homework: {zlib.crc32(path.encode()):016x} 3\n# name: {name}\n"
-        f"# handed-in: 2026-12-0{day}T08:00:00Z\n# answered: 6 {answer} Who leads?\n")
-text += "".join("# text: " + line for line in open(lesson))
-checksum = 0xcbf29ce484222325
-for byte in text.encode():
-    checksum = (checksum ^ byte) * 0x100000001b3 % 2**64
-open(path, "wb").write(f"{text}# sum: {checksum:016x}\n# end\n".encode())
-END
-}
 # grade STATUS ARGUMENT...
 grade() {
     "$program" grade "${@:2}" >out 2>err
@@ -64,6 +49,22 @@ csv_is flat/class.csv 'Student,ID,SIS User ID,SIS Login ID,Section,Homework 1' '
 cp edited.raft lesson-06-consistency-check
 grade 1 flat/eve.raft --lesson lesson-06-consistency-check
 has out 'another lesson, .*Homework 1'
+
+# ---- A verdict that contradicts the lesson earns nothing ----
+
+for answer in 'right 1' 'right 77' 'right -'; do
+    hand_in forged.raft Mallory hw.raft "$answer"
+    grade 1 forged.raft --lesson hw.raft
+    has out '^Mallory .* 0\.00 .*no point for .*Who leads'
+done
+
+# ---- A mistyped or empty folder is reported, even among others ----
+
+grade 2 flat flta --lesson hw.raft
+has err 'cannot read flta'
+mkdir empty
+grade 1 flat/alice.raft empty --lesson hw.raft
+has out '^empty: no submission'
 
 # ---- Moodle, with and without folders. Eve names her upload like another student's. ----
 

@@ -1,10 +1,12 @@
 #!/bin/bash
-# Tests that output files are written atomically and that write errors are reported.
+# Tests that output files are written atomically, that write errors are reported, and that a
+# subcommand that fails leaves existing files alone.
 #
 # Links, file modes and devices must be preserved. Uses real links, pipes and /dev/full.
 # privileged_test.sh covers full disks and device nodes.
 set -uo pipefail
 . tests/app/program.sh
+. tests/app/cli/hand_in.sh
 cd "$folder" || exit 1
 printf 'run 1ms\n' >script.raft
 is_script() { grep -q '^run 1ms$' "$1"; }
@@ -54,4 +56,78 @@ done
 # A closed pipe is not reported as an error.
 (trap '' PIPE && "$program" run leader-crash --all 2>err) | head -n 1 >out
 [ -s out ] && [ ! -s err ] || fail "head has had enough, and it said: $(cat err)"
+
+# ---- A subcommand that fails leaves every file as it was ----
+
+mkdir kept kept/empty kept/pictures && cd kept || exit 1
+printf 'cluster 3\nsay "One."\nrun 1ms\n' >a.raft
+printf 'cluster 3\nsay "One."\nrun 1ms\nexpect leader\n' >fails.raft
+printf 'cluster 3\nrnu 1ms\n' >typo.raft
+printf '%s\n' '# lesson: X' 'cluster 3' 'run 1ms' 'ask "Who leads?"' 'choice "S1" right' \
+    'choice "S2" wrong' 'choice "S3" wrong' >hw.raft
+echo '{"at": 1, "server": "S1", "term": 1, "role": "leader"}' >a.log
+echo '{"at": 2, "server": "S1", "term": "two"}' | cat a.log - >damaged.log
+echo picture >pictures/a.png
+hand_in in.raft Alice hw.raft 'right 0'
+files() { find . | sort && find . -type f -exec cksum {} + | sort; }
+# keeps STATUS ARGUMENT... : exits with STATUS and a message, and changes, adds or removes no file.
+keeps() {
+    local before said
+    before=$(files)
+    said=$("$program" "${@:2}" 2>&1 >/dev/null)
+    [ $? = "$1" ] && [ -n "$said" ] || fail "${*:2}: wrong status or no message: $said"
+    [ "$(files)" = "$before" ] || fail "${*:2}: changed files: $(files | diff - <(echo "$before"))"
+}
+# A row has the subcommand, its output, an input that the output could replace, arguments that
+# succeed, and then the exit status and the arguments of each failure.
+tested=
+while IFS=';' read -r -u 3 command output input good failing; do
+    tested+=" $command "
+    read -ra words <<<"$good"
+    echo "an earlier result" >"$output"
+    IFS=';' read -ra calls <<<"$failing;2 $good --no-such-flag"
+    for call in "${calls[@]}"; do
+        read -ra bad <<<"$call"
+        keeps "${bad[0]}" "$command" "${bad[@]:1}" -o "$output"
+    done
+    # As on a full disk.
+    problems=$(trap '' XFSZ && ulimit -f 0 && keeps 2 "$command" "${words[@]}" -o "$output")
+    [ -z "$problems" ] || fail "after a failed write: $problems"
+    if [ -n "$input" ]; then
+        ln -f "$input" "input-$output"
+        keeps 2 "$command" "${words[@]}" -o "input-$output"
+        keeps 2 "$command" "${words[@]/#$input/-}" -o "input-$output" <"$input"
+        rm "input-$output"
+    fi
+    "$program" "$command" "${words[@]}" -o "$output" >/dev/null 2>&1
+    grep -q "an earlier result" "$output" && fail "$command $good: $output was not replaced"
+done 3<<'END'
+exam;e.json;hw.raft;hw.raft --count 0 --overwrite;2 missing.raft --overwrite;2 fails.raft --overwrite
+experiment;e.csv;;failover runs 1;2 failovr
+explain;e.raft;a.log;a.log;2 missing.log;2 a.log missing.log;2 empty;2 damaged.log
+explore;e.raft;a.raft;a.raft --for leader;2 missing.raft;2 fails.raft;2 --for nonsense
+export;e.raft;a.raft;a.raft;2 missing.raft;2 typo.raft;2 fails.raft
+fuzz;f.raft;;--seeds 1..50 --jobs 1 --break vote-for-all;2 --break nothing
+grade;g.csv;in.raft;in.raft --lesson hw.raft;2 missing --lesson hw.raft;2 in.raft missing --lesson hw.raft;2 empty --lesson hw.raft;2 pictures --lesson hw.raft;2 in.raft --lesson lesson-06-consistency-check
+link;l.txt;a.raft;a.raft;2 missing.raft;2 typo.raft
+list;l.txt;;election;1 xyzzy
+render;r.svg;a.raft;a.raft --figure logs;2 missing.raft;2 a.raft --select S9;1 fails.raft --figure logs
+render;r.png;;a.raft --size 320x240;1 fails.raft --size 320x240
+render;r.gif;;a.raft --size 320x240 --length 1s --fps 1;1 fails.raft --size 320x240 --length 1s --fps 1
+run;r.txt;a.raft;a.raft;2 missing.raft;2 typo.raft;1 fails.raft
+slides;s.pdf;a.raft;a.raft;2 a.raft missing.raft;2 a.raft fails.raft
+test;t.raft;;--seed 1 false;2 --seed 1 ./missing;2 --seed 1 empty;2 --replay missing.raft false
+END
+for command in $("$program" --help | sed -n 's/^  raftarium \([a-z]\+\) .*/\1/p'); do
+    ! "$program" "$command" --help | grep -q -- '-o,--output' || [[ $tested = *" $command "* ]] ||
+        fail "$command writes files, but has no row"
+done
+
+# A replay must not replace the failure that it repeats.
+"$program" test --seed 1 false --out-dir failures >/dev/null
+echo '# My notes' >>"$(echo failures/*.raft)"
+keeps 2 test --replay failures/*.raft --out-dir failures false
+# A new file gets the output up to the failure.
+"$program" run fails.raft -o new.txt 2>/dev/null
+grep -q One new.txt || fail "the output of a failed run was not saved"
 exit $((failures > 0))

@@ -210,7 +210,7 @@ TEST_CASE("homework: a task that its actions do not complete earns nothing") {
     raft::course::Homework homework = session.lesson().homework();
     homework.answers.at(1).commands.clear();
     raft::course::GradedSubmission graded;
-    GradeHomework(session.script().script, grades.lesson_items, homework, graded);
+    GradeHomework(session.script().script, grades.lesson_items, grades.choices, homework, graded);
     CHECK(graded.score == 0.5);
 }
 

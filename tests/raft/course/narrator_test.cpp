@@ -97,7 +97,8 @@ TEST_CASE("narrator: a missed choice is graded as wrong, and reviewed with the r
     student.Select({0});
     const auto& answered = student.narrator.answers();
     GradedSubmission graded;
-    GradeHomework(student.script, answered, {.answers = answered}, graded);
+    GradeHomework(student.script, answered, {student.narrator.ChoicesOf(answered.front())},
+                  {.answers = answered}, graded);
     CHECK(graded.Count(false, Mark::kWrong) == 1);
     ReviewState review;
     review.RecordMistake("8", answered.front());
