@@ -1,5 +1,6 @@
 #!/bin/bash
-# Tests that third_party/install asks before it calls sudo, but only if it has a terminal.
+# Tests that third_party/install asks before it calls sudo, but only if it has a terminal, and that
+# it waits for apt's locks.
 #
 # Fake commands on PATH make the user unprivileged and every package missing. Nothing is installed.
 set -euo pipefail
@@ -43,3 +44,14 @@ expect "silent installed 0" '' setsid -w third_party/install
 fake id 'echo 0'
 fake apt-get 'exit 0'
 expect "silent untouched 0" '' script -qec third_party/install /dev/null
+
+# Each call of apt-get finds its lock taken twice. Another error is not retried.
+fake sleep :
+fake apt-get "echo \"\$1\" >>'$folder/tries'
+[ \$((\$(wc -l <'$folder/tries') % 3)) = 0 ] || { echo 'E: Could not get lock' >&2; exit 100; }"
+expect "silent untouched 0" '' third_party/install
+[ "$(xargs <"$folder/tries")" = "update update update install install install" ]
+fake apt-get "echo \"\$1\" >>'$folder/failures'; echo 'E: The disk is full' >&2; exit 100"
+expect "silent untouched 100" '' third_party/install
+[ "$(xargs <"$folder/failures")" = "update install" ]
+grep -q 'The disk is full' "$folder/output"
