@@ -5,7 +5,7 @@ set(CMAKE_OSX_DEPLOYMENT_TARGET 13.3 CACHE STRING "The oldest macOS that the pro
 project(raftarium VERSION 0.9.0 LANGUAGES C CXX ASM)
 include(GNUInstallDirs)
 
-option(RAFTARIUM_TESTS "Build the tests (needs doctest)" ON)
+option(RAFTARIUM_TESTS "Build the tests (needs doctest; the presets turn this on)" OFF)
 option(RAFTARIUM_WERROR "Treat warnings in our own code as errors" OFF)
 option(RAFTARIUM_FUZZ "Build the libFuzzer targets (needs Clang)" OFF)
 option(RAFTARIUM_OTHER_BUILDS "Also register the tests of the asan preset with CTest" OFF)
@@ -14,6 +14,9 @@ set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers to enable, as -fsanitize= tak
 if(NOT CMAKE_BUILD_TYPE)
     set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
 endif()
+# Headers and templates dominate the compile time, so each library is compiled as one unit.
+set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile several source files as one unit")
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "Source files per unit; 0 means a whole library")
 # -O3 takes much longer to compile.
 string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 set(CMAKE_CXX_STANDARD 20)
@@ -51,7 +54,7 @@ if(EMSCRIPTEN)
     add_compile_options(-Oz $<$<COMPILE_LANGUAGE:CXX>:-fno-rtti>)
     set(dependencies fetch assets headers zlib imgui qrcodegen fonts)
 else()
-    set(dependencies fetch assets headers libraries glfw imgui qrcodegen fonts)
+    set(dependencies fetch assets headers libraries glad glfw imgui qrcodegen fonts)
 endif()
 # Third-party sources are not written for unity builds.
 block(PROPAGATE RAFTARIUM_FONTS)

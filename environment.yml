@@ -1,7 +1,7 @@
 # The dependencies of Raftarium, as a conda-forge environment for Linux and macOS.
 #
 # On systems without apt-get, app/run and tests/run create it in build/third_party/conda. CMake
-# downloads the rest: the sources of Dear ImGui, GLFW and the QR Code generator.
+# downloads the rest: the sources of Dear ImGui, GLFW, glad and the QR Code generator.
 name: raftarium
 channels:
   - conda-forge
@@ -12,9 +12,10 @@ dependencies:
   - cxx-compiler
   - cmake >=3.25
   - ninja
-  # Code generation: translations and font subsets.
+  # Code generation: translations, the OpenGL loader and font subsets.
   - gettext-tools
   - python
+  - jinja2
   - fonttools
   - harfbuzz
   # Fonts. open-fonts has the monospaced and serif ones.

@@ -117,7 +117,7 @@ if(TARGET raftarium)
         string(REPLACE "_test.sh" "" name ${script})
         raftarium_test(${name} COMMAND bash tests/${script} $<TARGET_FILE:raftarium>
             LABELS ${folder} TIMEOUT 1200)
-        if(name MATCHES "^(raft/protocol|screen)/")
+        if(name MATCHES "^(raft/protocol/|screen/|app/packaging/plain_cmake)")
             set_tests_properties(${name} PROPERTIES COST 100)
         endif()
         # With `tests/run --full` these take much longer.
@@ -129,7 +129,8 @@ if(TARGET raftarium)
             set_tests_properties(${name} PROPERTIES COST 200 RESOURCE_LOCK browser)
         endif()
         # These take seconds, and need only a shell.
-        if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|gradebook|output)$")
+        if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|gradebook|output)$"
+           OR name STREQUAL "lint/design_card")
             set_property(TEST ${name} APPEND PROPERTY LABELS quick)
         endif()
         # These do not fit into the time limit of CI.

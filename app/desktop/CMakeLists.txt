@@ -1,7 +1,7 @@
 # The window and the `raftarium` executable.
 raftarium_library(app_desktop
     window.cpp)
-target_link_libraries(app_desktop PUBLIC app_cli PRIVATE glfw imgui_backends)
+target_link_libraries(app_desktop PUBLIC app_cli PRIVATE glad glfw imgui_backends)
 
 add_executable(raftarium main.cpp)
 target_link_libraries(raftarium PRIVATE app_desktop)

@@ -5,6 +5,7 @@
 // Stop GLFW from including its own OpenGL header.
 #define GLFW_INCLUDE_NONE
 #include <GLFW/glfw3.h>
+#include <glad/gl.h>
 #include <algorithm>
 #include <filesystem>
 #include <memory>
@@ -137,6 +138,10 @@ Result<Window> OpenWindow(const cli::WindowOptions& options) {
         glfwShowWindow(window.get());
     }
     glfwMakeContextCurrent(window.get());
+    const int version = gladLoadGL(glfwGetProcAddress);
+    if (version < GLAD_MAKE_VERSION(3, 3)) return NoOpenGl();
+    LogDebug("glad loaded OpenGL " + std::to_string(GLAD_VERSION_MAJOR(version)) + "." +
+             std::to_string(GLAD_VERSION_MINOR(version)));
     glfwSwapInterval(1);
     return window;
 }

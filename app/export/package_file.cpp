@@ -106,8 +106,9 @@ std::string WebAppPathFor(const std::string& executable_path) {
     const std::filesystem::path folder = std::filesystem::path(executable_path).parent_path();
     std::filesystem::path path;
     std::error_code error;
-    // The packages for Linux, macOS and Windows, and last the folder build/page of a checkout.
-    for (const char* relative : {"../share/raftarium", "../Resources", ".", "../page"}) {
+    // The packages for Linux, macOS and Windows, and last the folder build/page of a checkout, as
+    // seen from build/ and from build/release.
+    for (const char* relative : {"../share/raftarium", "../Resources", ".", "page", "../page"}) {
         path = (folder / relative / "standalone.html").lexically_normal();
         if (std::filesystem::exists(path, error)) break;
     }

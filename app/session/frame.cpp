@@ -14,6 +14,12 @@
 #include <variant>
 #include <vector>
 
+#ifdef __EMSCRIPTEN__
+#include <GLES3/gl3.h>
+#else
+#include <glad/gl.h>
+#endif
+
 #include "app/os/terminal.h"
 #include "app/session/analyses.h"
 #include "app/session/assets.h"
@@ -28,7 +34,6 @@
 #include "app/session/time_spec.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
-#include "opengl_functions.h"
 #include "render/views/actions.h"
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"

@@ -10,7 +10,8 @@ program=$1
 echo '{"start-page": false}' >"$settings"
 done_is() { grep -qx "$1" "$saved"; }
 
-open_window first-election --speed 1
+RAFTARIUM_LOG=debug open_window first-election --speed 1
+wait_for "glad to load OpenGL" grep -q 'glad loaded OpenGL' "$folder/err"
 # The scenario pauses at each text; at its end S3 leads.
 read_to_end
 wait_for "the election" done_is 'say .*Try it.*'
