@@ -101,14 +101,15 @@ std::optional<raft::course::Target> ParseSelection(std::string_view text) {
 std::optional<PanelSwitch> ParsePanel(const std::string& text) {
     using views::UiState;
     constexpr std::pair<std::string_view, bool UiState::*> kPanels[] = {
-        {"dock", &UiState::side_panels_open},        {"timeline", &UiState::timeline_open},
-        {"caption", &UiState::caption_open},         {"legend", &UiState::legend_open},
-        {"values", &UiState::show_state_machines},   {"disks", &UiState::show_disks},
-        {"everything", &UiState::shows_minor_events}};
+        {"dock", &UiState::side_panels_open}, {"timeline", &UiState::timeline_open},
+        {"caption", &UiState::caption_open},  {"values", &UiState::show_state_machines},
+        {"disks", &UiState::show_disks},      {"everything", &UiState::shows_minor_events}};
     for (const std::string name : {"story", "inspector"}) {
         if (text != name + "=on" && text != name + "=off") continue;
         return PanelSwitch{nullptr, text.ends_with("=on"), *views::FindViewById(name)};
     }
+    if (text == "legend=on" || text == "legend=off")
+        return PanelSwitch{.should_open = text.ends_with("=on"), .dialog = views::Dialog::kLegend};
     for (const auto& [name, panel] : kPanels) {
         if (text == std::string(name) + "=on") return PanelSwitch{panel, true};
         if (text == std::string(name) + "=off") return PanelSwitch{panel, false};
@@ -314,8 +315,8 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
 // Whether a --panel flag opens a part that only the layout of the full window has.
 bool OpensWindowPanel(const RenderOptions& options) {
     return std::ranges::any_of(options.panel_switches, [](const PanelSwitch& panel) {
-        return panel.should_open && (panel.visibility_field == nullptr ||
-                                     panel.visibility_field == &views::UiState::timeline_open);
+        return panel.should_open &&
+               (panel.tab || panel.visibility_field == &views::UiState::timeline_open);
     });
 }
 
@@ -440,7 +441,7 @@ namespace {
 std::optional<views::ViewKind> RequestedTab(const RenderOptions& options) {
     if (options.dock_view || IsSlide(options)) return options.dock_view;
     for (const PanelSwitch& panel : options.panel_switches) {
-        if (panel.visibility_field == nullptr && panel.should_open) return panel.tab;
+        if (panel.tab && panel.should_open) return panel.tab;
     }
     if (options.selection.kind == raft::course::TargetKind::kNone) return std::nullopt;
     return views::FindViewById("inspector");
@@ -475,6 +476,7 @@ views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScr
     }
     for (const PanelSwitch& panel : options.panel_switches) {
         if (panel.visibility_field != nullptr) ui.*panel.visibility_field = panel.should_open;
+        if (panel.dialog) panel.should_open ? ui.Open(*panel.dialog) : ui.Close(*panel.dialog);
     }
     if (const auto tab = RequestedTab(options)) ui.dock_view = *tab;
     // If the dock shows the requested view, swap the two.

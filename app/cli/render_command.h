@@ -16,11 +16,12 @@ namespace app::cli {
 
 namespace views = render::views;
 
-// One --panel flag: opens or closes the panel whose visibility is stored in `visibility_field`.
+// One --panel flag: opens or closes a panel, a tab or a dialog, whichever of the three is set.
 struct PanelSwitch {
-    bool views::UiState::*visibility_field = nullptr;  // Null if the switch selects `tab` instead.
+    bool views::UiState::*visibility_field = nullptr;
     bool should_open = false;
-    views::ViewKind tab{};
+    std::optional<views::ViewKind> tab{};
+    std::optional<views::Dialog> dialog{};
 };
 
 // At most one of `is_figure` and `is_video` is set. With neither, the output is a screenshot.

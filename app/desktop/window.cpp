@@ -418,7 +418,7 @@ int RunWindow(const cli::WindowOptions& options) {
     session::SettingsFile settings(session::SettingsPath());
     if (!settings.Load(ui)) ui.language = LanguageOfLocale();
     // Show the start page unless a file was given.
-    ui.start_page_open = ui.show_start_page_at_launch && options.start.file.empty();
+    if (ui.show_start_page_at_launch && options.start.file.empty()) ui.Open(views::Page::kStart);
     if (options.start.link) session::ApplyLinkAppearance(*options.start.link, ui);
     if (options.theme) ui.theme = *options.theme;
     ui.language = options.language.value_or(ui.language);

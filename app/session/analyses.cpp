@@ -58,12 +58,12 @@ void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState
         job.Step(budget);
     };
     AdvanceWhatIf(history, ui);
-    if (!ui.model_checker_open) model_check_.reset();
+    if (!ui.IsOpen(views::Dialog::kModelChecker)) model_check_.reset();
     if (model_check_) step(*model_check_);
     // Fixes become outdated while the simulation runs.
     if (playing || !ui.why_not_goal) fix_search_.reset();
     if (fix_search_) step(*fix_search_);
-    if (!ui.experiment_page_open || ui.start_page_open) return;
+    if (ui.page != views::Page::kExperiments) return;
     if (!experiment_ || ui.experiment_arguments != experiment_arguments_) RestartExperiment(ui);
     // The page covers the cluster, so the experiment may take most of the frame.
     step(*experiment_, {.events_per_slice = 120'000});
@@ -71,12 +71,11 @@ void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState
 
 void Analyses::AdvanceWhatIf(const raft::sim::History& history, views::UiState& ui) {
     if (what_if_ && !what_if_->Matches(history)) what_if_.reset();
-    if (!ui.what_if_open || ui.start_page_open) {
+    if (ui.page != views::Page::kWhatIf) {
         // The selection referred to a copy.
         if (std::exchange(what_if_shown_, false)) ui.selected_target = {};
         if (what_if_ && what_if_->actions().empty()) what_if_.reset();
         ui.compare_right_branch.reset();
-        ui.what_if_open = false;
         return;
     }
     what_if_shown_ = true;

@@ -92,7 +92,7 @@ void ShowOpeningToast(Session& session, views::UiState& ui, bool opened_by_user)
     const std::string& source = session.script().path_or_id;
     const bool is_lesson = !session.script().lesson_number.empty();
     // The start page has its own message for this.
-    if (is_lesson && session.document().was_resumed() && !ui.start_page_open && !ui.slide) {
+    if (is_lesson && session.document().was_resumed() && !IsCoursePage(ui.page) && !ui.slide) {
         ui.toast_text =
             raft::FormatText(
                 ui.is_touch_input
@@ -147,7 +147,7 @@ void FollowSession(Session& session, views::UiState& ui) {
     }
     const std::string& source = session.script().path_or_id;
     if (ui.lesson_detour && ui.lesson_detour->lesson_id != source) ui.lesson_detour.reset();
-    ui.open_definition.reset();
+    ui.Close(views::Dialog::kDefinition);
     const bool already_opened =
         std::find(ui.completed_scenario_ids.begin(), ui.completed_scenario_ids.end(), source) !=
         ui.completed_scenario_ids.end();
@@ -161,8 +161,8 @@ void FollowSession(Session& session, views::UiState& ui) {
         view && *view != ui.stage_view && !ui.slide) {
         ui.dock_view = *view;
     }
-    if (IsLecture(session.script()) && !session.script().is_edited_in_app && !ui.start_page_open &&
-        !ui.slide)
+    if (IsLecture(session.script()) && !session.script().is_edited_in_app &&
+        !IsCoursePage(ui.page) && !ui.slide)
         ui.in_present_mode = true;
     ShowOpeningToast(session, ui, opened_by_user);
     const bool uses_student_names = session.script().use_student_names;
@@ -346,8 +346,7 @@ std::shared_ptr<DemoCluster>& DemoOf(views::UiState& ui) {
 std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
                                            raft::sim::Micros elapsed) {
     std::shared_ptr<DemoCluster>& demo = DemoOf(ui);
-    if (!ui.start_page_open || ui.review_page_open || ui.mock_exam_open ||
-        ui.real_systems_profile_index) {
+    if (ui.page != views::Page::kStart) {
         demo.reset();
         return std::nullopt;
     }
@@ -425,7 +424,7 @@ struct Dispatcher {
                 ? _("The step was deleted.")
                 : _("To keep or share your steps, choose Menu > Save as a script.");
         ui.toast_text = message.In(ui.language);
-        ui.authoring_open = !done.ok();
+        if (done.ok()) ui.Close(views::Dialog::kAuthoring);
     }
     void Handle(const views::ShareScript& share) const {
         const auto text = AuthoredScriptText(session, share.title, share.as_lesson);
@@ -434,7 +433,7 @@ struct Dispatcher {
         if (text.ok()) session.document().SaveAs(share.path, text.value());
         const raft::sim::Notice& notice = session.document().notice();
         ui.toast_text = (text.ok() ? notice.text : text.error()).In(ui.language);
-        ui.authoring_open = !text.ok() || notice.tone == raft::sim::Tone::kBad;
+        if (text.ok() && notice.tone != raft::sim::Tone::kBad) ui.Close(views::Dialog::kAuthoring);
     }
     void Handle(const views::ToggleDemoServer& toggle) const {
         DemoOf(ui)->Toggle(views::NodeAt(toggle.server_slot));
@@ -511,11 +510,10 @@ std::vector<std::uint8_t> ReadFramebuffer(int width, int height) {
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros elapsed) {
     session.visible_session().lesson().narrator().SetAutoAdvance(ui.auto_advance_narration);
-    session.Advance(PageCoversSession(ui) || ui.is_screen_blank ? 0 : elapsed);
+    session.Advance(ui.page != views::Page::kSession || ui.is_screen_blank ? 0 : elapsed);
     if (platform.package_player != nullptr) platform.package_player->Update(session);
     FollowSession(session, ui);
-    if (!ui.what_if_open || ui.start_page_open || ui.compare_right_branch)
-        KeepWhatIfRun(session, ui);
+    if (ui.page != views::Page::kWhatIf || ui.compare_right_branch) KeepWhatIfRun(session, ui);
     Analyses& analyses = session.analyses();
     analyses.Advance(session.visible_session().history(), session.visible_session().playing(), ui);
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));

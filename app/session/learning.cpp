@@ -90,7 +90,8 @@ raft::course::Day Today() {
 void NoteLearning(const Session& session, views::UiState& ui) {
     NoteAnswers(session, ui);
     // The web app's first frame lacks the cards, and a new student has no completed lessons.
-    const bool lists_completed_lessons = ui.start_page_open && !ui.completed_scenario_ids.empty();
+    const bool lists_completed_lessons =
+        IsCoursePage(ui.page) && !ui.completed_scenario_ids.empty();
     if (!lists_completed_lessons && session.script().lesson_number.empty()) return;
     const std::string text = session.narration().text.english();
     for (const raft::course::RuleCard& card : raft::course::RuleCards()) {

@@ -354,10 +354,8 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     if (link.main_view) views::PutOnStage(ui, *link.main_view);
     if (link.hide_controls) ui.slide = views::Slide{.is_interactive = true};
     if (!link.base_url.empty()) ui.link_base_url = link.base_url;
-    ui.start_page_open = ui.state_editor_open = false;
-    ui.edited_disk_slot.reset();
-    ui.experiment_page_open = !link.experiment_arguments.empty();
-    if (ui.experiment_page_open) ui.experiment_arguments = link.experiment_arguments;
+    ui.Open(link.experiment_arguments.empty() ? views::Page::kSession : views::Page::kExperiments);
+    if (ui.page == views::Page::kExperiments) ui.experiment_arguments = link.experiment_arguments;
 }
 
 void OpenLink(Session& session, views::UiState& ui, const std::string& text) {
@@ -651,7 +649,7 @@ std::string LinkBaseUrl(const views::UiState& ui) {
     return ui.link_base_url.empty() ? SiteUrl() : ui.link_base_url;
 }
 
-// Sets `UiState::qr_code`, or else puts an error in `UiState::toast_text`.
+// Opens `Dialog::kQrCode`, or else puts an error in `UiState::toast_text`.
 static void ShowAsQrCode(const std::string& link, views::UiState& ui) {
     std::vector<std::uint8_t> code(qrcodegen_BUFFER_LEN_MAX);
     std::vector<std::uint8_t> scratch(qrcodegen_BUFFER_LEN_MAX);
@@ -668,7 +666,8 @@ static void ShowAsQrCode(const std::string& link, views::UiState& ui) {
     const int width = qrcodegen_getSize(code.data());
     ui.qr_code = views::QrCode{.width = static_cast<std::size_t>(width)};
     for (int i = 0; i < width * width; ++i)
-        ui.qr_code->is_dark.push_back(qrcodegen_getModule(code.data(), i % width, i / width));
+        ui.qr_code.is_dark.push_back(qrcodegen_getModule(code.data(), i % width, i / width));
+    ui.Open(views::Dialog::kQrCode);
 }
 
 // Shows or copies `link`, with the display settings. The clipboard gets it after `prefix` or,
@@ -713,7 +712,7 @@ static bool LinkWouldLoseQuestions(const Session& session) {
 }
 
 void ShareLink(Session& session, LinkMedium medium, views::UiState& ui) {
-    if (!ui.experiment_page_open && LinkWouldLoseQuestions(session)) {
+    if (ui.page != views::Page::kExperiments && LinkWouldLoseQuestions(session)) {
         const auto script =
             AuthoredScriptText(session, "", !session.script().lesson_number.empty());
         const std::size_t page = StepCommands(session).empty() ? 0 : session.narration().page;
@@ -721,7 +720,7 @@ void ShareLink(Session& session, LinkMedium medium, views::UiState& ui) {
         ui.toast_text = script.error().In(ui.language);
         return;
     }
-    auto link_result = ui.experiment_page_open
+    auto link_result = ui.page == views::Page::kExperiments
                            ? Result<Link>(Link{.experiment_arguments = ui.experiment_arguments})
                            : LinkNavigator::LinkToCurrentState(session);
     if (!link_result.ok()) {
@@ -729,13 +728,13 @@ void ShareLink(Session& session, LinkMedium medium, views::UiState& ui) {
         return;
     }
     Link& link = link_result.value();
-    if (session.script().lesson_number.empty() && !ui.experiment_page_open)
+    if (session.script().lesson_number.empty() && ui.page != views::Page::kExperiments)
         link.main_view = ui.stage_view;
     std::string game_result =
         views::ResultOf(session.lesson().referee().game(),
                         raft::sim::Translator(ui.language, ui.uses_classroom_names));
     if (!game_result.empty()) game_result += " ";
-    if (ui.experiment_page_open) {
+    if (ui.page == views::Page::kExperiments) {
         const raft::LocalizedText copied_message = _("Copied a link to this experiment.");
         return DeliverLink(link, medium, game_result, ui, copied_message, copied_message);
     }

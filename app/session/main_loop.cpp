@@ -148,8 +148,8 @@ bool MainLoop::is_animating() const {
     const bool auto_advance =
         ui_.auto_advance_narration &&
         front_session.narration().state != raft::course::Narration::State::kInactive;
-    const bool is_playing = (front_session.playing() || auto_advance) && !PageCoversSession(ui_) &&
-                            !ui_.is_screen_blank;
+    const bool is_playing = (front_session.playing() || auto_advance) &&
+                            ui_.page == views::Page::kSession && !ui_.is_screen_blank;
     return settle_frames_left_ > 0 || is_playing || ui_.needs_another_frame || zoom_.is_animating();
 }
 
@@ -196,7 +196,7 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     // Keys typed after the quit key are meant for another program.
     if (session_.quit_requested()) return;
     if (!dropped_paths_.empty()) {
-        ui_.start_page_open = false;
+        ui_.Open(views::Page::kSession);
         session_.OpenDropped(std::exchange(dropped_paths_, {}));
     }
     surface_ = begin_frame_();

@@ -102,12 +102,14 @@ app::session::Session Opened(const LaunchRequest& request, app::session::Session
     return std::move(session.value());
 }
 
+using render::views::Page;
+
 // The whole application state. It lives as long as the page.
 struct WebApp {
     explicit WebApp(const LaunchRequest& request)
         : launch(request), ui(Remembered(request.preferences)), session(Opened(request, file, ui)) {
         ui.link_base_url = request.base_url;
-        ui.start_page_open = ui.show_start_page_at_launch && request.link.empty();
+        if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Page::kStart);
     }
     void Begin();
     // Loads the package that app/web/page.js has left in the file system, if there is one.
@@ -292,7 +294,8 @@ void WebApp::LoadPackage() {
     // A single scenario needs no table of contents.
     const render::views::PackageSummary& summary = package_player->summary();
     if (summary.rows.size() == 1 && !summary.score_percent && launch.link.empty())
-        ui.start_page_open = !package_player->Open(session, summary.rows.front().id);
+        ui.Open(package_player->Open(session, summary.rows.front().id) ? Page::kSession
+                                                                       : Page::kStart);
 }
 
 void WebApp::Begin() {
@@ -336,7 +339,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     ui.link_base_url = request.base_url;
     session = Opened(request, file, ui);
     session.FinishWork();
-    ui.start_page_open = address.empty() && !resumes;
+    if (address.empty() && !resumes) ui.Open(Page::kStart);
     view_document_id = request.link.empty() ? 0 : session.document().id();
     view_start = app::session::CurrentStop(session);
     if (!resumes) return;
@@ -344,7 +347,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
                   state.value("start-us", raft::sim::Micros{0})};
     if (link.ok()) app::session::ApplyLinkAppearance(view_link, ui);
     (void)app::session::ApplySettings(state.value("settings", ""), ui);
-    ui.start_page_open = state.value("start-open", false);
+    if (state.value("start-open", false)) ui.Open(Page::kStart);
 }
 
 std::string WebApp::SuspendView() {
@@ -352,7 +355,7 @@ std::string WebApp::SuspendView() {
     session.KeepWhatIfRun();
     app::Json state{{"start-page", view_start.page},
                     {"start-us", view_start.at},
-                    {"start-open", ui.start_page_open},
+                    {"start-open", IsCoursePage(ui.page)},
                     {"settings", app::session::SettingsText(ui)}};
     // A saved session keeps the narration only of lessons and built-in scenarios, so a view that
     // has only been read is reopened from its link.
@@ -487,15 +490,13 @@ EMSCRIPTEN_KEEPALIVE float caret(int component) {
 
 // Whether the browser's Back button has something to close in the app.
 EMSCRIPTEN_KEEPALIVE bool can_go_back() {
-    return !web_app->ui.start_page_open || render::views::HasOpenDialog(web_app->ui);
+    return web_app->ui.page != Page::kStart || !web_app->ui.dialogs.empty();
 }
 EMSCRIPTEN_KEEPALIVE void go_back() {
     if (!ImGui::GetCurrentContext()->OpenPopupStack.empty()) {
         ImGui::ClosePopupToLevel(0, true);
-    } else if (render::views::HasOpenDialog(web_app->ui)) {
-        render::views::CloseDialogs(web_app->ui);
-    } else {
-        web_app->ui.start_page_open = true;
+    } else if (!web_app->ui.CloseTop()) {
+        web_app->ui.Open(Page::kStart);
     }
     web_app->loop->Wake();
 }
@@ -597,7 +598,7 @@ EMSCRIPTEN_KEEPALIVE const char* suspend_view() {
 // Takes a clicker's step. Returns false if the view has no further step in that direction.
 EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
     web_app->ui.is_screen_blank = false;
-    if (PageCoversSession(web_app->ui)) return false;
+    if (web_app->ui.page != Page::kSession) return false;
     web_app->ui.toast_text.clear();
     web_app->ui.selected_target = {};
     // Discard the time since the last frame, which would cut the animation short.
@@ -608,10 +609,12 @@ EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
                         : app::session::ClickBack(web_app->session, web_app->view_start);
 }
 
-// Whether a text field, menu or dialog is open, which needs the arrow keys, Space and Escape.
+// Whether a text field, menu, dialog or page other than the start page is open, which needs the
+// arrow keys, Space and Escape.
 EMSCRIPTEN_KEEPALIVE bool needs_keys() {
-    return ImGui::GetIO().WantTextInput || web_app->ui.menu_popup_opened ||
-           web_app->ui.pointer_zoom > 1 || render::views::HasOpenDialog(web_app->ui);
+    const render::views::UiState& ui = web_app->ui;
+    return ImGui::GetIO().WantTextInput || ui.menu_popup_opened || ui.pointer_zoom > 1 ||
+           !ui.dialogs.empty() || (ui.page != Page::kSession && ui.page != Page::kStart);
 }
 
 // Returns the progress in an exported package as JSON, or "" if it is unchanged since the last

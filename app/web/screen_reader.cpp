@@ -88,8 +88,9 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
             announcement += current.substr(announced_length) + "\n";
         previous = std::move(current);
     };
-    add(announced_definition_,
-        ui.open_definition ? ui.open_definition->entry->definition.In(ui.language) : "");
+    add(announced_definition_, ui.IsOpen(views::Dialog::kDefinition)
+                                   ? ui.definition.entry->definition.In(ui.language)
+                                   : "");
     const raft::course::Narration narration = session.narration();
     // While a page is shown, the notice would repeat its text.
     if (narration.state == raft::course::Narration::State::kInactive) {
@@ -99,7 +100,7 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
     raft::sim::Story& story = session.document().story();
     const bool has_new_events = session.document().id() == session_id_ &&
                                 story.last_event_id() > last_announced_event_ &&
-                                !ui.start_page_open;
+                                !IsCoursePage(ui.page);
     // In a lesson, announce events only while the student controls the cluster.
     const bool student_in_control =
         narration.state == raft::course::Narration::State::kTask || narration.in_sandbox;
@@ -114,7 +115,7 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
     }
     session_id_ = session.document().id();
     last_announced_event_ = story.last_event_id();
-    if (ui.review_page_open) {
+    if (ui.page == views::Page::kReview) {
         std::string rules = translator.Say(views::ReviewSummary(ui));
         for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
             if (!ui.review_state.ScheduleOf(card)) continue;
@@ -124,11 +125,11 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
         add(announced_text_, rules);
         return announcement;
     }
-    if (ui.mock_exam_open) {
+    if (ui.page == views::Page::kMockExam) {
         add(announced_text_, TextOf(ui.mock_exam, translator));
         return announcement;
     }
-    if (ui.start_page_open) {
+    if (IsCoursePage(ui.page)) {
         add(announced_text_,
             translator.Say(_("Raftarium. Press Enter to open the next lesson, or use the "
                              "arrow keys to browse the course.")));

@@ -102,31 +102,30 @@ ActionSpec Panel(MsgId title, MsgId description, bool UiState::*field) {
                       [=](const UiState& ui) { return ui.*field && !ui.in_present_mode; });
 }
 
-// Toggles a dialog, closing any other.
-ActionSpec DialogAction(MsgId title, MsgId description, std::vector<KeyChord> chords,
-                        bool UiState::*field, Action id = Action::kOther) {
+// Toggles a dialog. `open_dialog`, if given, initializes and opens it.
+ActionSpec DialogAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Dialog dialog,
+                        Action id = Action::kOther, void (*open_dialog)(const View&) = nullptr) {
+    const auto is_on = [=](const UiState& ui) { return ui.top_dialog() == dialog; };
     const auto toggle = [=](const View& view) {
-        const bool should_open = !(view.ui.*field);
-        CloseDialogs(view.ui);
-        view.ui.*field = should_open;
+        if (is_on(view.ui)) return view.ui.Close(dialog);
+        open_dialog != nullptr ? open_dialog(view) : view.ui.Open(dialog);
     };
-    ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {},
-                                 [=](const UiState& ui) { return ui.*field; });
+    ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
     spec.id = id;
     spec.toggles_dialog = true;
     return spec;
 }
 
-// Like `DialogAction`, for a dialog that the function `open_dialog` must initialize.
-ActionSpec PromptAction(MsgId title, MsgId description, std::vector<KeyChord> chords,
-                        bool UiState::*field, void (*open_dialog)(const View&),
-                        Action id = Action::kOther) {
-    ActionSpec spec = DialogAction(title, description, std::move(chords), field, id);
-    spec.handler = [=](const View& view) {
-        const bool was_open = view.ui.*field;
-        CloseDialogs(view.ui);
-        if (!was_open) open_dialog(view);
+// Toggles between a page and the session.
+ActionSpec PageAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Page page,
+                      Action id) {
+    const auto is_on = [=](const UiState& ui) { return ui.page == page && ui.dialogs.empty(); };
+    const auto toggle = [=](const View& view) {
+        view.ui.Open(is_on(view.ui) ? Page::kSession : page);
     };
+    ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
+    spec.id = id;
+    spec.toggles_dialog = true;
     return spec;
 }
 
@@ -244,16 +243,16 @@ std::vector<ActionSpec> HistoryActions() {
                    });
     ActionSpec hand_in =
         DialogAction(_("Hand in this lesson"), _("Save your answers as a file for your teacher."),
-                     {}, &UiState::hand_in_dialog_open);
+                     {}, Dialog::kHandIn);
     hand_in.disabled_reason = [](const View& view) {
         if (view.ReportsScore()) return _("Your score is sent to the learning platform.");
         return view.app_state.narration.lesson_number.empty() ? _("Only a lesson can be handed in.")
                                                               : MsgId();
     };
     ActionSpec authoring_action =
-        PromptAction(_("Add a caption, note or question"),
+        DialogAction(_("Add a caption, note or question"),
                      _("Write your own scenario or lesson, one step at a time."), {},
-                     &UiState::authoring_open, OpenAuthoringDialog, Action::kAuthor);
+                     Dialog::kAuthoring, Action::kAuthor, OpenAuthoringDialog);
     authoring_action.disabled_reason = [](const View& view) {
         return view.app_state.narration.lesson_number.empty() ? MsgId()
                                                               : _("Not available during a lesson.");
@@ -266,28 +265,27 @@ std::vector<ActionSpec> HistoryActions() {
                           {DesktopOrWebKey(kCtrl, kShift) | ImGuiKey_R}, PostsIntent(Restart{}))),
         WithScope(
             ActionScope::kSandbox,
-            PromptAction(_("Add a bookmark"), _("Name the current moment to return to it later."),
-                         {}, &UiState::bookmark_dialog_open, OpenBookmarkDialog)),
+            DialogAction(_("Add a bookmark"), _("Name the current moment to return to it later."),
+                         {}, Dialog::kBookmark, Action::kOther, OpenBookmarkDialog)),
         WithScope(ActionScope::kSandbox,
                   DialogAction(_("Branches and bookmarks"),
                                _("Switch to, compare, rename or delete a branch."), {},
-                               &UiState::branch_list_open)),
+                               Dialog::kBranches)),
         WithScope(ActionScope::kSandbox,
-                  PromptAction(_("Save as a script"), _("Save the run so far as a script file."),
-                               {kCtrl | ImGuiKey_S}, &UiState::save_dialog_open, OpenSaveDialog,
-                               Action::kSave)),
+                  DialogAction(_("Save as a script"), _("Save the run so far as a script file."),
+                               {kCtrl | ImGuiKey_S}, Dialog::kSave, Action::kSave, OpenSaveDialog)),
         authoring_action,
         hand_in,
         WithId(Action::kCopyLink,
                MakeAction(_("Copy link"), _("Copy a URL that opens this moment."), {},
                           PostsIntent(CopyLink{}))),
 #ifdef __EMSCRIPTEN__
-        PromptAction(_("Export a figure"), _("Save the main view as SVG, PDF or PNG."), {},
-                     &UiState::figure_dialog_open, OpenFigureDialog, Action::kFigure),
+        DialogAction(_("Export a figure"), _("Save the main view as SVG, PDF or PNG."), {},
+                     Dialog::kFigure, Action::kFigure, OpenFigureDialog),
 #else
-        PromptAction(_("Export a figure or slides"),
+        DialogAction(_("Export a figure or slides"),
                      _("Save the main view as a figure, or every step as a slide."), {},
-                     &UiState::figure_dialog_open, OpenFigureDialog, Action::kFigure),
+                     Dialog::kFigure, Action::kFigure, OpenFigureDialog),
 #endif
     };
 }
@@ -308,9 +306,9 @@ std::vector<ActionSpec> QrCodeActions() {
 }
 
 std::vector<ActionSpec> PackageActions() {
-    ActionSpec spec = PromptAction(
-        _("Export for students"), _("Save lessons as one HTML file or as a SCORM package."), {},
-        &UiState::package_dialog_open, OpenPackageDialog, Action::kExportPackage);
+    ActionSpec spec = DialogAction(_("Export for students"),
+                                   _("Save lessons as one HTML file or as a SCORM package."), {},
+                                   Dialog::kPackage, Action::kExportPackage, OpenPackageDialog);
     spec.disabled_reason = [](const View& view) {
         return view.app_state.package == nullptr ? MsgId()
                                                  : _("Not available in an exported package.");
@@ -352,36 +350,34 @@ std::vector<ActionSpec> RecordingActions() {
 
 std::vector<ActionSpec> ToolActions() {
     ActionSpec what_if =
-        DialogAction(_("What if…?"), _("Change one action and compare the two runs side by side."),
-                     {ImGuiKey_W}, &UiState::what_if_open, Action::kWhatIf);
+        PageAction(_("What if…?"), _("Change one action and compare the two runs side by side."),
+                   {ImGuiKey_W}, Page::kWhatIf, Action::kWhatIf);
     what_if.disabled_reason = [](const View& view) {
         const bool faults_are_scored =
-            view.app_state.game.kind == Game::Kind::kMissing && !view.ui.what_if_open;
+            view.app_state.game.kind == Game::Kind::kMissing && view.ui.page != Page::kWhatIf;
         return faults_are_scored ? _("Not available in this challenge, where every fault counts.")
                                  : MsgId();
     };
     const auto open_real_systems = [](const View& view) {
-        CloseDialogs(view.ui);
-        view.ui.start_page_open = true;
-        view.ui.review_page_open = view.ui.mock_exam_open = false;
+        view.ui.Open(Page::kRealSystems);
         view.ui.real_systems_profile_index = view.cluster.options().profile_index;
     };
     return {
-        DialogAction(_("State editor"),
-                     _("Type or paste a table of logs, terms and votes, to run it or draw it."), {},
-                     &UiState::state_editor_open, Action::kStateEditor),
+        PageAction(_("State editor"),
+                   _("Type or paste a table of logs, terms and votes, to run it or draw it."), {},
+                   Page::kStateEditor, Action::kStateEditor),
         what_if,
         WithScope(ActionScope::kSandbox,
                   DialogAction(_("Model checker"),
                                _("Search all runs within given bounds for a state or a violation."),
-                               {}, &UiState::model_checker_open, Action::kModelChecker)),
+                               {}, Dialog::kModelChecker, Action::kModelChecker)),
         WithScope(ActionScope::kSandbox,
                   WithId(Action::kFuzz,
                          MakeAction(_("Fuzzing"), _("Check thousands of runs with random faults."),
                                     {}, PostsIntent(StartFuzzing{})))),
-        DialogAction(_("Experiments"),
-                     _("Measure many runs, for example to reproduce Figure 16 of the paper."), {},
-                     &UiState::experiment_page_open, Action::kExperiments),
+        PageAction(_("Experiments"),
+                   _("Measure many runs, for example to reproduce Figure 16 of the paper."), {},
+                   Page::kExperiments, Action::kExperiments),
         WithId(Action::kRealSystems,
                MakeAction(_("Real systems"),
                           _("See how etcd, Vault and others differ from the paper."), {},
@@ -521,8 +517,7 @@ std::vector<ActionSpec> AppearanceActions() {
 // Returns to the sandbox. If a scenario, lesson or file is open, and the user has not left a
 // sandbox run for it, starts a new cluster.
 void GoToSandbox(const View& view) {
-    CloseDialogs(view.ui);
-    view.ui.start_page_open = false;
+    view.ui.Open(Page::kSession);
     if (view.app_state.script_path_or_id.empty()) return;
     if (view.app_state.has_saved_sandbox) return view.PostIntent(ReturnToSandbox{});
     view.Do(sim::MakeCluster{.use_simple_options = true});
@@ -530,10 +525,7 @@ void GoToSandbox(const View& view) {
 }
 
 void GoToCourse(const View& view) {
-    CloseDialogs(view.ui);
-    view.ui.start_page_open = true;
-    view.ui.review_page_open = view.ui.mock_exam_open = false;
-    view.ui.real_systems_profile_index.reset();
+    view.ui.Open(Page::kStart);
 }
 
 std::vector<ActionSpec> ProgramActions() {
@@ -542,21 +534,21 @@ std::vector<ActionSpec> ProgramActions() {
                MakeAction(_("Sandbox"), _("Experiment freely with a cluster."), {}, GoToSandbox)),
         WithId(Action::kCourse,
                MakeAction(_("Course"), _("Open the start page with all lessons."), {}, GoToCourse)),
-        DialogAction(_("Scenarios"), _("Open a prepared scenario."), {},
-                     &UiState::scenario_picker_open, Action::kScenarios),
-        DialogAction(_("Tools"), _("Analyze this run or many runs."), {}, &UiState::tools_menu_open,
+        DialogAction(_("Scenarios"), _("Open a prepared scenario."), {}, Dialog::kScenarios,
+                     Action::kScenarios),
+        DialogAction(_("Tools"), _("Analyze this run or many runs."), {}, Dialog::kToolsMenu,
                      Action::kTools),
         DialogAction(_("Command palette"),
                      _("Search the course and all actions, or type a command."),
-                     {Global(kCtrl | ImGuiKey_K), '/'}, &UiState::palette_open, Action::kPalette),
-        DialogAction(_("Menu"), _("Export, settings and help."), {}, &UiState::main_menu_open,
+                     {Global(kCtrl | ImGuiKey_K), '/'}, Dialog::kPalette, Action::kPalette),
+        DialogAction(_("Menu"), _("Export, settings and help."), {}, Dialog::kMainMenu,
                      Action::kMenu),
-        DialogAction(_("Settings"), _("Language, theme and size."), {}, &UiState::settings_open,
+        DialogAction(_("Settings"), _("Language, theme and size."), {}, Dialog::kSettings,
                      Action::kSettings),
         DialogAction(_("Keyboard and mouse"), _("List the shortcuts and gestures."),
-                     {'?', ImGuiKey_F1}, &UiState::help_open, Action::kHelp),
+                     {'?', ImGuiKey_F1}, Dialog::kHelp, Action::kHelp),
         DialogAction(_("Legend"), _("Explain the symbols of the cluster picture."), {},
-                     &UiState::legend_open, Action::kLegend),
+                     Dialog::kLegend, Action::kLegend),
         WithId(Action::kQuit, MakeAction(_("Quit"), _("The session is saved automatically."),
                                          {Global(kCtrl | ImGuiKey_Q)}, PostsIntent(Quit{}))),
     };
@@ -636,7 +628,7 @@ MsgId DisabledReason(const View& view, const ActionSpec& spec) {
         return _("An imported trace cannot be changed.");
     }
     const bool runs_cluster = spec.group == ActionGroup::kCluster || spec.id == Action::kPlay ||
-                              (spec.id == Action::kWhatIf && !view.ui.what_if_open) ||
+                              (spec.id == Action::kWhatIf && view.ui.page != Page::kWhatIf) ||
                               spec.id == Action::kModelChecker;
     if (runs_cluster && view.cluster.is_draw_only())
         return _("This state is only a drawing. It cannot be run.");
@@ -655,8 +647,9 @@ void Perform(const View& view, const ActionSpec& spec) {
     const MsgId reason = DisabledReason(view, spec);
     view.ui.toast_text = reason.empty() ? "" : view.Say(reason);
     if (!reason.empty()) return;
-    // These groups act on the cluster or its panels, which the start page would hide.
-    if (spec.group < ActionGroup::kAppearance) view.ui.start_page_open = false;
+    // These groups act on the cluster or its panels, which the course's pages would hide.
+    if (spec.group < ActionGroup::kAppearance && IsCoursePage(view.ui.page))
+        view.ui.Open(Page::kSession);
     spec.handler(view);
 }
 
@@ -731,34 +724,16 @@ void HandleActions(const View& view) {
     }
 }
 
-// Closes the topmost open element. Returns false if nothing is open.
-bool CloseTopmost(const View& view) {
-    UiState& ui = view.ui;
-    const auto close = [](bool& open) { return std::exchange(open, false); };
-    const auto reset = [](auto& optional_value) {
-        return std::exchange(optional_value, std::nullopt).has_value();
-    };
-    if (IsJobActive(view)) {
-        view.PostIntent(CancelJob{});
-        return true;
-    }
-    return close(ui.palette_open) || close(ui.authoring_open) || reset(ui.open_definition) ||
-           reset(ui.qr_code) || close(ui.package_dialog_open) || CloseHistoryDialog(view) ||
-           close(ui.help_open) || close(ui.legend_open) || close(ui.scenario_picker_open) ||
-           close(ui.model_checker_open) || reset(ui.edited_disk_slot) ||
-           !std::exchange(ui.evidence_property_name, {}).empty() || close(ui.settings_open) ||
-           close(ui.game_dialog_open) || close(ui.main_menu_open) || close(ui.tools_menu_open) ||
-           close(ui.review_page_open) || close(ui.mock_exam_open) ||
-           reset(ui.real_systems_profile_index) || close(ui.start_page_open) ||
-           close(ui.what_if_open) || close(ui.experiment_page_open) ||
-           close(ui.state_editor_open) || close(ui.speed_menu_open) || reset(ui.cut_drag) ||
-           reset(ui.why_not_goal);
-}
-
 void HandleEscape(const View& view) {
-    if (CloseTopmost(view)) return;
     UiState& ui = view.ui;
-    if (ui.pointer_zoom > 1) {
+    if (IsJobActive(view)) return view.PostIntent(CancelJob{});
+    // A text field of a page uses Escape to give up the focus.
+    if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTop()) return;
+    if (ui.cut_drag) {
+        ui.cut_drag.reset();
+    } else if (ui.why_not_goal) {
+        ui.why_not_goal.reset();
+    } else if (ui.pointer_zoom > 1) {
         ui.pointer_zoom = 1;
     } else if (ui.in_present_mode) {
         ui.in_present_mode = false;
@@ -780,33 +755,7 @@ void HandleEscape(const View& view) {
 
 bool IsModalOpen(const View& view) {
     return view.app_state.damaged_file_error != nullptr || IsJobActive(view) ||
-           view.ui.start_page_open || HasOpenDialog(view.ui);
-}
-
-bool HasOpenDialog(const UiState& ui) {
-    return ui.palette_open || ui.main_menu_open || ui.tools_menu_open || ui.settings_open ||
-           ui.game_dialog_open || !ui.evidence_property_name.empty() || ui.edited_disk_slot ||
-           ui.model_checker_open || ui.help_open || ui.legend_open || ui.scenario_picker_open ||
-           ui.branch_list_open || ui.bookmark_dialog_open || ui.save_dialog_open ||
-           ui.hand_in_dialog_open || ui.figure_dialog_open || ui.what_if_open ||
-           ui.experiment_page_open || ui.state_editor_open || ui.authoring_open ||
-           ui.package_dialog_open || ui.qr_code || ui.open_definition;
-}
-
-void CloseDialogs(UiState& ui) {
-    ui.palette_open = ui.main_menu_open = ui.tools_menu_open = ui.settings_open =
-        ui.game_dialog_open = false;
-    ui.help_open = ui.legend_open = ui.scenario_picker_open = ui.model_checker_open = false;
-    ui.branch_list_open = ui.bookmark_dialog_open = ui.save_dialog_open = ui.figure_dialog_open =
-        false;
-    ui.hand_in_dialog_open = ui.what_if_open = ui.experiment_page_open = ui.state_editor_open =
-        false;
-    ui.authoring_open = ui.package_dialog_open = false;
-    ui.qr_code.reset();
-    ui.evidence_property_name.clear();
-    ui.edited_disk_slot.reset();
-    ui.open_definition.reset();
-    ui.compare_right_branch.reset();
+           view.ui.page != Page::kSession || !view.ui.dialogs.empty();
 }
 
 // During narration, the keys of presentation remotes step through it and digits answer questions.
@@ -856,19 +805,19 @@ void HandleKeys(const View& view) {
         // The damaged-file dialog is modal.
         const ActionSpec& quit = SpecOf(Action::kQuit);
         if (IsPressed(quit.chords.front())) Perform(view, quit);
-        if (EscapePressed()) CloseTopmost(view);
+        if (EscapePressed()) view.PostIntent(ResolveDamagedFile{false});
         return;
     }
     if (view.ui.menu_popup_opened) return;
-    if (!IsModalOpen(view) && !view.ui.start_page_open && HandleNarrationKeys(view)) return;
+    if (!IsModalOpen(view) && HandleNarrationKeys(view)) return;
     HandleActions(view);
+    if (EscapePressed()) return HandleEscape(view);
     if (ImGui::GetIO().WantTextInput) return;
     // Some clickers send up and down, which outside present mode belong to lists and menus.
     if (view.ui.in_present_mode && !IsModalOpen(view)) {
         if (IsPressed(Repeating(ImGuiKey_DownArrow))) Perform(view, Action::kStep);
         if (IsPressed(Repeating(ImGuiKey_UpArrow))) Perform(view, Action::kBack);
     }
-    if (EscapePressed()) HandleEscape(view);
     const bool has_task = view.StudentHasControl();
     if (IsModalOpen(view) || (view.InLesson() && !has_task)) return;
     // Digits select servers.
@@ -880,7 +829,7 @@ void HandleKeys(const View& view) {
 }
 
 void HandleWhatIfKeys(const View& view) {
-    if (view.ui.menu_popup_opened) return;
+    if (view.ui.menu_popup_opened || !view.ui.dialogs.empty()) return;
     for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
         if (!IsPressed(ImGuiKey_1 + static_cast<int>(slot))) continue;
         view.ui.toast_text.clear();

@@ -103,7 +103,7 @@ struct ActionSpec {
     std::function<bool(const UiState&)> is_on{};  // For toggles: the current state.
     Action id = Action::kOther;
     ActionGroup group = ActionGroup::kPlayback;
-    bool toggles_dialog = false;            // Toggles a dialog.
+    bool toggles_dialog = false;            // Toggles a dialog or a page.
     std::optional<ActionScope> scope = {};  // Defaults to the scope of its group.
 };
 
@@ -153,12 +153,8 @@ struct TypedInput {
 [[nodiscard]] std::string ShortcutLabel(const ActionSpec& spec, Language language);
 [[nodiscard]] std::string ShortcutLabel(Action action, Language language);
 
-// Returns whether a dialog or the start page covers the panels and blocks their shortcuts.
+// Returns whether a dialog or a page covers the panels and blocks their shortcuts.
 [[nodiscard]] bool IsModalOpen(const View& view);
-// Closes all dialogs that an action can open. The start page stays open.
-void CloseDialogs(UiState& ui);
-// Returns whether `CloseDialogs` would close anything.
-[[nodiscard]] bool HasOpenDialog(const UiState& ui);
 
 // Handles this frame's keys: action shortcuts, digits that select a server, and Escape, which
 // closes one thing at a time. In a dialog, only `is_global` shortcuts and the dialog's own work. In

@@ -441,7 +441,8 @@ void DoClusterCommand(const View& view, const sim::Command& command) {
     const bool needs_time = command.Is<sim::ClientCommand, sim::GetValue, sim::ChangeMembers,
                                        sim::TransferLeadershipCommand, sim::Load>();
     // Lessons and the what-if page resume by themselves.
-    if (!needs_time || view.app_state.playing || view.InLesson() || view.ui.what_if_open) return;
+    if (!needs_time || view.app_state.playing || view.InLesson() || view.ui.page == Page::kWhatIf)
+        return;
     view.ui.toast_text = view.Say(view.cluster.leader() ? _("Sent. Press Play or Step to continue.")
                                                         : _("Press Play or Step to continue."));
 }

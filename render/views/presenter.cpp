@@ -20,7 +20,7 @@ void DrawToast(const View& view, const Rect& stage) {
         !view.InLesson() && view.ui.layout.caption.height() > 0 && NarrationHeight(view) == 0;
     const bool shows_notice =
         notice.is_user_response && !notice.is_outdated &&
-        (!has_caption || (notice.may_contain_path && !view.ui.figure_dialog_open));
+        (!has_caption || (notice.may_contain_path && !view.ui.IsOpen(Dialog::kFigure)));
     if (toast.empty() && !shows_notice) return;
     const Theme& theme = view.theme;
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);

@@ -311,28 +311,62 @@ View WithoutControlsIfBare(View view) {
     return view;
 }
 
-void DrawPages(const View& view, const ScreenLayout& layout, Vec2 screen) {
-    const UiState& ui = view.ui;
-    DrawStartPage(view, screen);
-    DrawEvidence(view, screen);
-    DrawGameDialog(view, screen);
-    DrawTopMenus(view, layout.top_bar.max.y, screen);
-    DrawSettingsDialog(view, screen);
-    DrawModelCheckerDialog(view, screen);
-    DrawScenarioPicker(view, layout.top_bar.max.y, screen);
-    DrawHelpDialog(view, screen);
-    DrawLegendDialog(view, screen);
-    DrawHistoryDialogs(view, screen);
-    DrawFigureDialog(view, screen);
-    DrawAuthoringDialog(view, screen);
-    DrawPackageDialog(view, screen);
-    DrawQrCodeDialog(view, screen);
+// Returns the function that draws `dialog`, given the whole screen.
+auto DrawFunctionOf(Dialog dialog) -> void (*)(const View&, Vec2) {
+    switch (dialog) {
+        case Dialog::kPalette:
+            return DrawPalette;
+        case Dialog::kMainMenu:
+        case Dialog::kToolsMenu:
+            return DrawTopMenu;
+        case Dialog::kSpeedMenu:
+            return DrawSpeedMenu;
+        case Dialog::kSettings:
+            return DrawSettingsDialog;
+        case Dialog::kHelp:
+            return DrawHelpDialog;
+        case Dialog::kLegend:
+            return DrawLegendDialog;
+        case Dialog::kScenarios:
+            return DrawScenarioPicker;
+        case Dialog::kGame:
+            return DrawGameDialog;
+        case Dialog::kEvidence:
+            return DrawEvidence;
+        case Dialog::kModelChecker:
+            return DrawModelCheckerDialog;
+        case Dialog::kBranches:
+        case Dialog::kRenameBranch:
+            return DrawBranchList;
+        case Dialog::kBookmark:
+        case Dialog::kSave:
+        case Dialog::kHandIn:
+            return DrawPrompt;
+        case Dialog::kFigure:
+            return DrawFigureDialog;
+        case Dialog::kAuthoring:
+            return DrawAuthoringDialog;
+        case Dialog::kPackage:
+            return DrawPackageDialog;
+        case Dialog::kQrCode:
+            return DrawQrCodeDialog;
+        case Dialog::kDefinition:
+            return DrawDefinition;
+    }
+    RAFT_CHECK(false);
+}
+
+// `top_before` is the top dialog at the start of the frame.
+void DrawDialogs(const View& view, std::optional<Dialog> top_before, Vec2 screen) {
+    UiState& ui = view.ui;
+    if (view.app_state.damaged_file_error != nullptr) return DrawDamagedFileDialog(view, screen);
+    if (const std::optional<Dialog> top = ui.top_dialog()) {
+        // A click on the page that opens a dialog is also a click outside the others.
+        if (top != top_before && ImGui::IsMouseReleased(ImGuiMouseButton_Left)) ui.dialogs = {*top};
+        const auto draw = DrawFunctionOf(*top);
+        draw(view, screen);
+    }
     DrawJobDialog(view, screen);
-    DrawPalette(view, screen);
-    DrawDefinition(view, screen);
-    // Lessons and the full-screen pages place the toast themselves.
-    const bool covers_screen = (PageCoversSession(ui) || view.InLesson()) && !ui.start_page_open;
-    if (!covers_screen) DrawToast(view, layout.main_view);
 }
 
 // Returns the names that replace S1, S2 and so on. Long names from imported logs do not.
@@ -342,6 +376,18 @@ std::vector<std::string> ServerNames(const AppState& app_state) {
                                             : std::vector<std::string>();
     return app_state.figure_settings != nullptr ? app_state.figure_settings->server_names
                                                 : std::vector<std::string>();
+}
+
+// Notes the input device, and starts the frame of the keyboard focus.
+void BeginInput(UiState& ui) {
+    const ImGuiIO& io = ImGui::GetIO();
+    if (ImGui::IsAnyMouseDown()) ui.is_touch_input = io.MouseSource == ImGuiMouseSource_TouchScreen;
+    if (ImGui::IsKeyPressed(ImGuiKey_Tab)) ui.is_touch_input = false;
+    // The palette, the context menu and the state editor's table have their own use for Tab.
+    const bool is_in_state_editor =
+        ui.dialogs.empty() && (ui.page == Page::kStateEditor || ui.page == Page::kDiskEditor);
+    ui.keyboard_focus.BeginFrame(ui.top_dialog() != Dialog::kPalette && !ui.menu_popup_opened &&
+                                 !is_in_state_editor);
 }
 
 // Counts down until tooltips are hidden. A click shortens the time; pointer movement resets it.
@@ -405,18 +451,11 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         return intents;
     }
     FollowWhyNot(context);
-    if (ui.start_page_open || (context.InLesson() && !context.OnSlide()))
+    if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
         ui.in_present_mode = false;
-    if (ui.start_page_open || context.InLesson() || ui.in_present_mode) ui.speed_menu_open = false;
+    const std::optional<Dialog> top_dialog = ui.top_dialog();
     const ScreenLayout layout = ui.layout = LayOutFor(context, size);
-
-    const ImGuiIO& io = ImGui::GetIO();
-    if (ImGui::IsAnyMouseDown()) ui.is_touch_input = io.MouseSource == ImGuiMouseSource_TouchScreen;
-    if (ImGui::IsKeyPressed(ImGuiKey_Tab)) ui.is_touch_input = false;
-    // The palette, the context menu and the state editor's table have their own use for Tab.
-    const bool is_in_state_editor =
-        (ui.state_editor_open || ui.edited_disk_slot) && !ui.figure_dialog_open;
-    ui.keyboard_focus.BeginFrame(!ui.palette_open && !ui.menu_popup_opened && !is_in_state_editor);
+    BeginInput(ui);
     BeginScreen(theme, size);
     const bool page_covers_screen = DrawWhatIf(context, size) ||
                                     DrawExperimentPage(context, size) ||
@@ -425,7 +464,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     const Target hovered_before = ui.hovered_target;
     ui.hovered_target = {};
     // A page covers the panels. The web app also shows the start page before their code has loaded.
-    if (!ui.start_page_open && !page_covers_screen) {
+    if (!IsCoursePage(ui.page) && !page_covers_screen) {
         DrawAnnotated(context, [&](const View& view) {
             if (view.OnSlide()) return DrawSlidePage(WithoutControlsIfBare(view), size);
             if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
@@ -438,7 +477,12 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
 
     DrawHoverTooltip(context, hovered_before);
     context.shows_tooltips = shows_tooltips;
-    DrawPages(context, layout, size);
+    DrawStartPage(context, size);
+    DrawDialogs(context, top_dialog, size);
+    DrawHoveredDefinition(context, size);
+    // Lessons and the tools' pages place the toast themselves.
+    if (IsCoursePage(ui.page) || (ui.page == Page::kSession && !context.InLesson()))
+        DrawToast(context, layout.main_view);
     ui.keyboard_focus.EndFrame(theme);
     DrawTrail(context);
     return intents;

@@ -1,11 +1,44 @@
-// Applies the intents that change only UI state.
+// Opens and closes pages and dialogs, and applies the intents that change only UI state.
 #include "render/views/ui_state.h"
 
+#include <algorithm>
 #include <variant>
 
 #include "render/views/views.h"
 
 namespace render::views {
+
+void UiState::Open(Page new_page) {
+    page = new_page;
+    dialogs.clear();
+}
+
+void UiState::Open(Dialog dialog) {
+    Close(dialog);
+    dialogs.push_back(dialog);
+}
+
+void UiState::Close(Dialog dialog) {
+    std::erase(dialogs, dialog);
+}
+
+bool UiState::CloseTop() {
+    if (!dialogs.empty()) {
+        dialogs.pop_back();
+        return true;
+    }
+    if (page == Page::kSession) return false;
+    page = IsCoursePage(page) && page != Page::kStart ? Page::kStart : Page::kSession;
+    return true;
+}
+
+bool UiState::IsOpen(Dialog dialog) const {
+    return std::ranges::count(dialogs, dialog) > 0;
+}
+
+std::optional<Dialog> UiState::top_dialog() const {
+    return dialogs.empty() ? std::nullopt : std::optional(dialogs.back());
+}
 
 ViewKind UpperSideView(const UiState& ui) {
     return ui.stage_view == ViewById("logs") ? ViewById("ring") : ViewById("logs");
@@ -57,28 +90,27 @@ struct UiIntentHandler {
         ui.why_not_goal = show.goal;
         ui.in_present_mode = false;
     }
-    void operator()(ShowBranches /*intent*/) const { ui.branch_list_open = true; }
+    void operator()(ShowBranches /*intent*/) const { ui.Open(Dialog::kBranches); }
     void operator()(const CompareBranches& branches) const {
         ui.compare_left_branch = branches.left_branch;
         ui.compare_right_branch = branches.right_branch;
-        ui.what_if_open = true;
+        ui.Open(Page::kWhatIf);
     }
     void operator()(const Explain& explain) const {
         ui.palette_initial_text = explain.palette_text;
-        ui.palette_open = true;
+        ui.Open(Dialog::kPalette);
     }
     void operator()(const OpenModelChecker& open) const {
-        ui.model_checker_open = true;
+        ui.Open(Dialog::kModelChecker);
         ui.model_checker_query = open.query_text;
     }
     void operator()(const ShowExperiment& show) const {
         ui.experiment_arguments = show.arguments;
-        ui.experiment_page_open = true;
-        ui.start_page_open = ui.what_if_open = false;
+        ui.Open(Page::kExperiments);
     }
     void operator()(const EditDisk& edit) const {
         ui.edited_disk_slot = edit.server_slot;
-        ui.what_if_open = false;
+        ui.Open(Page::kDiskEditor);
     }
     void operator()(ToggleTheme /*intent*/) const {
         ui.theme = static_cast<ThemeKind>((static_cast<int>(ui.theme) + 1) % 3);

@@ -1,4 +1,4 @@
-// UI state: theme, open panels and dialogs, selection and partly typed text.
+// UI state: theme, panels, page and dialogs, selection and partly typed text.
 // None of it belongs to a session. Views change hover, menus and scrolling directly; selection,
 // theme and "why" change through intents and `ApplyToUiState`.
 #pragma once
@@ -16,6 +16,7 @@
 #include "raft/course/exam.h"
 #include "raft/course/glossary.h"
 #include "raft/course/review_state.h"
+#include "raft/protocol/safety.h"
 #include "raft/sim/cluster/goal.h"
 #include "render/views/intent.h"
 #include "render/views/layout.h"
@@ -34,6 +35,52 @@ enum class Arrangement : std::uint8_t {
     kLine,
     kSites,  // Two groups, left and right.
     kCustom  // Dragged by the user; see `UiState::custom_server_positions`.
+};
+
+// ---- Pages and dialogs ----
+
+// What fills the window. Every page but `kSession` hides the session, whose time then stands still.
+enum class Page : std::uint8_t {
+    kSession,  // The sandbox, a scenario or a lesson.
+    kStart,
+    kReview,
+    kMockExam,
+    kRealSystems,
+    kWhatIf,
+    kExperiments,
+    kStateEditor,
+    kDiskEditor  // The state editor, showing the disks of the session's cluster.
+};
+
+// Returns whether `page` is the start page, or one from which Escape leads to the start page.
+[[nodiscard]] constexpr bool IsCoursePage(Page page) {
+    return page >= Page::kStart && page <= Page::kRealSystems;
+}
+
+// A window or menu above the page. The dialogs of a running job and of a damaged file are not
+// listed: they follow `AppState`, and cover all others.
+enum class Dialog : std::uint8_t {
+    kPalette,
+    kMainMenu,
+    kToolsMenu,
+    kSpeedMenu,
+    kSettings,
+    kHelp,
+    kLegend,
+    kScenarios,
+    kGame,
+    kEvidence,
+    kModelChecker,
+    kBranches,
+    kRenameBranch,  // The list of branches, with a text field for the current branch's name.
+    kBookmark,
+    kSave,
+    kHandIn,
+    kFigure,
+    kAuthoring,
+    kPackage,
+    kQrCode,
+    kDefinition
 };
 
 // ---- UI state ----
@@ -99,6 +146,17 @@ constexpr float kTooltipSeconds = 8;
 
 // All state of the UI that lasts longer than a frame. The app owns it.
 struct UiState {
+    // Replaces the page, and closes all dialogs.
+    void Open(Page new_page);
+    // Puts `dialog` on top. If it is already open, it moves there.
+    void Open(Dialog dialog);
+    // Does nothing if `dialog` is not open.
+    void Close(Dialog dialog);
+    // Closes the top dialog or, if there is none, the page. Returns false if neither was open.
+    bool CloseTop();
+    [[nodiscard]] bool IsOpen(Dialog dialog) const;
+    [[nodiscard]] std::optional<Dialog> top_dialog() const;
+
     // ---- Persisted across launches (app/session/settings.h) ----
 
     ThemeKind theme = ThemeKind::kLight;
@@ -139,6 +197,17 @@ struct UiState {
 
     // ---- Not persisted ----
 
+    Page page = Page::kSession;
+    // The open dialogs, oldest first, each at most once. Only the last is drawn and takes input.
+    std::vector<Dialog> dialogs{};
+
+    // What the pages and dialogs show. Each has a meaning only while its page or dialog is open.
+    std::uint8_t real_systems_profile_index = 0;  // Into `Profiles()`, or 0 for the overview.
+    Slot edited_disk_slot = 0;                    // The server at which the disk editor begins.
+    raft::Property evidence_property{};
+    QrCode qr_code{};
+    Definition definition{};
+
     ViewStateStore view_state{};          // Backs `View::ViewState`.
     ViewStateStore session_view_state{};  // Backs `View::SessionViewState`; reset for each session.
 
@@ -148,35 +217,18 @@ struct UiState {
     // The scenario, not the user, set `uses_classroom_names`.
     bool classroom_names_from_scenario = false;
 
-    float scale = 1;                // Overall scale, such as 2 on a HiDPI display. Set by the app.
-    bool in_present_mode = false;   // Present mode: only the cluster, the logs and a large caption.
-    bool fullscreen = false;        // The requested state, which the app applies.
-    float pointer_zoom = 1;         // Magnification around the pointer, which the app applies.
-    bool start_page_open = false;   // The start page.
-    bool review_page_open = false;  // The review page replaces the start page.
-    bool mock_exam_open = false;    // So does the mock exam.
-    raft::course::MockExam mock_exam{};  // It has no questions until it is first opened.
-    // If set, the real-systems page replaces the start page: an index into `Profiles()`, or 0 for
-    // the overview.
-    std::optional<std::uint8_t> real_systems_profile_index{};
+    float scale = 1;               // Overall scale, such as 2 on a HiDPI display. Set by the app.
+    bool in_present_mode = false;  // Present mode: only the cluster, the logs and a large caption.
+    bool fullscreen = false;       // The requested state, which the app applies.
+    float pointer_zoom = 1;        // Magnification around the pointer, which the app applies.
+    raft::course::MockExam mock_exam{};   // It has no questions until it is first opened.
     bool shows_all_panels = false;        // Show all panels while experimenting within a lesson.
     raft::course::Day today = 0;          // Set by the app.
     std::array<char, 64> student_name{};  // The name on the exported review page; NUL-terminated.
-    bool palette_open = false;            // The command palette.
-    std::string palette_initial_text{};   // Its initial text.
-    std::string toast_text{};      // A brief message, such as why a key did nothing; empty if none.
-    bool main_menu_open = false;   // The main menu.
-    bool tools_menu_open = false;  // The Tools menu.
-    bool speed_menu_open = false;  // The speed menu.
-    bool settings_open = false;
-    bool game_dialog_open = false;                 // The dialog of the current game.
+    std::string palette_initial_text{};   // The text with which the palette opens.
+    std::string toast_text{};  // A brief message, such as why a key did nothing; empty if none.
     bool needs_another_frame = false;              // Set by `DrawScreen` to request another frame.
     float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
-    // English name of the property whose evidence is open, or empty.
-    std::string evidence_property_name{};
-    bool state_editor_open = false;  // The state editor, with the table of a new cluster.
-    // If set, the state editor shows the cluster's disks instead, and begins at this server.
-    std::optional<Slot> edited_disk_slot{};
 
     bool is_screen_blank = false;                 // The screen is black, and time stands still.
     Recording recording_state = Recording::kOff;  // Set by the app.
@@ -191,7 +243,6 @@ struct UiState {
     KeyboardFocus keyboard_focus{};
     // The latest input was a touch, so texts name no key or mouse button.
     bool is_touch_input = false;
-    std::optional<Definition> open_definition{};  // The term whose card is open.
     std::optional<Detour> lesson_detour{};
 
     Target selected_target{};
@@ -204,7 +255,6 @@ struct UiState {
     bool is_screenshot = false;  // Skip animations, and finish incremental work within the frame.
     std::optional<CutDrag> cut_drag{};
 
-    bool experiment_page_open = false;  // The experiments page covers the screen and the session.
     std::string experiment_arguments =
         "failover";  // The arguments of the `experiment` command shown.
 
@@ -214,39 +264,21 @@ struct UiState {
     bool inspector_shows_json = false;  // Show JSON instead of fields.
     bool shows_minor_events = false;    // List minor events too.
     bool scroll_to_why_event = false;   // Requests a scroll to `why_event_id`.
-    bool model_checker_open = false;    // The model checker dialog.
-    std::string model_checker_query{};  // The query that it should run next.
-    bool help_open = false;
-    bool legend_open = false;  // The legend of the cluster picture.
-    bool scenario_picker_open = false;
+    std::string model_checker_query{};  // The query that the model checker should run next.
 
     std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.
 
-    bool branch_list_open = false;  // The list of branches and bookmarks.
     std::optional<std::string>
         compare_right_branch{};         // If set, the what-if page shows this branch.
     std::string compare_left_branch{};  // The branch beside it; empty for the current one.
-    bool what_if_open = false;          // The what-if page covers the screen and the session.
-    bool save_dialog_open = false;      // The dialog that saves the run as a script.
-    bool hand_in_dialog_open = false;   // The dialog that asks for the student's name.
     raft::LocalizedText
-        hand_in_confirmation{};         // Says where the lesson was saved; empty if it was not.
-    bool figure_dialog_open = false;    // The figure export dialog.
-    std::string last_figure_path{};     // The first file of the last saved figure, or empty.
-    bool authoring_open = false;        // The dialog that adds captions, notes and questions.
-    bool package_dialog_open = false;   // The dialog that exports lessons for students.
-    std::optional<QrCode> qr_code{};    // If set, a dialog shows it.
-    bool bookmark_dialog_open = false;  // The dialog that names a bookmark.
+        hand_in_confirmation{};      // Says where the lesson was saved; empty if it was not.
+    std::string last_figure_path{};  // The first file of the last saved figure, or empty.
 };
 
 // Returns whether `ui` shows a link's bare view.
 [[nodiscard]] inline bool IsInteractiveSlide(const UiState& ui) {
     return ui.slide && ui.slide->is_interactive;
-}
-// Returns whether a full-screen page hides the session, whose time then stands still.
-[[nodiscard]] inline bool PageCoversSession(const UiState& ui) {
-    return ui.start_page_open || ui.what_if_open || ui.experiment_page_open ||
-           ui.state_editor_open || ui.edited_disk_slot;
 }
 // Returns the view in `ScreenLayout::logs`: the logs, or the cluster while the logs are enlarged.
 [[nodiscard]] ViewKind UpperSideView(const UiState& ui);

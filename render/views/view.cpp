@@ -1,4 +1,4 @@
-// Implements the `View` helpers for lesson highlights, figure anchors and intents.
+// Implements the `View` helpers for lesson highlights, figure anchors, intents and dialogs.
 #include "render/views/view.h"
 
 #include <algorithm>
@@ -63,6 +63,14 @@ void View::PostIntent(Intent intent) const {
 
 void View::Do(const raft::sim::Command& command) const {
     PostIntent(command);
+}
+
+Vec2 BeginTitledDialog(const View& view, const char* id, std::string_view title, Vec2 at,
+                       Vec2 pivot, Vec2 size) {
+    const bool stays_open = BeginDialog(view, id, at, pivot, size);
+    const Vec2 corner = DrawDialogTitle(view, title);
+    if (DialogCloseButton(view) || !stays_open) view.ui.CloseTop();
+    return corner;
 }
 
 }  // namespace render::views

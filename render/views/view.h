@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -116,5 +117,10 @@ struct View : UiContext {
         return ui.session_view_state.Of<State>();
     }
 };
+
+// Begins the top dialog like `BeginDialog`, with a title and a close button. The button and a click
+// outside close it. Returns the top left corner of the content. Call `EndDialog` afterwards.
+Vec2 BeginTitledDialog(const View& view, const char* id, std::string_view title, Vec2 at,
+                       Vec2 pivot, Vec2 size);
 
 }  // namespace render::views

@@ -171,7 +171,7 @@ void DrawMenu(const View& view);
 // Draws the tooltip for `UiState::hovered_target` if it equals `hovered_before`, its value in the
 // previous frame. Call after the panels.
 void DrawHoverTooltip(const View& view, const Target& hovered_before);
-// Draws the dialog for the safety property named by `UiState::evidence_property_name`.
+// Draws the dialog for the safety property named by `UiState::evidence_property`.
 void DrawEvidence(const View& view, Vec2 screen);
 // Returns whether a job is running, or has finished and its dialog is still open.
 [[nodiscard]] bool IsJobActive(const View& view);
@@ -181,11 +181,11 @@ void DrawJobDialog(const View& view, Vec2 screen);
 [[nodiscard]] bool InThePast(const View& view);
 // Draws the bar above the timeline, with the branch, redo and the range controls.
 void DrawHistoryBar(const View& view, const Rect& rect);
-// Draws whichever is open: the branch list, a text prompt or the damaged-file
-// dialog.
-void DrawHistoryDialogs(const View& view, Vec2 screen);
-// Closes the topmost of those dialogs or the figure dialog. Returns false if none was open.
-bool CloseHistoryDialog(const View& view);
+void DrawBranchList(const View& view, Vec2 screen);
+// Asks for one line of text. REQUIRES: the top dialog is `kBookmark`, `kSave` or `kHandIn`.
+void DrawPrompt(const View& view, Vec2 screen);
+// REQUIRES: `AppState::damaged_file_error` is set.
+void DrawDamagedFileDialog(const View& view, Vec2 screen);
 // Opens the prompt for a bookmark's name, prefilled with the current time.
 void OpenBookmarkDialog(const View& view);
 // Opens the prompt for a script path, prefilled with an unused one.
@@ -196,17 +196,16 @@ void DrawFutures(const View& view, const Rect& area);
 bool DrawWhatIf(const View& view, Vec2 screen);
 // Draws the full-screen experiments page. Returns false, drawing nothing, if it is closed.
 bool DrawExperimentPage(const View& view, Vec2 screen);
-// Draws the full-screen state editor, for `UiState::state_editor_open` or
-// `UiState::edited_disk_slot`. Returns false, drawing nothing, if it is closed.
+// Draws the full-screen state or disk editor. Returns false, drawing nothing, if it is closed.
 bool DrawStateEditor(const View& view, Vec2 screen);
 
-// ---- Pages and dialogs; each draws nothing while it is closed ----
+// ---- Pages and dialogs; `DrawScreen` calls only the top dialog's function ----
 
+// Draws the current page if `IsCoursePage` holds for it.
 void DrawStartPage(const View& view, Vec2 screen);
 // Draws `AppState::phenomenon`, if it is new to the user, in a corner of `stage`.
 void DrawPhenomenonNote(const View& view, const Rect& stage);
-// Draws measurements of real systems in the start page's window. REQUIRES:
-// `UiState::real_systems_profile_index` is set.
+// Draws measurements of real systems in the start page's window.
 void DrawRealSystemsPage(const View& view, Vec2 screen);
 void DrawFigureDialog(const View& view, Vec2 screen);
 // Opens the figure export dialog for the view on the stage, and pauses playback.
@@ -222,9 +221,9 @@ void DrawSettingsDialog(const View& view, Vec2 screen);
 void DrawModelCheckerDialog(const View& view, Vec2 screen);
 void DrawHelpDialog(const View& view, Vec2 screen);
 void DrawLegendDialog(const View& view, Vec2 screen);
-// Draws the main menu or the Tools menu. `top` is the y of the top bar's lower edge.
-void DrawTopMenus(const View& view, float top, Vec2 screen);
-void DrawScenarioPicker(const View& view, float top, Vec2 screen);
+void DrawTopMenu(const View& view, Vec2 screen);  // The main menu or the Tools menu.
+void DrawSpeedMenu(const View& view, Vec2 screen);
+void DrawScenarioPicker(const View& view, Vec2 screen);
 
 // ---- Help and presentation aids ----
 

@@ -67,7 +67,7 @@ TEST_CASE("authoring: the menu leads to a question, whose link keeps it after it
 
 TEST_CASE("authoring: the dialog is in the half of the window that does not show the logs") {
     session::Session session = PlayedToEnd("cluster 3\n");
-    views::UiState ui{.authoring_open = true};
+    views::UiState ui{.dialogs = {views::Dialog::kAuthoring}};
     InputDriver driver{session, ui};
     for (const bool logs_are_main_view : {false, true}) {
         ui.stage_view = logs_are_main_view ? views::ViewById("logs") : views::ViewById("ring");

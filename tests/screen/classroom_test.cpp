@@ -31,7 +31,7 @@ struct Classroom {
         Wait(3);
     }
     void OpenWhatIf() {
-        ui.what_if_open = true;
+        ui.Open(views::Page::kWhatIf);
         Wait(3);
     }
     void Wait(int pictures) {
@@ -63,9 +63,9 @@ TEST_CASE("classroom: Escape does not leave full screen, and names the key that 
 
 TEST_CASE("classroom: Page Down on the start page starts the course") {
     Classroom room("leader-crash", 1);
-    room.ui.start_page_open = true;
+    room.ui.Open(views::Page::kStart);
     room.Press(ImGuiKey_PageDown);
-    CHECK_FALSE(room.ui.start_page_open);
+    CHECK(room.ui.page == views::Page::kSession);
     CHECK(room.session.narration().lesson_number == "0");
     CHECK(room.session.narration().page == 1);
 }
@@ -212,13 +212,13 @@ TEST_CASE("classroom: the what-if page works in a window of any size") {
             INFO(size.x, "x", size.y);
             session::Session session(session::LoadScript("first-election").value());
             session.document().SkipTo(400 * raft::sim::kMillisecond);
-            views::UiState ui{.what_if_open = !acts_before};
+            views::UiState ui{.page = acts_before ? views::Page::kSession : views::Page::kWhatIf};
             InputDriver driver{session, ui, size};
             for (const ImGuiKey key : {ImGuiKey_C, ImGuiKey_Space, ImGuiKey_C, ImGuiKey_P}) {
                 driver.Press(key);
                 for (int i = 0; i < 4; ++i) driver.DrawFrame(raft::sim::kSecond / 5);
             }
-            ui.what_if_open = true;
+            ui.Open(views::Page::kWhatIf);
             for (int i = 0; i < 3; ++i) driver.DrawFrame();
             CHECK(session.analyses().what_if()->diverged() != acts_before);
         }

@@ -24,7 +24,8 @@ struct ExperimentFixture {
         session.Narrate();
     }
     void Settle() {
-        for (int i = 0; i < 3 || (ui.experiment_page_open && ui.needs_another_frame); ++i) {
+        for (int i = 0; i < 3 || (ui.page == views::Page::kExperiments && ui.needs_another_frame);
+             ++i) {
             REQUIRE(i < 500);
             driver.DrawFrame(0);
         }
@@ -57,12 +58,12 @@ TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhil
     fixture.ReadUpToLink();
     const std::size_t page = fixture.session.narration().page;
     fixture.Click(ExperimentFixture::PlaceOf("Measurehowoften"));
-    CHECK(fixture.ui.experiment_page_open);
+    CHECK(fixture.ui.page == views::Page::kExperiments);
     CHECK(fixture.ui.experiment_arguments.starts_with("split-votes"));
     fixture.driver.Press(ImGuiKey_Space);
     fixture.driver.Press(ImGuiKey_Escape);
     fixture.Settle();
-    CHECK_FALSE(fixture.ui.experiment_page_open);
+    CHECK(fixture.ui.page == views::Page::kSession);
     CHECK(fixture.session.narration().page == page);
 }
 
@@ -99,7 +100,7 @@ TEST_CASE("experiment page: a slider does not change a pinned series, and a link
             session::FormatLink({.experiment_arguments = fixture.ui.experiment_arguments}))
             .value(),
         other);
-    CHECK(other.experiment_page_open);
+    CHECK(other.page == views::Page::kExperiments);
     CHECK(other.experiment_arguments == fixture.ui.experiment_arguments);
 }
 
@@ -107,14 +108,14 @@ TEST_CASE("experiment page: a click on a point opens that run, whose end leads b
     ExperimentFixture fixture;
     fixture.Open("commit-latency fsync 10ms latency 10ms runs 50");
     fixture.Click({85, 350});
-    REQUIRE_FALSE(fixture.ui.experiment_page_open);
+    REQUIRE(fixture.ui.page == views::Page::kSession);
     fixture.ReadUpToLink();
     CHECK(fixture.session.narration().text.english().ends_with("50 ms."));
     CHECK(fixture.session.cluster().now() -
               fixture.session.cluster().requests().back().created_at ==
           50'000);
     fixture.Click(ExperimentFixture::PlaceOf("Backtotheexperiment"));
-    CHECK(fixture.ui.experiment_page_open);
+    CHECK(fixture.ui.page == views::Page::kExperiments);
 }
 
 TEST_CASE("experiment page: no text overlaps, even on a phone") {

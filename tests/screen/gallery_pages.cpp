@@ -60,52 +60,56 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         pages.push_back({name, scenario, 0, open});
     };
     add("start", "first-election",
-        [](session::Session&, UiState& ui) { ui.start_page_open = true; });
+        [](session::Session&, UiState& ui) { ui.Open(views::Page::kStart); });
     add("like-vault", "first-election", [](session::Session&, UiState& ui) {
-        ui.start_page_open = true;
+        ui.Open(views::Page::kRealSystems);
         ui.real_systems_profile_index = 1;
     });
     add("palette", "first-election",
-        [](session::Session&, UiState& ui) { ui.palette_open = true; });
+        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kPalette); });
     add("actions", "first-election",
-        [](session::Session&, UiState& ui) { ui.main_menu_open = true; });
+        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kMainMenu); });
     add("settings", "first-election",
-        [](session::Session&, UiState& ui) { ui.settings_open = true; });
-    add("help", "first-election", [](session::Session&, UiState& ui) { ui.help_open = true; });
+        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kSettings); });
+    add("help", "first-election",
+        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kHelp); });
     add("scenarios", "first-election",
-        [](session::Session&, UiState& ui) { ui.scenario_picker_open = true; });
+        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kScenarios); });
     add("branches", "leader-crash", [](session::Session& session, UiState& ui) {
         Do(session, "bookmark \"the crash\"");
         Do(session, "goto start");
         Do(session, "crash S2");
-        ui.branch_list_open = true;
+        ui.Open(views::Dialog::kBranches);
     });
-    add("save", "leader-crash", [](session::Session&, UiState& ui) { ui.save_dialog_open = true; });
+    add("save", "leader-crash",
+        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kSave); });
     add("figure", "leader-crash",
-        [](session::Session&, UiState& ui) { ui.figure_dialog_open = true; });
+        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kFigure); });
     add("bookmark", "leader-crash",
-        [](session::Session&, UiState& ui) { ui.bookmark_dialog_open = true; });
+        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kBookmark); });
     add("compare", "leader-crash", [](session::Session& session, UiState& ui) {
         Do(session, "goto 100ms");
         Do(session, "crash S2");
         Do(session, "run 300ms");
         views::ApplyToUiState(ui, views::CompareBranches{.right_branch = "main"});
     });
-    add("evidence", "first-election",
-        [](session::Session&, UiState& ui) { ui.evidence_property_name = "Election Safety"; });
-    add("evidence-violated", "bug-count-old-terms",
-        [](session::Session&, UiState& ui) { ui.evidence_property_name = "State Machine Safety"; });
-    add("evidence-clash", "bug-read-own-state",
-        [](session::Session&, UiState& ui) { ui.evidence_property_name = "Linearizability"; });
-    add("evidence-stale", "stale-read",
-        [](session::Session&, UiState& ui) { ui.evidence_property_name = "Linearizability"; });
+    const auto evidence = [](raft::Property property) {
+        return [=](session::Session&, UiState& ui) {
+            ui.evidence_property = property;
+            ui.Open(views::Dialog::kEvidence);
+        };
+    };
+    add("evidence", "first-election", evidence(raft::Property::kElectionSafety));
+    add("evidence-violated", "bug-count-old-terms", evidence(raft::Property::kStateMachineSafety));
+    add("evidence-clash", "bug-read-own-state", evidence(raft::Property::kLinearizability));
+    add("evidence-stale", "stale-read", evidence(raft::Property::kLinearizability));
     add("edit", "leader-crash", [](session::Session& session, UiState& ui) {
         Do(session, "pause S2");
         ui.selected_target = {TargetKind::kServer, 1, 0};
-        ui.edited_disk_slot = 1;
+        ApplyToUiState(ui, views::EditDisk{1});
     });
     add("editor", "first-election",
-        [](session::Session&, UiState& ui) { ui.state_editor_open = true; });
+        [](session::Session&, UiState& ui) { ui.Open(views::Page::kStateEditor); });
     // The editor opens with the state of a drawing.
     add("editor-impossible", "first-election", [](session::Session& session, UiState& ui) {
         for (const char* line :
@@ -113,7 +117,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
               "given S2 term 3 first 10 log [1:add _ 3] commit 10",
               "given S3 term 3 first 10 log [1:add 3 2]"})
             Do(session, line);
-        ui.state_editor_open = true;
+        ui.Open(views::Page::kStateEditor);
     });
 }
 
@@ -121,7 +125,7 @@ void AddRevision(std::vector<GalleryPage>& pages) {
     static const raft::course::MockExam kExam = raft::course::MakeMockExam(1);
     const auto add_exam = [&](const char* name, std::size_t page, bool submitted) {
         pages.push_back({name, "first-election", 0, [=](session::Session&, UiState& ui) {
-                             ui.start_page_open = ui.mock_exam_open = true;
+                             ui.Open(views::Page::kMockExam);
                              ui.mock_exam = kExam;
                              for (auto& selection : ui.mock_exam.selected_choices)
                                  selection[0] = true;
@@ -205,7 +209,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
     add("present", "leader-crash", 0,
         [](session::Session&, UiState& ui) { ui.in_present_mode = true; });
     add("tools", "leader-crash", 0,
-        [](session::Session&, UiState& ui) { ui.tools_menu_open = true; });
+        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kToolsMenu); });
     add("class-names", "leader-crash", 0,
         [](session::Session&, UiState& ui) { ui.uses_classroom_names = true; });
     add("details", "leader-crash", 0,

@@ -319,14 +319,14 @@ TEST_CASE("keyboard and touch: from the start page to a lesson, and back to the 
     for (const Device device : {Device::kKeys, Device::kTouch}) {
         Student student(device, "lesson-04-log-replication");
         student.Use("###home");
-        REQUIRE(student.ui.start_page_open);
+        REQUIRE(student.ui.page == views::Page::kStart);
         student.Use("###item", "course");
-        CHECK_FALSE(student.ui.start_page_open);
+        CHECK(student.ui.page == views::Page::kSession);
         CHECK(student.now().page == 1);
-        student.ui.start_page_open = student.ui.review_page_open = true;
+        student.ui.Open(views::Page::kReview);
         student.Look();
         student.Use("###lessons");
-        CHECK_FALSE(student.ui.review_page_open);
+        CHECK_FALSE(student.ui.page == views::Page::kReview);
     }
 }
 
@@ -420,9 +420,9 @@ TEST_CASE("glossary: the tap or key that closes a definition does not turn the p
         }
         const std::size_t page = student.now().page;
         student.Use("###term-leader");
-        REQUIRE(student.ui.open_definition.has_value());
+        REQUIRE(student.ui.IsOpen(views::Dialog::kDefinition));
         student.GoOn();
-        CHECK_FALSE(student.ui.open_definition.has_value());
+        CHECK_FALSE(student.ui.IsOpen(views::Dialog::kDefinition));
         CHECK(student.now().state == State::kWaiting);
         CHECK(student.now().page == page);
     }

@@ -105,7 +105,7 @@ TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembe
     CHECK(student.now().judged_answer.choices.at(1).is_correct);
 
     student.ReadUpTo("Now crash the leader");
-    student.ui.start_page_open = true;
+    student.ui.Open(views::Page::kStart);
     student.Wait(0);
     student.Click("Review");
     student.Wait(3);  // The page uses new font sizes, so its first frames have stale glyphs.
@@ -138,15 +138,15 @@ TEST_CASE("learning: every rule card is reached in its lesson, and can be export
 
 TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     Student student("lesson-00-why-consensus");
-    student.ui.start_page_open = true;
+    student.ui.Open(views::Page::kStart);
     student.Wait(0);
     CHECK(Student::Sees("Start the course"));
-    student.ui.start_page_open = false;
+    student.ui.Open(views::Page::kSession);
     while (student.now().state != State::kEnded) {
         student.session.Apply(views::NarratorRequest{});
         student.Wait(0);
     }
-    student.ui.start_page_open = true;
+    student.ui.Open(views::Page::kStart);
     student.Wait(0);
     student.driver.Press(ImGuiKey_Enter);
     student.Wait(1);
@@ -156,7 +156,7 @@ TEST_CASE("learning: on the start page, Enter opens the next lesson") {
 TEST_CASE(
     "learning: a click on the start page's cluster crashes a server there, not in the lesson") {
     Student student("lesson-01-leader-election");
-    student.ui.start_page_open = true;
+    student.ui.Open(views::Page::kStart);
     student.Wait(0);
     student.Click("S1");
     const auto& demo = student.ui.view_state.Of<std::shared_ptr<session::DemoCluster>>();
@@ -377,7 +377,7 @@ TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on
     CHECK(Student::Sees("Events"));
     student.driver.Click({24, 24});
     student.Wait(0);
-    CHECK(student.ui.start_page_open);
+    CHECK(student.ui.page == views::Page::kStart);
 }
 
 }  // namespace app::learning_test

@@ -40,7 +40,7 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     if (!script.ok()) return 2;
     session::Session session(std::move(script.value()));
     views::UiState ui;
-    ui.start_page_open = start;
+    if (start) ui.Open(views::Page::kStart);
     if (const auto tab = views::FindViewById(panel)) ui.dock_view = *tab;
     const bool menu = panel == "menu";
     unsigned server = 0;

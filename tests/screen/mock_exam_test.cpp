@@ -14,7 +14,7 @@ namespace app::mock_exam_test {
 TEST_CASE("mock exam: it is scored after the last question, and leads to the weak topics") {
     session::Session session{session::LoadScript("first-election").value()};
     views::UiState ui;
-    ui.start_page_open = ui.mock_exam_open = true;
+    ui.Open(views::Page::kMockExam);
     InputDriver driver{session, ui};
     const auto press = [&](ImGuiKey key) {
         driver.Press(key);
@@ -52,7 +52,7 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     press(ImGuiKey_Enter);
     CHECK(session.script().lesson_number ==
           RowOf(*raft::course::FindExercise(topic)).lesson_number);
-    CHECK_FALSE(ui.start_page_open);
+    CHECK(ui.page == views::Page::kSession);
     CHECK(exam.is_submitted);  // The student can come back to the other explanations.
 }
 

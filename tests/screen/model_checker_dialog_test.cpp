@@ -24,7 +24,9 @@ struct ModelCheckerFixture {
         session.Narrate();
     }
     void Settle() {
-        for (int i = 0; i < 4 || (ui.model_checker_open && ui.needs_another_frame && i < 500); ++i)
+        for (int i = 0; i < 4 || (ui.IsOpen(views::Dialog::kModelChecker) &&
+                                  ui.needs_another_frame && i < 500);
+             ++i)
             driver.DrawFrame(0);
     }
     // Clicks the last occurrence of `text`, which must be given without spaces.
@@ -60,7 +62,7 @@ TEST_CASE("model checker: a link leads to the shortest run, and its last page le
 
 TEST_CASE("model checker: a clicked goal is searched from here, and replayed in a branch") {
     ModelCheckerFixture fixture("first-election");
-    fixture.ui.model_checker_open = true;
+    fixture.ui.Open(views::Dialog::kModelChecker);
     fixture.Click("S5iselected");
     fixture.Click("Applyinanewbranch");
     CHECK(fixture.session.cluster().leader() == raft::NodeId{5});
@@ -70,7 +72,7 @@ TEST_CASE("model checker: a clicked goal is searched from here, and replayed in 
 TEST_CASE("model checker: an answer names what the search leaves out") {
     ModelCheckerFixture fixture("first-election");
     fixture.session.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
-    fixture.ui.model_checker_open = true;
+    fixture.ui.Open(views::Dialog::kModelChecker);
     fixture.Click("S5iselected");
     fixture.Click("omitsthecommandsscheduledwith");
 }

@@ -437,20 +437,8 @@ void Trial::ReadToEnd() {
 
 std::string Trial::InTheWay() const {
     const std::pair<bool, const char*> all[] = {
-        {ui_.palette_open, "the palette"},
-        {ui_.main_menu_open, "the main menu"},
-        {ui_.tools_menu_open, "the Tools menu"},
-        {ui_.model_checker_open, "the search"},
-        {ui_.settings_open, "the settings"},
-        {ui_.help_open, "the help"},
-        {ui_.scenario_picker_open, "the scenarios"},
-        {ui_.branch_list_open, "the branches"},
-        {ui_.bookmark_dialog_open, "the bookmark's name"},
-        {!ui_.evidence_property_name.empty(), "the evidence"},
-        {ui_.edited_disk_slot || ui_.state_editor_open, "the state editor"},
-        {ui_.experiment_page_open, "the experiments"},
-        {ui_.what_if_open, "the two futures"},
-        {ui_.start_page_open, "the start page"},
+        {!ui_.dialogs.empty(), "a dialog"},
+        {ui_.page != views::Page::kSession, "a page"},
         {ui_.in_present_mode, "present mode"},
         {ui_.is_screen_blank, "the blank screen"},
         {ui_.pointer_zoom > 1, "the zoom"},

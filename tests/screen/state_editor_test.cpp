@@ -38,7 +38,7 @@ struct EditorFixture {
     void Open() {
         driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
         Type("State editor\n");
-        REQUIRE(ui.state_editor_open);
+        REQUIRE(ui.page == views::Page::kStateEditor);
     }
     void Type(const std::string& text) {
         driver.Type(text);
@@ -76,7 +76,7 @@ TEST_CASE("state editor: rows are typed one after another, and run by keyboard")
     fixture.Type("1 1 4\n1 1\n1\n1 1 4 4\n1\n1 2 2\n1 3\n");
     CHECK(FindFrameText("breaksnoneoftherules"));
     fixture.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Enter);
-    CHECK_FALSE(fixture.ui.state_editor_open);
+    CHECK(fixture.ui.page == views::Page::kSession);
     REQUIRE(fixture.session.cluster().servers().size() == 7);
     CHECK(fixture.LogOf(3) == "1 1 4 4");
     CHECK(fixture.LogOf(5) == "1 2 2");
@@ -92,7 +92,7 @@ TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
     fixture.Press(ImGuiKey_DownArrow);
     fixture.Press(ImGuiKey_Space, 2);
     fixture.Click("Copylink");
-    CHECK(fixture.ui.state_editor_open);
+    CHECK(fixture.ui.page == views::Page::kStateEditor);
     const std::size_t begin = clipboard.find('#');
     REQUIRE(begin != std::string::npos);
     session::OpenLink(fixture.session, fixture.ui,
@@ -111,11 +111,11 @@ TEST_CASE("state editor: bad input is explained, and survives Escape") {
     fixture.Type("1 mov 2");
     CHECK(FindFrameText("isnotanentry"));
     fixture.Click("Run");
-    CHECK(fixture.ui.state_editor_open);
+    CHECK(fixture.ui.page == views::Page::kStateEditor);
     fixture.Click("1mov2");
     fixture.Type("9");
     fixture.Press(ImGuiKey_Escape);
-    CHECK_FALSE(fixture.ui.state_editor_open);
+    CHECK(fixture.ui.page == views::Page::kSession);
     fixture.Open();
     CHECK(FindFrameText("91mov2"));
     fixture.Click("Clear");
@@ -131,9 +131,9 @@ TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked
     CHECK(FindFrameText("On(a),term2atindex12followsterm3"));
     CHECK(FindFrameText("(b)hasaholeatindex11"));
     fixture.Click("Exportafigure");
-    CHECK(fixture.ui.figure_dialog_open);
+    CHECK(fixture.ui.IsOpen(views::Dialog::kFigure));
     fixture.Press(ImGuiKey_Escape);
-    CHECK_FALSE(fixture.ui.figure_dialog_open);
+    CHECK_FALSE(fixture.ui.IsOpen(views::Dialog::kFigure));
     const auto figure = exports::DrawFigure(fixture.session, fixture.ui,
                                             views::FigureRequest{views::ViewById("logs"), 88.9});
     const std::string svg = exports::SvgOf(figure.value());
@@ -194,12 +194,12 @@ TEST_CASE("state editor: it edits only what was changed on the disks, or says wh
     CHECK(FindFrameText("Nochangesyet"));
     fixture.Type("1:x=1 7\n");
     CHECK(FindFrameText("currentTermmustbeatleastthat"));
-    REQUIRE(fixture.ui.edited_disk_slot);
+    REQUIRE(fixture.ui.page == views::Page::kDiskEditor);
     fixture.Press(ImGuiKey_Tab);
     fixture.Type("7");
     CHECK(FindFrameText("pauseS3;editS3term7log[1:x=17:noop]"));
     fixture.Press(ImGuiKey_Enter);
-    CHECK_FALSE(fixture.ui.edited_disk_slot);
+    CHECK(fixture.ui.page == views::Page::kSession);
     CHECK(fixture.LogOf(2) == "1:x=1 7");
     CHECK_FALSE(fixture.session.cluster().servers()[0].paused());
 }

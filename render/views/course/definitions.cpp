@@ -43,12 +43,16 @@ bool HandleTermInput(const View& view, const Definition& term, bool is_tab_stop)
     if (hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
     const bool clicked = hovered && ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
                          rect.Contains(FromImgui(ImGui::GetIO().MouseClickedPos[0]));
-    if (clicked || focus.activated) view.ui.open_definition = term;
+    if (clicked || focus.activated) {
+        view.ui.definition = term;
+        view.ui.Open(Dialog::kDefinition);
+    }
     // A finger leaves the pointer where it last touched the screen.
     const bool is_pointed_at =
         focus.focused || (hovered && view.shows_tooltips && !view.ui.is_touch_input);
     if (is_pointed_at) TermsOfThisFrame(view).hovered_term = term;
-    return is_pointed_at || (view.ui.open_definition && view.ui.open_definition->anchor == rect);
+    return is_pointed_at ||
+           (view.ui.IsOpen(Dialog::kDefinition) && view.ui.definition.anchor == rect);
 }
 
 // Undoes the wrapping, so that a term is found across a line break. `line_offsets` gets each line's
@@ -152,9 +156,11 @@ void VisitLesson(const View& view, const Scenario& lesson) {
     view.PostIntent(OpenScenario{lesson.id});
 }
 
-// Returns false if the card should close.
-bool DrawOpenDefinition(const View& view, const Definition& term, Vec2 screen_size) {
+}  // namespace
+
+void DrawDefinition(const View& view, Vec2 screen_size) {
     const Theme& theme = view.theme;
+    const Definition& term = view.ui.definition;
     // The window covers the screen, so that the tap that closes the card does nothing else.
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(ToImgui(screen_size));
@@ -183,13 +189,10 @@ bool DrawOpenDefinition(const View& view, const Definition& term, Vec2 screen_si
                            ImGui::IsKeyPressed(ImGuiKey_Space, false) ||
                            (ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
                             !card.Contains(FromImgui(ImGui::GetIO().MouseClickedPos[0])));
-    const bool stays_open =
-        ImGui::IsWindowAppearing() || !(lesson_clicked || close_clicked || dismissed);
+    if (!ImGui::IsWindowAppearing() && (lesson_clicked || close_clicked || dismissed))
+        view.ui.Close(Dialog::kDefinition);
     ImGui::End();
-    return stays_open;
 }
-
-}  // namespace
 
 void DrawLinesWithTerms(const View& view, Canvas& canvas, std::span<const std::string> lines,
                         Vec2 first_line_position, float line_height, const TextStyle& style) {
@@ -248,13 +251,11 @@ void DefineWordAt(const View& view, const Rect& rect, std::string_view word) {
     }
 }
 
-void DrawDefinition(const View& view, Vec2 screen) {
-    if (const std::optional<Definition> open_term = view.ui.open_definition) {
-        if (!DrawOpenDefinition(view, *open_term, screen)) view.ui.open_definition.reset();
-    } else if (const auto& hovered_term = TermsOfThisFrame(view).hovered_term) {
-        ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
-        DrawDefinitionCard(view, canvas, *hovered_term, screen, 0);
-    }
+void DrawHoveredDefinition(const View& view, Vec2 screen) {
+    const auto& hovered_term = TermsOfThisFrame(view).hovered_term;
+    if (!hovered_term || view.ui.IsOpen(Dialog::kDefinition)) return;
+    ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
+    DrawDefinitionCard(view, canvas, *hovered_term, screen, 0);
 }
 
 }  // namespace render::views

@@ -1,7 +1,7 @@
 // Glossary terms in running text, and the card that defines one.
 //
 // Pointing at a term, or reaching it with Tab, shows the card. A click, a tap or Enter keeps it
-// open (`UiState::open_definition`), with a button that opens the term's lesson.
+// open (`Dialog::kDefinition`), with a button that opens the term's lesson.
 #pragma once
 
 #include <span>
@@ -22,7 +22,9 @@ void DrawLinesWithTerms(const View& view, Canvas& canvas, std::span<const std::s
 // Makes `rect` of the current window define `word`. Does nothing if it is not a glossary term.
 void DefineWordAt(const View& view, const Rect& rect, std::string_view word);
 
-// Draws the open card, or else that of the term being pointed at. Call after all text is drawn.
+// Draws the open card.
 void DrawDefinition(const View& view, Vec2 screen);
+// Draws the card of the term being pointed at, unless one is open. Call after all text is drawn.
+void DrawHoveredDefinition(const View& view, Vec2 screen);
 
 }  // namespace render::views

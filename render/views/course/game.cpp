@@ -105,7 +105,7 @@ void DrawStopped(TextColumn& column, std::size_t index) {
                  {theme.accent, theme.font_size.small, FontKind::kSemiBold})
             .clicked) {
         view.PostIntent(ReplayWithoutRule{index});
-        view.ui.game_dialog_open = false;
+        view.ui.Close(Dialog::kGame);
     }
     column.cursor.y += theme.font_size.small * 1.6F + theme.spacing.medium;
 }
@@ -219,11 +219,11 @@ void DrawFoundRule(TextColumn& column) {
     if (button("###copy-result", _("Copy result"), true)) view.PostIntent(CopyLink{});
     if (found_scenario != scenarios.end() && button("###show-rule", _("Open scenario"), false)) {
         view.PostIntent(OpenScenario{found_scenario->id});
-        view.ui.game_dialog_open = false;
+        view.ui.Close(Dialog::kGame);
     }
     if (button("###another-rule", _("New challenge"), false)) {
         view.PostIntent(OpenScenario{std::string(kHiddenBugPrefix) + "new"});
-        view.ui.game_dialog_open = false;
+        view.ui.Close(Dialog::kGame);
     }
     column.cursor.y += size.y;
 }
@@ -283,15 +283,14 @@ void DrawGameStrip(const View& view, const Rect& area) {
     }
     if (!has_violation &&
         TextButton(view, "###open-game", label, box, {.primary = !is_challenge})) {
-        view.ui.game_dialog_open = true;
+        view.ui.Open(Dialog::kGame);
     }
     EndPanel();
 }
 
 void DrawGameDialog(const View& view, Vec2 screen) {
     const Game& game = view.app_state.game;
-    if (game.kind == Game::Kind::kNone) view.ui.game_dialog_open = false;
-    if (!view.ui.game_dialog_open) return;
+    if (game.kind == Game::Kind::kNone) return view.ui.Close(Dialog::kGame);
     const Theme& theme = view.theme;
     const bool is_challenge = game.kind == Game::Kind::kChallenge;
     float& height = view.ViewState<GameDialog>().content_height;
@@ -300,13 +299,11 @@ void DrawGameDialog(const View& view, Vec2 screen) {
                  screen.x - 2 * theme.spacing.large);
     const float height_max = screen.y - 2 * theme.spacing.large;
     const float box_height = std::min(height > 0 ? height * theme.scale : height_max, height_max);
-    if (!BeginDialog(view, "###game-sheet", screen * 0.5F, {0.5F, 0.5F}, {box_width, box_height})) {
-        view.ui.game_dialog_open = false;
-    }
-    const Vec2 body_corner =
-        DrawDialogTitle(view, is_challenge     ? ButtonOf(view)
+    const std::string title = is_challenge     ? ButtonOf(view)
                               : game.found_bug ? view.Say(_("The missing rule"))
-                                               : view.Say(_("Which rule is missing?")));
+                                               : view.Say(_("Which rule is missing?"));
+    const Vec2 body_corner = BeginTitledDialog(view, "###game-sheet", title, screen * 0.5F,
+                                               {0.5F, 0.5F}, {box_width, box_height});
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
     BeginPanel("###game-body",
                {body_corner,
@@ -327,7 +324,6 @@ void DrawGameDialog(const View& view, Vec2 screen) {
     ImGui::Dummy({1, std::max(content_height, 1.0F)});
     EndPanel();
     height = (content_height + (body_corner.y - corner.y) + theme.spacing.large) / theme.scale;
-    if (DialogCloseButton(view)) view.ui.game_dialog_open = false;
     EndDialog();
 }
 

@@ -761,7 +761,7 @@ class NarrationStrip {
             if (narration_.has_more_hints)
                 link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
             if (!narrow && clicked("###tell-command", _("Type a command")))
-                view_.ui.palette_open = true;
+                view_.ui.Open(Dialog::kPalette);
             const bool playing = view_.app_state.playing;
             const MsgId with_key = playing ? _("Pause (Space)") : _("Play (Space)");
             const MsgId plain = playing ? _("Pause") : _("Play");
@@ -780,10 +780,9 @@ class NarrationStrip {
                 link("###tell-optional", _("Optional lesson"), OpenScenario{skipped->id});
                 if (narrow) return left;
             }
-            if (is_in_course && clicked("###tell-know", _("Review")))
-                view_.ui.start_page_open = view_.ui.review_page_open = true;
+            if (is_in_course && clicked("###tell-know", _("Review"))) view_.ui.Open(Page::kReview);
             if (is_in_course && narrow) return left;
-            if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.hand_in_dialog_open = true;
+            if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.Open(Dialog::kHandIn);
         } else if (narration_.state == State::kWaiting && uses_large_text_ &&
                    !narration_.is_scene && !narration_.task_failed) {
             link("###tell-try", _("Experiment"), NarratorRequest{Navigation::kExperiment});
@@ -830,7 +829,7 @@ float DrawLessonBarControls(const View& view, const Rect& bar) {
         link("###lesson-full-screen", view.Say(_("Full screen"))))
         view.ui.fullscreen = true;
     if (narration.is_homework && !narrow && link("###lesson-hand-in", view.Say(_("Hand in"))))
-        view.ui.hand_in_dialog_open = true;
+        view.ui.Open(Dialog::kHandIn);
     if (narrow) {
         const std::string progress =
             std::to_string(narration.page) + "/" + std::to_string(narration.page_count);
@@ -857,7 +856,7 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     const float logo_size = 24 * theme.scale;
     const Vec2 at{bar.min.x + theme.spacing.large, y};
     if (InvisibleButtonAt("###home", {{at.x - 4, bar.min.y}, {at.x + logo_size + 4, bar.max.y}})) {
-        view.ui.start_page_open = true;
+        view.ui.Open(Page::kStart);
     }
     TooltipForLastItem(view, view.Say(_("Back to the course")));
     DrawIcon(canvas, Icon::kLogo, at + Vec2{logo_size / 2, 0}, logo_size, theme.accent);
@@ -1211,9 +1210,9 @@ void AdvanceNarration(const View& view) {
     } else if (narration.chosen_bugs) {
         view.PostIntent(StartFuzzing{.student_bugs = narration.chosen_bugs});
     } else if (IsToBeHandedIn(view)) {
-        view.ui.hand_in_dialog_open = true;
+        view.ui.Open(Dialog::kHandIn);
     } else if (narration.next_lesson_id.empty()) {
-        view.ui.start_page_open = true;
+        view.ui.Open(Page::kStart);
     } else {
         view.PostIntent(OpenScenario{narration.next_lesson_id});
     }

@@ -195,7 +195,7 @@ class ExamSheet {
     // Draws everything but the label.
     void DrawChoiceButton(std::size_t choice_index, int digit, const Rect& box) {
         const Question& question = exam_.questions[exam_.page_index];
-        const bool has_key = digit != kNoDigit && !HasOpenDialog(view_.ui);
+        const bool has_key = digit != kNoDigit && view_.ui.dialogs.empty();
         const std::string id = "###choice-" + std::to_string(choice_index + 1);
         if (!exam_.is_submitted &&
             (InvisibleButtonAt(id.c_str(), box) ||
@@ -260,7 +260,7 @@ class ExamSheet {
     void DrawTopicLinks(const Question& question) {
         const auto open_scenario = [&](const std::string& id) {
             view_.PostIntent(OpenScenario{id});
-            view_.ui.start_page_open = false;
+            view_.ui.Open(Page::kSession);
         };
         const TextStyle style{theme_.accent, theme_.font_size.body, FontKind::kSemiBold};
         const std::string lesson_number =
@@ -304,7 +304,7 @@ void SubmitExam(UiState& ui) {
 }
 
 bool AnyExamKey(const View& view, std::initializer_list<ImGuiKey> keys) {
-    return !HasOpenDialog(view.ui) &&
+    return view.ui.dialogs.empty() &&
            std::ranges::any_of(keys, [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); });
 }
 
@@ -365,7 +365,7 @@ void DrawExamHeader(const View& view, const Rect& row) {
                  {row.max.x - canvas.MeasureText(back_label, link_style).x, row.center().y},
                  link_style)
             .clicked)
-        view.ui.mock_exam_open = false;
+        view.ui.Open(Page::kStart);
     const float pitch = row.width() / static_cast<float>(question_count);
     for (std::size_t i = 0; i < question_count; ++i) {
         const Vec2 from{row.min.x + pitch * static_cast<float>(i),

@@ -40,7 +40,7 @@ class SystemPageWriter {
           cursor_(FromImgui(ImGui::GetCursorScreenPos())),
           width_(ImGui::GetContentRegionAvail().x - theme_.spacing.medium) {}
 
-    void Page(std::uint8_t profile_index) {
+    void WritePage(std::uint8_t profile_index) {
         const raft::sim::Profile& profile = raft::sim::Profiles()[profile_index];
         if (profile_index != 0) {
             Text(ProfileHeading(profile), theme_.text_muted);
@@ -84,7 +84,7 @@ class SystemPageWriter {
 
     void Open(const std::string& id) const {
         view_.PostIntent(OpenScenario{id});
-        view_.ui.start_page_open = false;
+        view_.ui.Open(Page::kSession);
     }
 
     void PlayButton(const raft::sim::Profile& profile) {
@@ -232,8 +232,8 @@ class SystemPageWriter {
 float DrawSystemTabs(const View& view, Vec2 corner, float width) {
     const Theme& theme = view.theme;
     const auto profiles = raft::sim::Profiles();
-    std::size_t selected_tab = *view.ui.real_systems_profile_index;
-    if (!HasOpenDialog(view.ui)) NavigateColumns(selected_tab, profiles.size());
+    std::size_t selected_tab = view.ui.real_systems_profile_index;
+    if (view.ui.dialogs.empty()) NavigateColumns(selected_tab, profiles.size());
     ImguiCanvas canvas = WindowCanvas(view);
     const float height = 32 * theme.scale;
     Vec2 at = corner;
@@ -272,7 +272,7 @@ void DrawRealSystemsPage(const View& view, Vec2 screen) {
                       theme.spacing.medium;
     if (top < screen.y && width > 0) {
         // A separate id gives each page its own scroll position.
-        const std::string id = "###field-" + std::to_string(*view.ui.real_systems_profile_index);
+        const std::string id = "###field-" + std::to_string(view.ui.real_systems_profile_index);
         BeginPanel(id.c_str(), {{title_position.x, top}, {title_position.x + width, screen.y}},
                    theme.panel_fill, true);
         const int scroll_pages =
@@ -280,7 +280,7 @@ void DrawRealSystemsPage(const View& view, Vec2 screen) {
         if (scroll_pages != 0)
             ImGui::SetScrollY(ImGui::GetScrollY() +
                               static_cast<float>(scroll_pages) * 0.9F * (screen.y - top));
-        SystemPageWriter(view).Page(*view.ui.real_systems_profile_index);
+        SystemPageWriter(view).WritePage(view.ui.real_systems_profile_index);
         EndPanel();
     }
     const TextStyle link_style{theme.text_muted, theme.font_size.body, FontKind::kSemiBold};
@@ -289,7 +289,7 @@ void DrawRealSystemsPage(const View& view, Vec2 screen) {
                  title_position + Vec2{width - canvas.MeasureText(back_label, link_style).x, 0},
                  link_style)
             .clicked) {
-        view.ui.real_systems_profile_index.reset();
+        view.ui.Open(Page::kStart);
     }
 }
 

@@ -54,7 +54,7 @@ struct ReviewPage {
 
 void LeaveFor(const View& view, std::string_view prefix, std::string_view id) {
     view.PostIntent(OpenScenario{std::string(prefix).append(id)});
-    view.ui.start_page_open = view.ui.review_page_open = false;
+    view.ui.Open(Page::kSession);
 }
 
 void DrawCardLinks(const View& view, const ReviewCard& card, Vec2 at) {
@@ -257,7 +257,8 @@ void DrawReviewPage(const View& view, Vec2 screen) {
                                     theme.font_size.title * 0.8F},
                  link_style)
             .clicked) {
-        ui.review_page_open = page.export_requested = false;
+        ui.Open(Page::kStart);
+        page.export_requested = false;
     }
     text.Write(view.Say(_("Review")),
                {theme.text, theme.font_size.title * 1.3F, FontKind::kSemiBold});

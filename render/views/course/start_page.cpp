@@ -176,7 +176,7 @@ bool DrawGroup(const View& view, RowList& list, const OutlineRow& row) {
 
 void OpenAndClose(const View& view, const OpenScenario& request) {
     view.PostIntent(request);
-    view.ui.start_page_open = view.ui.scenario_picker_open = false;
+    view.ui.Open(Page::kSession);
 }
 
 // Returns whether a lesson was finished, or a scenario opened.
@@ -267,7 +267,7 @@ void DrawResultRow(const View& view, RowList& list, const SearchResult& result) 
     if (result.scenario != nullptr)
         OpenAndClose(view, {.path = result.scenario->id, .script_line = result.script_line});
     if (result.kind == Kind::kCommand) {
-        view.ui.start_page_open = view.ui.scenario_picker_open = false;
+        view.ui.Open(Page::kSession);
         view.PostIntent(Explain{"help " + row.title});
     }
 }
@@ -524,13 +524,13 @@ void DrawIntroduction(const View& view, RowList& list) {
     const CourseStep step = NextCourseStep(view);
     // A presentation remote has no other key than Page Down.
     const bool remote_pressed = ImGui::IsKeyPressed(ImGuiKey_PageDown, false) &&
-                                !HasOpenDialog(view.ui) && !ImGui::GetIO().WantTextInput;
+                                view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput;
     const bool is_open = app_state.script_path_or_id == step.request.path;
     if (DrawLargeButton(view, list, "course", step.label, {row.min, row.min + size}, true) ||
         remote_pressed) {
         // Reopening the lesson that is already open would discard its answers.
         if (!is_open) view.PostIntent(step.request);
-        view.ui.start_page_open = false;
+        view.ui.Open(Page::kSession);
     }
     if (DrawLargeButton(view, list, "sandbox", _("Open the sandbox"), {row.max - size, row.max},
                         false))
@@ -550,7 +550,7 @@ void DrawIntroduction(const View& view, RowList& list) {
             _("Resume: {title}"), {{"title", app_state.title.In(view.ui.language)}});
         if (DrawOutlineRow(view, list, {"resume", title, "", TimeText(view.cluster.now())},
                            Icon::kPlay))
-            view.ui.start_page_open = false;
+            view.ui.Open(Page::kSession);
     }
     ReserveRow(theme.spacing.tight);
 }
@@ -572,14 +572,14 @@ void DrawOutline(const View& view, StartPage& page) {
                             {{"right", std::to_string(exam.Score())},
                              {"all", std::to_string(raft::course::kExamTopics.size())}});
     if (DrawOutlineRow(view, list, {"mock-exam", view.Say(_("Mock exam")), "", score}, Icon::kPlay))
-        view.ui.mock_exam_open = true;
+        view.ui.Open(Page::kMockExam);
     DrawChallenges(view, list);
     DrawFaq(view, list);
     const std::size_t due_count = view.ui.review_state.Due(view.ui.today).size();
     const std::string detail =
         due_count == 0 ? "" : view.translator.Say(_("{n} due"), {{"n", std::to_string(due_count)}});
     if (DrawOutlineRow(view, list, {"review", view.Say(_("Review")), "", detail}, Icon::kCheck))
-        view.ui.review_page_open = true;
+        view.ui.Open(Page::kReview);
     if (DrawOutlineRow(
             view, list,
             {"editor", view.Say(_("State editor")), "", view.Say(_("type your own logs"))},
@@ -644,7 +644,7 @@ void DrawPackage(const View& view, RowList& list, const PackageSummary& package)
 void DrawCoursePanel(const View& view, StartPage& page, const Rect& area) {
     BeginPanel("###start-list", area, view.theme.panel_fill, true);
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
-    page.list.BeginFrame(!HasOpenDialog(view.ui));
+    page.list.BeginFrame(view.ui.dialogs.empty());
     if (page.is_browsing) {
         DrawFileBrowser(view, page);
     } else if (view.app_state.package != nullptr) {
@@ -702,7 +702,7 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
         if (select != nullptr && select->target.kind == TargetKind::kServer)
             view.PostIntent(ToggleDemoServer{static_cast<Slot>(select->target.id)});
     }
-    const bool has_keyboard_focus = !HasOpenDialog(view.ui) && !ImGui::GetIO().WantTextInput;
+    const bool has_keyboard_focus = view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput;
     for (Slot slot = 0; has_keyboard_focus && slot < demo_view.cluster.servers().size(); ++slot) {
         if (ImGui::IsKeyPressed(static_cast<ImGuiKey>(ImGuiKey_1 + static_cast<int>(slot)), false))
             view.PostIntent(ToggleDemoServer{slot});
@@ -735,12 +735,7 @@ void DrawStartBody(const View& view, const Rect& body) {
 }  // namespace
 
 void DrawStartPage(const View& view, Vec2 screen) {
-    view.ui.review_page_open = view.ui.review_page_open && view.ui.start_page_open;
-    view.ui.mock_exam_open = view.ui.mock_exam_open && view.ui.start_page_open;
-    if (!view.ui.start_page_open) {
-        view.ViewState<StartPage>().list.ClearText();
-        return view.ui.real_systems_profile_index.reset();
-    }
+    if (!IsCoursePage(view.ui.page)) return view.ViewState<StartPage>().list.ClearText();
     const Theme& theme = view.theme;
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(ToImgui(screen));
@@ -750,11 +745,11 @@ void DrawStartPage(const View& view, Vec2 screen) {
     ImGui::Begin("###start-page", nullptr, kBareWindowFlags);
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
-    if (view.ui.review_page_open) {
+    if (view.ui.page == Page::kReview) {
         DrawReviewPage(view, screen);
-    } else if (view.ui.mock_exam_open) {
+    } else if (view.ui.page == Page::kMockExam) {
         DrawMockExamPage(view, screen);
-    } else if (view.ui.real_systems_profile_index) {
+    } else if (view.ui.page == Page::kRealSystems) {
         DrawRealSystemsPage(view, screen);
     } else {
         const float bar_height = TopBarHeight(screen, theme.scale);
@@ -764,18 +759,16 @@ void DrawStartPage(const View& view, Vec2 screen) {
     ImGui::End();
 }
 
-void DrawScenarioPicker(const View& view, float top, Vec2 screen) {
+void DrawScenarioPicker(const View& view, Vec2 screen) {
     auto& list = view.ViewState<RowList>();
-    if (!view.ui.scenario_picker_open) return list.ClearText();
     const Theme& theme = view.theme;
     const float width = std::min(520 * theme.scale, screen.x - 2 * theme.spacing.small);
-    top += theme.spacing.tight;
+    const float top = view.ui.layout.top_bar.max.y + theme.spacing.tight;
     const Vec2 size{width, std::min(640 * theme.scale, screen.y - top - theme.spacing.small)};
     const Vec2 at{std::min(150 * theme.scale, screen.x - width - theme.spacing.small), top};
-    if (!BeginDialog(view, "###scenario-sheet", at, {0, 0}, size))
-        view.ui.scenario_picker_open = false;
-    const Vec2 body_corner = DrawDialogTitle(view, view.Say(_("Scenarios")));
-    if (DialogCloseButton(view)) view.ui.scenario_picker_open = false;
+    const Vec2 body_corner =
+        BeginTitledDialog(view, "###scenario-sheet", view.Say(_("Scenarios")), at, {0, 0}, size);
+    if (ImGui::IsWindowAppearing()) list.ClearText();
     BeginPanel("###scenario-list",
                {body_corner, at + size - Vec2{theme.spacing.large, theme.spacing.small}},
                theme.button_fill, true);

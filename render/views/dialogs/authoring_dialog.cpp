@@ -427,7 +427,7 @@ void OpenAuthoringDialog(const View& view) {
     state.step_commands = view.app_state.step_commands();
     state.title.Set(view.app_state.title, view.ui.language);
     SetFieldText(state.path, view.app_state.default_save_path(".raft"));
-    view.ui.authoring_open = true;
+    view.ui.Open(Dialog::kAuthoring);
     if (view.app_state.playing) view.PostIntent(Pause{});
 }
 
@@ -437,7 +437,6 @@ void OpenAuthoringDialogToSave(const View& view) {
 }
 
 void DrawAuthoringDialog(const View& view, Vec2 screen) {
-    if (!view.ui.authoring_open) return;
     const Theme& theme = view.theme;
     const Vec2 size{std::min(560 * theme.scale, screen.x - 2 * theme.spacing.small),
                     std::min(560 * theme.scale, screen.y - 2 * theme.spacing.huge)};
@@ -446,15 +445,12 @@ void DrawAuthoringDialog(const View& view, Vec2 screen) {
                                (view.InLesson() && !view.Shows(raft::sim::ScreenPart::kRing));
     const Vec2 corner{logs_are_left ? screen.x - size.x - theme.spacing.small : theme.spacing.small,
                       (screen.y - size.y) / 2};
-    bool is_open = BeginDialog(view, "###authoring", corner, {0, 0}, size);
-    const Vec2 content_origin =
-        DrawDialogTitle(view, view.Say(_("Add a caption, note or question")));
-    if (DialogCloseButton(view) || EscapePressed()) is_open = false;
+    const Vec2 content_origin = BeginTitledDialog(
+        view, "###authoring", view.Say(_("Add a caption, note or question")), corner, {0, 0}, size);
     AuthoringDialog(
         view, {content_origin, corner + size - Vec2{theme.spacing.large, theme.spacing.large}})
         .Draw();
     EndDialog();
-    if (!is_open) view.ui.authoring_open = false;
 }
 
 }  // namespace render::views

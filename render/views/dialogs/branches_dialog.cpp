@@ -26,7 +26,6 @@ constexpr float kIconSize = 13;  // Icon size.
 constexpr float kRowHeight = 28;
 
 struct BranchState {
-    bool renaming = false;         // The list shows a text field for the current branch's name.
     std::array<char, 61> name{};   // The branch or bookmark name being typed; NUL-terminated.
     std::array<char, 400> path{};  // The script path being typed.
     std::array<char, 61> student_name{};  // The student's name, remembered for the next lesson.
@@ -157,9 +156,8 @@ class HistoryBar {
         const Rect rect = Left(WidthOfBranch());
         view_.ViewState<BranchState>().branch_button_position = rect.min;
         if (Item("###branch", std::nullopt, "", rect, _("Branches and bookmarks"),
-                 ui.branch_list_open)) {
-            ui.branch_list_open = !ui.branch_list_open;
-            ui.bookmark_dialog_open = false;
+                 ui.IsOpen(Dialog::kBranches))) {
+            ui.IsOpen(Dialog::kBranches) ? ui.Close(Dialog::kBranches) : ui.Open(Dialog::kBranches);
         }
         const float y = rect.center().y;
         float x = rect.min.x + theme_.spacing.tight;
@@ -370,7 +368,7 @@ void DrawRenaming(const View& view, const Branch& branch, const BranchRow& row) 
     if (entered && name != branch.name && !raft::Trim(name).empty()) {
         view.Do(raft::sim::RenameBranch{name});
     }
-    if (entered || ImGui::IsItemDeactivated()) state.renaming = false;
+    if (entered || ImGui::IsItemDeactivated()) view.ui.Close(Dialog::kRenameBranch);
 }
 
 void DrawBranch(const View& view, const BranchPlace& place, float width) {
@@ -384,10 +382,10 @@ void DrawBranch(const View& view, const BranchPlace& place, float width) {
     ImGui::PushID(branch.name.c_str());
     BranchRow row(view, width);
     row.left += static_cast<float>(std::min(place.depth, kIndentDepthMax)) * kIndent * theme.scale;
-    const bool renaming = state.renaming && is_current;
+    const bool renaming = ui.IsOpen(Dialog::kRenameBranch) && is_current;
     if (!renaming && row.RowButton("###switch", 2)) {
         if (!is_current) view.Do(raft::sim::SwitchBranch{branch.name});
-        ui.branch_list_open = false;
+        ui.Close(Dialog::kBranches);
     }
     const char* const why_not_deletable = WhyNotPruned(view, place);
     if (row.DrawIconButton(
@@ -399,12 +397,12 @@ void DrawBranch(const View& view, const BranchPlace& place, float width) {
     if (is_current) {
         if (row.DrawIconButton("###rename", Icon::kPencil, view.Say(_("Rename this branch")))) {
             SetFieldText(state.name, branch.name);
-            state.renaming = true;
+            ui.Open(Dialog::kRenameBranch);
         }
     } else if (row.DrawIconButton("###compare", Icon::kCompare,
                                   view.Say(_("Compare with the current branch")))) {
         view.PostIntent(CompareBranches{.right_branch = branch.name});
-        ui.branch_list_open = false;
+        ui.Close(Dialog::kBranches);
     }
     row.DrawLeadingIcon(Icon::kBranch, is_current ? theme.accent : theme.text_muted);
     if (renaming) {
@@ -425,7 +423,7 @@ void DrawBookmark(const View& view, const BookmarkPlace& place, float width) {
     BranchRow row(view, width);
     if (row.RowButton("###goto", 1)) {
         view.Do(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kBookmark, .bookmark = text});
-        view.ui.branch_list_open = false;
+        view.ui.Close(Dialog::kBranches);
     }
     if (row.DrawIconButton("###unmark", Icon::kCross, view.Say(_("Remove this bookmark")))) {
         view.Do(raft::sim::RemoveBookmark{text});
@@ -440,7 +438,9 @@ void DrawBookmark(const View& view, const BookmarkPlace& place, float width) {
     ImGui::PopID();
 }
 
-void DrawBranchMenu(const View& view, Vec2 screen) {
+}  // namespace
+
+void DrawBranchList(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
     std::vector<BranchPlace> branches;
@@ -455,9 +455,8 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
     const Vec2 anchor =
         ui.timeline_open ? view.ViewState<BranchState>().branch_button_position : Vec2{};
     const Vec2 at = AboveAnchor(view, anchor, size, screen);
-    if (!BeginDialog(view, "###branch-sheet", at, {0, 1}, size)) ui.branch_list_open = false;
-    const Vec2 body_corner = DrawDialogTitle(view, view.Say(_("Branches")));
-    if (DialogCloseButton(view)) ui.branch_list_open = false;
+    const Vec2 body_corner =
+        BeginTitledDialog(view, "###branch-sheet", view.Say(_("Branches")), at, {0, 1}, size);
     const Rect body{body_corner - Vec2{theme.spacing.small, 0},
                     Vec2{at.x + size.x, at.y} - Vec2{theme.spacing.small, theme.spacing.small}};
     BeginPanel("###branch-list", body, theme.button_fill, true);
@@ -487,23 +486,20 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
 // ---- One-line text prompts ----
 
 // Draws a dialog with a text field and a Save button. Returns the text once it is confirmed.
-std::optional<std::string> AskForLine(const View& view, Vec2 screen, const MsgId& title,
-                                      float width, std::span<char> buffer, bool& open) {
+static std::optional<std::string> AskForLine(const View& view, Vec2 screen, const MsgId& title,
+                                             float width, std::span<char> buffer) {
     const Theme& theme = view.theme;
     const float height = 30 * theme.scale;
     const Vec2 size{
         std::min(width * theme.scale, screen.x - 2 * theme.spacing.large),
         theme.font_size.title + theme.spacing.medium + height + 2 * theme.spacing.large};
-    if (view.InLesson()) {
-        open = BeginDialog(view, "###line-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
-    } else {
-        const Vec2 anchor =
-            view.ui.timeline_open ? view.ViewState<BranchState>().bookmark_button_position : Vec2{};
-        const Vec2 dialog_position = AboveAnchor(view, anchor, size, screen);
-        open = BeginDialog(view, "###line-sheet", dialog_position, {0, 1}, size);
-    }
-    const Vec2 at = DrawDialogTitle(view, view.Say(title));
-    if (DialogCloseButton(view) || EscapePressed()) open = false;
+    const Dialog prompt = view.ui.dialogs.back();
+    const Vec2 anchor =
+        view.ui.timeline_open ? view.ViewState<BranchState>().bookmark_button_position : Vec2{};
+    const Vec2 position = view.InLesson() ? (screen + Vec2{-size.x, size.y}) * 0.5F
+                                          : AboveAnchor(view, anchor, size, screen);
+    const Vec2 at =
+        BeginTitledDialog(view, "###line-sheet", view.Say(title), position, {0, 1}, size);
     const float button_width = 62 * theme.scale;
     const float right = at.x + ImGui::GetContentRegionAvail().x;
     const bool enter_pressed = FocusedTextField(
@@ -514,33 +510,28 @@ std::optional<std::string> AskForLine(const View& view, Vec2 screen, const MsgId
     EndDialog();
     std::string text = buffer.data();
     if ((!enter_pressed && !save_clicked) || raft::Trim(text).empty()) return std::nullopt;
-    open = false;
+    view.ui.Close(prompt);
     return text;
 }
 
-void DrawPromptDialogs(const View& view, Vec2 screen) {
-    UiState& ui = view.ui;
+void DrawPrompt(const View& view, Vec2 screen) {
     BranchState& state = view.ViewState<BranchState>();
-    if (ui.bookmark_dialog_open) {
-        const auto text =
-            AskForLine(view, screen, _("Add a bookmark"), 340, state.name, ui.bookmark_dialog_open);
+    if (view.ui.top_dialog() == Dialog::kBookmark) {
+        const auto text = AskForLine(view, screen, _("Add a bookmark"), 340, state.name);
         if (text) view.Do(raft::sim::SetBookmark{*text});
-    }
-    if (ui.save_dialog_open) {
-        const auto path =
-            AskForLine(view, screen, _("Save as a script"), 620, state.path, ui.save_dialog_open);
+    } else if (view.ui.top_dialog() == Dialog::kSave) {
+        const auto path = AskForLine(view, screen, _("Save as a script"), 620, state.path);
         if (path) view.PostIntent(SaveScript{*path});
-    }
-    if (ui.hand_in_dialog_open) {
-        const auto name = AskForLine(view, screen, _("Enter your name or student ID"), 340,
-                                     state.student_name, ui.hand_in_dialog_open);
+    } else {
+        const auto name =
+            AskForLine(view, screen, _("Enter your name or student ID"), 340, state.student_name);
         if (name) view.PostIntent(HandIn{*name});
     }
 }
 
 // ---- The damaged-file dialog, above a backdrop that blocks the pointer ----
 
-void DrawDamagedVeil(const View& view, Vec2 screen) {
+static void DrawDamagedVeil(const View& view, Vec2 screen) {
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(ToImgui(screen));
     const Theme& theme = view.theme;
@@ -595,8 +586,6 @@ void DrawDamagedFileDialog(const View& view, Vec2 screen) {
     EndDialog();
 }
 
-}  // namespace
-
 bool InThePast(const View& view) {
     const History& history = view.app_state.history;
     return !history.at_end() && !history.IsFutureUndone() &&
@@ -611,35 +600,13 @@ void DrawHistoryBar(const View& view, const Rect& rect) {
 
 void OpenBookmarkDialog(const View& view) {
     SetFieldText(view.ViewState<BranchState>().name, TimeText(view.cluster.now()));
-    view.ui.bookmark_dialog_open = true;
-    view.ui.branch_list_open = false;
+    view.ui.Open(Dialog::kBookmark);
 }
 
 void OpenSaveDialog(const View& view) {
     if (view.app_state.has_authored_steps) return OpenAuthoringDialogToSave(view);
     SetFieldText(view.ViewState<BranchState>().path, view.app_state.default_save_path(".raft"));
-    view.ui.save_dialog_open = true;
-    view.ui.bookmark_dialog_open = view.ui.branch_list_open = false;
-}
-
-void DrawHistoryDialogs(const View& view, Vec2 screen) {
-    UiState& ui = view.ui;
-    if (!ui.branch_list_open) view.ViewState<BranchState>().renaming = false;
-    if (view.app_state.damaged_file_error != nullptr) return DrawDamagedFileDialog(view, screen);
-    if (ui.branch_list_open) DrawBranchMenu(view, screen);
-    DrawPromptDialogs(view, screen);
-}
-
-bool CloseHistoryDialog(const View& view) {
-    UiState& ui = view.ui;
-    if (view.app_state.damaged_file_error != nullptr) {
-        view.PostIntent(ResolveDamagedFile{false});
-        return true;
-    }
-    return std::exchange(ui.bookmark_dialog_open, false) ||
-           std::exchange(ui.save_dialog_open, false) ||
-           std::exchange(ui.hand_in_dialog_open, false) ||
-           std::exchange(ui.figure_dialog_open, false) || std::exchange(ui.branch_list_open, false);
+    view.ui.Open(Dialog::kSave);
 }
 
 }  // namespace render::views

@@ -132,7 +132,7 @@ Rect MenuBox(const View& view, Vec2 size, Vec2 at) {
 // nullopt if neither has room for a menu, or if a page has replaced the usual layout.
 std::optional<Rect> RoomBesideCluster(const View& view) {
     constexpr Vec2 kMinSize{230, 150};
-    if (view.InLesson() || view.ui.what_if_open) return std::nullopt;
+    if (view.InLesson() || view.ui.page == Page::kWhatIf) return std::nullopt;
     const Rect& stage = view.ui.layout.main_view;
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
     for (const Vec2 corner :

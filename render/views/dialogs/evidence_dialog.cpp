@@ -60,7 +60,7 @@ void DrawEventLinks(TextColumn& column, const std::string& id, raft::sim::EventI
     const Vec2 why_position = at + Vec2{go_to_link.width + theme.spacing.large, 0};
     if (TextLink(view, "###why", view.Say(_("Why?")), why_position, style).clicked) {
         view.PostIntent(AskWhy{event});
-        view.ui.evidence_property_name.clear();
+        view.ui.Close(Dialog::kEvidence);
     }
     ImGui::PopID();
     column.cursor.y += theme.font_size.small * 1.4F + theme.spacing.tight;
@@ -233,7 +233,7 @@ void DrawPropertyList(TextColumn& column, Property selected_property) {
                                                  cell_size.y * static_cast<float>(i % rows)};
         const Rect box = Rect{corner, corner + cell_size}.Inset(theme.spacing.hairline);
         const std::string name = raft::NameOf(property);
-        if (InvisibleButtonAt(("###" + name).c_str(), box)) view.ui.evidence_property_name = name;
+        if (InvisibleButtonAt(("###" + name).c_str(), box)) view.ui.evidence_property = property;
         const PropertyStatus status = PropertyStatusOf(view, property);
         const StatusLook look = LookOf(theme, status.tone);
         canvas.FillRect(box, theme.corner_radius,
@@ -392,14 +392,6 @@ StatusLook LookOf(const Theme& theme, Tone tone) {
 
 void DrawEvidence(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
-    std::string& property_name = view.ui.evidence_property_name;
-    std::size_t property_index = 0;
-    while (property_index < raft::kPropertyCount &&
-           property_name != raft::NameOf(static_cast<Property>(property_index))) {
-        property_index += 1;
-    }
-    if (property_index == raft::kPropertyCount) return;
-    const auto property = static_cast<Property>(property_index);
     float& height = view.ViewState<EvidenceState>().content_height;
     const float width =
         std::min(kEvidenceDialogWidth * theme.scale, screen.x - 2 * theme.spacing.small);
@@ -409,10 +401,9 @@ void DrawEvidence(const View& view, Vec2 screen) {
     const float max_height = screen.y - anchor.y - theme.spacing.medium;
     const float dialog_height =
         std::min(height > 0 ? height * theme.scale : max_height, max_height);
-    if (!BeginDialog(view, "###evidence-sheet", anchor, {0.5F, 0}, {width, dialog_height})) {
-        property_name.clear();
-    }
-    const Vec2 body_corner = DrawDialogTitle(view, view.Say(_("Safety properties")));
+    const Vec2 body_corner =
+        BeginTitledDialog(view, "###evidence-sheet", view.Say(_("Safety properties")), anchor,
+                          {0.5F, 0}, {width, dialog_height});
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
     const Rect body{body_corner, corner + Vec2{width - theme.spacing.small,
                                                dialog_height - theme.spacing.small}};
@@ -420,13 +411,12 @@ void DrawEvidence(const View& view, Vec2 screen) {
     TextColumn column{view, FromImgui(ImGui::GetCursorScreenPos()),
                       width - 2 * theme.spacing.large - theme.spacing.medium, theme.spacing.tight};
     const float content_top = column.cursor.y;
-    DrawEvidenceContent(column, property);
+    DrawEvidenceContent(column, view.ui.evidence_property);
     const float content_height = column.cursor.y - content_top;
     ImGui::SetCursorScreenPos({body_corner.x, content_top});
     ImGui::Dummy({1, std::max(content_height, 1.0F)});
     EndPanel();
     height = (content_height + (body_corner.y - corner.y) + theme.spacing.large) / theme.scale;
-    if (DialogCloseButton(view)) property_name.clear();
     EndDialog();
 }
 

@@ -234,7 +234,7 @@ void OpenFigureDialog(const View& view) {
     dialog.request.view = view.ui.stage_view;
     dialog.preview.reset();
     dialog.shows_save_notice = false;
-    view.ui.figure_dialog_open = true;
+    view.ui.Open(Dialog::kFigure);
     // Pause, so that the figure shows the current time.
     if (view.app_state.playing) view.PostIntent(Pause{});
 }
@@ -246,15 +246,13 @@ void OpenLogsFigureDialog(const View& view, bool is_page_width) {
 }
 
 void DrawFigureDialog(const View& view, Vec2 screen) {
-    if (!view.ui.figure_dialog_open) return;
     const Theme& theme = view.theme;
     FigureDialog& dialog = view.ViewState<FigureDialog>();
     const Vec2 size{std::min(940 * theme.scale, screen.x - 2 * theme.spacing.large),
                     std::min(600 * theme.scale, screen.y - 2 * theme.spacing.large)};
-    bool open = BeginDialog(view, "###figure-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
-    const Vec2 corner = DrawDialogTitle(
-        view, view.Say(dialog.request.is_slide_deck ? _("Export slides") : _("Export a figure")));
-    if (DialogCloseButton(view) || EscapePressed()) open = false;
+    const MsgId title = dialog.request.is_slide_deck ? _("Export slides") : _("Export a figure");
+    const Vec2 corner = BeginTitledDialog(view, "###figure-sheet", view.Say(title), screen * 0.5F,
+                                          {0.5F, 0.5F}, size);
     const Vec2 bottom_right =
         FromImgui(ImGui::GetWindowPos()) + size - Vec2{theme.spacing.large, theme.spacing.large};
     const float footer_height = 30 * theme.scale + theme.spacing.small + theme.font_size.small;
@@ -265,7 +263,6 @@ void DrawFigureDialog(const View& view, Vec2 screen) {
     DrawFigurePreview(view, dialog, {body.min, {choices_left - theme.spacing.large, body.max.y}});
     DrawFigureFoot(view, dialog, {{corner.x, bottom_right.y - footer_height}, bottom_right});
     EndDialog();
-    if (!open) view.ui.figure_dialog_open = false;
 }
 
 }  // namespace render::views

@@ -75,9 +75,8 @@ void DrawHelpLine(const View& view, Canvas& canvas, const HelpLine& line, Vec2 a
 }
 
 // Draws a dialog with a list of `row_count` that are `pitch` apart, in as many columns as fit.
-// `draw_row` gets the row's number, the middle of its left edge and its width. Returns false when
-// the user closes it.
-bool DrawListDialog(const View& view, Vec2 screen, const MsgId& title, std::size_t row_count,
+// `draw_row` gets the row's number, the middle of its left edge and its width.
+void DrawListDialog(const View& view, Vec2 screen, const MsgId& title, std::size_t row_count,
                     float pitch,
                     const std::function<void(Canvas&, std::size_t, Vec2, float)>& draw_row) {
     constexpr std::size_t kColumnsMax = 2;
@@ -93,8 +92,8 @@ bool DrawListDialog(const View& view, Vec2 screen, const MsgId& title, std::size
         list_height + theme.font_size.title + theme.spacing.medium + 2 * theme.spacing.large;
     const Vec2 size{static_cast<float>(columns) * column_width + 2 * theme.spacing.large,
                     std::min(height, screen.y - 2 * theme.spacing.small)};
-    bool open = BeginDialog(view, "###help-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
-    const Vec2 corner = DrawDialogTitle(view, view.Say(title));
+    const Vec2 corner = BeginTitledDialog(view, "###help-sheet", view.Say(title), screen * 0.5F,
+                                          {0.5F, 0.5F}, size);
     const Vec2 bottom_right = FromImgui(ImGui::GetWindowPos()) + size;
     BeginPanel("###help-lines",
                {corner, bottom_right - Vec2{theme.spacing.small, theme.spacing.small}},
@@ -110,9 +109,7 @@ bool DrawListDialog(const View& view, Vec2 screen, const MsgId& title, std::size
     }
     ImGui::Dummy({1, list_height});
     EndPanel();
-    if (DialogCloseButton(view)) open = false;
     EndDialog();
-    return open;
 }
 
 // ---- The legend ----
@@ -192,23 +189,19 @@ void DrawLegendRow(const View& view, Canvas& canvas, const LegendRow& row, Vec2 
 }  // namespace
 
 void DrawHelpDialog(const View& view, Vec2 screen) {
-    if (!view.ui.help_open) return;
     const std::vector<HelpLine> lines = HelpLines(view);
-    view.ui.help_open =
-        DrawListDialog(view, screen, _("Keyboard and mouse"), lines.size(), 24 * view.theme.scale,
-                       [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
-                           DrawHelpLine(view, canvas, lines[row], at, width);
-                       });
+    DrawListDialog(view, screen, _("Keyboard and mouse"), lines.size(), 24 * view.theme.scale,
+                   [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
+                       DrawHelpLine(view, canvas, lines[row], at, width);
+                   });
 }
 
 void DrawLegendDialog(const View& view, Vec2 screen) {
-    if (!view.ui.legend_open) return;
     const std::vector<LegendRow> rows = LegendRows();
-    view.ui.legend_open =
-        DrawListDialog(view, screen, _("Legend"), rows.size(), 38 * view.theme.scale,
-                       [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
-                           DrawLegendRow(view, canvas, rows[row], at, width);
-                       });
+    DrawListDialog(view, screen, _("Legend"), rows.size(), 38 * view.theme.scale,
+                   [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
+                       DrawLegendRow(view, canvas, rows[row], at, width);
+                   });
 }
 
 }  // namespace render::views

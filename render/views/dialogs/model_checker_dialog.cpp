@@ -173,7 +173,7 @@ class ModelCheckerDialog {
         if (!counterexample.steps.empty() &&
             Button("watch", view_.Say(_("Replay the run")), {.primary = true})) {
             view_.PostIntent(WatchRun{commands(true), !ChecksRule()});
-            view_.ui.model_checker_open = false;
+            view_.ui.Close(Dialog::kModelChecker);
         }
         if (ChecksRule() || view_.InLesson() ||
             !Button("branch", view_.Say(_("Apply in a new branch"))))
@@ -181,7 +181,7 @@ class ModelCheckerDialog {
         if (view_.app_state.narration.state != Narration::State::kInactive)
             view_.PostIntent(NarratorRequest{NarratorRequest::Kind::kExperiment});
         DoInBranch(view_, "found", commands(false));
-        view_.ui.model_checker_open = false;
+        view_.ui.Close(Dialog::kModelChecker);
     }
 
     void DrawBounds() {
@@ -224,10 +224,6 @@ class ModelCheckerDialog {
 
 void DrawModelCheckerDialog(const View& view, Vec2 screen) {
     auto& state = view.SessionViewState<SearchState>();
-    if (!view.ui.model_checker_open) {
-        state = {};
-        return;
-    }
     const Theme& theme = view.theme;
     const float margin = theme.spacing.large;
     const float top = Clamp((screen.y - 600 * theme.scale) / 2, margin, screen.y / 5);
@@ -235,16 +231,16 @@ void DrawModelCheckerDialog(const View& view, Vec2 screen) {
                          theme.spacing.medium + 2 * margin;
     const Vec2 size{std::min(660 * theme.scale, screen.x - 2 * margin),
                     std::min(height, screen.y - top - margin)};
-    bool open = BeginDialog(view, "###search", {screen.x / 2, top}, {0.5F, 0}, size);
-    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Model checker")));
-    if (DialogCloseButton(view)) open = false;
+    const Vec2 corner = BeginTitledDialog(view, "###search", view.Say(_("Model checker")),
+                                          {screen.x / 2, top}, {0.5F, 0}, size);
+    // The search survives while another dialog covers this one, but not when it is closed.
+    if (ImGui::IsWindowAppearing() && view.app_state.analyses.model_check == nullptr) state = {};
     const Vec2 bottom_right =
         FromImgui(ImGui::GetWindowPos()) + size - Vec2{theme.spacing.tight, theme.spacing.small};
     BeginPanel("###search-body", {corner, bottom_right}, theme.button_fill, true);
     ModelCheckerDialog(view).Draw();
     EndPanel();
     EndDialog();
-    if (!open) view.ui.model_checker_open = false;
 }
 
 }  // namespace render::views

@@ -48,7 +48,6 @@ PlaceNames PlaceNamesOf(const View& view) {
 }
 
 struct Palette {
-    bool open = false;
     std::array<char, 512> text{};  // NUL-terminated.
     std::size_t selected_row = 0;
     std::string pending_completion{};  // Replacement text to apply in the field's next callback.
@@ -254,7 +253,11 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
         return;
     }
     UiState& ui = view.ui;
-    ui.palette_open = false;
+    // The result must be visible. `Perform` leaves the course's pages where it needs to.
+    const bool keeps_page =
+        row.action != nullptr &&
+        (IsCoursePage(ui.page) || row.action->group == ActionGroup::kAppearance);
+    ui.Open(keeps_page ? ui.page : Page::kSession);
     if (row.action != nullptr) return Perform(view, *row.action);
     std::string text = row.is_command ? row.title : "";
     if (const auto* command_text = row.intent->As<RunCommandText>()) text = command_text->text;
@@ -264,8 +267,6 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     std::vector<std::string>& history = ui.command_history;
     if (!text.empty()) history.push_back(std::move(text));
     if (history.size() > kRememberedMax) history.erase(history.begin());
-    if (row.intent->Is<OpenScenario>()) CloseDialogs(ui);
-    ui.start_page_open = false;
     view.PostIntent(*row.intent);
 }
 
@@ -305,7 +306,7 @@ bool DrawPaletteField(const View& view, PaletteTyping& typing, const Rect& rect)
     const Theme& theme = view.theme;
     const FontScope font(view, FontKind::kMono, theme.font_size.body);
     PositionNextField(rect, theme.font_size.body, theme.spacing.medium);
-    if (!ImGui::IsAnyItemActive() && !EscapePressed()) ImGui::SetKeyboardFocusHere();
+    if (!ImGui::IsAnyItemActive()) ImGui::SetKeyboardFocusHere();
     const bool entered =
         ImGui::InputTextWithHint(
             "###palette-text", view.Say(_("Ask a question, or type a command: crash S3")),
@@ -455,15 +456,14 @@ float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect)
 void DrawPalette(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
     auto& palette = view.ViewState<Palette>();
-    if (palette.open != ui.palette_open) palette = {.open = ui.palette_open};
-    if (!ui.palette_open) return;
-    if (!ui.palette_initial_text.empty())
-        palette.pending_completion = std::exchange(ui.palette_initial_text, {});
     const Theme& theme = view.theme;
     const Vec2 size{std::min(680 * theme.scale, screen.x - 2 * theme.spacing.large),
                     std::min(520 * theme.scale, screen.y * 0.82F)};
     const Vec2 at{screen.x / 2, screen.y * 0.08F};
-    bool open = BeginDialog(view, "###palette", at, {0.5F, 0}, size);
+    if (!BeginDialog(view, "###palette", at, {0.5F, 0}, size)) ui.Close(Dialog::kPalette);
+    if (ImGui::IsWindowAppearing()) palette = {};
+    if (!ui.palette_initial_text.empty())
+        palette.pending_completion = std::exchange(ui.palette_initial_text, {});
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
     const Rect inner{corner, corner + size - Vec2{2, 2} * theme.spacing.large};
     const Rect field{inner.min, {inner.max.x, inner.min.y + 38 * theme.scale}};
@@ -492,9 +492,7 @@ void DrawPalette(const View& view, Vec2 screen) {
         const Rect body{results_area.min, {results_area.max.x, footer_top - theme.spacing.tight}};
         activated = DrawPaletteRows(view, palette, rows, body) || activated;
     }
-    if (EscapePressed() && !ImGui::IsWindowAppearing()) open = false;
     EndDialog();
-    if (!open) ui.palette_open = false;
     if (activated && count > 0) DoPaletteRow(view, palette, rows[palette.selected_row]);
 }
 

@@ -106,18 +106,15 @@ float DrawChoices(const View& view, const Setting& setting, std::size_t row, Vec
 }  // namespace
 
 void DrawSettingsDialog(const View& view, Vec2 screen) {
-    if (!view.ui.settings_open) return;
     const Theme& theme = view.theme;
     const std::vector<Setting> settings = SettingsOf(view.ui);
     const float height = static_cast<float>(settings.size()) * kSettingsRowHeight * theme.scale +
                          theme.font_size.title + theme.spacing.medium + 2 * theme.spacing.large;
     const Vec2 size{std::min(560 * theme.scale, screen.x - 2 * theme.spacing.large),
                     std::min(height, screen.y - 2 * theme.spacing.large)};
-    bool open = BeginDialog(view, "###settings", screen * 0.5F, {0.5F, 0.5F}, size);
-    const bool appearing = ImGui::IsWindowAppearing();
-    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Settings")));
-    if (DialogCloseButton(view)) open = false;
-    if (!appearing) {
+    const Vec2 corner = BeginTitledDialog(view, "###settings", view.Say(_("Settings")),
+                                          screen * 0.5F, {0.5F, 0.5F}, size);
+    if (!ImGui::IsWindowAppearing()) {
         auto& position = view.ViewState<SettingsPlace>();
         NavigateRows(position.row, settings.size());
         const std::vector<Choice>& choices = settings[position.row].choices;
@@ -149,7 +146,6 @@ void DrawSettingsDialog(const View& view, Vec2 screen) {
     ImGui::Dummy({1, at.y - content_top});
     EndPanel();
     EndDialog();
-    if (!open) view.ui.settings_open = false;
 }
 
 }  // namespace render::views

@@ -64,14 +64,14 @@ void PostPackage(const View& view, const PackageDialog& dialog, bool is_scorm) {
         }
     }
     view.PostIntent(ExportPackage{std::move(package)});
-    view.ui.package_dialog_open = false;
+    view.ui.Close(Dialog::kPackage);
 }
 
 }  // namespace
 
 void OpenPackageDialog(const View& view) {
     auto& candidates = view.ViewState<PackageDialog>().candidates;
-    view.ui.package_dialog_open = true;
+    view.ui.Open(Dialog::kPackage);
     if (candidates.empty()) {
         for (const Scenario& lesson : view.app_state.scenarios) {
             if (!lesson.topic_id.empty())
@@ -92,15 +92,13 @@ void OpenPackageDialog(const View& view) {
 }
 
 void DrawPackageDialog(const View& view, Vec2 screen) {
-    if (!view.ui.package_dialog_open) return;
     const Theme& theme = view.theme;
     PackageDialog& dialog = view.ViewState<PackageDialog>();
     const Vec2 size{std::min(560 * theme.scale, screen.x - 2 * theme.spacing.small),
                     std::min(640 * theme.scale, screen.y - 2 * theme.spacing.small)};
-    const bool stays_open =
-        BeginDialog(view, "###package-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
-    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Export for students")));
-    view.ui.package_dialog_open = !DialogCloseButton(view) && stays_open;
+    const Vec2 corner =
+        BeginTitledDialog(view, "###package-sheet", view.Say(_("Export for students")),
+                          screen * 0.5F, {0.5F, 0.5F}, size);
     const Vec2 end = (screen + size) * 0.5F - Vec2{theme.spacing.large, theme.spacing.large};
     const float height = 32 * theme.scale;
     TextColumn column{view, corner, end.x - corner.x, theme.spacing.small};
@@ -132,10 +130,9 @@ void DrawPackageDialog(const View& view, Vec2 screen) {
 }
 
 void DrawQrCodeDialog(const View& view, Vec2 screen) {
-    if (!view.ui.qr_code) return;
     constexpr std::size_t kQuietZoneModules = 4;  // The margin that ISO/IEC 18004 requires.
     const Theme& theme = view.theme;
-    const QrCode& code = *view.ui.qr_code;
+    const QrCode& code = view.ui.qr_code;
     const float title_height = theme.font_size.title + theme.spacing.medium;
     const float room = std::min(screen.x, screen.y - title_height) - 3 * theme.spacing.large;
     const auto module_count = static_cast<float>(code.width + 2 * kQuietZoneModules);
@@ -143,9 +140,8 @@ void DrawQrCodeDialog(const View& view, Vec2 screen) {
     const float module_size = std::max(std::floor(room / module_count), 1.0F);
     const float side = module_size * module_count;
     const Vec2 size{side + 2 * theme.spacing.large, side + 2 * theme.spacing.large + title_height};
-    const bool stays_open = BeginDialog(view, "###qr-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
-    const Vec2 at = DrawDialogTitle(view, view.Say(_("Scan to open this moment")));
-    const bool is_closed = DialogCloseButton(view) || !stays_open;
+    const Vec2 at = BeginTitledDialog(view, "###qr-sheet", view.Say(_("Scan to open this moment")),
+                                      screen * 0.5F, {0.5F, 0.5F}, size);
     const auto position = [&](std::size_t x, std::size_t y) {
         return ImVec2{std::round(at.x) + static_cast<float>(x) * module_size,
                       std::round(at.y) + static_cast<float>(y) * module_size};
@@ -167,7 +163,6 @@ void DrawQrCodeDialog(const View& view, Vec2 screen) {
         }
     }
     EndDialog();
-    if (is_closed) view.ui.qr_code.reset();
 }
 
 }  // namespace render::views

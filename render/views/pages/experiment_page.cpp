@@ -266,7 +266,7 @@ class ExperimentPage {
         const LinkResult back_link =
             TextLink(view_, "###experiment-back", std::string("◀ ") + view_.Say(_("Back")), at,
                      {theme_.text_muted, theme_.font_size.body, FontKind::kSemiBold});
-        if (back_link.clicked) view_.ui.experiment_page_open = false;
+        if (back_link.clicked) view_.ui.Open(Page::kSession);
         ImguiCanvas canvas = WindowCanvas(view_);
         const float title_offset = back_link.width + theme_.spacing.huge;
         DrawEllipsized(canvas, at + Vec2{title_offset, 0}, view_.Say(_("Experiments")),
@@ -312,7 +312,7 @@ class ExperimentPage {
         if (!clicked) return;
         view_.PostIntent(OpenScenario{.path = "experiment.raft",
                                       .script_text = ScriptOfRun(experiment(), *series, *run)});
-        view_.ui.experiment_page_open = false;
+        view_.ui.Open(Page::kSession);
     }
 
     void DrawButtons() {
@@ -444,8 +444,7 @@ class ExperimentPage {
 }  // namespace
 
 bool DrawExperimentPage(const View& view, Vec2 screen) {
-    if (view.ui.start_page_open) view.ui.experiment_page_open = false;
-    if (!view.ui.experiment_page_open || !view.app_state.analyses.experiment) return false;
+    if (view.ui.page != Page::kExperiments || !view.app_state.analyses.experiment) return false;
     ExperimentPage(view).Draw(screen);
     DrawToast(view, {{}, screen});
     return true;

@@ -163,7 +163,7 @@ class StateEditorPage {
         : view_(view),
           theme_(view.theme),
           state_(view.ViewState<EditorState>()),
-          edits_disks_(view.ui.edited_disk_slot.has_value()),
+          edits_disks_(view.ui.page == Page::kDiskEditor),
           draft_(edits_disks_ ? state_.disk_draft : state_.cluster_draft),
           table_(draft_.table) {}
 
@@ -175,7 +175,7 @@ class StateEditorPage {
         is_narrow_ = screen.x < 740 * theme_.scale;
         if (is_opening) Open();
         if (std::exchange(state_.is_export_pending, false)) OpenFigure();
-        accepts_keys_ = !is_opening && !view_.ui.figure_dialog_open && !view_.ui.palette_open;
+        accepts_keys_ = !is_opening && view_.ui.dialogs.empty();
         // A text field would take Escape as a request to revert its text.
         if (accepts_keys_ && ImGui::GetIO().WantTextInput && EscapePressed()) return Close();
         if (accepts_keys_) HandleEditorKeys();
@@ -196,7 +196,7 @@ class StateEditorPage {
                     {{area.min.x, verdict_top}, {area.max.x, buttons_top - theme_.spacing.small}});
         DrawButtons({{area.min.x, buttons_top}, area.max});
         EndPanel();
-        if (!view_.ui.figure_dialog_open) DrawToast(view_, body);
+        if (!view_.ui.IsOpen(Dialog::kFigure)) DrawToast(view_, body);
         if (draft_.last_parsed_table != table_) view_.ui.needs_another_frame = true;
     }
 
@@ -210,14 +210,11 @@ class StateEditorPage {
             table_ = sim::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_);
         }
         state_.field_id_generation = ImGui::GetFrameCount();
-        state_.focus = {EditorItem::kLog, view_.ui.edited_disk_slot.value_or(0)};
+        state_.focus = {EditorItem::kLog, edits_disks_ ? view_.ui.edited_disk_slot : 0};
         state_.is_focus_pending = !is_narrow_;  // An on-screen keyboard would cover the page.
     }
 
-    void Close() const {
-        view_.ui.state_editor_open = false;
-        view_.ui.edited_disk_slot.reset();
-    }
+    void Close() const { view_.ui.Open(Page::kSession); }
 
     void Parse() {
         if (draft_.last_parsed_table == table_) return;
@@ -847,10 +844,9 @@ class StateEditorPage {
 
 bool DrawStateEditor(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    if (ui.start_page_open) ui.state_editor_open = false;
-    if (ui.start_page_open || ui.edited_disk_slot >= view.cluster.servers().size())
-        ui.edited_disk_slot.reset();
-    if (!ui.state_editor_open && !ui.edited_disk_slot) return false;
+    if (ui.page == Page::kDiskEditor && ui.edited_disk_slot >= view.cluster.servers().size())
+        ui.Open(Page::kSession);
+    if (ui.page != Page::kStateEditor && ui.page != Page::kDiskEditor) return false;
     StateEditorPage(view).Draw(screen);
     return true;
 }

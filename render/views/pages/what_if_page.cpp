@@ -400,7 +400,7 @@ void DrawWhatIfControls(const View& view, WhatIfRun& runs, const WhatIfPage& pag
         const Vec2 at{x, row.min.y};
         const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); };
         return TextButton(view, id, view.Say(label), {at, at + size}) ||
-               (!view.ui.menu_popup_opened && !view.ui.palette_open &&
+               (!view.ui.menu_popup_opened && view.ui.dialogs.empty() &&
                 std::ranges::any_of(keys, pressed));
     };
     const auto steer = [&](SteerWhatIf::Kind kind) {
@@ -424,7 +424,7 @@ void DrawWhatIfControls(const View& view, WhatIfRun& runs, const WhatIfPage& pag
     if (button("###what-if-on", forward_label, row.min.x + size.x + gap,
                {ImGuiKey_RightArrow, ImGuiKey_PageDown, ImGuiKey_DownArrow}))
         steer(SteerWhatIf::Kind::kForward);
-    if (!view.ui.menu_popup_opened && !view.ui.palette_open &&
+    if (!view.ui.menu_popup_opened && view.ui.dialogs.empty() &&
         ImGui::IsKeyPressed(ImGuiKey_Space, false))
         steer(SteerWhatIf::Kind::kPlayOrPause);
     // Closing keeps the run, but a lesson does not show its branches and a challenge may refuse it.
@@ -432,7 +432,7 @@ void DrawWhatIfControls(const View& view, WhatIfRun& runs, const WhatIfPage& pag
         runs.has_unkept_run() && !view.InLesson() && view.app_state.game.kind == Game::Kind::kNone;
     if (button("###what-if-close", keeps_as_branch ? _("Keep as branch") : _("Close (Esc)"),
                row.max.x - size.x, {}))
-        view.ui.what_if_open = false;
+        view.ui.Open(Page::kSession);
     DrawForkChooser(view, runs,
                     {row.min + Vec2{2 * (size.x + gap), 0}, row.max - Vec2{size.x + gap, 0}});
 }
@@ -453,7 +453,7 @@ void RedirectToWhatIf(const View& view, const Intent& intent) {
 
 bool DrawWhatIf(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    if (!ui.what_if_open || view.app_state.analyses.what_if == nullptr) return false;
+    if (ui.page != Page::kWhatIf || view.app_state.analyses.what_if == nullptr) return false;
     WhatIfRun& runs = *view.app_state.analyses.what_if;
     auto& page = view.SessionViewState<WhatIfPage>();
     if (page.last_drawn_frame + 1 < ImGui::GetFrameCount())
@@ -486,7 +486,7 @@ bool DrawWhatIf(const View& view, Vec2 screen) {
         SayLarge(view, view.Say(_("Choose a moment, then take an action to see what it changes.")),
                  hint_area, theme.accent);
     DrawToast(second_view, stage);
-    if (!ui.palette_open) HandleWhatIfKeys(second_view);
+    HandleWhatIfKeys(second_view);
     for (const Intent& intent : intents) RedirectToWhatIf(view, intent);
     ui.hovered_target = {};
     ui.needs_another_frame = ui.needs_another_frame || runs.playing();

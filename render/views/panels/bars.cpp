@@ -51,7 +51,7 @@ struct StatusPill {
     std::string short_text{};  // Used if `text` does not fit; may be empty.
     std::string tooltip{};
     Tone tone = Tone::kBad;
-    std::string property_name{};                    // A click opens the evidence for this property,
+    std::optional<raft::Property> property{};       // A click opens the evidence for this property,
     std::optional<raft::sim::Goal> overdue_goal{};  // or the "why not?" card for this goal.
 };
 
@@ -89,7 +89,7 @@ StatusPill SafetyPill(const View& view) {
                 .text = translator.Say(_("{property} violated"), {{"property", name}}),
                 .short_text = view.Say(_("Violation")),
                 .tooltip = translator.Say(first_violation.detail),
-                .property_name = raft::NameOf(first_violation.property)};
+                .property = first_violation.property};
     }
     // An imported trace has no clients and usually no entries, so fewer properties are checked.
     const auto& imported_trace = view.cluster.imported_trace();
@@ -111,7 +111,7 @@ StatusPill SafetyPill(const View& view) {
                 .text = view.Say(_("Stale read")),
                 .short_text = view.Say(_("Stale read")),
                 .tooltip = view.Say(_("A read returned a stale value. Click for details.")),
-                .property_name = raft::NameOf(raft::Property::kLinearizability)};
+                .property = raft::Property::kLinearizability};
     }
     if (HasTwoLeadersInOneTerm(view.cluster)) {
         return {
@@ -120,7 +120,7 @@ StatusPill SafetyPill(const View& view) {
             .tooltip = view.Say(_("Two servers act as leader of the same term. Election Safety "
                                   "checks elections, and only one election was won in that term.")),
             .tone = Tone::kPlain,
-            .property_name = raft::NameOf(raft::Property::kElectionSafety)};
+            .property = raft::Property::kElectionSafety};
     }
     const bool partly_checked = !view.app_state.script_error.empty() ||
                                 (imported_trace && imported_trace->is_incomplete) ||
@@ -134,21 +134,21 @@ StatusPill SafetyPill(const View& view) {
                                     : _("No safety property has been violated in this run. Click "
                                         "for details.")),
             .tone = partly_checked ? Tone::kPlain : Tone::kGood,
-            .property_name = raft::NameOf(raft::Property{})};
+            .property = raft::Property{}};
 }
 
 // Returns the pills from right to left: the safety badge, an error in the script, injected bugs and
 // a failure to save.
 std::vector<StatusPill> StatusPills(const View& view) {
     std::vector<StatusPill> pills;
-    if (!view.ui.start_page_open) pills.push_back(SafetyPill(view));
-    if (!view.app_state.script_error.empty() && !view.ui.start_page_open) {
+    if (view.ui.page != Page::kStart) pills.push_back(SafetyPill(view));
+    if (!view.app_state.script_error.empty() && view.ui.page != Page::kStart) {
         pills.push_back({"###stopped", view.Say(_("Script stopped early")),
                          view.Say(_("Script error")),
                          view.translator.Say(view.app_state.script_error)});
     }
     const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
-    if (!bugs.empty() && !view.ui.start_page_open) {
+    if (!bugs.empty() && view.ui.page != Page::kStart) {
         const std::string text = view.translator.Say(
             bugs.size() == 1 ? _("Bug injected: {names}") : _("Bugs injected: {names}"),
             {{"names", raft::sim::BugNames(view.cluster.options(), ", ")}});
@@ -184,19 +184,20 @@ class TopBar {
         const float width = rect_.width() / theme_.scale;
         const bool shows_navigation = width >= kNavigationMinWidth;
         view_.ViewState<TopBarState>().shows_navigation = shows_navigation;
-        const std::string title = view_.ui.start_page_open ? "" : TitleWithSystem(view_);
+        const std::string title = view_.ui.page == Page::kStart ? "" : TitleWithSystem(view_);
         canvas_.Line({rect_.min.x, rect_.max.y - 1}, {rect_.max.x, rect_.max.y - 1},
                      {theme_.border, theme_.thin_stroke});
         if (view_.ui.in_present_mode) {
             DrawPresenterControls(shows_navigation);
         } else {
-            DrawHome(width >= kAppNameMinWidth || (!shows_navigation && view_.ui.start_page_open));
+            DrawHome(width >= kAppNameMinWidth ||
+                     (!shows_navigation && view_.ui.page == Page::kStart));
             if (shows_navigation) DrawNavigation();
             Item("###menu", Action::kMenu, _("Menu"), Right(Width(_("Menu"))));
             if (shows_navigation) {
                 Item("###present", Action::kPresent, _("Present"), Right(Width(_("Present"))));
             }
-            if (shows_navigation || view_.ui.start_page_open) DrawLanguages();
+            if (shows_navigation || view_.ui.page == Page::kStart) DrawLanguages();
         }
         DrawPills(std::min(Measure(title) + 32 * theme_.scale, (right_ - left_) * 0.45F));
         DrawTitle(title);
@@ -247,7 +248,8 @@ class TopBar {
     void DrawNavigation() {
         const AppState& app_state = view_.app_state;
         const Action current =
-            view_.ui.start_page_open || !app_state.narration.lesson_number.empty() ? Action::kCourse
+            view_.ui.page == Page::kStart || !app_state.narration.lesson_number.empty()
+                ? Action::kCourse
             : app_state.script_path_or_id.empty() ? Action::kSandbox
                                                   : Action::kScenarios;
         const auto section = [&](const char* id, Action action) {
@@ -334,14 +336,15 @@ class TopBar {
     void DrawPill(const StatusPill& pill, const Rect& slot, TextStyle style) {
         UiState& ui = view_.ui;
         if (InvisibleButtonAt(pill.id, slot)) {
-            const bool should_open = ui.evidence_property_name != pill.property_name;
-            CloseDialogs(ui);
+            const bool should_open = !ui.IsOpen(Dialog::kEvidence);
+            ui.dialogs.clear();
             if (pill.overdue_goal) {
                 OpenWhyNot(view_, *pill.overdue_goal);
-            } else if (pill.property_name.empty()) {
+            } else if (!pill.property) {
                 ui.toast_text = pill.tooltip;  // A touch screen has no tooltips.
             } else if (should_open) {
-                ui.evidence_property_name = pill.property_name;
+                ui.evidence_property = *pill.property;
+                ui.Open(Dialog::kEvidence);
             }
         }
         TooltipForLastItem(view_, pill.tooltip.c_str());
@@ -395,7 +398,7 @@ struct TopMenuState {
 
 std::vector<Action> TopMenuActions(const View& view) {
     using enum Action;
-    if (view.ui.tools_menu_open) {
+    if (view.ui.top_dialog() == Dialog::kToolsMenu) {
         return {kStateEditor, kWhatIf, kModelChecker, kFuzz, kExperiments, kRealSystems};
     }
     std::vector<Action> rows;
@@ -403,14 +406,14 @@ std::vector<Action> TopMenuActions(const View& view) {
         rows = {kSandbox, kCourse, kScenarios, kTools, kPresent, kLanguage};
     }
     rows.insert(rows.end(), {kPalette, kStateEditor});
-    if (!view.ui.start_page_open)
+    if (!IsCoursePage(view.ui.page))
         rows.insert(rows.end(), {kRestart, kAuthor, kSave, kFigure, kCopyLink});
     if (view.app_state.package == nullptr) rows.push_back(kExportPackage);
     const bool is_recording = view.ui.recording_state == Recording::kOn;
     if (is_recording) rows.push_back(kStopRecording);
-    if (!is_recording && !view.ui.start_page_open) rows.push_back(kRecord);
+    if (!is_recording && !IsCoursePage(view.ui.page)) rows.push_back(kRecord);
 #ifndef __EMSCRIPTEN__
-    if (!is_recording && !view.ui.start_page_open) rows.push_back(kRecordGif);
+    if (!is_recording && !IsCoursePage(view.ui.page)) rows.push_back(kRecordGif);
 #endif
     rows.insert(rows.end(), {kNextTheme, kSettings, kLegend, kHelp});
 #ifndef __EMSCRIPTEN__
@@ -422,9 +425,9 @@ std::vector<Action> TopMenuActions(const View& view) {
 // Returns the second line of a menu row: why it is disabled or, for a tool, what it does.
 const char* MenuDetail(const View& view, const ActionSpec& spec) {
     const MsgId reason = DisabledReason(view, spec);
-    return !reason.empty()           ? view.Say(reason)
-           : view.ui.tools_menu_open ? view.Say(spec.description)
-                                     : "";
+    return !reason.empty()                              ? view.Say(reason)
+           : view.ui.top_dialog() == Dialog::kToolsMenu ? view.Say(spec.description)
+                                                        : "";
 }
 
 float MenuRowHeight(const View& view, const ActionSpec& spec, float width) {
@@ -452,9 +455,10 @@ bool DrawMenuRow(const View& view, const ActionSpec& spec, bool is_selected, flo
     }
     const Vec2 at = corner + Vec2{theme.spacing.medium, 17 * theme.scale};
     const bool enabled = DisabledReason(view, spec).empty();
-    canvas.Text(at, view.Say(spec.title),
-                {enabled ? theme.text : theme.text_muted, theme.font_size.body,
-                 view.ui.tools_menu_open ? FontKind::kSemiBold : FontKind::kRegular});
+    canvas.Text(
+        at, view.Say(spec.title),
+        {enabled ? theme.text : theme.text_muted, theme.font_size.body,
+         view.ui.top_dialog() == Dialog::kToolsMenu ? FontKind::kSemiBold : FontKind::kRegular});
     const Vec2 end{box.max.x - theme.spacing.medium, at.y};
     canvas.Text(end, ShortcutLabel(spec, view.ui.language),
                 {theme.text_muted, theme.font_size.small, FontKind::kRegular, Align::kRight});
@@ -584,24 +588,25 @@ void DrawTopBar(const View& view, const Rect& rect) {
     EndPanel();
 }
 
-void DrawTopMenus(const View& view, float top, Vec2 screen) {
+void DrawTopMenu(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    if (!ui.main_menu_open && !ui.tools_menu_open) return;
+    const Dialog menu = ui.dialogs.back();
     const Theme& theme = view.theme;
     const float margin = theme.spacing.small;
     const std::vector<Action> actions = TopMenuActions(view);
-    Vec2 size{std::min((ui.tools_menu_open ? 420.0F : 290.0F) * theme.scale, screen.x - 2 * margin),
+    Vec2 size{std::min((menu == Dialog::kToolsMenu ? 420.0F : 290.0F) * theme.scale,
+                       screen.x - 2 * margin),
               2 * margin + 1};
     for (const Action action : actions) {
         size.y += MenuRowHeight(view, SpecOf(action), size.x - 2 * margin);
     }
-    Vec2 corner{screen.x - margin - size.x, top + theme.spacing.tight};
+    Vec2 corner{screen.x - margin - size.x, ui.layout.top_bar.max.y + theme.spacing.tight};
     const auto& bar_state = view.ViewState<TopBarState>();
-    if (ui.tools_menu_open && bar_state.shows_navigation)
+    if (menu == Dialog::kToolsMenu && bar_state.shows_navigation)
         corner.x = std::min(corner.x, bar_state.tools_x);
     size.y = std::min(size.y, screen.y - corner.y - margin);
-    const bool open = BeginDialog(view, ui.tools_menu_open ? "###tools-menu" : "###actions", corner,
-                                  {0, 0}, size);
+    const bool open = BeginDialog(view, menu == Dialog::kToolsMenu ? "###tools-menu" : "###actions",
+                                  corner, {0, 0}, size);
     std::size_t& selected_row = view.ViewState<TopMenuState>().selected_row;
     if (ImGui::IsWindowAppearing() || selected_row >= actions.size()) selected_row = kNoRow;
     const bool selection_moved = NavigateRows(selected_row, actions.size());
@@ -619,7 +624,7 @@ void DrawTopMenus(const View& view, float top, Vec2 screen) {
     ImGui::PopStyleVar();
     EndPanel();
     EndDialog();
-    if (!open || chosen_action) ui.main_menu_open = ui.tools_menu_open = false;
+    if (!open || chosen_action) ui.Close(menu);
     if (chosen_action) Perform(view, *chosen_action);
 }
 

@@ -329,8 +329,14 @@ void DrawCaption(const View& view, const Rect& panel) {
 
 namespace {
 
-// Draws the choices above `anchor`. Returns false if the menu should close.
-bool DrawSpeedMenu(const View& view, const Rect& anchor) {
+struct SpeedMenu {
+    Rect anchor{};  // The control, above which the menu opens.
+};
+
+}  // namespace
+
+void DrawSpeedMenu(const View& view, Vec2 screen) {
+    const Rect& anchor = view.ViewState<SpeedMenu>().anchor;
     constexpr std::size_t kColumns = 4;
     const Theme& theme = view.theme;
     const float gap = theme.spacing.tight;
@@ -347,7 +353,6 @@ bool DrawSpeedMenu(const View& view, const Rect& anchor) {
     const std::size_t first_preset_cell = rows * kColumns - preset_count;
     const Vec2 size{width + 2 * margin, static_cast<float>(rows) * (cell_size.y + gap) + gap +
                                             text_height + 2 * margin};
-    const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
     const Vec2 corner{std::max(std::min(anchor.min.x, screen.x - size.x - gap), 0.0F),
                       std::max(anchor.min.y - gap - size.y, 0.0F)};
     bool stays_open = BeginDialog(view, "###speed-menu", corner, {0, 0}, size);
@@ -378,10 +383,8 @@ bool DrawSpeedMenu(const View& view, const Rect& anchor) {
     DrawWrappedText(view, corner + Vec2{margin, size.y - margin - text_height}, explanation,
                     FontKind::kRegular, theme.font_size.small, theme.text_muted, width);
     EndDialog();
-    return stays_open;
+    if (!stays_open) view.ui.Close(Dialog::kSpeedMenu);
 }
-
-}  // namespace
 
 void DrawSpeedControl(const View& view, const Rect& rect) {
     if (!view.shows_controls) return;
@@ -411,8 +414,12 @@ void DrawSpeedControl(const View& view, const Rect& rect) {
                  at + Vec2{canvas.MeasureText(label, style).x + caret_size * 0.7F, 0},
                  caret_size * 0.75F, style.color);
     }
-    bool& open = view.ui.speed_menu_open;
-    open = !is_narrated && open != clicked && DrawSpeedMenu(view, rect);
+    view.ViewState<SpeedMenu>().anchor = rect;
+    if (is_narrated || (clicked && view.ui.IsOpen(Dialog::kSpeedMenu))) {
+        view.ui.Close(Dialog::kSpeedMenu);
+    } else if (clicked) {
+        view.ui.Open(Dialog::kSpeedMenu);
+    }
 }
 
 }  // namespace render::views

@@ -217,7 +217,7 @@ class Ring {
     void AddButtons() {
         if (!view_.shows_controls) return;
         AddTabStops();
-        if (CornerLink("###legend", _("Legend"), 0)) ui_.legend_open = true;
+        if (CornerLink("###legend", _("Legend"), 0)) ui_.Open(Dialog::kLegend);
         if (view_.InLesson() || view_.cluster.is_draw_only()) return;
         if (!view_.cluster.imported_trace() && !ui_.in_present_mode &&
             !RunningLeader(view_.cluster)) {

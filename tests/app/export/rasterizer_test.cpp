@@ -185,7 +185,7 @@ TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equa
     ImGui::GetIO().DisplayFramebufferScale = {1.25F, 1.25F};
     session::Session session{session::LoadScript("first-election").value()};
     render::views::UiState ui;
-    ui.start_page_open = true;
+    ui.Open(views::Page::kStart);
     for (int i = 0; i < kFrames; ++i) {
         // Adds many glyphs to the atlas.
         if (i == kFrames / 2) ui.language = kChinese;

@@ -129,10 +129,11 @@ TEST_CASE("story link: a link that is too long for a QR code gives an error") {
     ui.link_base_url = "https://example.org/";
     std::string script = "cluster 3\n";
     session::ShareScriptLink(script, 0, session::LinkMedium::kQrCode, ui);
-    CHECK(std::exchange(ui.qr_code, std::nullopt).has_value());
+    CHECK(ui.IsOpen(views::Dialog::kQrCode));
+    ui.CloseTop();
     while (script.size() < 7000) script += "# " + std::to_string(raft::Fnv1a(script)) + "\n";
     session::ShareScriptLink(script, 0, session::LinkMedium::kQrCode, ui);
-    CHECK_FALSE(ui.qr_code.has_value());
+    CHECK_FALSE(ui.IsOpen(views::Dialog::kQrCode));
     CHECK(ui.toast_text.find("too many for a QR code") != std::string::npos);
 }
 

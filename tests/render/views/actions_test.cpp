@@ -60,46 +60,21 @@ struct ActionFixture : HeadlessScreen {
         for (const Intent& intent : Frame()) intents.push_back(intent);
         std::vector<double> looks{ui.user_ui_scale,
                                   ui.pointer_zoom,
+                                  static_cast<double>(ui.page),
                                   static_cast<double>(ui.theme),
                                   static_cast<double>(ui.language),
                                   static_cast<double>(ui.stage_view),
                                   static_cast<double>(ui.dock_view),
                                   static_cast<double>(ui.server_arrangement),
                                   static_cast<double>(ui.custom_server_positions.size())};
-        for (const bool on : {ui.uses_classroom_names,
-                              ui.reduced_motion,
-                              ui.auto_advance_narration,
-                              ui.timeline_open,
-                              ui.shows_pointer_trail,
-                              ui.in_present_mode,
-                              ui.fullscreen,
-                              ui.start_page_open,
-                              ui.palette_open,
-                              ui.settings_open,
-                              ui.edited_disk_slot.has_value(),
-                              ui.legend_open,
-                              ui.show_state_machines,
-                              ui.show_disks,
-                              ui.help_open,
-                              ui.scenario_picker_open,
-                              ui.branch_list_open,
-                              ui.bookmark_dialog_open,
-                              ui.save_dialog_open,
-                              ui.figure_dialog_open,
-                              ui.main_menu_open,
-                              ui.tools_menu_open,
-                              !ui.toast_text.empty(),
-                              ui.what_if_open,
-                              ui.model_checker_open,
-                              ui.experiment_page_open,
-                              ui.menu_popup_opened,
-                              ui.logs_show_progress,
-                              ui.state_editor_open,
-                              ui.authoring_open,
-                              ui.package_dialog_open,
-                              ui.is_screen_blank}) {
+        for (const bool on :
+             {ui.uses_classroom_names, ui.reduced_motion, ui.auto_advance_narration,
+              ui.timeline_open, ui.shows_pointer_trail, ui.in_present_mode, ui.fullscreen,
+              ui.show_state_machines, ui.show_disks, !ui.toast_text.empty(), ui.menu_popup_opened,
+              ui.logs_show_progress, ui.is_screen_blank}) {
             looks.push_back(on ? 1 : 0);
         }
+        for (const Dialog dialog : ui.dialogs) looks.push_back(static_cast<double>(dialog));
         return {std::move(intents), std::move(looks), !handler.empty() && ShowsText(handler)};
     }
 
@@ -187,12 +162,12 @@ TEST_CASE("actions: the palette finds each action, and its keys do the same") {
 
 TEST_CASE("actions: the main menu works by keyboard") {
     ActionFixture fixture;
-    fixture.ui.main_menu_open = true;
+    fixture.ui.Open(Dialog::kMainMenu);
     fixture.Frame();
     fixture.Frame();
     fixture.Press(ImGuiKey_UpArrow);
     CHECK(fixture.Press(ImGuiKey_Enter) == Intents{Quit{}});
-    CHECK_FALSE(fixture.ui.main_menu_open);
+    CHECK_FALSE(fixture.ui.IsOpen(Dialog::kMainMenu));
 }
 
 TEST_CASE("actions: a disabled action shows its reason until the next action") {
@@ -220,12 +195,13 @@ TEST_CASE("actions: the selected server is crashed or restarted") {
 }
 
 TEST_CASE("actions: only global shortcuts work while a dialog is open") {
-    bool UiState::*const sheets[] = {&UiState::help_open,       &UiState::settings_open,
-                                     &UiState::start_page_open, &UiState::scenario_picker_open,
-                                     &UiState::main_menu_open,  &UiState::branch_list_open};
-    for (bool UiState::*dialog : sheets) {
+    for (const char* const title : {"Keyboard and mouse", "Settings", "Course", "Scenarios", "Menu",
+                                    "Branches and bookmarks"}) {
         ActionFixture fixture;
-        fixture.ui.*dialog = true;
+        const auto is_open = [&ui = fixture.ui] {
+            return ui.page != Page::kSession || !ui.dialogs.empty();
+        };
+        fixture.Run(title);
         fixture.Frame();
         fixture.Frame();
         CHECK(fixture.Press(ImGuiKey_C).empty());
@@ -234,9 +210,9 @@ TEST_CASE("actions: only global shortcuts work while a dialog is open") {
         CHECK(fixture.Press(ImGuiKey_Q, false, true) == Intents{Quit{}});
         fixture.Press(ImGuiKey_Equal, false, true);
         CHECK(fixture.ui.user_ui_scale > 1.3F);
-        CHECK(fixture.ui.*dialog);
+        CHECK(is_open());
         CHECK(fixture.Press(ImGuiKey_Escape).empty());
-        CHECK_FALSE(fixture.ui.*dialog);
+        CHECK_FALSE(is_open());
     }
 }
 
@@ -244,7 +220,7 @@ TEST_CASE("keys: none of them acts while a name is being typed") {
     ActionFixture fixture;
     fixture.Run("Add a bookmark");
     for (int i = 0; i < 5; ++i) fixture.Frame();
-    REQUIRE(fixture.ui.bookmark_dialog_open);
+    REQUIRE(fixture.ui.IsOpen(Dialog::kBookmark));
     for (const ImGuiKey key : {ImGuiKey_Space, ImGuiKey_LeftArrow, ImGuiKey_Home, ImGuiKey_C}) {
         CHECK(fixture.Press(key).empty());
     }
@@ -269,10 +245,10 @@ TEST_CASE("keys: escape closes one thing at a time, from the top, but never the 
     fixture.ui.pointer_zoom = 2;
     fixture.ui.in_present_mode = true;
     fixture.ui.fullscreen = true;
-    fixture.ui.branch_list_open = true;
+    fixture.ui.Open(Dialog::kBranches);
     fixture.Frame();
     CHECK(fixture.Press(ImGuiKey_Escape).empty());
-    CHECK_FALSE(fixture.ui.branch_list_open);
+    CHECK_FALSE(fixture.ui.IsOpen(Dialog::kBranches));
     fixture.Press(ImGuiKey_Escape);
     CHECK(fixture.ui.pointer_zoom == 1);
     CHECK(fixture.ui.in_present_mode);
@@ -294,12 +270,12 @@ TEST_CASE("keys: the shortcut help fits the smallest window, and its close butto
     CHECK(dialog.max.x <= kMinWindowSize.x);
     CHECK(dialog.max.y <= kMinWindowSize.y);
     ClickItem(fixture, dialog, {"###sheet-cross"});
-    CHECK_FALSE(fixture.ui.help_open);
+    CHECK_FALSE(fixture.ui.IsOpen(Dialog::kHelp));
 }
 
 TEST_CASE("settings: they are chosen by arrows and Enter, and by the pointer") {
     ActionFixture fixture;
-    fixture.ui.settings_open = true;
+    fixture.ui.Open(Dialog::kSettings);
     fixture.Frame();
     fixture.Press(ImGuiKey_RightArrow);
     fixture.Press(ImGuiKey_Enter);

@@ -111,13 +111,14 @@ TEST_CASE("bars: the top bar leads to the course, the sandbox, the scenarios and
     ClickItem(screen, bar, {"###language"});
     CHECK(screen.ui.language == kChinese);
     ClickItem(screen, bar, {"###badge"});
-    CHECK(screen.ui.evidence_property_name == "Election Safety");
+    CHECK(screen.ui.IsOpen(Dialog::kEvidence));
+    CHECK(screen.ui.evidence_property == raft::Property::kElectionSafety);
     screen.Press(ImGuiKey_Escape);
     ClickItem(screen, bar, {"###scenarios"});
-    CHECK(screen.ui.scenario_picker_open);
+    CHECK(screen.ui.IsOpen(Dialog::kScenarios));
     screen.Press(ImGuiKey_Escape);
     ClickItem(screen, bar, {"###course"});
-    CHECK(screen.ui.start_page_open);
+    CHECK(screen.ui.page == Page::kStart);
 }
 
 TEST_CASE("bars: the tools are in the Tools menu, which a phone reaches through the main menu") {
@@ -131,8 +132,8 @@ TEST_CASE("bars: the tools are in the Tools menu, which a phone reaches through 
             ClickInMenu(screen, "###actions", "Tools");
         }
         ClickInMenu(screen, "###tools-menu", "Model checker");
-        CHECK(screen.ui.model_checker_open);
-        CHECK_FALSE(screen.ui.tools_menu_open);
+        CHECK(screen.ui.IsOpen(Dialog::kModelChecker));
+        CHECK_FALSE(screen.ui.IsOpen(Dialog::kToolsMenu));
     }
 }
 

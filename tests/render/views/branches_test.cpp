@@ -27,7 +27,7 @@ Intents Does(const Command& command) {
 }
 
 void OpenMenu(HeadlessScreen& screen) {
-    screen.ui.branch_list_open = true;
+    screen.ui.Open(Dialog::kBranches);
     screen.Frame();
     screen.Frame();
 }
@@ -107,7 +107,7 @@ TEST_CASE("branches: redo is enabled only when it is possible, and undo is not r
         return std::string("/tmp/a.raft");
     };
     CHECK(ClickItem(screen, Bar(screen), {"###export"}).empty());
-    CHECK(screen.ui.save_dialog_open);
+    CHECK(screen.ui.IsOpen(Dialog::kSave));
 }
 
 TEST_CASE("branches: the fit, zoom, follow and close buttons") {
@@ -141,7 +141,7 @@ TEST_CASE("branches: the bookmark button asks for a name, and suggests the curre
     screen.Frame();
     ClickItem(screen, Bar(screen), {"###bookmark"});
     CHECK(screen.Press(ImGuiKey_Enter) == Does(raft::sim::SetBookmark{"300.0 ms"}));
-    CHECK_FALSE(screen.ui.bookmark_dialog_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kBookmark));
     ClickItem(screen, Bar(screen), {"###bookmark"});
     screen.Type("the \"split\" vote");
     CHECK(ClickItem(screen, WindowRect("###line-sheet"), {"###save"}) ==
@@ -156,14 +156,14 @@ TEST_CASE("branches: a bookmark needs a name; Escape or a click outside cancels"
     screen.Frame();
     screen.Type("   ");
     CHECK(screen.Press(ImGuiKey_Enter).empty());
-    CHECK(screen.ui.bookmark_dialog_open);
+    CHECK(screen.ui.IsOpen(Dialog::kBookmark));
     screen.Frame();
     CHECK(screen.Press(ImGuiKey_Escape).empty());
-    CHECK_FALSE(screen.ui.bookmark_dialog_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kBookmark));
     screen.Draw(OpenBookmarkDialog);
     for (int i = 0; i < 5; ++i) screen.Frame();
     screen.Click({640, 30});
-    CHECK_FALSE(screen.ui.bookmark_dialog_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kBookmark));
 }
 
 // ---- The menu ----
@@ -177,10 +177,10 @@ TEST_CASE("branches: the menu opens above its button, which also closes it") {
     CHECK(menu.height() > 100);
     CHECK(menu.max.y <= Bar(screen).min.y + 4);
     ClickItem(screen, Bar(screen), {"###branch"});
-    CHECK_FALSE(screen.ui.branch_list_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kBranches));
     OpenMenu(screen);
     screen.Click({screen.Layout().main_view.max.x - 20, screen.Layout().main_view.min.y + 40});
-    CHECK_FALSE(screen.ui.branch_list_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kBranches));
 }
 
 TEST_CASE("branches: the menu shows each fork, and a click switches to the branch") {
@@ -192,9 +192,9 @@ TEST_CASE("branches: the menu shows each fork, and a click switches to the branc
     CHECK(screen.ShowsText("forks from what-if at"));
     CHECK(ClickInMenu(screen, {"branches", "a \"second\" try", "###switch"}) ==
           Does(raft::sim::SwitchBranch{"a \"second\" try"}));
-    CHECK_FALSE(screen.ui.branch_list_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kBranches));
     CHECK(ClickInMenu(screen, {"branches", "what-if", "###switch"}).empty());
-    CHECK_FALSE(screen.ui.branch_list_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kBranches));
 }
 
 TEST_CASE("branches: only a leaf branch other than the current one can be pruned") {
@@ -202,7 +202,7 @@ TEST_CASE("branches: only a leaf branch other than the current one can be pruned
     screen.Play(kBranched);
     CHECK(ClickInMenu(screen, {"branches", "a \"second\" try", "###prune"}) ==
           Does(raft::sim::PruneBranch{"a \"second\" try"}));
-    CHECK(screen.ui.branch_list_open);
+    CHECK(screen.ui.IsOpen(Dialog::kBranches));
     CHECK(ClickInMenu(screen, {"branches", "what-if", "###prune"}).empty());
     screen.Play("switch main\n");
     CHECK(ClickInMenu(screen, {"branches", "what-if", "###prune"}).empty());
@@ -217,14 +217,14 @@ TEST_CASE("branches: the current branch is renamed in place") {
     screen.Type("x");
     // Escape first cancels the rename, then closes the menu.
     CHECK(screen.Press(ImGuiKey_Escape).empty());
-    CHECK(screen.ui.branch_list_open);
+    CHECK(screen.ui.IsOpen(Dialog::kBranches));
     CHECK(ClickInMenu(screen, {"branches", "what-if", "###rename"}).empty());
     screen.Frame();
     screen.Type("the lecture");
     CHECK(screen.Press(ImGuiKey_Enter) == Does(raft::sim::RenameBranch{"the lecture"}));
-    CHECK(screen.ui.branch_list_open);
+    CHECK(screen.ui.IsOpen(Dialog::kBranches));
     CHECK(screen.Press(ImGuiKey_Escape).empty());
-    CHECK_FALSE(screen.ui.branch_list_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kBranches));
 }
 
 TEST_CASE("branches: a name longer than the field is cut between two characters") {
@@ -247,10 +247,10 @@ TEST_CASE("branches: a click goes to a bookmark; those of the current path are l
     CHECK(here->y < elsewhere->y);
     CHECK(ClickInMenu(screen, {"bookmarks", "after", "###unmark"}) ==
           Does(raft::sim::RemoveBookmark{"after"}));
-    CHECK(screen.ui.branch_list_open);
+    CHECK(screen.ui.IsOpen(Dialog::kBranches));
     CHECK(ClickInMenu(screen, {"bookmarks", "after", "###goto"}) ==
           Does(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kBookmark, .bookmark = "after"}));
-    CHECK_FALSE(screen.ui.branch_list_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kBranches));
 }
 
 TEST_CASE("branches: the menu stays inside the window, with a hundred of them and any timeline") {

@@ -13,9 +13,10 @@ namespace {
 
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
-void Open(HeadlessScreen& screen, const char* script, const char* property) {
+void Open(HeadlessScreen& screen, const char* script, raft::Property property) {
     screen.Play(script);
-    screen.ui.evidence_property_name = property;
+    screen.ui.evidence_property = property;
+    screen.ui.Open(Dialog::kEvidence);
     screen.Frame();
     screen.Frame();
 }
@@ -31,17 +32,17 @@ constexpr const char* kClash =
 
 TEST_CASE("evidence: a property that holds shows its statement and how often it was checked") {
     HeadlessScreen screen;
-    Open(screen, "run until leader\n", "Election Safety");
+    Open(screen, "run until leader\n", raft::Property::kElectionSafety);
     CHECK(screen.ShowsText("No term has more than one elected leader."));
     CHECK(screen.ShowsText("Raft paper, Figure 3, §5.2"));
     CHECK(screen.ShowsText("Holds. Checked after every event ("));
     ClickItem(screen, kScreen, {"###sheet-cross"});
-    CHECK(screen.ui.evidence_property_name.empty());
+    CHECK(screen.ui.dialogs.empty());
 }
 
 TEST_CASE("evidence: a violation shows its events, the conflicting logs and the bug") {
     HeadlessScreen screen;
-    Open(screen, kClash, "Leader Completeness");
+    Open(screen, kClash, raft::Property::kLeaderCompleteness);
     REQUIRE_FALSE(screen.history.cluster().violations().empty());
     CHECK(screen.ShowsText("Violated"));
     CHECK(screen.ShowsText("Bug vote-without-log-check is injected"));
@@ -51,12 +52,12 @@ TEST_CASE("evidence: a violation shows its events, the conflicting logs and the 
     const auto intents = ClickItem(screen, kScreen, {"case0", "###why"});
     REQUIRE(intents.size() == 1);
     CHECK(intents[0].Is<AskWhy>());
-    CHECK(screen.ui.evidence_property_name.empty());
+    CHECK(screen.ui.dialogs.empty());
 }
 
 TEST_CASE("evidence: every property is listed with its state, and a click shows its evidence") {
     HeadlessScreen screen;
-    Open(screen, kClash, "Election Safety");
+    Open(screen, kClash, raft::Property::kElectionSafety);
     for (std::size_t i = 0; i < raft::kPropertyCount; ++i)
         CHECK(screen.ShowsText(raft::NameOf(static_cast<raft::Property>(i))));
     CHECK(screen.ShowsText("Violated"));
@@ -76,24 +77,24 @@ TEST_CASE("evidence: a stale read stays on the badge, which leads to it") {
     CHECK_FALSE(screen.ShowsText("Safety holds"));
     ClickItem(screen, screen.Layout().top_bar, {"###badge"});
     screen.Frame();
-    CHECK(screen.ui.evidence_property_name == "Linearizability");
+    CHECK(screen.ui.evidence_property == raft::Property::kLinearizability);
     CHECK(screen.ShowsText("A read returned a stale value."));
     CHECK(FindItem(screen, kScreen, {"stale", "###why"}));
 }
 
 TEST_CASE("evidence: nothing is said to hold that was not checked") {
-    const auto says = [](const std::string& mode, const char* property, const char* text) {
+    const auto says = [](const std::string& mode, raft::Property property, const char* text) {
         HeadlessScreen screen;
         const std::string script =
             "cluster 3\nrecorded " + mode + "\nseen S1 leader term 1 \"a\"\n";
         Open(screen, script.c_str(), property);
         return screen.ShowsText(text);
     };
-    CHECK(says("logs", "Log Matching", "Holds. Checked"));
-    CHECK_FALSE(says("logs", "Linearizability", "Holds. Checked"));
-    CHECK_FALSE(says("logs incomplete", "Log Matching", "Holds"));
-    CHECK(says("logs incomplete", "Log Matching", "No violation seen"));
-    CHECK(says("logs unchecked", "Log Matching", "No violation seen"));
+    CHECK(says("logs", raft::Property::kLogMatching, "Holds. Checked"));
+    CHECK_FALSE(says("logs", raft::Property::kLinearizability, "Holds. Checked"));
+    CHECK_FALSE(says("logs incomplete", raft::Property::kLogMatching, "Holds"));
+    CHECK(says("logs incomplete", raft::Property::kLogMatching, "No violation seen"));
+    CHECK(says("logs unchecked", raft::Property::kLogMatching, "No violation seen"));
 }
 
 }  // namespace render::views::evidence_test

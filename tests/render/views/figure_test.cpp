@@ -59,9 +59,9 @@ TEST_CASE("figures: the selection is previewed, then saved") {
     slides.is_slide_deck = true;
     CHECK(shown.back() == slides);
     CHECK(ClickItem(screen, dialog, {"###save"}) == Save(slides, {".pdf", ".pptx"}));
-    CHECK(screen.ui.figure_dialog_open);
+    CHECK(screen.ui.IsOpen(Dialog::kFigure));
     screen.Press(ImGuiKey_Escape);
-    CHECK_FALSE(screen.ui.figure_dialog_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kFigure));
 }
 
 TEST_CASE("figures: opening the dialog pauses playback") {

@@ -39,7 +39,7 @@ TEST_CASE("challenge: the strip counts blocking rules, and the dialog replays ea
     CHECK(screen.Click({"###open-game"}).empty());
     CHECK(screen.ShowsText("Without this rule: S1 and S2 lead."));
     CHECK(screen.Click({"###see-0"}) == Intents{ReplayWithoutRule{0}});
-    CHECK_FALSE(screen.ui.game_dialog_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kGame));
 }
 
 TEST_CASE("missing rule: a click guesses a rule, and a wrong guess cannot be repeated") {

@@ -83,7 +83,8 @@ TEST_CASE("inspector: the disk of a paused server can be edited from here") {
     HeadlessScreen screen;
     Look(screen, "cluster 3\npause S3\n", {raft::course::TargetKind::kServer, 2, 0});
     ClickItem(screen, screen.Layout().main_view, {"###edit-disk"});
-    CHECK(screen.ui.edited_disk_slot == std::optional<Slot>(2));
+    CHECK(screen.ui.page == Page::kDiskEditor);
+    CHECK(screen.ui.edited_disk_slot == 2);
 }
 
 TEST_CASE("tooltip: appears when the pointer rests on an object") {
@@ -118,7 +119,7 @@ TEST_CASE("tooltip: closes after a timeout, on a click, and when a dialog opens"
     CHECK_FALSE(screen.ShowsText("only its persistent state"));
     screen.Press(ImGuiKey_Escape);  // The click has opened a menu.
     CHECK(says(2));
-    screen.ui.settings_open = true;
+    screen.ui.Open(Dialog::kSettings);
     CHECK_FALSE(says(3));
 }
 

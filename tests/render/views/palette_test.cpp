@@ -25,7 +25,7 @@ struct OpenPalette : HeadlessScreen {
         Frame();
         Frame();
         Press(ImGuiKey_K, false, true);
-        REQUIRE(ui.palette_open);
+        REQUIRE(ui.IsOpen(Dialog::kPalette));
         if (*text != '\0') Type(text);
     }
     Intents Enter() { return Press(ImGuiKey_Enter); }
@@ -41,7 +41,7 @@ TEST_CASE("palette: a complete command is listed first, runs as typed, and is re
     OpenPalette palette("crash s3");
     CHECK(palette.ShowsText("crash S3"));
     CHECK(palette.Enter() == Intents{RunCommandText{"crash s3"}});
-    CHECK_FALSE(palette.ui.palette_open);
+    CHECK_FALSE(palette.ui.IsOpen(Dialog::kPalette));
     CHECK(palette.ui.command_history == std::vector<std::string>{"crash s3"});
     palette.Press(ImGuiKey_K, false, true);
     CHECK(palette.Enter() == Intents{RunCommandText{"crash s3"}});
@@ -51,7 +51,7 @@ TEST_CASE("palette: a glossary term is found and explained") {
     OpenPalette palette("quorum");
     CHECK(palette.ShowsText("share at least one server"));
     CHECK(palette.Enter().empty());
-    CHECK(palette.ui.palette_open);
+    CHECK(palette.ui.IsOpen(Dialog::kPalette));
     palette.Press(ImGuiKey_Escape);
     palette.Press(ImGuiKey_K, false, true);
     palette.Type("glossary");
@@ -63,7 +63,7 @@ TEST_CASE("palette: Tab, or Enter on an incomplete command, completes it") {
     for (const ImGuiKey key : {ImGuiKey_Tab, ImGuiKey_Enter}) {
         OpenPalette palette("parti");
         CHECK(palette.Press(key).empty());
-        CHECK(palette.ui.palette_open);
+        CHECK(palette.ui.IsOpen(Dialog::kPalette));
         // Typing continues after the completion.
         palette.Type("{S1 S2} {S3 S4 S5}");
         CHECK(palette.Enter() == Intents{RunCommandText{"partition {S1 S2} {S3 S4 S5}"}});
@@ -77,7 +77,7 @@ TEST_CASE("palette: Enter on a command's keyword does not open a scenario that m
     palette.app_state.scenarios = scenarios;
     palette.Type("delay");
     CHECK(palette.Enter().empty());
-    CHECK(palette.ui.palette_open);
+    CHECK(palette.ui.IsOpen(Dialog::kPalette));
 }
 
 TEST_CASE("palette: the arrow keys move the selection and wrap around") {
@@ -97,7 +97,7 @@ TEST_CASE("palette: invalid input stays, with a translated error") {
     OpenPalette palette("crash S9");
     CHECK(palette.ShowsText("no server S9"));
     CHECK(palette.Enter().empty());
-    CHECK(palette.ui.palette_open);
+    CHECK(palette.ui.IsOpen(Dialog::kPalette));
     palette.ui.language = kChinese;
     palette.Frame();
     CHECK_FALSE(palette.ShowsText("no server S9"));
@@ -108,7 +108,7 @@ TEST_CASE("palette: an unknown option is an error, not a search") {
         OpenPalette palette(text);
         CHECK_FALSE(palette.ShowsText("Figure 8"));
         CHECK(palette.Enter().empty());
-        CHECK(palette.ui.palette_open);
+        CHECK(palette.ui.IsOpen(Dialog::kPalette));
     }
 }
 
@@ -124,7 +124,7 @@ TEST_CASE("palette: a query opens the view that answers it") {
     {
         OpenPalette palette("branches");
         CHECK(palette.Enter() == Intents{ShowBranches{}});
-        CHECK(palette.ui.branch_list_open);
+        CHECK(palette.ui.IsOpen(Dialog::kBranches));
     }
     {
         OpenPalette palette("");
@@ -179,7 +179,7 @@ TEST_CASE("palette: Escape closes it and does nothing else; no key acts through 
     CHECK(palette.Type("c").empty());
     CHECK(palette.Press(ImGuiKey_C).empty());
     CHECK(palette.Press(ImGuiKey_Escape).empty());
-    CHECK_FALSE(palette.ui.palette_open);
+    CHECK_FALSE(palette.ui.IsOpen(Dialog::kPalette));
     CHECK(palette.ui.selected_target.kind == raft::course::TargetKind::kServer);
 }
 
@@ -192,7 +192,7 @@ TEST_CASE("palette: a click runs an item, and the dialog fits the smallest windo
     // The first row, below the text field.
     const Vec2 row{dialog.center().x, dialog.min.y + 16 + 38 + 8 + 15};
     CHECK(palette.Click(row) == Intents{RunCommandText{"crash S1"}});
-    CHECK_FALSE(palette.ui.palette_open);
+    CHECK_FALSE(palette.ui.IsOpen(Dialog::kPalette));
 }
 
 TEST_CASE("palette: a question gets an answer, even if it starts with a keyword") {

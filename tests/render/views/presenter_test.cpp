@@ -155,10 +155,10 @@ TEST_CASE("speed control: Escape closes the menu and keeps the selection") {
     HeadlessScreen screen;
     Frames(screen, 2);
     ClickItem(screen, screen.Layout().playback_bar, {"###speed"});
-    REQUIRE(screen.ui.speed_menu_open);
+    REQUIRE(screen.ui.IsOpen(Dialog::kSpeedMenu));
     screen.ui.selected_target = {TargetKind::kServer, 1, 0};
     screen.Press(ImGuiKey_Escape);
-    CHECK_FALSE(screen.ui.speed_menu_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kSpeedMenu));
     CHECK(screen.ui.selected_target.kind == TargetKind::kServer);
 }
 

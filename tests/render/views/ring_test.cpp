@@ -446,7 +446,7 @@ TEST_CASE("ring: the legend is one click away") {
     Show(screen, "");
     CHECK(screen.ShowsText("Vote granted, vote denied"));
     screen.Press(ImGuiKey_Escape);
-    CHECK_FALSE(screen.ui.legend_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kLegend));
 }
 
 TEST_CASE("ring: only the message that is hovered or in focus is named, outside the cluster") {

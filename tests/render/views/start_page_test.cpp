@@ -34,7 +34,7 @@ struct StartScreen : HeadlessScreen {
     StartScreen() {
         app_state.scenarios = kScenarios;
         app_state.topics = kCourse;
-        ui.start_page_open = true;
+        ui.Open(Page::kStart);
         Frame();
         Frame();
     }
@@ -53,7 +53,7 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     CHECK(start.ShowsText("Start the course"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"first"}});
     start.ui.completed_scenario_ids = {"first"};
-    start.ui.start_page_open = true;
+    start.ui.Open(Page::kStart);
     start.Frame();
     CHECK(start.ShowsText("Up next: 2. A split vote"));
     CHECK(start.ShowsText("1 of 2 done"));
@@ -61,9 +61,9 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     start.ui.unfinished_lesson_page = 4;
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second", 4}});
     start.app_state.script_path_or_id = "second";
-    start.ui.start_page_open = true;
+    start.ui.Open(Page::kStart);
     CHECK(start.Press(ImGuiKey_Enter).empty());
-    CHECK_FALSE(start.ui.start_page_open);
+    CHECK(start.ui.page == Page::kSession);
 }
 
 TEST_CASE("start page: the documentation is offered only where it is published") {
@@ -84,7 +84,7 @@ TEST_CASE("start page: a restored session is resumed unchanged") {
     start.Frame();
     CHECK(start.ShowsText("Resume: My run"));
     CHECK(start.ClickRow("resume").empty());
-    CHECK_FALSE(start.ui.start_page_open);
+    CHECK(start.ui.page == Page::kSession);
 }
 
 TEST_CASE("start page: a topic expands to its numbered lessons, by click or by keyboard") {
@@ -96,7 +96,7 @@ TEST_CASE("start page: a topic expands to its numbered lessons, by click or by k
     start.Frame();
     CHECK(start.ShowsText("Core 1. A first election"));
     CHECK(start.Click({"election", "second", "###item"}) == Intents{OpenScenario{"second"}});
-    CHECK_FALSE(start.ui.start_page_open);
+    CHECK(start.ui.page == Page::kSession);
 }
 
 TEST_CASE("start page: a core lesson opens from its topic while the core path is expanded too") {
@@ -114,7 +114,7 @@ TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it
     CHECK_FALSE(start.ShowsText("Core path"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{.path = "second", .script_line = 1}});
     start.Frame();
-    start.ui.start_page_open = true;
+    start.ui.Open(Page::kStart);
     start.Frame();
     CHECK(start.ShowsText("Core path"));
 }
@@ -170,24 +170,24 @@ TEST_CASE("start page: the file browser lists folders first, opens scripts and r
     std::filesystem::current_path(before);
     std::filesystem::remove_all(folder);
     // The folder is reread periodically.
-    start.ui.start_page_open = true;
+    start.ui.Open(Page::kStart);
     for (int i = 0; i < 61; ++i) start.Frame();
     CHECK(start.ShowsText("Cannot read"));
 }
 
 TEST_CASE("scenario list: scenarios are grouped by topic") {
     StartScreen screen;
-    screen.ui.start_page_open = false;
-    screen.ui.scenario_picker_open = true;
+    screen.ui.Open(Page::kSession);
+    screen.ui.Open(Dialog::kScenarios);
     screen.Frame();
     screen.ClickRow("A");
     CHECK(screen.ClickRow("crash") == Intents{OpenScenario{"crash"}});
-    CHECK_FALSE(screen.ui.scenario_picker_open);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kScenarios));
 }
 
 TEST_CASE("start page: a real system has a page, which starts a cluster like it") {
     StartScreen start;
-    start.ui.real_systems_profile_index = 0;
+    start.ui.Open(Page::kRealSystems);
     start.Frame();
     start.Click({"###etcd-3.5"});
     for (int frame = 0; frame < 10; ++frame) start.Frame();
@@ -195,7 +195,7 @@ TEST_CASE("start page: a real system has a page, which starts a cluster like it"
     CHECK(start.ShowsText("12 failovers measured on 2026-12-25, 0.96 to 1.53 s, median 1.08 s."));
     CHECK(start.ShowsText("200 simulated failovers"));
     CHECK(start.Click({"###start-like"}) == Intents{OpenScenario{"like:etcd-3.5"}});
-    CHECK_FALSE(start.ui.start_page_open);
+    CHECK(start.ui.page == Page::kSession);
 }
 
 }  // namespace render::views::start_page_test

@@ -29,7 +29,7 @@ TEST_CASE("what if: a read from a deposed leader shows in the second run only") 
     screen.Play(
         "cluster 3 simple\nset default-read leader\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n"
         "isolate S1\nrun 1s\nput x 2\nrun 100ms\n");
-    screen.ui.what_if_open = true;
+    screen.ui.Open(Page::kWhatIf);
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("stale value"));
     CHECK(screen.Press(ImGuiKey_R).empty());
@@ -46,7 +46,8 @@ TEST_CASE("what if: waits for a prediction, and steps to each main event and bac
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
     screen.Play("cluster 3 simple\ntimeout S1\nrun 100ms\n");
-    screen.ui.what_if_open = screen.ui.is_screenshot = true;
+    screen.ui.Open(Page::kWhatIf);
+    screen.ui.is_screenshot = true;
     screen.Frame();
     const auto press = [&](ImGuiKey key) {
         screen.Press(key);
@@ -76,7 +77,7 @@ TEST_CASE("what if: reports the writes that only one run has committed") {
     screen.fonts = app::session::LoadFonts(1);
     screen.Play(
         "cluster 3 simple\ntimeout S1\nrun 100ms\nput y 5\nrun 100ms\nput x 7 to S1\nrun 100ms\n");
-    screen.ui.what_if_open = true;
+    screen.ui.Open(Page::kWhatIf);
     screen.Frame();
     raft::sim::WhatIfRun& runs = *screen.app_state.analyses.what_if;
     runs.original_history().SeekToTime(190 * raft::sim::kMillisecond);
@@ -126,7 +127,7 @@ TEST_CASE("what if: shows a verdict, injected bugs and configurations, but no ol
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
     screen.Play("cluster 3 simple\ntimeout S1\nrun 100ms\nadd S4\nrun 1s\nbreak forget-vote\n");
-    screen.ui.what_if_open = true;
+    screen.ui.Open(Page::kWhatIf);
     screen.Frame();
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("learned from leaderCommit"));
