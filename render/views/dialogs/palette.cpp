@@ -1,5 +1,9 @@
 // The command palette. It runs and completes commands, goes to servers, bookmarks and branches, and
 // lists the results of the search (render/views/course/search.h).
+//
+// A line that begins with a command's keyword is that command: Enter runs it, completes it or
+// leaves its error on the screen. Search results follow, and must be selected first, because
+// opening one leaves the current run.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -34,6 +38,7 @@ struct PaletteRow {
     bool is_command = false;
     // `description` is the point of the row, so a first click only selects it.
     bool is_answer = false;
+    int error_column = 0;  // From 1 if the row reports a syntax error, and otherwise 0.
 };
 
 // The names of the servers, the bookmarks and the branches.
@@ -66,27 +71,6 @@ std::string FirstWord(std::string_view text) {
     return std::string(text.substr(begin, text.find(' ', begin) - begin));
 }
 
-// Returns whether `text`, which fails to parse, was meant as a command. Many keywords also start a
-// question or name a topic: "why does …", "crash recovery", "state machine".
-bool IsMeantAsCommand(const View& view, std::string_view text,
-                      const raft::sim::SyntaxError& error) {
-    const auto words = raft::SplitWords(text);
-    if (words.empty() || raft::sim::FindCommand(words[0]) == nullptr) return false;
-    if (words.size() > 1 && words[0] == "set") {
-        // An unknown option counts too: Enter on a search result would leave the open run.
-        const bool looks_like_option = words[1].find('-') != std::string_view::npos ||
-                                       words.back() == "on" || words.back() == "off";
-        if (looks_like_option || raft::sim::FindOption(words[1]) != nullptr) return true;
-    }
-    const auto argument_count = static_cast<std::size_t>(std::ranges::count_if(
-        words, [](auto word) { return word.find_first_of("0123456789\"{=#") != word.npos; }));
-    const bool has_unknown_name = error.code == raft::sim::SyntaxError::Code::kUnknown;
-    if (has_unknown_name && (argument_count > 0 || words.size() == 2)) return true;
-    const bool is_question = words.size() > 2 && raft::course::IsWordedAsQuestion(text);
-    if (!is_question && argument_count > 0 && words.size() <= 2 * argument_count + 2) return true;
-    return SearchResults(view, text).empty();
-}
-
 // The rows for one text: commands, then places in the open run, then the results of the search.
 class PaletteRows {
   public:
@@ -99,14 +83,9 @@ class PaletteRows {
         }
         const TypedInput typed = ParseTypedInput(view_, text_);
         AddCommands(typed);
-        if (typed.error && IsMeantAsCommand(view_, text_, *typed.error)) return std::move(rows_);
+        const std::vector<SearchResult>& results = SearchResults(view_, text_);
+        if (typed.error && rows_.empty() && has_keyword_) AddError(*typed.error, results);
         AddPlaces();
-        // A typed keyword means its command. Enter on another result would leave the open run.
-        std::vector<SearchResult> results = SearchResults(view_, text_);
-        std::stable_partition(results.begin(), results.end(), [&](const SearchResult& result) {
-            return result.kind == SearchResult::Kind::kCommand &&
-                   result.title.english() == raft::Trim(text_);
-        });
         for (const SearchResult& result : results) AddResult(result);
         return std::move(rows_);
     }
@@ -150,15 +129,30 @@ class PaletteRows {
         }
         // The search corrects a mistyped keyword too, and weighs it against the other results.
         const std::string prefix = raft::ToLower(raft::Trim(text_));
-        const bool has_keyword = raft::sim::FindCommand(FirstWord(text_)) != nullptr;
         for (const auto& completion : raft::sim::Suggest(text_, scope_.parse_context())) {
-            if (!has_keyword && !completion.line.starts_with(prefix)) continue;
+            if (!has_keyword_ && !completion.line.starts_with(prefix)) continue;
             rows_.push_back({.kind_label = LabelOf(SearchResult::Kind::kCommand),
                              .title = completion.display_text,
                              .description = completion.description.In(language),
                              .completion = completion.line,
                              .is_command = true});
         }
+    }
+
+    // Adds no row if the text continues like the title of an action, such as "Add a bookmark".
+    void AddError(const raft::sim::SyntaxError& error, const std::vector<SearchResult>& results) {
+        const std::string line(raft::Trim(text_));
+        const bool names_action = line != FirstWord(line) && !results.empty() &&
+                                  results.front().action != nullptr &&
+                                  raft::ToLower(results.front().title.In(view_.ui.language))
+                                      .starts_with(raft::ToLower(line));
+        if (names_action) return;
+        rows_.push_back({.kind_label = LabelOf(SearchResult::Kind::kCommand),
+                         .title = line,
+                         .description = error.error.In(view_.ui.language),
+                         .completion = line + " ",
+                         .is_answer = true,
+                         .error_column = error.column});
     }
 
     // For `help X` the footer shows the help, and Enter starts typing X.
@@ -229,6 +223,7 @@ class PaletteRows {
     const View& view_;
     std::string_view text_;
     NamesInScope scope_;
+    bool has_keyword_ = raft::sim::FindCommand(FirstWord(text_)) != nullptr;
     std::vector<PaletteRow> rows_{};
 };
 
@@ -320,20 +315,13 @@ bool DrawPaletteField(const View& view, PaletteTyping& typing, const Rect& rect)
     return entered;
 }
 
-// Draws the syntax error below the field and underlines its column. The font is monospaced.
-void DrawPaletteError(const View& view, const Palette& palette, const Rect& field) {
+// Underlines the character at `error_column` of the field's `text`. The font is monospaced.
+void UnderlineError(const View& view, std::string_view text, int error_column, const Rect& field) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
-    const std::string_view text = palette.text.data();
-    const auto error = ParseTypedInput(view, text).error;
-    if (!error || !IsMeantAsCommand(view, text, *error)) {
-        canvas.Text({field.min.x, field.max.y + kPaletteRowHeight * theme.scale / 2},
-                    view.Say(_("No results.")), {theme.text_muted, theme.font_size.small});
-        return;
-    }
     const TextStyle text_style{theme.text, theme.font_size.body, FontKind::kMono};
     std::size_t prefix_bytes = 0;
-    for (int column = 1; column < error->column; ++column)
+    for (int column = 1; column < error_column; ++column)
         prefix_bytes += raft::FirstUtf8Char(text.substr(prefix_bytes)).bytes.size();
     const float prefix_width = canvas.MeasureText(text.substr(0, prefix_bytes), text_style).x;
     const float char_width = canvas.MeasureText("m", text_style).x;
@@ -342,9 +330,6 @@ void DrawPaletteError(const View& view, const Palette& palette, const Rect& fiel
     const float y = field.max.y - theme.spacing.tight;
     canvas.FillRect({{x, y - theme.thick_stroke / 2}, {x + char_width, y + theme.thick_stroke / 2}},
                     1, theme.alarm);
-    DrawWrappedText(view, {field.min.x, field.max.y + theme.spacing.small},
-                    error->error.In(view.ui.language), FontKind::kRegular, theme.font_size.small,
-                    theme.alarm, field.width());
 }
 
 // ---- The rows ----
@@ -487,8 +472,12 @@ void DrawPalette(const View& view, Vec2 screen) {
     const float footer_top =
         DrawPaletteHelp(view, count > 0 ? &rows[palette.selected_row] : nullptr, results_area);
     if (count == 0) {
-        DrawPaletteError(view, palette, field);
+        WindowCanvas(view).Text({field.min.x, field.max.y + kPaletteRowHeight * theme.scale / 2},
+                                view.Say(_("No results.")),
+                                {theme.text_muted, theme.font_size.small});
     } else {
+        if (rows[0].error_column > 0)
+            UnderlineError(view, palette.text.data(), rows[0].error_column, field);
         const Rect body{results_area.min, {results_area.max.x, footer_top - theme.spacing.tight}};
         activated = DrawPaletteRows(view, palette, rows, body) || activated;
     }

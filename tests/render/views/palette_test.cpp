@@ -103,10 +103,10 @@ TEST_CASE("palette: invalid input stays, with a translated error") {
     CHECK_FALSE(palette.ShowsText("no server S9"));
 }
 
-TEST_CASE("palette: an unknown option is an error, not a search") {
-    for (const char* text : {"set figure on", "set old-entries counted"}) {
+TEST_CASE("palette: Enter on a line that begins with a keyword never opens a search result") {
+    for (const char* text :
+         {"set figure on", "set old-entries counted", "crash old entries are not counted"}) {
         OpenPalette palette(text);
-        CHECK_FALSE(palette.ShowsText("Figure 8"));
         CHECK(palette.Enter().empty());
         CHECK(palette.ui.IsOpen(Dialog::kPalette));
     }
@@ -200,6 +200,8 @@ TEST_CASE("palette: a question gets an answer, even if it starts with a keyword"
                                  "crash with uncommitted entries", "未提交的日志会丢失吗"}) {
         OpenPalette palette(question);
         CHECK(palette.ShowsText("depending on who is elected"));
+        // After a keyword, the first row is the command's error.
+        if (question[0] == 'w' || question[0] == 'c') palette.Press(ImGuiKey_DownArrow);
         CHECK(palette.Enter() == Intents{OpenScenario{"figure-8"}});
     }
     CHECK(OpenPalette("xyzzy plugh").ShowsText("No results."));
