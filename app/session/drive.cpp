@@ -86,7 +86,9 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     return {{"ok", true},
             {"now_us", history.now()},
             {"reached", explanation.goal_reached},
+            {"answer", explanation.answer.english()},
             {"needs", preconditions_json},
+            {"summary", explanation.goal_reached ? "" : search.Summary().english()},
             {"helps", fixes}};
 }
 

@@ -260,7 +260,8 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
     failed_elections_ = 0;
     if (reported_no_leader_ || reported_churn_) stalled_at_ = sim.now;
     reported_no_leader_ = false;
-    leader_since_ = sim.now;
+    // Late votes can elect a server in an old term, which does not end the newer leader's tenure.
+    if (sim.servers.leader() == server.id()) leader_since_ = sim.now;
     last_won_term_ = change.term;
 
     // Overwrite the oldest element of the ring buffer.

@@ -69,6 +69,9 @@ constexpr RuleCitation kNeedsChange{
 constexpr RuleCitation kNeedsCatchUp{
     _("A new server catches up on the log before it becomes a voter."), "§6", "§4.2.1"};
 
+constexpr MsgId kMustApplyText =
+    _("{a} cannot start an election until it has applied the configuration that it has committed.");
+
 bool IsLeaderStickiness(VoteVerdict verdict) {
     return SpecOf(verdict).decision.rule == Rule::kStickiness;
 }
@@ -94,28 +97,75 @@ MsgId QuestionAbout(const Goal& goal) {
     RAFT_CHECK(false);
 }
 
+// Returns the first obstacle that has a repair and is not `kTime`; empty if there is none.
+LocalizedText MainReason(const std::vector<Precondition>& preconditions) {
+    const auto has_repair = [](const Obstacle& one) { return !one.repair_commands.empty(); };
+    for (const Precondition& precondition : preconditions) {
+        for (const Obstacle& obstacle : precondition.obstacles) {
+            if (obstacle.kind == Obstacle::Kind::kTime || !has_repair(obstacle)) continue;
+            const auto other_count = std::ranges::count_if(precondition.obstacles, has_repair) - 1;
+            if (other_count == 0) return obstacle.text;
+            return FormatText(_("{reason} +{n} more"),
+                              {{"reason", obstacle.text}, {"n", other_count}});
+        }
+    }
+    return {};
+}
+
+// Returns the time after which a copy of the cluster reaches `goal`, if that is soon and needs
+// neither a scheduled command nor another leader first.
+std::optional<Micros> TimeToImminentGoal(Cluster copy, const Goal& goal) {
+    constexpr int kStepsMax = 2000;
+    const GoalWatch watch(copy, goal);
+    const StallDetector& stalls = copy.simulation().stall_detector;
+    const Term won_term = stalls.last_won_term();
+    const Micros start = copy.now();
+    const Micros end = start + 2 * copy.options().node.election_timeout_max;
+    copy.SetRecording(false);
+    for (int step = 0; !watch.Reached(copy); ++step) {
+        if (step == kStepsMax || copy.NextDue().value_or(end) >= end ||
+            copy.next_scheduled_command_id() || stalls.last_won_term() != won_term)
+            return std::nullopt;
+        copy.StepEvent();
+    }
+    return copy.now() - start;
+}
+
 // Collects the preconditions of one goal. Each obstacle is added to the latest precondition.
 class WhyNotAnalyzer {
   public:
     WhyNotAnalyzer(const Cluster& cluster, History* history)
         : cluster_(cluster), history_(history) {}
 
-    std::vector<Precondition> Analyze(const Goal& goal) {
+    // Sets the preconditions and the answer of `result`.
+    void Explain(const Goal& goal, WhyNotResult& result) {
+        cluster_.imported_trace() ? AnalyzeImportedTrace(goal) : Analyze(goal);
+        if (goal.kind == Goal::Kind::kLeader)
+            answer_ = goal.server == NodeId{} ? WhoCanWin() : WhetherItCanWin(goal.server);
+        result.answer = answer_.empty() ? MainReason(preconditions_) : std::move(answer_);
+        result.preconditions = std::move(preconditions_);
+    }
+
+  private:
+    using enum Obstacle::Kind;
+    // Which messages must get through.
+    enum class Traffic : std::uint8_t { kForVotes, kForEntries, kForReads };
+
+    void Analyze(const Goal& goal) {
         switch (goal.kind) {
             case Goal::Kind::kLeader:
                 if (const auto old_leader = RunningLeader(cluster_);
                     old_leader && goal.server == NodeId{})
                     Replaced(*old_leader);
-                Election(goal.server == NodeId{} ? LikeliestWinner() : goal.server,
+                Election(goal.server == NodeId{} ? ExampleCandidate() : goal.server,
                          goal.server != NodeId{});
                 break;
             case Goal::Kind::kStable:
                 if (const auto leader = RequireLeader()) ExplainLeaderTenure(*leader);
                 break;
             case Goal::Kind::kCommit:
-                Commit(goal.server, goal.index);
-                break;
             case Goal::Kind::kApplied:
+                answer_ = StateOfIndex(goal.server, goal.index);
                 ExplainApply(goal.server, goal.index);
                 break;
             case Goal::Kind::kVote:
@@ -133,45 +183,38 @@ class WhyNotAnalyzer {
         // Elections that have not deposed the current leader are no reason.
         const bool is_churning = stalls.LeaderChurnContinues(cluster_.simulation()) ||
                                  (stalls.failed_election_count() > 2 && !RunningLeader(cluster_));
-        const bool is_explained =
-            std::ranges::any_of(preconditions_, [](const Precondition& precondition) {
-                return std::ranges::any_of(precondition.obstacles, [](const Obstacle& obstacle) {
-                    return obstacle.kind <= kRefuses;
-                });
-            });
+        const bool is_explained = HasObstacle([](Obstacle::Kind kind) { return kind <= kRefuses; });
         if (goal.kind == Goal::Kind::kStable ||
             (is_churning && !is_explained && goal.kind != Goal::Kind::kVote))
             ExplainDisruption(goal.kind == Goal::Kind::kStable);
         Settings(goal);
-        return std::move(preconditions_);
+        // A fault or a missing leader is no reason if the decisive message has already been sent.
+        const bool blames_fault = HasObstacle([](Obstacle::Kind kind) {
+            return kind <= kHeld || kind == kNoLeader || kind == kNotAsked;
+        });
+        if (const auto time = blames_fault ? TimeToImminentGoal(cluster_, goal) : std::nullopt) {
+            preconditions_.clear();
+            AddPrecondition(_("Only time must pass."), {});
+            AddObstacle({kTime}, _("It will happen in {time}."), {Time("time", *time)});
+        }
     }
 
     // Analyzes an imported trace by terms, votes and logs only: it has no timers or leader state.
-    std::vector<Precondition> AnalyzeImportedTrace(const Goal& goal) {
+    void AnalyzeImportedTrace(const Goal& goal) {
         if (goal.kind == Goal::Kind::kVote) {
             RecordedVote(goal.server, goal.candidate);
         } else if (goal.kind == Goal::Kind::kLeader) {
-            RecordedElection(goal.server == NodeId{} ? LikeliestWinner() : goal.server);
+            RecordedElection(goal.server);
         } else {
             RecordedCommit(goal.server, goal.index);
         }
-        if (std::ranges::all_of(preconditions_, [](const Precondition& precondition) {
-                return precondition.obstacles.empty();
-            })) {
-            AddPrecondition(_("{a} must receive the relevant message and act on it."),
-                            {A(goal.server == NodeId{} ? LikeliestWinner() : goal.server)});
-            AddObstacle({kTime},
-                        _("No Raft rule prevents it: either a message has not arrived, or the "
-                          "implementation does not act on it."),
-                        {});
-        }
-        return std::move(preconditions_);
+        if (HasObstacle()) return;
+        AddPrecondition(_("The relevant message must arrive and be acted on."), {});
+        AddObstacle({kTime},
+                    _("No Raft rule prevents it: either a message has not arrived, or the "
+                      "implementation does not act on it."),
+                    {});
     }
-
-  private:
-    using enum Obstacle::Kind;
-    // Which messages must get through.
-    enum class Traffic : std::uint8_t { kForVotes, kForEntries, kForReads };
 
     // ---- Wording ----
 
@@ -213,6 +256,14 @@ class WhyNotAnalyzer {
         preconditions_.back().obstacles.push_back(std::move(obstacle));
     }
     [[nodiscard]] bool Met() const { return preconditions_.back().obstacles.empty(); }
+    // Whether any precondition has an obstacle whose kind passes `test`.
+    [[nodiscard]] bool HasObstacle(bool (*test)(Obstacle::Kind) = nullptr) const {
+        return std::ranges::any_of(preconditions_, [&](const Precondition& precondition) {
+            return std::ranges::any_of(precondition.obstacles, [&](const Obstacle& obstacle) {
+                return test == nullptr || test(obstacle.kind);
+            });
+        });
+    }
     // Omits a precondition that is worth mentioning only when it is not met.
     void DropIfMet() {
         if (Met()) preconditions_.pop_back();
@@ -235,6 +286,9 @@ class WhyNotAnalyzer {
         return TallyVotes(NodeOf(server).configuration(), [&](NodeId id) {
                    return cluster_.Has(id) && test(id) ? VoteResponse::kYes : VoteResponse::kNo;
                }) == Tally::kWon;
+    }
+    [[nodiscard]] bool IsMajority(NodeId server, const std::vector<NodeId>& voters) const {
+        return MajoritySatisfies(server, [&](NodeId id) { return Contains(voters, id); });
     }
     [[nodiscard]] std::vector<NodeId> VotersFor(NodeId server) const {
         const Configuration& configuration = NodeOf(server).configuration();
@@ -271,6 +325,7 @@ class WhyNotAnalyzer {
     // Names the clock of this server, if it is much too slow or, unless `check_too_slow`, much too
     // fast.
     void CheckClock(NodeId id, bool check_too_slow) {
+        if (!IsRunning(id) || options_.clock_mode == DriveMode::kManual) return;
         const PartsPerMillion rate = cluster_.server(id).clock().rate();
         if (check_too_slow ? 3 * rate > 2 * kRatioOne : 2 * rate < 3 * kRatioOne) return;
         AddObstacle({kSetting, id}, _("{a}'s clock runs at {rate} times normal speed."),
@@ -424,21 +479,25 @@ class WhyNotAnalyzer {
 
     void Settings(const Goal& goal) {
         AddPrecondition(_("No setting or injected bug may block progress."), {});
-        const bool needs_apply =
-            goal.kind == Goal::Kind::kApplied || goal.kind == Goal::Kind::kAnswered;
+        const bool needs_client = goal.kind == Goal::Kind::kAnswered;
+        const bool needs_apply = needs_client || goal.kind == Goal::Kind::kApplied;
+        const bool holds_requests = !cluster_.simulation().clients.held_requests().empty();
         for (const OptionName name :
              {OptionName::kClock, OptionName::kDelivery, OptionName::kPersist, OptionName::kApply,
               OptionName::kRequests}) {
-            if (ValueOf(options_, name).is_on || (name == OptionName::kApply && !needs_apply))
+            if (ValueOf(options_, name).is_on || (name == OptionName::kApply && !needs_apply) ||
+                (name == OptionName::kRequests && !needs_client && !holds_requests))
                 continue;
-            AddObstacle({kSetting},
-                        _("The option {name} is set to manual, so the cluster is waiting for your "
-                          "command."),
+            AddObstacle({kSetting}, _("The option {name} is set to manual."),
                         {{"name", RowOf(name).name}}, {SetOption{.name = name, .is_on = true}});
         }
         for (const Bug bug : options_.node.bugs.List()) {
-            if (!SpecOf(bug).violates_liveness) continue;
-            AddObstacle({kSetting}, _("Bug {name} is injected."), {{"name", BugName(bug)}},
+            const auto server = options_.OnlyServerWith(bug);
+            if (!SpecOf(bug).violates_liveness || (server && !IsRunning(*server))) continue;
+            AddObstacle({kSetting},
+                        server ? _("Bug {name} is injected into {a}.")
+                               : _("Bug {name} is injected into all servers."),
+                        {{"name", BugName(bug)}, A(server.value_or(NodeId{}))},
                         {SetBug{bug, false}});
         }
         DropIfMet();
@@ -479,12 +538,17 @@ class WhyNotAnalyzer {
 
     // Asks for the vote in a future term, in which nobody has voted yet.
     [[nodiscard]] VoteJudged SimulateFutureVote(NodeId voter, NodeId candidate) const {
-        if (options_.node.prevote == PreVote::kOff)
-            return SimulateVote(voter, candidate, cluster_.highest_term() + 1,
-                                /*is_pre_vote=*/false);
-        // A third server's higher term would wrongly tell the voter that its leader is stale.
         const Term term = std::max(NodeOf(voter).current_term(), NodeOf(candidate).current_term());
-        return SimulateVote(voter, candidate, term + 1, /*is_pre_vote=*/true);
+        return SimulateCampaign(voter, candidate, term + 1);
+    }
+
+    // Asks for the pre-vote, if there is one, and then for the vote.
+    [[nodiscard]] VoteJudged SimulateCampaign(NodeId voter, NodeId candidate, Term term) const {
+        if (options_.node.prevote != PreVote::kOff) {
+            const VoteJudged pre_vote = SimulateVote(voter, candidate, term, /*is_pre_vote=*/true);
+            if (pre_vote.verdict != VoteVerdict::kGranted) return pre_vote;
+        }
+        return SimulateVote(voter, candidate, term, /*is_pre_vote=*/false);
     }
 
     void ReportVoteRejection(NodeId voter, const VoteJudged& judgement) {
@@ -514,10 +578,76 @@ class WhyNotAnalyzer {
                             VoteOptions(voter)) == VoteVerdict::kGranted;
     }
 
-    // Returns the server most likely to win the next election.
-    [[nodiscard]] NodeId LikeliestWinner() const {
+    // Whether ignore-empty-votes makes `id` count this vote only in a unanimous election.
+    [[nodiscard]] bool IsEmptyVote(NodeId voter, NodeId id) const {
+        return options_.node.ignore_empty_votes && voter != id &&
+               NodeOf(voter).log().last_index() == 0;
+    }
+
+    // Returns the votes that the log of `id` can get it in a new term.
+    [[nodiscard]] std::vector<NodeId> VotesByLog(NodeId id, bool connected_only) const {
+        std::vector<NodeId> voters = VotersFor(id);
+        const auto missing_count = std::erase_if(voters, [&](NodeId voter) {
+            return !LogSuffices(voter, id) || (connected_only && !AreConnected(id, voter));
+        });
+        if (missing_count > 0)
+            std::erase_if(voters, [&](NodeId voter) { return IsEmptyVote(voter, id); });
+        return voters;
+    }
+
+    // With config-when-applied, a server applies a committed configuration before it campaigns.
+    [[nodiscard]] bool MustApplyConfiguration(NodeId id) const {
+        const Node& node = NodeOf(id);
+        return node.config_when_applied() && node.configuration_index() < node.commit_index() &&
+               &node.committed_configuration() != &node.configuration();
+    }
+    [[nodiscard]] bool MayCampaign(NodeId id) const {
+        return (NodeOf(id).election_timer_runs() || NodeOf(id).leading() != nullptr) &&
+               !MustApplyConfiguration(id);
+    }
+    [[nodiscard]] bool CanWinNow(NodeId id) const {
+        return MayCampaign(id) && IsMajority(id, VotesByLog(id, /*connected_only=*/true));
+    }
+
+    [[nodiscard]] LocalizedText WhetherItCanWin(NodeId id) const {
+        if (MustApplyConfiguration(id)) return FormatText(kMustApplyText, {A(id)});
+        if (!MayCampaign(id))
+            return FormatText(_("{a} cannot start an election: by its own log, it is not a voter."),
+                              {A(id)});
+        const std::vector<NodeId> votes = VotesByLog(id, /*connected_only=*/false);
+        MsgId text =
+            _("{a} cannot win an election with its log: it can get votes only from "
+              "{voters}, and needs {majority}.");
+        if (CanWinNow(id)) {
+            text =
+                _("{a} can win an election with its log: it can get votes from {voters}, and "
+                  "needs {majority}.");
+        } else if (IsMajority(id, votes)) {
+            text =
+                _("{a} could win an election with its log, with votes from {voters}. But it "
+                  "needs {majority}, and stopped servers or cut links leave too few.");
+        }
+        return FormatText(
+            text, {A(id), {"voters", PrintSet(votes)}, Majority(NodeOf(id).configuration())});
+    }
+
+    [[nodiscard]] LocalizedText WhoCanWin() const {
+        std::vector<NodeId> winners;
+        for (const Server& server : cluster_.servers()) {
+            if (CanWinNow(server.id())) winners.push_back(server.id());
+        }
+        return FormatText(winners.empty()
+                              ? _("No server can win a new election now: none can reach a "
+                                  "majority that accepts its log.")
+                              : _("These servers can reach a majority that accepts their logs, "
+                                  "and so can win an election: {servers}."),
+                          {{"servers", PrintSet(winners)}});
+    }
+
+    // Returns a server with few obstacles, on which to explain an election. It is no prediction.
+    [[nodiscard]] NodeId ExampleCandidate() const {
         NodeId best{1};
-        std::tuple<bool, bool, bool, bool, std::ptrdiff_t, Micros> best_rank{};
+        std::tuple<bool, bool, bool, bool, bool, std::ptrdiff_t, Micros> best_rank{};
         for (const Server& server : cluster_.servers()) {
             const NodeId id = server.id();
             const auto log_suffices = [&](NodeId voter) { return LogSuffices(voter, id); };
@@ -531,6 +661,7 @@ class WhyNotAnalyzer {
                                   MajoritySatisfies(id, can_vote),
                                   MajoritySatisfies(id, log_suffices),
                                   !HeardLeader(id),
+                                  server.node().role() == Role::kCandidate,
                                   std::ranges::count_if(VotersFor(id), can_vote),
                                   -server.TimeUntilTimer(cluster_.now()).value_or(0)};
             if (rank > best_rank) std::tie(best, best_rank) = std::pair(id, rank);
@@ -538,13 +669,14 @@ class WhyNotAnalyzer {
         return best;
     }
 
-    // Returns the leader whose heartbeats keep resetting the election timer of `id`, if any.
+    // Returns the leader whose heartbeats can reach `id` and reset its election timer, if any.
     [[nodiscard]] std::optional<NodeId> HeardLeader(NodeId id) const {
         const auto leader = NodeOf(id).leader();
         const bool sends_heartbeats =
             leader && IsRunning(*leader) && NodeOf(*leader).leading() != nullptr &&
             NodeOf(*leader).leading()->ProgressOf(id) != nullptr && Reaches(*leader, id);
-        if (!sends_heartbeats) return std::nullopt;
+        if (!sends_heartbeats || options_.BugsOn(id).Has(Bug::kIgnoreHeartbeats))
+            return std::nullopt;
         const bool is_held =
             std::ranges::any_of(network_.hold_filters(), [&](const MessageFilter& hold) {
                 return IsSubsetOf({MessageType::kAppendEntries, *leader, id}, hold);
@@ -557,9 +689,10 @@ class WhyNotAnalyzer {
     }
 
     void ReportFollowing(NodeId id, NodeId leader, std::vector<Command> repairs) {
-        AddObstacle({kFollows, id, leader},
-                    _("{b}'s heartbeats keep resetting {a}'s election timer."), {A(id), B(leader)},
-                    std::move(repairs));
+        AddObstacle(
+            {kFollows, id, leader},
+            _("{a} follows {b}, and does not time out while {b}'s heartbeats arrive in time."),
+            {A(id), B(leader)}, std::move(repairs));
     }
 
     void ReportNonVoter(NodeId id, NodeId observer) {
@@ -613,8 +746,8 @@ class WhyNotAnalyzer {
         AddObstacle({kOutdatedConfiguration, id},
                     campaigns_in_vain
                         ? _("{a} still uses the outdated configuration {old} instead of "
-                            "{new}. It cannot win, and spends its vote on itself in each "
-                            "election that it starts.")
+                            "{new}. It cannot win a new election now, and spends its vote on "
+                            "itself in each one that it starts.")
                         : _("{a} still uses the outdated configuration {old} instead of "
                             "{new}."),
                     {A(id),
@@ -625,9 +758,7 @@ class WhyNotAnalyzer {
     // Whether `id` keeps raising its term for elections that it cannot win.
     [[nodiscard]] bool CampaignsInVain(NodeId id) const {
         return IsRunning(id) && NodeOf(id).election_timer_runs() && !HeardLeader(id) &&
-               options_.node.prevote == PreVote::kOff && !MajoritySatisfies(id, [&](NodeId voter) {
-                   return AreConnected(id, voter) && LogSuffices(voter, id);
-               });
+               options_.node.prevote == PreVote::kOff && !CanWinNow(id);
     }
 
     // Names the servers whose outdated configurations make them compete with `id`, which the voters
@@ -649,16 +780,25 @@ class WhyNotAnalyzer {
     }
 
     // `must_be_this_server` means that the goal requires this particular server to be elected.
+    void RequireCandidacy(NodeId id, bool must_be_this_server) {
+        AddPrecondition(must_be_this_server
+                            ? _("{a} must start an election.")
+                            : _("For a server such as {a} to win, it must start an election."),
+                        {A(id)}, kNeedsTimeout);
+    }
+
     void ExplainCandidacy(NodeId id, bool must_be_this_server) {
         const Node& node = NodeOf(id);
-        AddPrecondition(
-            must_be_this_server
-                ? _("{a} must start an election.")
-                : _("Some server must start an election; {a} is the most likely to win."),
-            {A(id)}, kNeedsTimeout);
+        RequireCandidacy(id, must_be_this_server);
         CheckStopped(id);
         // Its requests wait until its own vote is on disk.
         if (node.leading() == nullptr) CheckDisk(id);
+        if (node.leading() == nullptr && MustApplyConfiguration(id)) {
+            return AddObstacle({kSetting, id}, kMustApplyText, {A(id)},
+                               {SetOption{.name = OptionName::kApply, .is_on = true}});
+        }
+        if (node.role() == Role::kPreCandidate)
+            AddObstacle({kTime, id}, _("{a} is still collecting pre-votes."), {A(id)});
         if (node.role() != Role::kFollower) return;
         if (!node.election_timer_runs()) {
             CheckConfiguration(id);
@@ -667,10 +807,12 @@ class WhyNotAnalyzer {
         if (const auto leader = HeardLeader(id))
             return ReportFollowing(id, *leader, {TransferLeadershipCommand{id}});
         if (!IsRunning(id)) return;
-        AddObstacle(
-            {kTime, id}, _("{a}'s election timer expires in {time}."),
-            {A(id), Time("time", cluster_.server(id).TimeUntilTimer(cluster_.now()).value_or(0))},
-            {FireTimeout{id}});
+        const Server& server = cluster_.server(id);
+        const Micros now = cluster_.now();
+        const Micros due_at =  // A manual clock has only its local time.
+            server.TimerDue(now).value_or(now + server.TimeUntilTimer(now).value_or(0));
+        AddObstacle({kTime, id}, _("{a}'s election timer expires in {time}, unless it is reset."),
+                    {A(id), Time("time", due_at - now)}, {FireTimeout{id}});
     }
 
     // False unless this server acts as leader although it has been replaced.
@@ -681,16 +823,15 @@ class WhyNotAnalyzer {
         AddPrecondition(_("{a}, the leader of term {term}, must not have been replaced."),
                         {A(id), {"term", NodeOf(id).current_term()}}, kNeedsTerm);
         AddObstacle({kReplaced, id},
-                    _("Another server was elected in term {term}, which {a} does not know yet."),
+                    _("A leader was elected in term {term}, which {a} does not know."),
                     {A(id), {"term", *term}});
         return true;
     }
 
     // Removes from `willing_voters` the voters that ignore-empty-votes keeps `id` from counting.
     void SetEmptyVotesAside(NodeId id, std::vector<NodeId>& willing_voters) {
-        if (!options_.node.ignore_empty_votes) return;
         std::erase_if(willing_voters, [&](NodeId voter) {
-            if (voter == id || NodeOf(voter).log().last_index() != 0) return false;
+            if (!IsEmptyVote(voter, id)) return false;
             AddObstacle(
                 {kRefuses, voter, id},
                 _("{a}'s log is empty, so its vote counts only if every voter votes for {b}."),
@@ -707,9 +848,14 @@ class WhyNotAnalyzer {
             }
             return;
         }
-        ExplainCandidacy(id, must_be_this_server);
         const Node& node = NodeOf(id);
-        if (!node.election_timer_runs()) return;
+        if (node.leading() != nullptr) {
+            AddPrecondition(_("To act as leader, {a} must be running."), {A(id)});
+            CheckStopped(id);
+            return DropIfMet();
+        }
+        ExplainCandidacy(id, must_be_this_server);
+        if (!MayCampaign(id)) return;
         AddPrecondition(_("{a} needs votes from {majority}."),
                         {A(id), Majority(node.configuration())}, kNeedsVotes);
         std::vector<NodeId> willing_voters;
@@ -723,14 +869,14 @@ class WhyNotAnalyzer {
                 willing_voters.push_back(voter);
         }
         if (willing_voters.size() < VotersFor(id).size()) SetEmptyVotesAside(id, willing_voters);
-        if (!MajoritySatisfies(id, [&](NodeId voter) { return Contains(willing_voters, voter); }))
-            return CheckConfiguration(id);
+        if (!IsMajority(id, willing_voters)) return CheckConfiguration(id);
         // Faults are not obstacles if a majority is available despite them.
         preconditions_.back().obstacles.clear();
         preconditions_.back().citation = kNeedsVotes;
         if (!IsRunning(id) || SlowDisk(id)) return DropIfMet();
         const auto* const votes = node.candidate_votes();
-        AddObstacle({kTime, id}, _("Votes so far: {n}. The servers {willing} could elect it."),
+        AddObstacle({kTime, id},
+                    _("Votes so far: {n}. In a new term, the servers {willing} could elect it."),
                     {{"n", votes == nullptr ? 0 : votes->granted_by.size()},
                      {"willing", PrintSet(willing_voters)}});
         CheckRivals(id, willing_voters);
@@ -743,7 +889,8 @@ class WhyNotAnalyzer {
         const bool timeout_too_narrow = timeout.high - min_timeout < options_.latency.high;
         AddObstacle(
             {timeout_too_narrow ? kSetting : kTime, id},
-            _("{n} elections in a row had no winner; the election timeout is {timeout}."),
+            _("At least {n} elections or pre-votes in a row have produced no leader so far; the "
+              "election timeout is {timeout}."),
             {{"n", failed_elections}, {"timeout", PrintRange(timeout)}},
             {timeout_too_narrow ? Command(SetOption{.name = OptionName::kElectionTimeout,
                                                     .range = {min_timeout, 2 * min_timeout}})
@@ -760,6 +907,7 @@ class WhyNotAnalyzer {
             Replaced(id);
             return;
         }
+        if (voter == id && node.role() != Role::kCandidate) return;  // It then votes for itself.
         AddPrecondition(_("Its RequestVote must reach {a}."), {A(voter)});
         if (!node.configuration().IsVoter(voter)) {
             CheckConfiguration(id);
@@ -774,21 +922,27 @@ class WhyNotAnalyzer {
             AddObstacle({kTime, voter, id},
                         _("{a} has granted its vote, but has not persisted it yet."), {A(voter)});
         } else {
-            ReportVoteRejection(
-                voter, SimulateVote(voter, id, node.current_term() + (is_campaigning ? 0 : 1),
-                                    is_pre_vote));
+            const Term term = node.current_term();
+            ReportVoteRejection(voter, is_campaigning
+                                           ? SimulateVote(voter, id, term, /*is_pre_vote=*/false)
+                                           : SimulateCampaign(voter, id, term + 1));
         }
         if (Met()) {
-            AddObstacle({kTime, voter, id},
-                        !IsRunning(voter) ? _("{a}'s currentTerm, votedFor and log would allow it.")
-                        : is_pre_vote ? _("{a} would, but {b} first needs a majority of pre-votes.")
-                                      : _("{a} would if {b}'s RequestVote arrived now."),
-                        {A(voter), B(id)});
+            AddObstacle(
+                {kTime, voter, id},
+                !IsRunning(voter)
+                    ? _("{a}'s currentTerm, votedFor and log would let it vote for {b}.")
+                : is_pre_vote
+                    ? _("{a} would vote for {b}, which first needs a majority of pre-votes.")
+                    : _("{a} would vote for {b} if the RequestVote arrived now."),
+                {A(voter), B(id)});
         }
+        answer_ = preconditions_.back().obstacles.front().text;
         if (voter != id && CampaignsInVain(voter)) CheckConfiguration(voter);
         if (!is_campaigning && Granted(voter, id)) {
             AddObstacle({kTime, voter, id},
-                        _("{a} voted for {b} in term {term}, but that election is over."),
+                        _("{a} voted for {b} in term {term}, but {b} is no longer a candidate in "
+                          "that term."),
                         {A(voter), B(id), {"term", node.current_term()}});
         }
         if (voter != id) CheckDisk(voter);
@@ -805,7 +959,7 @@ class WhyNotAnalyzer {
         AddPrecondition(_("{a} must remain leader for ten election timeouts, {time}."),
                         {A(leader), Time("time", StableLeaderDuration(cluster_))});
         AddObstacle(
-            {kTime, leader}, _("{a} has been leader for {time} so far."),
+            {kTime, leader}, _("{a} has been leader for {time} without a pause."),
             {A(leader),
              Time("time", cluster_.now() - cluster_.simulation().stall_detector.leader_since())});
     }
@@ -817,6 +971,11 @@ class WhyNotAnalyzer {
         CheckDisk(leader);
     }
 
+    void ReportNoLeader() {
+        AddPrecondition(_("There must be a leader."), {});
+        AddObstacle({kNoLeader}, _("No running server is a leader."), {});
+    }
+
     // Returns the leader, preferring `preferred`. If there is none, explains the election.
     std::optional<NodeId> RequireLeader(NodeId preferred = {}) {
         const auto leader = IsRunning(preferred) && NodeOf(preferred).leading() != nullptr
@@ -825,7 +984,7 @@ class WhyNotAnalyzer {
         if (leader) {
             const NodeId newest_leader = *RunningLeader(cluster_);
             if (newest_leader == leader && Replaced(newest_leader)) {
-                Election(LikeliestWinner(), false);
+                Election(ExampleCandidate(), false);
                 return leader;
             }
             AddPrecondition(newest_leader == leader
@@ -836,16 +995,16 @@ class WhyNotAnalyzer {
             if (options_.node.leader_disk_mode == LeaderDisk::kBlocks && WaitsForDisk(*leader))
                 OwnDisk(*leader, kNeedsDiskIdle);
         } else {
-            AddPrecondition(_("There must be a leader."), {});
-            AddObstacle({kTime}, _("No running server is a leader."), {});
-            Election(LikeliestWinner(), false);
+            ReportNoLeader();
+            Election(ExampleCandidate(), false);
         }
         return leader;
     }
 
     bool NewerTerm(NodeId id, NodeId leader) {
         const Term term = NodeOf(id).current_term();
-        if (term <= NodeOf(leader).current_term()) return false;
+        if (term <= NodeOf(leader).current_term() || options_.BugsOn(id).Has(Bug::kObeyOldLeader))
+            return false;
         AddObstacle({kNewerTerm, id, leader},
                     _("{a} is already in term {term} and rejects {b}'s requests."),
                     {A(id), B(leader), {"term", term}});
@@ -860,10 +1019,11 @@ class WhyNotAnalyzer {
         if (options_.node.check_quorum || reaches_majority(leader) ||
             RunningLeader(cluster_) != leader)
             return;
-        const NodeId successor = LikeliestWinner();
-        if (!reaches_majority(successor)) return;
-        AddPrecondition(_("Alternatively, {a}, which can reach a majority, must take over."),
-                        {A(successor)}, kNeedsTimeout);
+        const NodeId successor = ExampleCandidate();
+        if (!reaches_majority(successor) || !MayCampaign(successor)) return;
+        AddPrecondition(
+            _("Alternatively, a server that can reach a majority, such as {a}, must take over."),
+            {A(successor)}, kNeedsTimeout);
         if (HeardLeader(successor) == leader) ReportFollowing(successor, leader, {});
         for (const NodeId voter : VotersFor(successor)) {
             if (voter != leader && AreConnected(successor, voter))
@@ -883,11 +1043,12 @@ class WhyNotAnalyzer {
 
     // Whether an election of this server would bring a higher term to the leader.
     [[nodiscard]] bool Deposes(NodeId id, NodeId leader) const {
+        if (!MayCampaign(id)) return false;
         if (options_.node.prevote != PreVote::kOff) {
-            return MajoritySatisfies(id, [&](NodeId voter) {
-                return AreConnected(id, voter) &&
-                       SimulateFutureVote(voter, id).verdict == VoteVerdict::kGranted;
-            });
+            return VotersFor(id) != std::vector{id} && MajoritySatisfies(id, [&](NodeId voter) {
+                       return AreConnected(id, voter) &&
+                              SimulateFutureVote(voter, id).verdict == VoteVerdict::kGranted;
+                   });
         }
         return std::ranges::any_of(VotersFor(id), [&](NodeId voter) {
             return voter != id && Reaches(id, voter) && Passes(voter, leader) &&
@@ -900,8 +1061,8 @@ class WhyNotAnalyzer {
     void ExplainDisruption(bool is_stability_goal) {
         stability_goal_ = true;
         const auto current_leader = RunningLeader(cluster_);
-        const NodeId leader = current_leader ? *current_leader : LikeliestWinner();
-        AddPrecondition(_("No server may depose {a} with a higher term."), {A(leader)}, kNeedsTerm);
+        const NodeId leader = current_leader ? *current_leader : ExampleCandidate();
+        AddPrecondition(_("No server may depose the leader with a higher term."), {}, kNeedsTerm);
         const Micros min_timeout = options_.node.election_timeout_min;
         if (options_.node.heartbeat_interval + options_.latency.high - options_.latency.low >=
             min_timeout + options_.node.suspicion_delay) {
@@ -911,7 +1072,7 @@ class WhyNotAnalyzer {
                   "time out after only {least}."),
                 {Time("time", options_.node.heartbeat_interval),
                  {"way", PrintRange(options_.latency)},
-                 Time("least", min_timeout)},
+                 Time("least", min_timeout + options_.node.suspicion_delay)},
                 {SetOption{.name = OptionName::kHeartbeat,
                            .range = {min_timeout / 3, min_timeout / 3}}});
         }
@@ -926,7 +1087,9 @@ class WhyNotAnalyzer {
                 if (Reaches(id, leader) || Deposes(id, leader)) CheckLink(leader, id);
             } else if (Deposes(id, leader)) {
                 AddObstacle({kDisturbs, id, leader},
-                            _("{a} receives no heartbeats and keeps starting elections."), {A(id)},
+                            _("{a} gets no heartbeats from {b}, and its elections can raise the "
+                              "term of other servers."),
+                            {A(id), B(leader)},
                             {SetOption{.name = OptionName::kPreVote,
                                        .count = static_cast<std::uint32_t>(PreVote::kOn)},
                              SetOption{.name = OptionName::kCheckQuorum, .is_on = true}});
@@ -936,7 +1099,8 @@ class WhyNotAnalyzer {
                 if (!is_member) CheckConfiguration(id);
             }
         }
-        if (options_.node.check_quorum)
+        DropIfMet();  // The causes above are not all that can depose a leader.
+        if (options_.node.check_quorum && current_leader)
             RequireQuorumContact(
                 leader,
                 {_("With CheckQuorum, a leader that does not hear from a majority steps down."), "",
@@ -963,8 +1127,7 @@ class WhyNotAnalyzer {
             if (preconditions_.back().obstacles.size() == old_obstacle_count)
                 unblocked_voters.push_back(id);
         }
-        if (MajoritySatisfies(leader, [&](NodeId id) { return Contains(unblocked_voters, id); }))
-            preconditions_.back().obstacles.clear();
+        if (IsMajority(leader, unblocked_voters)) preconditions_.back().obstacles.clear();
     }
 
     // `needs_disk_write`: an entry must be saved, too; otherwise heartbeats are enough.
@@ -1004,7 +1167,9 @@ class WhyNotAnalyzer {
     // Whether `leader` must first send `id` a snapshot, or find where their logs agree.
     [[nodiscard]] bool MustCatchUp(NodeId id, NodeId leader) const {
         const Progress* const progress = NodeOf(leader).leading()->ProgressOf(id);
-        if (id == leader || progress == nullptr) return false;
+        if (id == leader || progress == nullptr ||
+            NodeOf(id).current_term() > NodeOf(leader).current_term())
+            return false;
         const Index last_agreed_index = LastAgreement(id, leader);
         // A difference among committed entries is never repaired; see `Diverged`.
         const bool logs_differ = last_agreed_index < NodeOf(id).log().last_index();
@@ -1044,7 +1209,8 @@ class WhyNotAnalyzer {
             repairs = {SetOption{.name = OptionName::kBackoff, .is_on = true}};
         AddObstacle(
             {kLogRepair, id, leader, last_agreed_index + 1},
-            _("To repair {a}'s log, {b} must lower nextIndex[{a}] from {n} to {index}. Each "
+            _("To repair {a}'s log, {b} must lower nextIndex[{a}] from {n} to at most {index}. "
+              "Each "
               "attempt takes a round trip."),
             {A(id), B(leader), {"n", progress.next_index}, {"index", last_agreed_index + 1}},
             std::move(repairs));
@@ -1052,7 +1218,8 @@ class WhyNotAnalyzer {
 
     // `is_needed`: the goal cannot be reached without this server.
     void Behind(NodeId id, NodeId leader, Index index, bool is_needed = true) {
-        if (Stored(leader, id) >= index) return;
+        const bool is_tracked = id == leader || NodeOf(leader).leading()->ProgressOf(id) != nullptr;
+        if (!is_tracked || Stored(leader, id) >= index) return;
         AddObstacle({kBehind, id, leader, index},
                     id == leader
                         ? _("{a} itself has persisted its log only up to index {n}, not {index}.")
@@ -1087,8 +1254,7 @@ class WhyNotAnalyzer {
         if (!leader_is_authoritative || !leader_term || leader_term == node.log().TermAt(index))
             return;
         AddObstacle({kDiverged, id, leader, index},
-                    _("{a} has committed an entry at index {index} that differs from {b}'s, and "
-                      "never deletes a committed entry."),
+                    _("{a} has committed an entry at index {index} that differs from {b}'s."),
                     {A(id), B(leader), {"index", index}}, {Wipe{id}, Restart{id}});
     }
 
@@ -1116,15 +1282,16 @@ class WhyNotAnalyzer {
             repairs.emplace_back(SetOption{OptionName::kChunk});
         if (options_.snapshot_threshold != 0)
             repairs.emplace_back(SetOption{OptionName::kSnapshotEvery});
-        const bool is_outdated =
-            sender.has_value() && compacted_index > sender->last_included_index();
+        const bool is_outdated = sender.has_value() &&
+                                 compacted_index > sender->last_included_index() &&
+                                 compacted_index > LastAgreement(id, leader);
         const std::uint32_t snapshot_count =
             cluster_.simulation().stall_detector.SnapshotsInARow(id);
         if (snapshot_count > 2 || (snapshot_count == 2 && is_outdated)) {
             AddObstacle({kSnapshotLoop, id, leader, compacted_index},
                         _("{a} is in a snapshot loop: it has needed at least {n} snapshots in a "
-                          "row, because {b} compacts its log again before each is installed."),
-                        {A(id), B(leader), {"n", snapshot_count}}, repairs);
+                          "row."),
+                        {A(id), {"n", snapshot_count}}, repairs);
         }
         if (!is_outdated) return;
         AddObstacle(
@@ -1144,8 +1311,9 @@ class WhyNotAnalyzer {
         const auto own_term = log.TermAt(compared_index);
         const auto committed_term = committed_log.TermAt(compared_index);
         if (!own_term || !committed_term || own_term == committed_term) return false;
-        AddPrecondition(_("{a}'s entry {index} must not conflict with a committed entry."),
-                        {A(id), {"index", index}}, kNeedsSameEntry);
+        AddPrecondition(
+            _("To be committed, {a}'s entry {index} must not conflict with a committed entry."),
+            {A(id), {"index", index}}, kNeedsSameEntry);
         AddObstacle(
             {kSuperseded, id, {}, index},
             _("This entry can never be committed: {a}'s entry at index {at} is from term {own}, "
@@ -1177,9 +1345,10 @@ class WhyNotAnalyzer {
         // Another write would fill the index without restoring the lost entry.
         preconditions_.back().obstacles.back().repair_commands.clear();
         preconditions_.back().citation = kNeedsDisks;
-        AddObstacle({kNoEntry, id, {}, index},
-                    _("That entry was committed and has been lost: {detail}."),
-                    {{"detail", violations.front().detail}});
+        AddObstacle(
+            {kNoEntry, id, {}, index},
+            _("That index has been committed before, and safety has been violated: {detail}."),
+            {{"detail", violations.front().detail}});
     }
 
     void OwnEntry(NodeId leader) {
@@ -1187,8 +1356,8 @@ class WhyNotAnalyzer {
         if (node.log().last().term == node.current_term()) return;
         AddPrecondition(_("{a} must have an entry from its current term, {term}."),
                         {A(leader), {"term", node.current_term()}}, kNeedsOwnTerm);
-        AddObstacle({kOlderTerm, leader}, _("{a}'s last entry is from term {term}."),
-                    {A(leader), {"term", node.log().last().term}}, {AnyWrite()});
+        AddObstacle({kOlderTerm, leader}, _("{a} has no entry from term {term}."),
+                    {A(leader), {"term", node.current_term()}}, {AnyWrite()});
     }
 
     void ExplainReplicaCount(NodeId leader, Index index) {
@@ -1221,10 +1390,10 @@ class WhyNotAnalyzer {
                 Behind(id, leader, index, !has_current_majority && AreConnected(leader, id));
         }
         if (is_older_term) OwnEntry(leader);
-        if (const Micros retry_at = node.leading()->lease_barrier.retry_at(); retry_at != 0) {
+        if (node.leading()->lease_barrier.retry_at() != 0 && IsMajority(leader, holders)) {
             AddPrecondition(_("Every follower that holds a lease must have the entry."), {});
-            AddObstacle({kTime, leader}, _("{a} is waiting up to {time} for leases to expire."),
-                        {A(leader), Time("time", retry_at - node.clock())});
+            AddObstacle({kTime, leader}, _("{a} is waiting for follower leases to expire."),
+                        {A(leader)});
         }
         ExplainTakeover(leader);
     }
@@ -1237,6 +1406,32 @@ class WhyNotAnalyzer {
             ExplainReplicaCount(leader, log.FirstIndexOfTermAt(log.last_index()));
     }
 
+    // Says whether `index` is committed anywhere, and if not, which logs have the entry of `id`.
+    [[nodiscard]] LocalizedText StateOfIndex(NodeId id, Index index) const {
+        const Node& node = NodeOf(id);
+        const auto term = node.log().TermAt(index);
+        MsgId text = term ? _("No server has committed index {index}. {a}'s entry there, from term "
+                              "{term}, is in the logs of {servers}.")
+                          : _("No server has committed index {index}, and {a} has no entry there.");
+        // The monitor has not seen the entries of a snapshot that was set by `given`.
+        bool is_committed =
+            index <= cluster_.simulation().safety_monitor.committed_log().last_index();
+        std::vector<NodeId> holders;
+        for (const Server& server : cluster_.servers()) {
+            is_committed |= index <= server.node().commit_index();
+            if (server.node().log().TermAt(index) == term) holders.push_back(server.id());
+        }
+        if (is_committed)
+            text = _("Index {index} is committed, but {a}'s commitIndex is only {n}.");
+        if (index <= node.commit_index())
+            text = _("{a} has committed index {index}, but has not applied it yet.");
+        return FormatText(text, {A(id),
+                                 {"index", index},
+                                 {"term", term.value_or(0)},
+                                 {"servers", PrintSet(holders)},
+                                 {"n", node.commit_index()}});
+    }
+
     void Commit(NodeId id, Index index) {
         const bool is_superseded = CheckSuperseded(id, index);
         RequireRunning(id);
@@ -1245,15 +1440,16 @@ class WhyNotAnalyzer {
         const bool is_follower =
             is_superseded || (newest_leader && AreConnected(id, *newest_leader));
         const auto leader = RequireLeader(is_follower ? NodeId{} : id);
-        const NodeId sender = leader ? *leader : LikeliestWinner();
+        const NodeId sender = leader ? *leader : ExampleCandidate();
         leader ? ExplainReplicaCount(sender, index) : RequireLogEntry(sender, index);
         if (sender == id) return;
         if (leader && !NodeOf(sender).configuration().IsMember(id) &&
             NodeOf(sender).JudgeChange({ChangeKind::kAdd, id}) != ChangeVerdict::kAccepted) {
             return ExplainAdmission(sender, id);
         }
-        AddPrecondition(_("{a} must receive the entry and the commitIndex from {b}."),
-                        {A(id), B(sender)}, kNeedsLeader);
+        AddPrecondition(
+            _("As a follower, {a} must receive the entry and the commitIndex from the leader."),
+            {A(id)}, kNeedsLeader);
         if (!NodeOf(sender).configuration().IsMember(id)) ReportNonVoter(id, sender);
         CheckLink(sender, id);
         if (WaitsForDisk(id)) CheckDisk(id);
@@ -1280,11 +1476,11 @@ class WhyNotAnalyzer {
     // ---- Imported traces ----
 
     // Returns the term in which `id` is campaigning, or would campaign next.
-    Term RecordedCandidacy(NodeId id) {
-        RequireRunning(id);
-        AddPrecondition(_("{a} must be a candidate."), {A(id)}, kNeedsTimeout);
+    Term RecordedCandidacy(NodeId id, bool must_be_this_server = true) {
+        RequireCandidacy(id, must_be_this_server);
+        CheckStopped(id);
         if (NodeOf(id).role() >= Role::kCandidate) return NodeOf(id).current_term();
-        AddObstacle({kTime, id}, _("{a} has not started an election."), {A(id)});
+        AddObstacle({kTime, id}, _("{a} is not a candidate."), {A(id)});
         return NodeOf(id).current_term() + 1;
     }
 
@@ -1300,8 +1496,11 @@ class WhyNotAnalyzer {
         RecordedRejection(voter, id, term);
     }
 
-    void RecordedElection(NodeId id) {
-        const Term term = RecordedCandidacy(id);
+    // `wanted` is unset if any server will do.
+    void RecordedElection(NodeId wanted) {
+        const NodeId id = wanted == NodeId{} ? ExampleCandidate() : wanted;
+        if (Replaced(id)) return;
+        const Term term = RecordedCandidacy(id, id == wanted);
         const auto has_voted = [&](NodeId voter) {
             return voter == id ||
                    (NodeOf(voter).current_term() == term && NodeOf(voter).voted_for() == id);
@@ -1315,7 +1514,7 @@ class WhyNotAnalyzer {
             const std::size_t old_obstacle_count = preconditions_.back().obstacles.size();
             RecordedRejection(voter, id, term);
             if (preconditions_.back().obstacles.size() == old_obstacle_count)
-                AddObstacle({kTime, voter}, _("{a} is allowed to vote for it, but has not."),
+                AddObstacle({kTime, voter, id}, _("{a} is allowed to vote for it, but has not."),
                             {A(voter)});
         }
     }
@@ -1324,7 +1523,10 @@ class WhyNotAnalyzer {
         CheckSuperseded(id, index);
         RequireRunning(id);
         const auto leader = NodeOf(id).leading() != nullptr ? id : RunningLeader(cluster_);
-        if (!leader) return RecordedElection(LikeliestWinner());
+        if (!leader) {
+            ReportNoLeader();
+            return RecordedElection({});
+        }
         const Log& log = NodeOf(*leader).log();
         if (index > log.last_index()) return RequireLogEntry(*leader, index);
         const bool is_uncommitted = NodeOf(*leader).commit_index() < index;
@@ -1346,8 +1548,10 @@ class WhyNotAnalyzer {
     // ---- Clients and members ----
 
     void RequireRetry(const Request& request) {
-        AddPrecondition(_("The client must retry \"{command}\"."), {{"command", request.command()}},
-                        kNeedsClient);
+        AddPrecondition(request.waiting()
+                            ? _("If no reply comes, the client must retry \"{command}\".")
+                            : _("The client must retry \"{command}\"."),
+                        {{"command", request.command()}}, kNeedsClient);
         const ClientId client = request.client;
         Command retry = Register{client};
         if (request.read_mode)
@@ -1376,7 +1580,7 @@ class WhyNotAnalyzer {
         for (const Request& earlier_request : cluster_.requests()) {
             if (request->was_sent || earlier_request.client != client ||
                 !earlier_request.waiting() || !earlier_request.was_sent ||
-                earlier_request.read_mode)
+                !earlier_request.is_implicit_registration)
                 continue;
             AddPrecondition(_("A client session has only one command in progress at a time."), {});
             AddObstacle({kTime}, _("\"{command}\" must finish first."),
@@ -1389,10 +1593,7 @@ class WhyNotAnalyzer {
         if (request->is_single_attempt && is_overdue &&
             RunningLeader(cluster_) != request->last_contacted_server)
             RequireRetry(*request);
-        if (!std::ranges::all_of(preconditions_, [](const Precondition& precondition) {
-                return precondition.obstacles.empty();
-            }))
-            return;
+        if (HasObstacle()) return;
         AddPrecondition(_("The request and its reply must be delivered."), {}, kNeedsClient);
         AddObstacle(
             {kTime}, _("\"{command}\" has been pending for {time}."),
@@ -1445,14 +1646,21 @@ class WhyNotAnalyzer {
         CheckLink(request.last_contacted_server, *leader, Traffic::kForReads);
     }
 
+    void RequireCatchUp(NodeId id) {
+        AddPrecondition(_("{a} should catch up before it becomes a voter."), {A(id)},
+                        kNeedsCatchUp);
+    }
+
     void ExplainMembership(NodeId id) {
         if (const auto leader = RequireLeader()) return ExplainAdmission(*leader, id);
-        const NodeId next_leader = LikeliestWinner();
+        const NodeId next_leader = ExampleCandidate();
         if (NodeOf(next_leader).configuration().IsVoter(id)) return;
-        AddPrecondition(_("{b} must accept a membership change that adds {a}."),
-                        {A(id), B(next_leader)}, kNeedsChange);
+        AddPrecondition(_("A leader must accept a membership change that adds {a}."), {A(id)},
+                        kNeedsChange);
         ReportNonVoter(id, next_leader);
-        RequireRunning(id);
+        RequireCatchUp(id);
+        CheckStopped(id);
+        DropIfMet();
     }
 
     void ExplainAdmission(NodeId leader, NodeId id) {
@@ -1468,7 +1676,7 @@ class WhyNotAnalyzer {
         const bool is_requested =
             is_appended || (change && change->target_configuration().IsVoter(id));
         const ChangeVerdict verdict = node.JudgeChange({ChangeKind::kAdd, id});
-        AddPrecondition(_("{b} must accept a membership change that adds {a}."), {A(id), B(leader)},
+        AddPrecondition(_("A leader must accept a membership change that adds {a}."), {A(id)},
                         kNeedsChange);
         if (!is_requested) ReportNonVoter(id, leader);
         if (!is_requested && verdict != ChangeVerdict::kAccepted) {
@@ -1486,12 +1694,13 @@ class WhyNotAnalyzer {
             : RequireQuorumContact(leader, kNeedsChange);
         for (const CatchUp& newcomer :
              change ? change->newcomers() : std::vector{CatchUp{id, 1, node.log().last_index()}}) {
-            AddPrecondition(_("{a} must catch up."), {A(newcomer.server)}, kNeedsCatchUp);
             if (newcomer.caught_up || !cluster_.Has(newcomer.server)) continue;
+            RequireCatchUp(newcomer.server);
             CheckLink(leader, newcomer.server);
             CheckDisk(newcomer.server);
             Diverged(newcomer.server, leader);
             Behind(newcomer.server, leader, newcomer.target_index);
+            DropIfMet();
         }
     }
 
@@ -1502,6 +1711,7 @@ class WhyNotAnalyzer {
     bool stability_goal_ = false;  // The question is whether a leader remains stable.
     bool own_disk_reported_ = false;
     std::vector<Precondition> preconditions_{};
+    LocalizedText answer_{};
 };
 
 Status CheckAnswerable(const Cluster& cluster, const Goal& goal) {
@@ -1540,29 +1750,15 @@ WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* hi
     if (!analysis.status.ok()) return analysis;
     analysis.goal_reached = GoalWatch(cluster, goal).Reached(cluster);
     if (analysis.goal_reached) return analysis;
-    WhyNotAnalyzer analyzer(cluster, history);
-    analysis.preconditions =
-        cluster.imported_trace() ? analyzer.AnalyzeImportedTrace(goal) : analyzer.Analyze(goal);
+    WhyNotAnalyzer(cluster, history).Explain(goal, analysis);
     return analysis;
 }
 
 LocalizedText SummarizeWhyNot(const WhyNotResult& analysis) {
-    for (const Precondition& precondition : analysis.preconditions) {
-        for (const Obstacle& obstacle : precondition.obstacles) {
-            if (obstacle.kind == Obstacle::Kind::kTime || obstacle.repair_commands.empty())
-                continue;
-            const auto other_count =
-                std::ranges::count_if(precondition.obstacles,
-                                      [](const Obstacle& other_obstacle) {
-                                          return !other_obstacle.repair_commands.empty();
-                                      }) -
-                1;
-            return FormatText(
-                other_count > 0 ? _("{question} {reason} +{n} more") : _("{question} {reason}"),
-                {{"question", analysis.question}, {"reason", obstacle.text}, {"n", other_count}});
-        }
-    }
-    return analysis.question;
+    const LocalizedText reason = MainReason(analysis.preconditions);
+    if (reason.empty()) return analysis.question;
+    return FormatText(_("{question} {reason}"),
+                      {{"question", analysis.question}, {"reason", reason}});
 }
 
 std::string AppendCitation(const std::string& rule, const RuleCitation& source, Language language) {

@@ -2,6 +2,8 @@
 //
 // It reuses the protocol's own decisions: a copy of the voter judges a vote, the configuration a
 // majority, `JudgeCommit` a commit, and the leader a membership change.
+//
+// Every sentence needs an experiment in tests/raft/sim/events/why_not_claims.h.
 #pragma once
 
 #include <cstdint>
@@ -43,9 +45,10 @@ struct Obstacle {
         kLogRepair,     // The log of `server` differs from that of the leader `other_server` at
                         // `index`.
         kOutdatedConfiguration,  // `server` does not use the latest configuration.
-        kNotAsked,               // No client request or membership change is in progress.
-        kSetting,                // An option or an injected bug.
-        kTime,                   // Only time has to pass.
+        kNoLeader,
+        kNotAsked,  // No client request or membership change is in progress.
+        kSetting,   // An option or an injected bug.
+        kTime,      // Only time has to pass.
     };
     Kind kind = Kind::kTime;
     NodeId server{};
@@ -56,7 +59,8 @@ struct Obstacle {
     std::vector<Command> repair_commands{};
 };
 
-// A condition that the goal requires. It is met if `obstacles` is empty.
+// A condition that the goal requires; one that names the leader applies while that server leads.
+// `obstacles` is empty if nothing is known to block it.
 struct Precondition {
     LocalizedText text{};
     RuleCitation citation{};
@@ -67,6 +71,9 @@ struct WhyNotResult {
     LocalizedText question{};
     Status status{};            // An error if the question cannot be answered for this cluster.
     bool goal_reached = false;  // The goal already holds.
+    // The short answer, such as whether the server can win with its log and whose votes it can get.
+    // It may be empty.
+    LocalizedText answer{};
     std::vector<Precondition> preconditions{};
 
     // Returns the first obstacle of this kind, or null.

@@ -3,6 +3,7 @@
 #include "raft/verify/fuzz/fix_search.h"
 
 #include <algorithm>
+#include <array>
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/fault_commands.h"
@@ -13,14 +14,11 @@ namespace raft::verify {
 
 namespace {
 
-// Returns the text of an obstacle that makes waiting slow, or empty text.
-LocalizedText CauseOfDelay(const sim::WhyNotResult& analysis) {
+bool HasSlowObstacle(const sim::WhyNotResult& analysis) {
     using enum sim::Obstacle::Kind;
-    for (const auto kind :
-         {kSlowDisk, kSnapshotLoop, kSnapshot, kOutdatedConfiguration, kLogRepair}) {
-        if (const sim::Obstacle* const obstacle = analysis.Find(kind)) return obstacle->text;
-    }
-    return {};
+    return std::ranges::any_of(
+        std::array{kSlowDisk, kSnapshotLoop, kSnapshot, kOutdatedConfiguration, kLogRepair},
+        [&](sim::Obstacle::Kind kind) { return analysis.Find(kind) != nullptr; });
 }
 
 // Returns the entry of `server` at `index`, if it has one.
@@ -74,7 +72,7 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
           2 * (sim::StableLeaderDuration(cluster) + cluster.options().node.suspicion_delay),
           10 * kSecond, sim::kMaxDuration)),
       operator_trials_(OperatorActions(cluster, analysis)),
-      delay_cause_(CauseOfDelay(analysis)),
+      may_be_slow_(HasSlowObstacle(analysis)),
       trial_cluster_({.voter_count = 1}),
       goal_watch_(cluster, goal) {
     initial_cluster_.ClearEvents();
@@ -94,6 +92,7 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
     const NodeId transferee = goal.kind == sim::Goal::Kind::kLeader ? goal.server
                               : goal.kind == sim::Goal::Kind::kVote ? goal.candidate
                                                                     : NodeId{};
+    if (analysis.Find(sim::Obstacle::Kind::kRefuses) != nullptr) rejected_candidate_ = transferee;
     // Leadership can be transferred only once there is a leader and the target is back.
     const Micros transfer_at = cluster.now() + 4 * cluster.options().node.MaxTimeToElection();
     if (transferee != NodeId{})
@@ -111,8 +110,7 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
             leader && uncommitted && !is_own_entry_)
             goal_entry_ = EntryAt(cluster, *leader, goal.index);
     }
-    if (analysis.preconditions.empty() || cluster.imported_trace() || entry_superseded_)
-        phase_ = Phase::kOver;
+    if (analysis.preconditions.empty() || cluster.imported_trace()) phase_ = Phase::kOver;
     Try({});
 }
 
@@ -122,6 +120,9 @@ void FixSearch::Try(const std::vector<sim::Command>& actions) {
     for (const sim::Command& action : actions) {
         if (trial_cluster_.Do(action).ok()) trial_actions_.push_back(action);
     }
+    trial_is_repeat_ = std::ranges::count(tried_, trial_actions_) > 0;
+    if (!trial_is_repeat_) tried_.push_back(trial_actions_);
+    candidate_log_changed_ = false;
     goal_watch_ = sim::GoalWatch(trial_cluster_, goal_);
     events_spent_ += 20 * initial_cluster_.servers().size() +
                      initial_cluster_.requests().size();  // What a copy costs.
@@ -130,24 +131,42 @@ void FixSearch::Try(const std::vector<sim::Command>& actions) {
 void FixSearch::RunSlice(std::int64_t event_budget) {
     for (const sim::EventId event_limit = events_spent_ + static_cast<sim::EventId>(event_budget);
          !done() && events_spent_ < event_limit;) {
-        const auto due = trial_cluster_.NextDue();
-        // `run` does everything that is due at its last instant, so the goal must outlast that.
-        const bool reached = due != trial_cluster_.now() && goal_watch_.Reached(trial_cluster_);
-        if (reached || !due || *due > initial_cluster_.now() + time_limit_) {
-            const bool is_unsafe =
-                trial_cluster_.violations().size() > initial_cluster_.violations().size();
-            // Waiting is always an answer to a question about an empty slot.
-            const bool replaced_entry =
-                reached && (is_own_entry_ || !trial_actions_.empty()) && ReplacedEntry();
-            entry_replaced_ |= replaced_entry;
-            AfterTrial(reached && !replaced_entry && (trial_actions_.empty() || !is_unsafe));
-        } else {
-            const sim::EventId previous_event = trial_cluster_.last_event();
-            trial_cluster_.StepEvent();
-            events_spent_ += 1 + trial_cluster_.last_event() - previous_event;
-        }
+        StepTrial();
         if (events_spent_ >= kEventsMax) phase_ = Phase::kOver;
     }
+    if (done())
+        std::ranges::stable_sort(fixes_, {},
+                                 [](const SuggestedFix& fix) { return fix.actions.size(); });
+}
+
+void FixSearch::StepTrial() {
+    if (trial_is_repeat_) return AfterTrial(false);
+    const auto due = trial_cluster_.NextDue();
+    // `run` does everything that is due at its last instant, so the goal must outlast that.
+    const bool reached = due != trial_cluster_.now() && goal_watch_.Reached(trial_cluster_);
+    if (reached && !trial_cluster_.TakeFailure().ok()) {
+        // A scheduled action was refused, which would stop the user's `run` with an error.
+        std::vector<sim::Command> actions = trial_actions_;
+        if (std::erase_if(actions, [](const sim::Command& one) { return one.Is<sim::At>(); }) > 0)
+            return Try(actions);
+    }
+    if (reached || !due || *due > initial_cluster_.now() + time_limit_) {
+        const bool is_unsafe =
+            trial_cluster_.violations().size() > initial_cluster_.violations().size();
+        // Waiting is always an answer to a question about an empty slot.
+        const bool replaced_entry = reached && !entry_superseded_ &&
+                                    (is_own_entry_ || !trial_actions_.empty()) && ReplacedEntry();
+        entry_replaced_ |= replaced_entry;
+        return AfterTrial(reached && !replaced_entry && (trial_actions_.empty() || !is_unsafe));
+    }
+    const sim::EventId previous_event = trial_cluster_.last_event();
+    trial_cluster_.StepEvent();
+    events_spent_ += 1 + trial_cluster_.last_event() - previous_event;
+    if (rejected_candidate_ == NodeId{}) return;
+    const Node& candidate = trial_cluster_.server(rejected_candidate_).node();
+    candidate_log_changed_ |=
+        candidate.leading() == nullptr &&
+        candidate.log().last() != initial_cluster_.server(rejected_candidate_).node().log().last();
 }
 
 bool FixSearch::ReplacedEntry() const {
@@ -160,11 +179,11 @@ bool FixSearch::ReplacedEntry() const {
 }
 
 void FixSearch::AfterTrial(bool goal_reached) {
-    if (goal_reached) Keep({trial_actions_, trial_cluster_.now() - initial_cluster_.now()});
-    if (TryNext(goal_reached)) return;
-    phase_ = Phase::kOver;
-    std::ranges::stable_sort(fixes_, {},
-                             [](const SuggestedFix& fix) { return fix.actions.size(); });
+    if (goal_reached) {
+        Keep({trial_actions_, trial_cluster_.now() - initial_cluster_.now(),
+              candidate_log_changed_ || (entry_superseded_ && ReplacedEntry())});
+    }
+    if (!TryNext(goal_reached)) phase_ = Phase::kOver;
 }
 
 void FixSearch::Keep(SuggestedFix fix) {
@@ -189,7 +208,7 @@ bool FixSearch::TryNext(bool goal_reached) {
     constexpr std::size_t kFixesMax = 4;
     const bool has_action_fix = !fixes_.empty() && !fixes_.back().actions.empty();
     if (phase_ == Phase::kWaiting) {
-        if (goal_reached && delay_cause_.empty()) return false;
+        if (goal_reached && !may_be_slow_) return false;
         phase_ = Phase::kAlone;
     }
     if (phase_ == Phase::kAlone) {
@@ -220,31 +239,43 @@ bool FixSearch::TryNext(bool goal_reached) {
     return true;
 }
 
+LocalizedText FixSearch::DescribeFailure() const {
+    LocalizedText outcome = _("No fix was found.");
+    if (entry_replaced_) {
+        outcome =
+            _("No fix was found that commits this entry, although the index can be committed "
+              "with another one.");
+    }
+    if (events_spent_ >= kEventsMax) outcome = _("The search reached its limit and found no fix.");
+    std::string trials;
+    for (const std::vector<sim::Command>& actions : tried_)
+        trials += (trials.empty() ? "" : " | ") + SuggestedFix{actions, time_limit_}.Text();
+    return FormatText(_("{outcome} Tried for up to {time} each: {trials}"),
+                      {{"outcome", outcome},
+                       {"time", sim::PrintDuration(time_limit_)},
+                       {"trials", LocalizedText(trials)}});
+}
+
 LocalizedText FixSearch::Summary() const {
-    const FormatArg time{"time", sim::PrintDuration(time_limit_)};
     if (initial_cluster_.imported_trace())
         return _("Fixes cannot be simulated on an imported trace.");
     if (!done()) return kSearchingForFixesText;
-    if (entry_superseded_) return _("No fix exists: this entry can never be committed.");
-    if (fixes_.empty() && events_spent_ >= kEventsMax)
-        return _("This cluster is too busy to simulate all possible fixes.");
-    if (fixes_.empty() && entry_replaced_) {
-        return _(
-            "None of the fixes that were tried commits this entry. The index is reached only "
-            "after another entry has replaced it.");
+    if (fixes_.empty()) return DescribeFailure();
+    if (std::ranges::all_of(fixes_, &SuggestedFix::is_indirect)) {
+        return FormatText(
+            entry_superseded_
+                ? _("Each of these commits the index, but with another entry in place of {a}'s:")
+                : _("Each of these works, but only after {a}'s log has changed:"),
+            {{"a", PrintServer(entry_superseded_ ? goal_.server : rejected_candidate_)}});
     }
-    if (fixes_.empty())
-        return FormatText(_("None of the fixes that were tried worked within {time}."), {time});
-    if (fixes_.back().actions.empty() && !delay_cause_.empty()) {
-        return FormatText(_("Waiting works, but this delays it: {cause}"),
-                          {{"cause", delay_cause_}});
+    if (fixes_.back().actions.empty()) {
+        return may_be_slow_ ? _("Waiting works, and no faster fix was found:")
+                            : _("No fix is needed: it will happen if you wait.");
     }
-    if (fixes_.back().actions.empty()) return _("No fix is needed: it will happen if you wait.");
     if (fixes_.front().actions.empty()) return _("Waiting works, but there are faster fixes:");
     if (fixes_.back().actions.size() == 1) return _("One action is enough:");
-    if (fixes_.size() > 1) return _("Each of these worked on a copy of the cluster:");
-    return FormatText(
-        _("No single action that was tried worked within {time}, but these did together:"), {time});
+    return fixes_.size() > 1 ? _("Each of these worked on a copy of the cluster:")
+                             : _("These actions work together:");
 }
 
 std::string FormatWhyNotResult(const sim::WhyNotResult& analysis, const FixSearch& search,
@@ -252,6 +283,7 @@ std::string FormatWhyNotResult(const sim::WhyNotResult& analysis, const FixSearc
     std::string text = analysis.question.In(language) + "\n";
     if (!analysis.status.ok()) return text + "  " + analysis.status.error().In(language) + "\n";
     if (analysis.goal_reached) return text + "  " + sim::kGoalReachedText.In(language) + "\n";
+    if (!analysis.answer.empty()) text += analysis.answer.In(language) + "\n";
     for (const sim::Precondition& precondition : analysis.preconditions) {
         text += (precondition.obstacles.empty() ? "  [x] " : "  [ ] ") +
                 precondition.text.In(language) + "\n";

@@ -13,6 +13,9 @@ namespace raft::verify {
 struct SuggestedFix {
     std::vector<sim::Command> actions{};  // Executed together; empty if waiting is enough.
     Micros time_to_goal = 0;              // The time from then until the goal is reached.
+    // The goal was reached only after the candidate's log had changed, or with another entry in
+    // place of a lost one.
+    bool is_indirect = false;
 
     // Formats the fix as commands: "heal S1 S4; restart S2", or "run 20ms".
     [[nodiscard]] std::string Text() const;
@@ -21,7 +24,8 @@ struct SuggestedFix {
 // An incremental search. It tries waiting; then each repair from the why-not analysis alone; then
 // all repairs together, removing one at a time while the goal is still reached. Finally it tries
 // generic operator actions: crash, restart and leadership transfer. Actions that lead to a safety
-// violation, or that replace the entry that the goal is about, are never suggested.
+// violation, or that replace the entry that the goal is about while it can still be committed, are
+// never suggested. The search is incomplete: if it finds nothing, it says what it tried.
 class FixSearch : public Job {
   public:
     // REQUIRES: `analysis` is the result of `ExplainWhyNot` for this cluster and goal.
@@ -41,6 +45,8 @@ class FixSearch : public Job {
     void RunSlice(std::int64_t event_budget) override;
     // Starts a trial on a fresh copy of the cluster, skipping the actions that it refuses.
     void Try(const std::vector<sim::Command>& actions);
+    void StepTrial();
+    [[nodiscard]] LocalizedText DescribeFailure() const;
     // Whether the trial, which has reached the goal, committed another entry in place of
     // `goal_entry_`.
     [[nodiscard]] bool ReplacedEntry() const;
@@ -58,9 +64,9 @@ class FixSearch : public Job {
     // How many of `repairs_` come from the analysis. The rest are drastic or slow fallbacks.
     std::size_t analysis_repair_count_ = 0;
     std::vector<std::vector<sim::Command>> operator_trials_{};  // The trials of kOperator.
-    // An obstacle that time may remove, but slowly, such as a snapshot loop; empty if there is
-    // none.
-    LocalizedText delay_cause_{};
+    bool may_be_slow_ = false;  // Time removes some obstacle only slowly, such as a snapshot loop.
+    // For a goal about an election: the candidate, if a voter rejects it.
+    NodeId rejected_candidate_{};
     // For a goal about an index: the uncommitted entry that its server, or else the leader, has
     // there.
     std::optional<EntryId> goal_entry_{};
@@ -72,10 +78,14 @@ class FixSearch : public Job {
     std::size_t next_index_ = 0;
     sim::EventId events_spent_ = 0;
     std::vector<SuggestedFix> fixes_{};
+    std::vector<std::vector<sim::Command>> tried_{};  // The actions of each distinct trial.
 
     sim::Cluster trial_cluster_;
     sim::GoalWatch goal_watch_;
     std::vector<sim::Command> trial_actions_{};
+    bool trial_is_repeat_ = false;
+    bool candidate_log_changed_ =
+        false;  // In this trial, while `rejected_candidate_` did not lead.
 };
 
 // Formats the analysis and the fixes for a terminal. REQUIRES: `search.done()`.

@@ -191,6 +191,11 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
                      if (!analysis.status.ok())
                          column.AddMutedParagraph(view.translator.Say(analysis.status.error()));
                      if (analysis.goal_reached) DrawNeed(column, {raft::sim::kGoalReachedText});
+                     if (!analysis.answer.empty()) {
+                         column.AddParagraph(view.translator.Say(analysis.answer),
+                                             FontKind::kRegular, theme.font_size.small, theme.text);
+                         column.cursor.y += theme.spacing.small;
+                     }
                      for (const raft::sim::Precondition& precondition : analysis.preconditions)
                          DrawNeed(column, precondition);
                  });

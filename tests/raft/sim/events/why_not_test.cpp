@@ -1,29 +1,25 @@
-// Tests that each obstacle that `why not` reports is real, and that removing the obstacles
-// suffices.
+// Tests that `why not` makes no false statement, in random states and in examples.
 //
-// States come from random runs with faults. Each obstacle is verified on a copy, with real messages
-// where possible. Another copy receives only the suggested repairs.
+// why_not_claims.h has the check for each kind of statement. RAFTARIUM_SEEDS sets the number of
+// random states, and RAFTARIUM_FIRST_SEED the seed of the first. A failure is printed as a script.
 #include "raft/sim/events/why_not.h"
 
 #include <doctest/doctest.h>
 
+#include <cstdlib>
 #include <map>
 
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/manual_commands.h"
-#include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/profiles.h"
+#include "raft/sim/script/time_commands.h"
 #include "raft/sim/script/why_not_command.h"
 #include "raft/verify/fuzz/fix_search.h"
 #include "raft/verify/fuzz/fuzzer.h"
-#include "tests/raft/sim/helpers.h"
+#include "tests/raft/sim/events/why_not_claims.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::why_not_test {
 
 namespace {
-
-using enum Obstacle::Kind;
 
 Goal GoalOf(const std::string& text) {
     return std::get<Command>(*ParseLine("why not " + text)).As<AskWhyNot>()->goal;
@@ -43,205 +39,292 @@ Cluster WithLeader(const std::vector<std::string_view>& lines) {
     return cluster;
 }
 
-// Sends a real RequestVote over the real link. Returns nullopt if it was not handled.
-std::optional<VoteVerdict> ProbeVote(Cluster copy, NodeId voter, NodeId candidate, Term term,
-                                     bool pre) {
-    copy.SetRecording(true);
-    copy.Do(Inject{
-        {candidate, voter, term, RequestVote{copy.server(candidate).node().log().last(), pre}}});
-    const auto sent = All<MessageEvent>(copy);
-    if (!sent.empty()) copy.Do(Deliver{{.id = sent.front().id}});
-    const auto judged = AllNodeEvents<VoteJudged>(copy);
-    return judged.empty() ? std::nullopt : std::optional(judged.front().verdict);
-}
+// Asks questions, and checks every sentence of the answers.
+struct Examiner {
+    std::vector<ClaimKind> kinds = AllClaimKinds();
+    std::map<std::string, std::uint64_t> count_by_pattern{};
+    std::uint64_t answer_count = 0;
+    std::uint64_t claim_count = 0;
 
-std::optional<VoteVerdict> ProbeVote(const Cluster& cluster, NodeId voter, NodeId candidate,
-                                     bool now) {
-    const Node& node = cluster.server(candidate).node();
-    const bool asks = now && node.role() == Role::kCandidate;
-    const Term term = now ? node.current_term() + (asks ? 0 : 1) : cluster.highest_term() + 1;
-    return ProbeVote(cluster, voter, candidate, term,
-                     !asks && cluster.options().node.prevote != PreVote::kOff);
-}
-
-bool IsRealObstacle(const Cluster& cluster, const Goal& goal, const Obstacle& said) {
-    const auto node = [&](NodeId id) -> const Node& { return cluster.server(id).node(); };
-    switch (said.kind) {
-        case kDown:
-        case kPaused:
-        case kHeld:
-            return Cluster(cluster)
-                .Do(said.repair_commands.at(0))
-                .ok();  // Else there is nothing to repair.
-        case kCut:
-            return !ProbeVote(cluster, said.other_server, said.server, true);
-        case kRefuses:
-            return ProbeVote(cluster, said.server, said.other_server,
-                             goal.kind == Goal::Kind::kVote) != VoteVerdict::kGranted;
-        case kOutside:
-            return !node(said.other_server).configuration().IsVoter(said.server);
-        case kFollows:
-            return node(said.server).leader() == said.other_server;
-        case kDisturbs:
-            return cluster.network().IsCut(said.other_server, said.server) ||
-                   !node(said.other_server).configuration().IsMember(said.server);
-        case kNewerTerm:
-            return node(said.server).current_term() > node(said.other_server).current_term();
-        case kNoEntry:
-            return !node(said.server).log().TermAt(said.index);
-        case kOlderTerm:
-            return !node(said.server).log().LastIndexOfTerm(node(said.server).current_term());
-        case kBehind: {
-            if (said.server == said.other_server)
-                return node(said.server).saved_index() < said.index;
-            const Progress* const progress =
-                node(said.other_server).leading()->ProgressOf(said.server);
-            return progress == nullptr || progress->match_index < said.index;
+    // Returns why `text` is not a true claim; empty if it is one.
+    std::string Check(Claim claim, const LocalizedText& text) {
+        const std::string sentence = text.english();
+        for (const ClaimKind& kind : kinds) {
+            claim.values.clear();
+            if (!MatchPattern(kind.pattern, sentence, claim.values)) continue;
+            count_by_pattern[kind.pattern] += 1;
+            claim_count += 1;
+            return kind.holds(claim) ? "" : "FALSE: " + sentence + "\n";
         }
-        default:
-            return true;  // These quote an option or a clock; the examples below cover them.
+        return "NO CHECK FOR: " + sentence + "\n";
+    }
+
+    // Returns the answer as it is printed; empty unless `with_fixes`.
+    std::string Ask(Run& run, const Goal& goal, bool with_fixes) {
+        const WhyNotResult result = ExplainWhyNot(run.cluster(), goal, &run.history);
+        if (!result.status.ok()) return "";
+        INFO(run.script << Print(AskWhyNot{goal}));
+        verify::FixSearch search(run.cluster(), goal, result);
+        if (with_fixes) search.Finish();
+        answer_count += 1;
+        const Claim claim{run, goal, search.fixes()};
+        std::string errors;
+        bool has_obstacle = false;
+        bool answer_is_checked = result.answer.empty();
+        for (const Precondition& precondition : result.preconditions) {
+            errors += Check({run, goal, search.fixes(), &precondition}, precondition.text);
+            for (const Obstacle& obstacle : precondition.obstacles) {
+                errors +=
+                    Check({run, goal, search.fixes(), &precondition, &obstacle}, obstacle.text);
+                has_obstacle = true;
+                answer_is_checked |= result.answer.english().starts_with(obstacle.text.english());
+            }
+        }
+        if (!answer_is_checked) errors += Check(claim, result.answer);
+        if (with_fixes && !result.goal_reached) errors += Check(claim, search.Summary());
+        if (result.goal_reached != claim.Reached(run.Copy())) errors += "FALSE: whether it holds\n";
+        if (result.goal_reached == has_obstacle) errors += "NO OBSTACLE\n";
+        const std::string text = verify::FormatWhyNotResult(result, search, Language::kEnglish);
+        if (!errors.empty()) FAIL_CHECK(errors << text);
+        return with_fixes ? text : "";
+    }
+};
+
+// Replaces each # in `line` with a random server number, and each $ with a new number.
+std::string FillIn(std::string_view line, const Run& run, Rng& random) {
+    std::string filled;
+    for (const char c : line) {
+        filled += c == '#'   ? std::to_string(random.In(1, std::ssize(run.cluster().servers())))
+                  : c == '$' ? std::to_string(run.script.size())
+                             : std::string(1, c);
+    }
+    return filled;
+}
+
+constexpr const char* kSettings[] = {"set prevote on",
+                                     "set prevote log-only",
+                                     "set checkquorum on",
+                                     "set prevote on; set checkquorum on",
+                                     "set checkquorum on; set lease 100ms",
+                                     "set checkquorum on; set trust own-timer",
+                                     "set noop off",
+                                     "set backoff naive",
+                                     "set membership single",
+                                     "set snapshot-every 4",
+                                     "set snapshot-every 3; set chunk 8",
+                                     "set inflight 1; set max-entries 1",
+                                     "set config-when-applied on",
+                                     "set forward on",
+                                     "set client-retry off",
+                                     "set leader-disk first",
+                                     "set leader-disk blocks",
+                                     "set vote both",
+                                     "set ignore-empty-votes on",
+                                     "set sessions 1",
+                                     "set reorder on",
+                                     "set heartbeat 145ms",
+                                     "set election-timeout 150ms..155ms"};
+
+constexpr const char* kCommonActions[] = {"crash S#",
+                                          "crash S#",
+                                          "restart S#",
+                                          "restart S#",
+                                          "isolate S#",
+                                          "heal",
+                                          "cut S# -> S#",
+                                          "cut S# S#",
+                                          "pause S#",
+                                          "resume S#",
+                                          "timeout S#",
+                                          "transfer S#",
+                                          "snapshot S#",
+                                          "put x $",
+                                          "put y $ as C2",
+                                          "put x $ to S# no-session",
+                                          "put z $ to S#; put z $0 to S# as C2",
+                                          "get x",
+                                          "get x from S# as C2",
+                                          "add S#",
+                                          "add S# learner",
+                                          "remove S#",
+                                          "remove S#",
+                                          "load 40/s for 300ms",
+                                          "clock S# 0.5",
+                                          "clock S# 2"};
+
+constexpr const char* kRareActions[] = {"fsync S# 1000s",
+                                        "fsync S# 400ms",
+                                        "fsync S# 1ms",
+                                        "latency S# S# 200ms..400ms",
+                                        "latency S# S# 5ms",
+                                        "loss S# S# 50%",
+                                        "set loss 30%",
+                                        "hold AppendEntries S# ->",
+                                        "hold RequestVoteReply",
+                                        "hold -> S#",
+                                        "release",
+                                        "stop S#",
+                                        "wipe S#; restart S#",
+                                        "demote S#",
+                                        "add S# now",
+                                        "change {S# S# S#}",
+                                        "get x mode local",
+                                        "get x mode lease",
+                                        "retry C1",
+                                        "set apply manual",
+                                        "set clock manual",
+                                        "set delivery manual",
+                                        "set persist manual",
+                                        "set requests manual",
+                                        "clock S# 10",
+                                        "break ignore-heartbeats on S#",
+                                        "break equal-timeouts",
+                                        "break refusal-restarts-timer on S#",
+                                        "break noop-as-heartbeat",
+                                        "break longer-log-wins on S#"};
+
+// Executes random commands, with pauses from a fraction of a round trip to several timeouts.
+void Disturb(Run& run, Rng& random, std::int64_t count) {
+    for (; count > 0; --count) {
+        const bool is_rare = random.OneIn(5);
+        run.Type(
+            FillIn(is_rare ? random.Pick(kRareActions) : random.Pick(kCommonActions), run, random));
+        const Micros timeout = run.cluster().options().node.election_timeout_max;
+        const Micros longest =
+            random.Pick(std::array{Micros{0}, 25 * kMillisecond, timeout, 4 * timeout});
+        run.Do(RunFor{random.In(0, longest)});
     }
 }
 
-Goal DrawGoal(const Cluster& cluster, Rng& random) {
-    const auto any = [&] {
-        return NodeId{static_cast<std::uint32_t>(random.In(1, std::ssize(cluster.servers())))};
+void MakeRandomRun(Run& run, Rng& random) {
+    run.Type("seed " + std::to_string(random.In(1, 1'000'000)) + "; cluster " +
+             std::to_string(random.In(1, 5)) + " spare " + std::to_string(random.In(0, 2)));
+    if (random.OneIn(2)) run.Type("like " + Profiles()[random.Below(Profiles().size())].name);
+    for (auto count = random.In(0, 3); count > 0; --count) run.Type(random.Pick(kSettings));
+    if (!random.OneIn(5)) run.Type("timeout S1; run 100ms; put x 0; run 100ms");
+    Disturb(run, random, random.In(1, 16));
+}
+
+// Replays a run of the fuzzer up to a random time of its fault phase.
+void MakeFuzzerRun(Run& run, Rng& random) {
+    const auto profile =
+        static_cast<std::uint8_t>(random.OneIn(3) ? random.Below(Profiles().size()) : 0);
+    const verify::FuzzScript script =
+        verify::RunFuzzer(random.Below(1'000'000'000), {.profile_index = profile}).script;
+    const Micros end = random.In(0, script.recovery_start.value_or(script.ends_at));
+    for (const verify::TimedCommand& one : script.commands) {
+        if (one.at > end) break;
+        if (one.at > run.cluster().now()) run.Do(RunFor{one.at - run.cluster().now()});
+        run.Do(one.command);
+    }
+    run.Do(RunFor{end - run.cluster().now()});
+}
+
+// A server of an exercise, whose log is a list of terms.
+struct TextbookServer {
+    std::vector<int> log{};
+    int term = 0;
+    int vote = 0;
+    std::size_t commit = 0;
+    std::string role = "follower";
+};
+
+// Holds an election, after which the winner appends entries and replicates some of them.
+void PlayTerm(std::vector<TextbookServer>& servers, int term, Rng& random) {
+    const auto last = [](const TextbookServer& one) {
+        return std::pair(one.log.empty() ? 0 : one.log.back(), one.log.size());
     };
-    Goal goal{static_cast<Goal::Kind>(random.In(0, 6)), any(), 0, any()};
-    goal.index =
-        cluster.server(goal.server).node().commit_index() + static_cast<Index>(random.In(1, 2));
-    goal.client = ClientId{static_cast<std::uint32_t>(random.In(1, 3))};
-    if (goal.kind == Goal::Kind::kLeader) goal.server = {};
-    return goal;
+    const std::size_t number = random.Below(servers.size());
+    TextbookServer& leader = servers[number];
+    std::size_t votes = 0;
+    for (TextbookServer& one : servers) {
+        if (&one != &leader && random.OneIn(4)) continue;
+        const bool grants = last(one) <= last(leader);
+        one = {one.log, term, grants ? static_cast<int>(number) + 1 : 0, one.commit};
+        votes += grants ? 1 : 0;
+    }
+    leader.role = 2 * votes > servers.size() && !random.OneIn(5) ? "leader" : "candidate";
+    if (leader.role != "leader") return;
+    leader.log.resize(leader.log.size() + random.Below(4), term);
+    std::vector<std::size_t> stored;
+    for (TextbookServer& one : servers) {
+        std::size_t count =
+            &one == &leader ? leader.log.size() : random.Below(leader.log.size() + 3);
+        count = one.term == term ? std::min(count, leader.log.size()) : 0;
+        const std::vector<int> prefix(leader.log.begin(),
+                                      leader.log.begin() + static_cast<std::ptrdiff_t>(count));
+        if (std::ranges::mismatch(prefix, one.log).in1 != prefix.end()) one.log = prefix;
+        stored.push_back(count);
+    }
+    std::ranges::sort(stored);
+    const std::size_t index = stored[(servers.size() - 1) / 2];
+    if (index > 0 && leader.log[index - 1] == term && random.OneIn(2)) leader.commit = index;
 }
 
-// Returns how many rounds of repairs reach the goal. A new leader can reveal new obstacles.
-int AnswersUntil(Cluster copy, const Goal& goal, int most) {
-    for (int answers = 1; answers <= most; ++answers) {
-        for (const Precondition& need : ExplainWhyNot(copy, goal).preconditions) {
-            for (const Obstacle& obstacle : need.obstacles) {
-                for (const Command& repair : obstacle.repair_commands) copy.Do(repair);
-            }
-        }
-        GoalWatch watch(copy, goal);
-        const Micros end = copy.now() + 40 * copy.options().node.election_timeout_max;
-        do {
-            if (watch.Reached(copy)) return answers;
-        } while (copy.now() < end && copy.StepEvent());
+// Types in a state like those of Figures 7 and 8, with `given` or as an imported trace.
+void MakeTextbookState(Run& run, Rng& random) {
+    std::vector<TextbookServer> servers(random.Pick(std::array<std::size_t, 5>{3, 4, 5, 5, 7}));
+    const auto last_term = random.In(1, 8);
+    for (int term = 1; term <= last_term; ++term) PlayTerm(servers, term, random);
+    const bool is_trace = random.OneIn(5);
+    run.Type("cluster " + std::to_string(servers.size()) + (is_trace ? "; recorded logs" : ""));
+    if (!is_trace && random.OneIn(2)) run.Type(random.Pick(kSettings));
+    const bool has_roles = random.OneIn(2);
+    for (std::size_t i = 0; i < servers.size(); ++i) {
+        const TextbookServer& one = servers[i];
+        const std::string role = has_roles ? one.role : "follower";
+        std::string line = (is_trace ? "seen S" : "given S") + std::to_string(i + 1) +
+                           (is_trace ? " " : " role ") + role + " term " + std::to_string(one.term);
+        if (one.vote != 0) line += " vote S" + std::to_string(one.vote);
+        line += is_trace ? " log 1 [" : " log [";
+        for (const int term : one.log) line += std::to_string(term) + " ";
+        line += "] commit " + std::to_string(one.commit);
+        if (!is_trace && random.OneIn(4)) line += " snapshot " + std::to_string(one.commit);
+        CHECK_MESSAGE(run.Type(line), line);
     }
-    FAIL_CHECK(AnswerText(copy, goal));
-    return 0;
+    if (!is_trace) Disturb(run, random, random.In(-2, 2));
 }
 
-struct Proofs {
-    std::map<Obstacle::Kind, std::uint64_t> named{};
-    std::map<int, std::uint64_t> answers{};
-    std::uint64_t states = 0;
-    std::uint64_t votes = 0;
-
-    void Add(const Cluster& cluster, const Goal& goal) {
-        const WhyNotResult absence = ExplainWhyNot(cluster, goal);
-        if (!absence.status.ok() || absence.goal_reached) return;
-        INFO(Print(AskWhyNot{goal}) << " at " << cluster.now());
-        states += 1;
-        std::map<Obstacle::Kind, int> here;
-        for (const Precondition& need : absence.preconditions) {
-            for (const Obstacle& obstacle : need.obstacles) {
-                CHECK_MESSAGE(IsRealObstacle(cluster, goal, obstacle), obstacle.text.english());
-                named[obstacle.kind] += 1;
-                here[obstacle.kind] += 1;
-            }
-        }
-        CHECK_FALSE(here.empty());
-        if (goal.kind != Goal::Kind::kVote) {
-            answers[AnswersUntil(cluster, goal, 6)] += 1;
-            return;
-        }
-        // No repair can make a log more up-to-date. Instead, check that the vote is rejected if and
-        // only if a rejection is reported.
-        votes += 1;
-        const auto verdict = ProbeVote(cluster, goal.server, goal.candidate, true);
-        if (verdict && here[kNotAsked] == 0)
-            CHECK((verdict == VoteVerdict::kGranted) == (here[kRefuses] == 0));
+// Asks one question of each kind. The search for fixes takes long, so only two of them get one.
+void AskEverything(Examiner& examiner, Run& run, Rng& random) {
+    std::vector<std::string> questions{"leader",     "S# leader", "stable",      "S# vote S#",
+                                       "S# vote S#", "S# member", "answered C1", "answered C2"};
+    for (const std::string verb : {" commit ", " commit ", " applied "}) {
+        const Node& node =
+            run.cluster().servers()[random.Below(run.cluster().servers().size())].node();
+        const Index index = random.OneIn(2) ? node.log().last_index() : node.commit_index();
+        questions.push_back(
+            PrintServer(node.id()) + verb +
+            std::to_string(std::max(index + random.Below(3), node.commit_index() + 1) -
+                           random.Below(2)));
     }
-};
-
-// Judges goals from the recorded events of a run, independently of GoalWatch.
-struct EventOracle {
-    std::optional<NodeId> winner{};
-    Term won_term = 0;
-    Micros won_at = 0;  // Or when the winner was resumed.
-
-    void Read(const Cluster& cluster) {
-        for (const Event& event : cluster.events()) {
-            const auto* const life = std::get_if<LifecycleEvent>(&event.body);
-            if (life && life->change == LifecycleChange::kResumed && event.server == winner)
-                won_at = event.at;
-            const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
-            const auto* const role = inside ? std::get_if<RoleChanged>(inside) : nullptr;
-            if (role == nullptr || role->to != Role::kLeader) continue;
-            winner = event.server;
-            won_term = role->term;
-            won_at = event.at;
-        }
+    random.Shuffle(questions);
+    int searches_left = 2;
+    for (const std::string& question : questions) {
+        const std::string text =
+            examiner.Ask(run, GoalOf(FillIn(question, run, random)), searches_left > 0);
+        if (text.find("Suggested fixes") != std::string::npos) searches_left -= 1;
     }
-
-    [[nodiscard]] bool Leads(const Server& server) const {
-        return server.up() && !server.paused() && server.node().role() == Role::kLeader &&
-               server.node().current_term() >= won_term;
-    }
-
-    // Returns nullopt for goals that election events do not decide.
-    [[nodiscard]] std::optional<bool> Holds(const Cluster& cluster, const Goal& goal) const {
-        const bool led =
-            std::ranges::any_of(cluster.servers(), [&](const Server& one) { return Leads(one); });
-        const Micros timeout = cluster.options().node.election_timeout_max;
-        if (goal.kind == Goal::Kind::kStable) return led && cluster.now() - won_at >= 10 * timeout;
-        if (goal.kind == Goal::Kind::kLeader)
-            return goal.server == NodeId{} ? led : Leads(cluster.server(goal.server));
-        if (goal.kind != Goal::Kind::kVote) return std::nullopt;
-        const Node& candidate = cluster.server(goal.candidate).node();
-        Cluster crashed = cluster;  // A vote counts if it survives a crash.
-        crashed.Do(Crash{goal.server});
-        const auto votes = [&](const Cluster& in) {
-            const Node& voter = in.server(goal.server).node();
-            return voter.voted_for() == goal.candidate &&
-                   voter.current_term() == candidate.current_term();
-        };
-        return votes(cluster) && votes(crashed) &&
-               (candidate.candidate_votes() || candidate.leading());
-    }
-};
-
-// Types each suggested fix into a copy, as a user would. Returns how many there were.
-std::size_t FollowFixes(const Cluster& cluster, const Goal& goal, const WhyNotResult& absence) {
-    verify::FixSearch search(cluster, goal, absence);
-    search.Finish();
-    for (const verify::SuggestedFix& suggested_fix : search.fixes()) {
-        INFO(suggested_fix.Text());
-        Cluster copy = cluster;
-        if (!suggested_fix.actions.empty()) DoAll(copy, suggested_fix.Text());
-        const GoalWatch watch(copy, goal);
-        copy.RunUntil(copy.now() + suggested_fix.time_to_goal);
-        CHECK(GoalWatch(watch).Reached(copy));
-        if (goal.kind == Goal::Kind::kCommit || goal.kind == Goal::Kind::kApplied) {
-            const auto asked = cluster.server(goal.server).node().log().TermAt(goal.index);
-            CHECK((!asked ||
-                   copy.simulation().safety_monitor.committed_log().TermAt(goal.index) == asked));
-        }
-        if (!suggested_fix.actions.empty())
-            CHECK(copy.violations().size() == cluster.violations().size());
-    }
-    return search.fixes().size();
 }
 
-// The answer after a script that starts with S1 as leader of three.
-std::string AnswerAfter(std::string_view script, const std::string& goal) {
-    Cluster cluster(ClusterShape{.voter_count = 3, .learner_count = 0, .spare_count = 1});
-    DoAll(cluster, "timeout S1; run until leader S1; run until commit 1");
-    DoAll(cluster, script);
-    FollowFixes(cluster, GoalOf(goal), ExplainWhyNot(cluster, GoalOf(goal)));
-    return AnswerText(cluster, GoalOf(goal));
+void ExamineRandomStates(Examiner& examiner, std::uint64_t first_seed, std::uint64_t count) {
+    for (std::uint64_t seed = first_seed; seed < first_seed + count; ++seed) {
+        INFO("seed " << seed);
+        Rng random(seed);
+        Run run;
+        std::array{MakeRandomRun, MakeTextbookState, MakeRandomRun, MakeFuzzerRun}[seed % 4](
+            run, random);
+        AskEverything(examiner, run, random);
+    }
+}
+
+// The checked answer after a script. Unless it creates a cluster, S1 is the leader of three.
+std::string AnswerAfter(const std::string& script, const std::string& goal) {
+    Run run;
+    if (!script.starts_with("cluster"))
+        REQUIRE(run.Type("cluster 3 spare 1; timeout S1; run until leader S1; run until commit 1"));
+    REQUIRE(run.Type(script));
+    return Examiner().Ask(run, GoalOf(goal), /*with_fixes=*/true);
 }
 
 struct Example {
@@ -264,75 +347,63 @@ void CheckExamples(const std::vector<Example>& examples) {
 
 }  // namespace
 
-TEST_CASE("why not: in random states, the obstacles are real and repairing them suffices") {
-    Proofs proofs;
-    for (std::uint64_t seed = 1; proofs.states < std::max<std::uint64_t>(Scaled(10'000), 500);
-         ++seed) {
-        INFO("seed " << seed);
-        const verify::FuzzScript script = verify::RunFuzzer(seed).script;
-        Rng random(seed);
-        Cluster cluster;
-        Micros next = random.In(1, 300 * kMillisecond);
-        for (const verify::TimedCommand& one : script.commands) {
-            for (; next < one.at && next < script.recovery_start;
-                 next += random.In(1, 300 * kMillisecond)) {
-                cluster.SetRecording(false);
-                cluster.ClearEvents();
-                cluster.RunUntil(next);
-                proofs.Add(cluster, DrawGoal(cluster, random));
-            }
-            cluster.RunUntil(one.at);
-            cluster.Do(one.command);
-        }
+TEST_CASE("why not: every statement about a random state is true") {
+    const char* const first_seed = std::getenv("RAFTARIUM_FIRST_SEED");
+    const std::uint64_t count = SeedsFromEnvironment().value_or(200);
+    Examiner examiner;
+    ExamineRandomStates(examiner, first_seed == nullptr ? 1 : std::stoull(first_seed), count);
+    std::string unseen;
+    for (const ClaimKind& kind : examiner.kinds) {
+        if (!examiner.count_by_pattern.contains(kind.pattern))
+            unseen += std::string("\n  ") + kind.pattern;
     }
-    MESSAGE(proofs.states << " states, " << proofs.votes
-                          << " about votes; reached by the first answer " << proofs.answers[1]
-                          << ", by the second " << proofs.answers[2]);
-    CHECK(proofs.answers[1] * 100 >= (proofs.states - proofs.votes) * 80);
-    for (const auto kind : {kDown, kPaused, kCut, kRefuses, kOutside, kFollows, kNoEntry, kBehind})
-        CHECK(proofs.named[kind] > 0);
+    MESSAGE(count << " states, " << examiner.answer_count << " answers, " << examiner.claim_count
+                  << " statements of " << examiner.count_by_pattern.size() << " out of "
+                  << examiner.kinds.size() << " kinds"
+                  << (count < 1000 ? "" : "; not seen:" + unseen));
+    if (count >= 100) CHECK(2 * examiner.count_by_pattern.size() > examiner.kinds.size());
 }
 
-TEST_CASE("why not: with random faults, nothing is missing iff the goal holds, and fixes work") {
-    const char* const kFaults[] = {"crash S#",       "restart S#",   "isolate S#",    "heal",
-                                   "cut S# -> S#",   "pause S#",     "resume S#",     "timeout S#",
-                                   "fsync S# 1000s", "fsync S# 1ms", "put x 1 as C#", "get x as C#",
-                                   "transfer S#",    "snapshot S#",  "put y 1 to S#"};
-    std::size_t fixes = 0;
-    std::map<Goal::Kind, int> held;
-    for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(100), 20); ++seed) {
-        INFO("seed " << seed);
-        Rng random(seed);
-        Cluster cluster({.voter_count = 3}, seed);
-        DoAll(cluster, std::string("like ") + Profiles()[seed % Profiles().size()].name);
-        EventOracle oracle;
-        for (int step = 0; step < 12; ++step) {
-            std::string fault = kFaults[random.In(0, std::ssize(kFaults) - 1)];
-            for (char& c : fault) c = c == '#' ? static_cast<char>(random.In('1', '3')) : c;
-            const auto parsed = ParseLine(fault);
-            if (const auto* const command = std::get_if<Command>(&*parsed)) cluster.Do(*command);
-            const Micros most = cluster.options().node.election_timeout_max * (step % 2 ? 12 : 1);
-            cluster.RunUntil(cluster.now() + random.In(0, most));
-            oracle.Read(cluster);
-            cluster.ClearEvents();
-            Goal goal = DrawGoal(cluster, random);
-            if (goal.kind == Goal::Kind::kLeader && step % 3 != 0) goal.server = goal.candidate;
-            INFO("step " << step << ": " << Print(AskWhyNot{goal}));
-            const WhyNotResult absence = ExplainWhyNot(cluster, goal);
-            if (!absence.status.ok()) continue;
-            CHECK(absence.goal_reached ==
-                  oracle.Holds(cluster, goal).value_or(absence.goal_reached));
-            CHECK(absence.goal_reached ==
-                  std::ranges::all_of(absence.preconditions, [](const Precondition& need) {
-                      return need.obstacles.empty();
-                  }));
-            held[goal.kind] += absence.goal_reached ? 1 : 0;
-            fixes += FollowFixes(cluster, goal, absence);
-        }
-    }
-    CHECK(fixes > 50);
-    for (const auto kind : {Goal::Kind::kLeader, Goal::Kind::kStable, Goal::Kind::kVote})
-        CHECK(held[kind] > 0);
+TEST_CASE("why not: the answer says first whether a server can win, and with whose votes") {
+    const std::string figure_7 =
+        "cluster 7; given S1 term 7 log [1 1 1 4 4 5 5 6 6 6]; "
+        "given S2 term 6 log [1 1 1 4 4 5 5 6 6]; given S3 term 4 log [1 1 1 4]; "
+        "given S4 term 6 log [1 1 1 4 4 5 5 6 6 6 6]; "
+        "given S5 term 7 log [1 1 1 4 4 5 5 6 6 6 7 7]; given S6 term 4 log [1 1 1 4 4 4 4]; "
+        "given S7 term 3 log [1 1 1 2 2 2 3 3 3 3 3]";
+    CheckExamples({
+        {figure_7,
+         "S7 leader",
+         {"?\nS7 cannot win an election with its log: it can get votes only from {S7}, and needs 4",
+          "only after S7's log has changed"},
+         {"One action is enough"}},
+        {figure_7,
+         "S2 leader",
+         {"?\nS2 can win an election with its log: it can get votes from {S2 S3 S6 S7},"}},
+        {figure_7, "leader", {"can win an election: {S1 S2 S4 S5}."}, {"likely"}},
+        {figure_7, "S4 vote S1", {"?\nS4 denies its vote: its log ends at (term 6, index 11)"}},
+        {figure_7, "S4 commit 10", {"from term 6, is in the logs of {S1 S4 S5}."}},
+        {"crash S1; crash S2", "S3 leader", {"?\nS3 could win an election with its log"}},
+    });
+}
+
+TEST_CASE("why not: what cannot prevent the goal is not blamed") {
+    CheckExamples({
+        {"break ignore-heartbeats on S3; crash S3; crash S1", "leader", {}, {"Bug"}},
+        {"break ignore-heartbeats on S3", "stable", {"Bug ignore-heartbeats is injected into S3."}},
+        {"clock S3 4; crash S3", "stable", {}, {"clock"}},
+        {"put x 1 no-session; run until S1 commit 2; heartbeat S1; crash S1",
+         "S2 commit 2",
+         {"Only time must pass."},
+         {"must be a leader"}},
+        {"set config-when-applied on; run 100ms; set apply manual; remove S3; run 100ms",
+         "S2 leader",
+         {"until it has applied the configuration"}},
+        {"pause S1", "S1 leader", {"resume S1"}, {"must start an election"}},
+        {"cluster 3; set prevote on; partition {S1} {S2} {S3}; run 2s; heal",
+         "leader",
+         {"elections or pre-votes"}},
+    });
 }
 
 TEST_CASE("why not: a slow disk is named, and crashing or restarting its server is tried") {
@@ -348,7 +419,7 @@ TEST_CASE("why not: a slow disk is named, and crashing or restarting its server 
         {"set leader-disk blocks; fsync S1 1000s; put x 1; run 50ms",
          "S2 leader",
          {"S2's election timer expires"},
-         {"keep resetting"}},
+         {"S2 follows"}},
         {"crash S3; fsync S1 1000s; put x 1; run 9s",
          "answered C1",
          {"S1 has waited", "restart S3"}},
@@ -398,29 +469,27 @@ TEST_CASE("why not: a follower that never catches up") {
     CHECK_FALSE(OverdueGoal(cluster));
 }
 
-TEST_CASE("why not: no fix replaces the entry that the question is about") {
+TEST_CASE("why not: a fix replaces the entry in question only if it is lost, and then says so") {
     const std::string lost = "run 100ms; isolate S1; put x 1 to S1 no-session; ";
     const std::string elected = "timeout S2; run until S2 commit 2; run 50ms";
     CheckExamples({
         {lost + elected,
          "S1 commit 2",
-         {"This entry can never be committed", "No fix exists"},
-         {"  #"}},
+         {"This entry can never be committed", "with another entry in place of S1's:\n  heal"}},
         {lost + elected,
          "S1 applied 2",
-         {"This entry can never be committed", "No fix exists"},
-         {"  #"}},
+         {"This entry can never be committed", "with another entry in place of S1's:\n  heal"}},
         // Nothing is committed at index 3 yet, but the entry before it has lost.
         {lost + "put y 1 to S1 no-session as C2; " + elected,
          "S1 commit 3",
-         {"entry at index 2 is from term 1", "No fix exists"}},
+         {"entry at index 2 is from term 1"}},
         {lost + elected + "; run 1s",
          "answered C1",
          {"This entry can never be committed", "retry C1"}},
         // The new leader has not committed anything yet, but will before S1 could be elected.
         {lost + "timeout S2; run until leader S2",
          "S1 commit 2",
-         {"only after another entry has replaced it"},
+         {"although the index can be committed with another one", "each: run 10s | heal S1 S2 |"},
          {"  #"}},
         {lost + "run 20ms", "S1 commit 2", {"\n  heal S1 S2  #"}, {"never", "crash S1"}},
     });
@@ -464,7 +533,7 @@ TEST_CASE("why not: if waiting works, what delays it is named") {
         {outdated, "S4 vote S2", {"S2 still uses the outdated configuration"}},
         {"crash S3; put x 1; run 1s; snapshot S1; run 10ms; restart S3",
          "S3 commit 3",
-         {"this delays it: S3 needs a snapshot"},
+         {"S3 needs a snapshot"},
          {kNone}},
         {"set snapshot-every 10; set chunk 4; crash S3; load 100/s; run 2s; restart S3; run 5s",
          "S3 commit 690",
@@ -479,8 +548,9 @@ TEST_CASE("why not: state from an earlier term, or lost in a crash, does not dec
         {"set prevote on; set checkquorum on; crash S3; cut S2 -> S1; run until not leader S1; "
          "heal; timeout S1; run 40ms",
          "S2 vote S1",
-         {"S2 denies its vote: it heard from a leader", "in term 1, but that election is over"}},
-        {"crash S1", "S2 vote S1", {"S1 is down", "that election is over"}},
+         {"S2 denies its vote: it heard from a leader",
+          "in term 1, but S1 is no longer a candidate"}},
+        {"crash S1", "S2 vote S1", {"S1 is down", "S1 is no longer a candidate"}},
         {"set checkquorum on; crash S2",
          "S2 vote S3",
          {"S2 is down"},
@@ -488,9 +558,9 @@ TEST_CASE("why not: state from an earlier term, or lost in a crash, does not dec
         {"fsync S3 1000s; timeout S2; run 20ms",
          "S3 vote S2",
          {"has not persisted it", "S3 has waited"}},
-        {"isolate S1; run 5s", "S1 leader", {"Another server was elected in term", "heal"}},
-        {"isolate S1; run 5s; crash S2; crash S3", "leader", {"Another server was elected"}},
-        {"isolate S1; run 5s; crash S2; crash S3", "stable", {"Another server was elected"}},
+        {"isolate S1; run 5s", "S1 leader", {"A leader was elected in term", "heal"}},
+        {"isolate S1; run 5s; crash S2; crash S3", "leader", {"A leader was elected"}},
+        {"isolate S1; run 5s; crash S2; crash S3", "stable", {"A leader was elected"}},
         {"remove S3; run 1s; crash S1; crash S2; crash S3",
          "S3 member",
          {"S3 is not in S", " add S3"}},
@@ -516,7 +586,7 @@ TEST_CASE("why not: examples of explanations and minimal fixes") {
     says({}, "answered C2", "C2 has not sent any request yet.");
     says({}, "S9 member", "no server S9");
     says({}, "S3 leader", "transfer S3");
-    says({}, "S1 commit 99", "None of the fixes that were tried worked within 10s.");
+    says({}, "S1 commit 99", "No fix was found. Tried for up to 10s each: run 10s | put");
     says({"crash S1"}, "leader", "it will happen if you wait");
     says({"crash S1", "crash S2", "crash S3", "pause S4"}, "leader",
          "together:\n  restart S1; restart S2  #");
