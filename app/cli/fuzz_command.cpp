@@ -129,6 +129,7 @@ class FuzzCampaign {
         bool failed = false;
         std::uint64_t event_count = 0;
         Json failure{};  // Set once a failed run is finished.
+        std::vector<raft::LocalizedText> incomplete_checks{};
     };
 
     // Runs on each worker thread.
@@ -143,8 +144,7 @@ class FuzzCampaign {
             const auto result = raft::verify::RunFuzzer(*seed, fuzz_options);
             // Shrinking is slow, and only the failures that are reported need it.
             const bool should_report = result.failure && MarkFailed(*seed);
-            FinishRun(*seed, result.event_count,
-                      should_report ? FailureJson(options_, *seed, result) : Json());
+            FinishRun(*seed, result, should_report ? FailureJson(options_, *seed, result) : Json());
         }
     }
 
@@ -169,14 +169,19 @@ class FuzzCampaign {
 
     // Counts and reports runs in the order of their seeds, so that the output does not depend on
     // which thread is faster.
-    void FinishRun(std::uint64_t seed, std::uint64_t event_count, Json failure) {
+    void FinishRun(std::uint64_t seed, const raft::verify::FuzzResult& result, Json failure) {
         const std::scoped_lock lock(mutex_);
-        uncounted_runs_[seed] = {true, !failure.is_null(), event_count, std::move(failure)};
+        uncounted_runs_[seed] = {true, !failure.is_null(), result.event_count, std::move(failure),
+                                 result.incomplete_checks};
         for (auto first = uncounted_runs_.begin();
              first != uncounted_runs_.end() && first->second.finished && !HasEnoughFailures();
              first = uncounted_runs_.erase(first)) {
             run_count_ += 1;
             event_count_ += first->second.event_count;
+            if (!first->second.incomplete_checks.empty() && ++unchecked_count_ == 1) {
+                first_unchecked_seed_ = first->first;
+                first_unchecked_reason_ = first->second.incomplete_checks.front();
+            }
             if (first->second.failed) ReportFailure(first->second.failure);
         }
         if (HasEnoughFailures()) runner_.Stop();
@@ -204,6 +209,7 @@ class FuzzCampaign {
                                      {"runs", run_count_},
                                      {"events", event_count_},
                                      {"failures", failure_count_},
+                                     {"not_checked", unchecked_count_},
                                      {"seconds", seconds},
                                      {"interrupted", runner_.interrupted()}}) +
                          "\n");
@@ -223,6 +229,13 @@ class FuzzCampaign {
         const std::string prefix =
             runner_.interrupted() ? translator_.Say(_("Interrupted: ")) : std::string();
         options_.Report(prefix + text + "\n");
+        if (unchecked_count_ == 0) return;
+        const raft::LocalizedText unchecked = raft::FormatText(
+            _("Runs with an incomplete check: {n}. The first is seed {seed}. {why}"),
+            {{"n", unchecked_count_},
+             {"seed", first_unchecked_seed_},
+             {"why", first_unchecked_reason_}});
+        options_.Report(unchecked.In(options_.language) + "\n");
     }
 
     // REQUIRES: `mutex_` is held.
@@ -257,6 +270,9 @@ class FuzzCampaign {
     std::uint64_t run_count_ = 0;
     std::uint64_t event_count_ = 0;
     std::uint64_t failure_count_ = 0;
+    std::uint64_t unchecked_count_ = 0;  // Runs in which a check was skipped or gave up.
+    std::uint64_t first_unchecked_seed_ = 0;
+    raft::LocalizedText first_unchecked_reason_{};
     raft::LocalizedText error_{};
 };
 

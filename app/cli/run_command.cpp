@@ -9,6 +9,7 @@
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/json.h"
+#include "raft/sim/cluster/property_verdict.h"
 #include "raft/sim/events/story.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
@@ -112,6 +113,11 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         const auto& command = script.lines[runner.next_line_index(history) - 1].command;
         if (const auto* why_not = command.As<raft::sim::AskWhyNot>())
             emit(AnswerWhyNot(history, why_not->goal, options.language));
+    }
+    for (const raft::LocalizedText& sentence : raft::sim::IncompleteChecks(history.cluster())) {
+        const std::string line = sentence.In(options.language) + "\n";
+        // With --json, the output holds only events.
+        options.json ? PrintError(line) : emit(line);
     }
     auto problem = runner.TakeProblem();
     if (stop_reason == Stop::kFinished) problem = raft::sim::CheckScenes(script);

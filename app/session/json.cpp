@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/property_verdict.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/bug_table.h"
@@ -604,6 +605,19 @@ Json EventJson(const raft::sim::Event& event) {
     return json;
 }
 
+static Json VerdictsJson(const Cluster& cluster) {
+    constexpr const char* kKindNames[] = {"holds", "violated", "not-checked"};
+    Json verdicts = Json::array();
+    for (std::size_t i = 0; i < raft::kPropertyCount; ++i) {
+        const auto [property, kind, detail] =
+            raft::sim::VerdictOf(cluster, static_cast<raft::Property>(i));
+        verdicts.push_back({{"name", raft::NameOf(property)},
+                            {"verdict", kKindNames[static_cast<std::size_t>(kind)]},
+                            {"detail", detail.empty() ? Json(nullptr) : Json(detail.english())}});
+    }
+    return verdicts;
+}
+
 Json StateJson(const Cluster& cluster, const LogIndexRange& log_range) {
     Json servers = Json::array();
     for (const Server& server : cluster.servers()) {
@@ -634,6 +648,7 @@ Json StateJson(const Cluster& cluster, const LogIndexRange& log_range) {
             {"requests", std::move(requests)},
             {"cuts", std::move(cuts)},
             {"violations", std::move(violations)},
+            {"verdicts", VerdictsJson(cluster)},
             {"broken", BugsJson(cluster.options())},
             {"stalls", std::move(stalls)}};
 }

@@ -239,6 +239,9 @@ void JsonlRunBuilder::AddState(const JsonlLine& line, const LogEvent& location, 
     if (std::exchange(server.voted_for, vote) != vote) Emit(location, kVotes).log_event.peer = vote;
     if (is_first_state) server.commit_index = 0;
     run_.has_commits |= line.commit_index.has_value();
+    if (line.log && !logs_dropped_at_ && !commit_beyond_log_at_ &&
+        line.commit_index > server.snapshot_index + server.log.size())
+        commit_beyond_log_at_ = location;
     if (line.commit_index &&
         std::exchange(server.commit_index, *line.commit_index) != *line.commit_index)
         Emit(location, kCommits).log_event.index = server.commit_index;
@@ -476,6 +479,13 @@ void JsonlRunBuilder::AddCaveats(const ClusterTrace& trace) {
         run_.caveats.push_back(AtLine(trace.file_names, *logs_dropped_at_,
                                       FormatText(_("{sentence}; the logs of this run are ignored"),
                                                  {{"sentence", logs_dropped_reason_}})));
+    }
+    if (commit_beyond_log_at_ && !run_.has_verdict) {
+        run_.is_complete = false;
+        run_.caveats.push_back(AtLine(
+            trace.file_names, *commit_beyond_log_at_,
+            _("\"commit\" lies beyond the end of the log, which Raft does not allow; the missing "
+              "entries cannot be checked")));
     }
     if (truncated_at_) {
         run_.is_complete = false;

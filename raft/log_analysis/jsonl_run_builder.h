@@ -119,6 +119,7 @@ class JsonlRunBuilder {
     std::optional<LogEvent> truncated_at_{};
     std::optional<LogEvent> logs_dropped_at_{};
     LocalizedText logs_dropped_reason_{};
+    std::optional<LogEvent> commit_beyond_log_at_{};  // The first line with such a commitIndex.
     std::vector<IgnoredLineGroup> ignored_lines_{};
     JsonlRun run_{};
 };

@@ -12,7 +12,6 @@ namespace {
 
 constexpr std::size_t kCommitEventsMax = 128;   // Commits whose event id is remembered.
 constexpr std::size_t kEarlyAppliesMax = 4096;  // Uncommitted applies that are remembered.
-constexpr std::size_t kViolationsMax = 100;     // An injected bug can cause any number of them.
 
 LocalizedText NameOf(EntryId id) {
     return FormatText(_("entry {index} (term {term})"), {{"index", id.index}, {"term", id.term}});
@@ -364,8 +363,14 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
                            {"other", Contrast(index, early_apply.entry, entry)}}),
                early_apply.event_id);
     }
-    if (early_applies_.size() >= kEarlyAppliesMax)
+    if (early_applies_.size() >= kEarlyAppliesMax) {
+        const std::span dropped(early_applies_.data(), kEarlyAppliesMax / 2);
+        if (std::ranges::max(dropped, {}, &EarlyApply::index).index > committed_log_.last_index()) {
+            ReportUnchecked(Property::kStateMachineSafety,
+                            _("too many uncommitted entries were applied to keep them all"));
+        }
         early_applies_.erase(early_applies_.begin(), early_applies_.begin() + kEarlyAppliesMax / 2);
+    }
     early_applies_.push_back({server, index, entry, event_id});
 }
 
@@ -417,8 +422,22 @@ void SafetyMonitor::Report(Property property, NodeId server, LocalizedText detai
             return violation.property == property && violation.server == server &&
                    violation.detail == detail;
         });
-    if (is_duplicate || violations_.size() >= kViolationsMax) return;
+    const bool is_surplus = violations_.size() >= kViolationsMax &&
+                            std::ranges::count(violations_, property, &Violation::property) > 0;
+    if (is_duplicate || is_surplus) return;
     violations_.push_back({property, server, std::move(detail), conflicting_event});
+}
+
+void SafetyMonitor::ReportUnchecked(Property property, LocalizedText reason) {
+    if (WhyUnchecked(property).empty())
+        unchecked_reasons_.emplace_back(property, std::move(reason));
+}
+
+LocalizedText SafetyMonitor::WhyUnchecked(Property property) const {
+    for (const auto& [unchecked_property, reason] : unchecked_reasons_) {
+        if (unchecked_property == property) return reason;
+    }
+    return {};
 }
 
 }  // namespace raft

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "raft/base/i18n.h"
@@ -72,7 +73,14 @@ class SafetyMonitor {
     void Report(Property property, NodeId server, LocalizedText detail,
                 std::uint64_t conflicting_event);
 
-    // Oldest first, without duplicates, and at most 100.
+    // Records that a violation of `property` may have gone unseen. Only the first reason is kept.
+    void ReportUnchecked(Property property, LocalizedText reason);
+    // Returns that reason, a clause without a period; empty if there is none.
+    [[nodiscard]] LocalizedText WhyUnchecked(Property property) const;
+
+    // An injected bug can cause any number of violations.
+    static constexpr std::size_t kViolationsMax = 100;
+    // Oldest first, without duplicates. Beyond `kViolationsMax`, only the first of each property.
     [[nodiscard]] const std::vector<Violation>& violations() const { return violations_; }
     // Every entry that any server has committed so far, as it was first committed.
     [[nodiscard]] const Log& committed_log() const { return committed_log_; }
@@ -151,6 +159,7 @@ class SafetyMonitor {
     bool dropped_commit_events_ = false;           // Whether older commits were dropped.
     std::vector<EarlyApply> early_applies_{};      // The most recent ones only.
     std::vector<Violation> violations_{};
+    std::vector<std::pair<Property, LocalizedText>> unchecked_reasons_{};
 };
 
 }  // namespace raft

@@ -10,11 +10,13 @@ raftarium_library(raft_sim
     cluster/given_state.cpp
     cluster/goal.cpp
     cluster/linearizability.cpp
+    cluster/linearization_search.cpp
     cluster/memory.cpp
     cluster/message_delivery.cpp
     cluster/network.cpp
     cluster/options.cpp
     cluster/print.cpp
+    cluster/property_verdict.cpp
     cluster/server.cpp
     cluster/server_stages.cpp
     cluster/servers.cpp

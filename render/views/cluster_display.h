@@ -75,8 +75,6 @@ struct PropertyStatement {
     const char* paper_sections = "";  // Sections of the paper: "§5.2".
 };
 [[nodiscard]] PropertyStatement PropertyStatementOf(raft::Property property);
-// Whether a violation of `property` in this run would have been recorded.
-[[nodiscard]] bool IsChecked(const raft::sim::Cluster& cluster, raft::Property property);
 
 // How a verdict is drawn: `kGood` as a check mark, `kPlain` as unknown, and the rest as a warning.
 struct StatusLook {

@@ -132,6 +132,7 @@ RequestId Clients::NewCommand(Simulation& sim, Client& client, Operation operati
     }
     request.payload = std::make_shared<const Payload>(std::move(command));
     const RequestId id = NewRequest(sim, std::move(request));
+    RequestOf(id)->command_id = id;
     client.last_request_id = id;
     return id;
 }
@@ -233,6 +234,7 @@ void Clients::SendRequest(Simulation& sim, RequestId id, NodeId server, RequestS
     request.attempt_count += 1;
     request.cause = EmitRequestEvent(sim, server, request, step, request.cause);
     RecordInvocation(sim, request);
+    request.was_rejected = false;
     if (!request.is_single_attempt) {
         sim.event_queue.Add(sim.now + sim.options.node.election_timeout_max,
                             QueueItem::Kind::kRetry, request.attempt_count, id);
@@ -300,6 +302,7 @@ void Clients::OnReply(Simulation& sim, const Reply& reply) {
         case RequestStatus::kRefused:
             if (request->attempt_count != reply.origin.attempt_number) return;
             if (request->is_single_attempt) return FinishRequest(sim, *request, reply);
+            request->was_rejected = true;
             return OnRejected(sim, *request, reply);
         case RequestStatus::kLost:
         case RequestStatus::kFailed:
@@ -546,8 +549,7 @@ Status Clients::Deliver(Simulation& sim, RequestId id, NodeId to) {
         held_requests_.erase(held);
     } else if (const auto* command = std::get_if<raft::LogCommand>(request->payload.get())) {
         // Outside of a session the late retry executes again, which the monitor must allow for.
-        if (!request->wants_exactly_once && !IsLoadKey(command->operation.key))
-            RecordInjectedCommand(sim, to, *command);
+        if (!request->wants_exactly_once) RecordInjectedCommand(sim, *command);
     }
     DeliverRequest(sim, copy, Stepping::kByStages);
     return Status::Ok();
@@ -645,6 +647,7 @@ void Clients::AfterRequest(Simulation& sim, Server& server, const InputHead& inp
         EnsureCapacity(server.pending_requests_)
             .push_back({request->id, result.entry_id, input.origin});
         request->entry_id = result.entry_id;
+        RecordAppended(*request);
         request->cause =
             EmitRequestEvent(sim, server.id(), *request, RequestStep::kAppended, input.cause);
         return;
@@ -991,17 +994,15 @@ Status Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadM
 // ---- The operation history for the linearizability checker ----
 //
 // A command in a session is one operation, however often it is retried (§6.3). Outside a session,
-// every attempt is a separate operation. Reads in modes that do not guarantee linearizability are
-// excluded, as are session openings. Generated load is excluded for speed, and once it has started,
-// so are the keys that it writes.
+// every attempt that is not rejected may take effect. Reads in modes that do not guarantee
+// linearizability are excluded, as are session openings. The proposed order is that of the log:
+// a write takes effect when the first server applies it.
 //
 // Dissertation §6.3, §6.4.
 
 namespace {
 
-// Retries and injected commands get operation ids beyond the range of request ids.
-constexpr OperationId kRetryIdStride = OperationId{1} << 40U;
-
+// Injected commands get operation ids beyond the range of request ids.
 constexpr OperationId kInjectedIdBase = OperationId{1} << 63U;
 
 bool IsExemptFromLinearizability(const Request& request) {
@@ -1025,47 +1026,96 @@ Invocation InvocationOf(const Request& request, OperationId id, Micros at) {
         invocation.operation = std::get<raft::LogCommand>(*request.payload).operation;
     }
     invocation.invoked_at = at;
-    invocation.event = request.cause;
-    invocation.server = request.last_contacted_server;
     return invocation;
+}
+
+void ReportIfViolated(Simulation& sim, Request& request, NodeId server,
+                      const std::optional<LinearizabilityViolation>& violation) {
+    if (!violation.has_value()) return;
+    request.violates_linearizability = true;
+    const std::size_t old_violation_count = sim.safety_monitor.violations().size();
+    sim.safety_monitor.ReportNotLinearizable(server, violation->detail,
+                                             violation->conflicting_event);
+    sim.EmitViolations(old_violation_count, request.cause);
 }
 
 }  // namespace
 
-bool Clients::IsLoadKey(const std::string& key) const {
-    return load_.generation != 0 && key.size() == 1 && key[0] >= kFirstLoadKey &&
-           key[0] < kFirstLoadKey + kLoadKeyCount;
+void Clients::RecordInvocation(const Simulation& sim, Request& request) {
+    if (!checks_linearizability_ || IsExemptFromLinearizability(request) ||
+        request.repeats_answered_command)
+        return;
+    if (request.attempt_count == 1 && request.operation_id == 0) {
+        request.operation_id = request.id;
+        linearizability_monitor_.Invoke(InvocationOf(request, request.id, sim.now));
+    } else if (!request.wants_exactly_once && !request.was_rejected) {
+        linearizability_monitor_.AllowDuplicate(request.operation_id);
+    }
 }
 
-void Clients::RecordInvocation(const Simulation& sim, Request& request) {
-    if (!checks_linearizability_ || request.is_generated_load ||
-        IsExemptFromLinearizability(request) || request.repeats_answered_command)
-        return;
-    if (IsLoadKey(KeyOf(request))) return;
-    const bool is_single_operation = request.wants_exactly_once || request.read_mode.has_value();
-    if (is_single_operation) {
-        if (request.attempt_count > 1 || request.operation_id != 0) return;
-        request.operation_id = request.id;
-        return linearizability_monitor_.Invoke(InvocationOf(request, request.id, sim.now));
+void Clients::RecordAppended(const Request& request) {
+    const auto [term, index] = request.entry_id;
+    if (request.command_id == 0 || index <= highest_applied_index_) return;
+    appended_entries_.emplace_hint(
+        appended_entries_.end(), index,
+        AppendedEntry{term, request.id, request.command_id, request.operation_id});
+    AppendedCommand& command = appended_commands_[request.command_id];
+    command.entry_count += 1;
+    command.executed_index = std::max(command.executed_index, request.executed_index);
+}
+
+Index Clients::RecordExecution(const AppendedEntry& entry, Index index) {
+    Index& executed_index = appended_commands_[entry.command_id].executed_index;
+    if (executed_index != 0) return executed_index;
+    executed_index = index;
+    Request* const request = RequestOf(entry.request_id);
+    if (request != nullptr && !request->was_resent) {
+        request->executed_index = index;
+        return 0;
     }
-    // A reply can no longer be attributed to one attempt, so all attempts are abandoned.
-    if (request.attempt_count == 2) linearizability_monitor_.Abandon(request.id);
-    const OperationId id = request.attempt_count == 1
-                               ? request.id
-                               : request.id + request.attempt_count * kRetryIdStride;
-    linearizability_monitor_.Invoke(InvocationOf(request, id, sim.now));
-    if (request.attempt_count > 1) linearizability_monitor_.Abandon(id);
-    request.operation_id = request.attempt_count == 1 ? id : 0;
+    for (Request& other : requests_) {
+        if (other.command_id == entry.command_id) other.executed_index = index;
+    }
+    return 0;
+}
+
+void Clients::RecordApplied(Simulation& sim, NodeId server, Index index, const Entry& entry,
+                            ApplyVerdict verdict, EventId cause) {
+    if (index <= highest_applied_index_) return;
+    highest_applied_index_ = index;
+    const bool was_executed = verdict == ApplyVerdict::kDone;
+    AppendedEntry source;  // Stays empty for an entry that was written by hand.
+    Index earlier_index = 0;
+    while (!appended_entries_.empty() && appended_entries_.begin()->first <= index) {
+        const auto [appended_index, appended] = *appended_entries_.begin();
+        appended_entries_.erase(appended_entries_.begin());
+        if (was_executed && appended_index == index && appended.term == entry.term) {
+            source = appended;
+            earlier_index = RecordExecution(appended, index);
+        }
+        const auto command = appended_commands_.find(appended.command_id);
+        if (--command->second.entry_count == 0) appended_commands_.erase(command);
+    }
+    if (!was_executed) return;
+    const LogCommand& command = *entry.command();
+    if (checks_linearizability_)
+        linearizability_monitor_.Propose(source.operation_id, command.operation);
+    if (earlier_index == 0) return;
+    sim.Emit(server, cause, [&] {
+        return RequestEvent{.request_id = source.request_id,
+                            .step = RequestStep::kExecutedAgain,
+                            .client = command.client,
+                            .command = PrintOperation(command.operation),
+                            .entry_id = {entry.term, index},
+                            .last_applied_entry = {.index = earlier_index}};
+    });
 }
 
 void Clients::RecordResponse(Simulation& sim, Request& request, const Reply& reply) {
     const OperationId operation = request.operation_id;
     if (!checks_linearizability_ || operation == 0) return;
-    if (IsLoadKey(KeyOf(request))) {
-        request.operation_id = 0;
-        return linearizability_monitor_.Abandon(operation);
-    }
-    if (reply.status != RequestStatus::kDone) return RecordFailure(request);
+    Response response{reply.value, sim.now, request.cause, reply.server};
+    if (reply.status != RequestStatus::kDone) return RecordFailure(sim, request, response);
     request.operation_id = 0;
     Client& client = ClientOf(request.client);
     if (client.unresolved_operation_id == operation) client.unresolved_operation_id = 0;
@@ -1076,20 +1126,16 @@ void Clients::RecordResponse(Simulation& sim, Request& request, const Reply& rep
             other.repeats_answered_command = true;
         }
     }
-    const auto conflict = linearizability_monitor_.Return(operation, reply.value, sim.now,
-                                                          request.cause, reply.server);
-    if (!conflict.has_value()) return;
-    request.violates_linearizability = true;
-    const std::size_t old_violation_count = sim.safety_monitor.violations().size();
-    sim.safety_monitor.ReportNotLinearizable(reply.server, conflict->detail,
-                                             conflict->conflicting_event);
-    sim.EmitViolations(old_violation_count, request.cause);
+    ReportIfViolated(sim, request, reply.server,
+                     linearizability_monitor_.Return(operation, std::move(response)));
 }
 
-void Clients::RecordFailure(Request& request) {
+void Clients::RecordFailure(Simulation& sim, Request& request, const Response& response) {
     const OperationId operation = std::exchange(request.operation_id, 0);
-    if (request.had_no_effect() || request.read_mode.has_value())
-        return linearizability_monitor_.Fail(operation);
+    if (request.had_no_effect() || request.read_mode.has_value()) {
+        return ReportIfViolated(sim, request, response.server,
+                                linearizability_monitor_.Fail(operation, response));
+    }
     Client& client = ClientOf(request.client);
     if (request.wants_exactly_once && client.last_request_id == request.id)
         client.unresolved_operation_id = operation;
@@ -1099,6 +1145,10 @@ void Clients::RecordFailure(Request& request) {
 void Clients::RecordRetry(Client& client, Request& retry_request) {
     Request& last_request = *RequestOf(client.last_request_id);
     retry_request.wants_exactly_once = last_request.wants_exactly_once;
+    retry_request.command_id = last_request.command_id;
+    retry_request.executed_index = last_request.executed_index;
+    retry_request.was_resent = true;
+    last_request.was_resent = true;
     // Retrying a command that had no effect is a new operation.
     if (!last_request.wants_exactly_once || last_request.had_no_effect()) return;
     retry_request.shares_operation = true;
@@ -1118,12 +1168,11 @@ void Clients::ReleaseOperation(const Client& client, OperationId operation) {
     if (!is_awaited) linearizability_monitor_.Abandon(operation);
 }
 
-void Clients::RecordInjectedCommand(const Simulation& sim, NodeId server,
-                                    const raft::LogCommand& command) {
+void Clients::RecordInjectedCommand(const Simulation& sim, const raft::LogCommand& command) {
     injected_count_ += 1;
     const OperationId id = kInjectedIdBase + injected_count_;
-    linearizability_monitor_.Invoke({id, command.client, command.operation.key, command.operation,
-                                     sim.now, sim.command_event, server});
+    linearizability_monitor_.Invoke(
+        {id, command.client, command.operation.key, command.operation, sim.now});
     linearizability_monitor_.Abandon(id);
 }
 
@@ -1138,7 +1187,16 @@ void Clients::RecordGivenCommands(const Simulation& sim) {
                 recorded_entries.end())
                 continue;
             recorded_entries.push_back(entry);
-            RecordInjectedCommand(sim, given.server, *command);
+            RecordInjectedCommand(sim, *command);
+        }
+    }
+    // The given servers have already applied their committed entries.
+    for (const GivenServer& given : sim.given_servers) {
+        while (highest_applied_index_ < std::max(given.commit, given.snapshot)) {
+            highest_applied_index_ += 1;
+            const Entry* const entry = given.At(highest_applied_index_);
+            if (entry != nullptr && entry->command() != nullptr)
+                linearizability_monitor_.Propose(0, entry->command()->operation);
         }
     }
 }

@@ -55,6 +55,10 @@ struct Request {
     bool repeats_answered_command =
         false;                      // Repeats an answered command, so it is no new operation.
     bool shares_operation = false;  // Another request for the same command may take effect.
+    bool was_rejected = false;      // Its last attempt was rejected, and so had no effect.
+    bool was_resent = false;        // `retry` has made more than one request for its command.
+    RequestId command_id = 0;       // The first request for its command; 0 for other requests.
+    Index executed_index = 0;       // The entry that first executed its command; 0 if none has.
     // Its operation in the linearizability history, named by the first request for it; 0 if there
     // is none or it is no longer pending.
     RequestId operation_id = 0;
@@ -253,9 +257,15 @@ class Clients {
     // ---- Linearizability checking ----
     // Record commands that no client submitted (injected by hand, or in a `given` log) as
     // operations that may take effect at any time.
-    void RecordInjectedCommand(const Simulation& sim, NodeId server,
-                               const raft::LogCommand& command);
+    void RecordInjectedCommand(const Simulation& sim, const raft::LogCommand& command);
     void RecordGivenCommands(const Simulation& sim);
+    // Call whenever `server` has applied an entry; `cause` is that event. The first time for each
+    // index, proposes its command to the checker, and reports a command that was executed before.
+    void RecordApplied(Simulation& sim, NodeId server, Index index, const Entry& entry,
+                       ApplyVerdict verdict, EventId cause);
+    [[nodiscard]] const LinearizabilityMonitor& linearizability_monitor() const {
+        return linearizability_monitor_;
+    }
     // Called when a whole state machine was injected, after which results cannot be checked.
     void DisableLinearizabilityCheck() { checks_linearizability_ = false; }
     [[nodiscard]] bool checks_linearizability() const { return checks_linearizability_; }
@@ -316,15 +326,30 @@ class Clients {
     void RelayReply(Simulation& sim, Reply reply);
     // Handles a validated read that returned an older state than its client has already seen.
     void OnStaleRead(Simulation& sim, Request& request, const Reply& reply);
-    // Whether `key` is a load generator key and `load` was ever used. Such keys are not checked.
-    [[nodiscard]] bool IsLoadKey(const std::string& key) const;
     void RecordInvocation(const Simulation& sim, Request& request);
     // Checks the response for linearizability, and emits any violation.
     void RecordResponse(Simulation& sim, Request& request, const Reply& reply);
-    void RecordFailure(Request& request);
+    void RecordFailure(Simulation& sim, Request& request, const Response& response);
+    void RecordAppended(const Request& request);
     void RecordRetry(Client& client, Request& retry_request);
     // Abandons `operation` unless it is 0, or a pending request or a `retry` can still complete it.
     void ReleaseOperation(const Client& client, OperationId operation);
+
+    // An entry that a leader has appended for a command, at an index that no server has applied.
+    struct AppendedEntry {
+        Term term = 0;
+        RequestId request_id = 0;
+        RequestId command_id = 0;
+        OperationId operation_id = 0;
+    };
+    // A command with such entries. It can outlive its requests.
+    struct AppendedCommand {
+        std::size_t entry_count = 0;
+        Index executed_index = 0;  // See `Request::executed_index`.
+    };
+    // Records that `entry` was executed at `index`. Returns the index of an earlier execution of
+    // its command, or 0.
+    Index RecordExecution(const AppendedEntry& entry, Index index);
 
     Rng client_rng_{};
     std::vector<Client> clients_{};
@@ -341,6 +366,9 @@ class Clients {
     std::uint32_t pending_load_count_ = 0;  // Unanswered requests of the load generator.
     LoadState load_{};
     LinearizabilityMonitor linearizability_monitor_{};
+    std::multimap<Index, AppendedEntry> appended_entries_{};
+    std::map<RequestId, AppendedCommand> appended_commands_{};  // By `Request::command_id`.
+    Index highest_applied_index_ = 0;                           // Of any server, at any time.
     bool checks_linearizability_ = true;  // False after `DisableLinearizabilityCheck`.
     EventId last_stale_read_event_ = 0;
     std::uint64_t injected_count_ = 0;  // Commands that no client submitted.

@@ -128,6 +128,8 @@ enum class RequestStep : std::uint8_t {
     kRetried,        // The client sent it again.
     kAnswered,       // It finished with `status`, and with `value` if it succeeded.
     kRejectedStale,  // A validated read returned older state than the client has seen.
+    // The entry `entry_id` executed the command, as `last_applied_entry.index` already had.
+    kExecutedAgain,
 };
 
 struct RequestEvent {

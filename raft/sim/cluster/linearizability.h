@@ -3,22 +3,19 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "raft/protocol/entry.h"
 #include "raft/sim/cluster/cluster_event.h"
+#include "raft/sim/cluster/linearization_search.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim {
 
-// ---- Operations on one key ----
-//
-// Commands are deterministic (dissertation §2.1); their semantics match `StateMachine`.
-
 using OperationId = RequestId;
-using Value = std::optional<std::string>;  // A key's value; nullopt if absent.
 
 // The start of an operation.
 struct Invocation {
@@ -27,236 +24,151 @@ struct Invocation {
     std::string key{};
     std::optional<Operation> operation{};  // nullopt for a read.
     Micros invoked_at = 0;
+};
+
+// The end of an operation, as its client sees it.
+struct Response {
+    Value value{};  // The key's value after a command, or the result of a read.
+    Micros at = 0;
     EventId event = 0;
-    NodeId server{};  // The server contacted first.
+    NodeId server{};
 };
 
 // A response that no ordering of the operations can explain.
 struct LinearizabilityViolation {
     LocalizedText detail{};         // One sentence that names the conflicting operations.
-    EventId response_event = 0;     // The offending response.
     EventId conflicting_event = 0;  // The response that it conflicts with, or 0.
 };
 
-// Returns the key's value after `operation`, as the state machine would compute it.
-[[nodiscard]] Value ValueAfter(const Value& value, const Operation& operation);
-
-// An operation that has received its response.
-struct CompletedOperation {
-    ClientId client{};
-    std::optional<Operation::Kind> kind{};  // nullopt for a read.
-    std::string operand_text{};             // "2" of `put x 2`, "5" of `increment n 5`.
-    Value result_value{};                   // The result.
-    NodeId answered_by{};
-    Micros invoked_at = 0;
-    Micros completed_at = 0;
-    EventId response_event = 0;  // The response event.
-};
-
-// The most recent completed operations on a key; used only to explain violations.
-class RecentOperations {
-  public:
-    static constexpr std::size_t kCapacity = 32;
-
-    // Adds an invoked command to the running total, even if it never completes.
-    void CountInvoked(const Operation& operation);
-    // Removes a command that certainly had no effect from the running total.
-    void CountFailed(const Operation& operation);
-    void Add(CompletedOperation&& completed);
-    // Invalidates the running total; called after a violation.
-    void InvalidateTotal() { increment_total_ = std::nullopt; }
-
-    // Explains why `response`, an operation on `key`, is not linearizable.
-    [[nodiscard]] LinearizabilityViolation Explain(const std::string& key,
-                                                   const CompletedOperation& response) const;
-
-  private:
-    // Picks an earlier operation to cite against `response`, preferring the latest write; or null.
-    [[nodiscard]] const CompletedOperation* Contradicting(const CompletedOperation& response) const;
-
-    std::vector<CompletedOperation> operations_{};  // A ring buffer once it is full.
-    std::size_t oldest_index_ = 0;
-    // Sum of all increments invoked; nullopt after a put, a delete or a negative increment.
-    std::optional<std::int64_t> increment_total_ = 0;
-};
-
-// ---- The possible states of one key ----
-//
-// A possibility is a value that the key may have, together with the pending operations that must
-// have taken effect to produce it. A response keeps the possibilities that are consistent with it.
-// Pending operations are linearized lazily, only as far as the response requires ("just in time":
-// Lowe, Testing for linearizability). The search is Wing and Gong's, with equal and redundant
-// branches pruned.
-//
-//     put 1 |-------|        after the read that returned 2, put 2 has taken effect; put 1
-//     put 2    |-----------  either took effect before it or, if it has not returned yet,
-//     read         |--| 2    still may
-//
-// Three techniques keep the number of possibilities small:
-// - A put or delete that nobody observed may have been overwritten by a later one. That need not be
-//   decided: it is marked `may_be_overwritten` and stays available.
-// - A read is not given a linearization point: a possibility lists the values that the key had
-//   while the read was pending.
-// - A possibility is dropped if another subsumes it: same value, no more abandoned operations used,
-//   and at least as much left to take effect or to have been read.
-//
-// Dissertation §6.3, §6.4: every operation appears to take effect atomically between its invocation
-// and its response.
-
-// A key's value or, if `is_known` is false, any value.
-struct MaybeKnownValue {
-    bool is_known = true;
-    Value value{};
-
-    bool operator==(const MaybeKnownValue&) const = default;
-};
-
-// The state of one pending operation in one possibility. A missing state equals the default one.
-struct OperationState {
-    OperationId id = 0;
-    bool took_effect = false;  // It has taken effect.
-    // A put or delete took effect after its invocation and may mask it.
-    bool may_be_overwritten = false;
-    // For an increment that took effect: its result. For a read: the values it may have observed.
-    std::vector<MaybeKnownValue> result_values{};
-
-    bool operator==(const OperationState&) const = default;
-};
-
-struct Possibility {
-    MaybeKnownValue current_value{};
-    std::vector<OperationState> operations{};  // Sorted by id.
-    // Per kind of abandoned operation: how many took effect.
-    std::vector<std::uint16_t> abandoned_used_counts{};
-
-    bool operator==(const Possibility&) const = default;
-};
-
-// An operation that has been invoked and has not returned.
-struct PendingOperation {
-    Invocation invocation{};
-    // Any response is accepted. Set if it was invoked before the key was reset, so it may already
-    // have taken effect, and for reads that exceed `kObservedValuesMax`.
-    bool accepts_any_response = false;
-    // For a read: values observable in all possibilities.
-    std::vector<MaybeKnownValue> observable_values{};
-
-    [[nodiscard]] bool is_read() const { return !invocation.operation.has_value(); }
-    // Whether it is a put or delete, whose result does not depend on the old value.
-    [[nodiscard]] bool overwrites() const {
-        return !is_read() && invocation.operation->kind != Operation::Kind::kIncrement;
-    }
-    [[nodiscard]] bool is_increment() const { return !is_read() && !overwrites(); }
-};
-
-// `count` equal operations (one "kind") that may take effect at any time or never.
-struct AbandonedOperation {
-    Operation operation{};
-    std::uint16_t count = 0;
-
-    [[nodiscard]] bool is_increment() const {
-        return operation.kind == Operation::Kind::kIncrement;
-    }
-};
-
-// Checks the linearizability of one key by tracking all its possible states.
-class Possibilities {
-  public:
-    // A search with more branches accepts the response and resets the key to an unknown value.
-    static constexpr std::size_t kSearchBranchesMax = 1024;
-    // With more kinds of abandoned operations, checking of the key is disabled for good.
-    static constexpr std::size_t kAbandonedKindsMax = 128;
-    // Maximum number of kinds in `consumed_`.
-    static constexpr std::size_t kConsumedKindsMax = 32;
-    // A read that may have observed more values than this becomes unconstrained.
-    static constexpr std::size_t kObservedValuesMax = 256;
-
-    void Invoke(Invocation&& invocation);
-    // Completes the operation. Returns false, and resets the key to an unknown value, if `response`
-    // is impossible. REQUIRES (here and in the next two): the operation is pending.
-    [[nodiscard]] bool Return(OperationId id, const Value& response);
-    // The operation had no effect. If earlier responses require its effect, it is abandoned
-    // instead.
-    void Fail(OperationId id);
-    void Abandon(OperationId id);
-
-    [[nodiscard]] const PendingOperation& At(OperationId id) const;
-    [[nodiscard]] std::size_t size() const { return possibilities_.size(); }
-
-  private:
-    friend class AnswerSearch;
-
-    void Remove(OperationId id);
-    void ResetToUnknown();
-    void DropSubsumed();
-    void TidyRead(
-        PendingOperation& read);  // Moves values common to all possibilities to `is_read`.
-    void TidyAbandoned();         // Spends those that all possibilities used. May set `disabled_`.
-    void Consume(const Operation& operation, std::uint16_t count);
-    // Returns the operation's index in `abandoned_`, adding it if it is new.
-    [[nodiscard]] std::size_t KindOf(const Operation& operation);
-    [[nodiscard]] bool ReturnAlone(const PendingOperation& returning_operation,
-                                   const Value& response);
-
-    std::vector<Possibility> possibilities_{Possibility{}};
-    std::vector<PendingOperation> pending_{};
-    std::vector<AbandonedOperation> abandoned_{};
-    // Abandoned operations that earlier responses showed to have taken effect. A reset makes them
-    // available again.
-    std::vector<AbandonedOperation> consumed_{};
-    bool disabled_ = false;  // Checking of this key has been given up.
-};
-
 // Checks that every operation appears to take effect at one instant between its invocation and its
-// response (dissertation §6.3, §6.4).
+// response (dissertation §6.3, §6.4). Keys are checked separately: an operation touches one key,
+// and a history is linearizable if it is so for each key.
 //
-// Each response is checked when it arrives. Keys are checked separately: an operation touches one
-// key, and a history is linearizable if it is so for each key. The monitor is a value and tracks
-// only pending operations, so its size and cost do not grow with the length of the run.
+// The monitor maintains one linearization of each key, the witness, which it extends by the writes
+// that the caller proposes. A write's response must be the result that it has in the witness, and a
+// read's a value that the witness had while the read was pending. That proves the history
+// linearizable, whatever was proposed. If a response does not fit, the monitor searches the key's
+// recent operations for another witness, and only a completed search reports a violation. If the
+// search proves nothing, `why_unchecked` says so.
 //
-// It reports no false positives: when the search is too large (1,024 branches, or 128 kinds of
-// abandoned operations), it accepts the response.
-
+// The monitor is a value. Its size grows with the keys and the pending operations, but not with the
+// length of the run.
 class LinearizabilityMonitor {
   public:
-    // Starts an operation. REQUIRES: its id is new.
-    void Invoke(Invocation invocation);
+    // The searches share a budget, so that their cost is linear in the length of a run. It begins
+    // at its maximum, and every response adds to it. See `SearchLinearization` for the unit.
+    static constexpr std::int64_t kSearchStepsMax = 4'000'000;
+    static constexpr std::int64_t kSearchStepsPerResponse = 1000;
+    // A search sees the whole history of a key while it has fewer completed operations than this.
+    static constexpr std::size_t kWholeHistoryMax = 128;
+    // The most that is kept for one key of each of these: completed operations, abandoned writes,
+    // and values that pending reads may return.
+    static constexpr std::size_t kKeptPerKeyMax = 2048;
 
-    // Completes an operation and returns the violation, if any. `value` is the key's value after a
-    // command, or the result of a read (nullopt: absent). After a violation the key is reset to an
-    // unknown value, so that one fault is reported once. Here and below, an `id` that is not
-    // pending is ignored.
-    [[nodiscard]] std::optional<LinearizabilityViolation> Return(OperationId id, const Value& value,
-                                                                 Micros at, EventId event,
-                                                                 NodeId answered_by);
-    // Ends an operation that certainly had no effect, such as a rejected one.
-    void Fail(OperationId id);
+    // Starts an operation. REQUIRES: its id is new and not 0.
+    void Invoke(Invocation invocation);
+    // Lets a pending write take effect once more, at any time after its invocation or never,
+    // because it was resent outside a session. Here and below, an `id` that is not pending is
+    // ignored.
+    void AllowDuplicate(OperationId id);
+    // Proposes that `operation` takes effect now: as the pending write `id`, or else as an equal
+    // abandoned write. Ignored if there is neither. A wrong proposal only causes a search.
+    void Propose(OperationId id, const Operation& operation);
+
+    // Completes an operation and returns the violation, if any. After a violation, or a search that
+    // ran out of steps, the key has an unknown value, so that one fault is reported once.
+    [[nodiscard]] std::optional<LinearizabilityViolation> Return(OperationId id, Response response);
+    // Ends an operation that was rejected, and so must have had no effect. Returns a violation if
+    // earlier responses require its effect. `response.value` is unused.
+    [[nodiscard]] std::optional<LinearizabilityViolation> Fail(OperationId id,
+                                                               const Response& response);
     // Ends an operation with an unknown result: it may take effect at any time after its
     // invocation, or never.
     void Abandon(OperationId id);
 
+    // Names the first response that could be neither explained nor refuted, and the reason. Empty
+    // if there is none.
+    [[nodiscard]] const LocalizedText& why_unchecked() const { return why_unchecked_; }
     [[nodiscard]] std::size_t pending_count() const { return pending_.size(); }
-    // Number of possible states of `key`; 0 if it was never used.
-    [[nodiscard]] std::size_t possibility_count(const std::string& key) const;
+    // The number of responses that did not fit the witness.
+    [[nodiscard]] std::uint64_t search_count() const { return search_count_; }
+    // Estimates the memory of a copy, without long strings. Takes time linear in the keys.
+    [[nodiscard]] std::size_t MemoryBytes() const;
 
   private:
+    // An operation that has been invoked.
+    struct Call {
+        std::optional<Operation> operation{};  // nullopt for a read.
+        ClientId client{};
+        Micros invoked_at = 0;
+        Sequence invoked = 0;
+    };
+    // An operation without a response: pending or abandoned.
+    struct OpenCall : Call {
+        std::size_t key_index = 0;         // Index into `keys_`.
+        std::uint32_t executions_max = 1;  // How often it may take effect,
+        std::uint32_t executions = 0;      // and how often it does in the witness.
+        std::vector<std::int64_t> sums{};  // An increment's results in the witness.
+    };
+    struct CompletedCall : Call {
+        Sequence returned = 0;
+        Response response{};
+    };
+    struct OldValue {
+        Value value{};
+        Sequence overwritten = 0;
+    };
+
     struct Key {
         std::string name{};
-        Possibilities possibilities{};
-        RecentOperations recent_operations{};
-    };
-    struct PendingKey {
-        OperationId id = 0;
-        std::size_t key_index = 0;  // Index into `keys_`.
+
+        // The witness.
+        Value value{};
+        bool is_value_known = true;
+        std::vector<OldValue> old_values{};  // Those that pending reads may return; oldest first.
+        std::vector<Sequence> pending_reads{};  // Their invocations, sorted.
+
+        // The history for a search. It ignores the responses up to `forgotten_until`.
+        std::vector<CompletedCall> completed{};  // In the order of their responses.
+        std::size_t trim_at_size = kWholeHistoryMax;
+        Sequence forgotten_until = 0;
+        std::vector<OpenCall> abandoned{};  // Writes only.
+        bool forgot_abandoned = false;      // Then no search can prove a violation.
+
+        // For explanations: the sum of all increments invoked; nullopt after a put, a delete, a
+        // negative increment or a violation.
+        std::optional<std::int64_t> increment_total = 0;
+        bool is_violated = false;
     };
 
-    [[nodiscard]] std::size_t KeyOf(const std::string& name);  // Adds the key if it is new.
-    // Removes the operation from `pending_` and returns its key; null if it was not pending.
-    [[nodiscard]] Key* TakePending(OperationId id);
+    // Removes the operation from `pending_`; nullopt if it was not there.
+    [[nodiscard]] std::optional<OpenCall> TakePending(OperationId id);
+    static void KeepAbandoned(Key& key, OpenCall call);
+    static void KeepCompleted(Key& key, CompletedCall call);
 
-    std::vector<Key> keys_{};                         // In order of first use.
-    std::vector<std::size_t> key_indexes_by_name_{};  // Indices into `keys_`, sorted by name.
-    std::vector<PendingKey> pending_{};
+    // Appends the write to the witness, unless its result would be unknown.
+    void Execute(Key& key, OpenCall& call);
+    // Whether the witness explains `result`. May extend the witness by `call`.
+    [[nodiscard]] bool FitsWitness(Key& key, OpenCall& call, const Value& result);
+    // Searches for a new witness, because of the response at time `at`. Returns true if there is
+    // none.
+    [[nodiscard]] bool IsRefutedBySearch(std::size_t key_index, Micros at);
+    // Returns the key's history, with its completed operations last. Sets `open_calls[i]` to the
+    // call of element i, for all elements before those.
+    [[nodiscard]] std::vector<SearchOperation> HistoryOf(std::size_t key_index,
+                                                         std::vector<OpenCall*>& open_calls);
+    void NoteUnchecked(const Key& key, Micros at, const MsgId& reason);
+
+    // Explains why the key's last response is not linearizable.
+    [[nodiscard]] static LinearizabilityViolation Explain(const Key& key);
+
+    std::vector<Key> keys_{};  // In order of first use.
+    std::map<std::string, std::size_t> key_indexes_{};
+    std::map<OperationId, OpenCall> pending_{};
+    Sequence sequence_ = 0;
+    std::int64_t steps_left_ = kSearchStepsMax;
+    std::uint64_t search_count_ = 0;
+    LocalizedText why_unchecked_{};
 };
 
 }  // namespace raft::sim

@@ -395,6 +395,7 @@ void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
         sim.safety_monitor.CheckUncommittedApply(server.id(), index, entry, id);
         sim.EmitViolations(old_violation_count, id);
     }
+    sim.clients.RecordApplied(sim, server.id(), index, entry, result.verdict, id);
     if (!server.pending_requests_.empty())
         sim.clients.AnswerApplied(sim, server, {entry.term, index}, result, id);
     if (!server.waiting_reads_.empty()) sim.clients.AnswerReads(sim, server, id);

@@ -9,6 +9,7 @@
 
 #include "raft/base/check.h"
 #include "raft/sim/cluster/message_delivery.h"
+#include "raft/sim/cluster/print.h"
 
 namespace raft::sim {
 
@@ -109,6 +110,9 @@ void Simulation::Begin() {
     has_begun = true;
     clients.RecordGivenCommands(*this);
     given_servers.clear();
+    for (const Server& server : servers) {
+        if (server.node().snapshot()) given_snapshots.push_back(server.node().snapshot());
+    }
 }
 
 void Simulation::TakeNext(Stepping stepping) {
@@ -246,8 +250,60 @@ void Simulation::CheckSafety(Server& server, const raft::NodeEvent& event, Event
     for (std::size_t i = 0; i < servers.size(); ++i) nodes[i] = &servers.all()[i].node();
     const std::size_t old_violation_count = safety_monitor.violations().size();
     safety_monitor.Check(server.id(), event, id, {nodes.data(), servers.size()});
+    const auto* const change = std::get_if<LogChanged>(&event);
+    if (change != nullptr && change->reason == LogReason::kInstalled && server.node().snapshot())
+        CheckInstalledState(server);
     if (safety_monitor.violations().size() > old_violation_count)
         EmitViolations(old_violation_count, id);
+}
+
+// Names the first difference between two state machines that are not equal.
+static LocalizedText DifferenceOf(const StateMachine& actual, const StateMachine& expected) {
+    const auto [ours, theirs] = std::ranges::mismatch(actual.values(), expected.values());
+    const bool has_ours = ours != actual.values().end();
+    const bool has_theirs = theirs != expected.values().end();
+    if (!has_ours && !has_theirs) return _("the client sessions");
+    const bool is_ours = !has_theirs || (has_ours && ours->first < theirs->first);
+    return FormatText(_("the value of {key}"), {{"key", is_ours ? ours->first : theirs->first}});
+}
+
+void Simulation::CheckInstalledState(const Server& server) {
+    constexpr Property kProperty = Property::kStateMachineSafety;
+    const Snapshot& snapshot = *server.node().snapshot();
+    const Index index = snapshot.last_included.index;
+    const Log& log = safety_monitor.committed_log();
+    // Once the committed entries differ, no state is the right one.
+    if (std::ranges::count(safety_monitor.violations(), kProperty, &Violation::property) > 0 ||
+        log.TermAt(index).value_or(snapshot.last_included.term) != snapshot.last_included.term)
+        return;
+    const auto can_start_at = [&](Index start) {
+        return start == index ||
+               (start < index && start >= log.base().index && index <= log.last_index());
+    };
+    std::optional<StateMachine> expected;
+    if (can_start_at(server.state_machine().last_applied())) expected = server.state_machine();
+    for (const auto& given : given_snapshots) {
+        if (!expected && can_start_at(given->last_included.index))
+            expected = MachineFromSnapshot(given.get());
+    }
+    if (!expected && can_start_at(0)) expected.emplace();
+    if (!expected) {
+        return safety_monitor.ReportUnchecked(
+            kProperty, FormatText(_("{server} installed a snapshot up to index {index}, and the "
+                                    "committed entries up to there are unknown"),
+                                  {{"server", PrintServer(server.id())}, {"index", index}}));
+    }
+    for (Index next = expected->last_applied() + 1; next <= index; ++next)
+        expected->Apply(next, log.At(next), options.max_sessions);
+    const StateMachine installed = MachineFromSnapshot(&snapshot);
+    if (installed == *expected) return;
+    safety_monitor.Report(kProperty, server.id(),
+                          FormatText(_("{server} installed a snapshot up to index {index} that "
+                                       "differs from the committed state in {what}"),
+                                     {{"server", PrintServer(server.id())},
+                                      {"index", index},
+                                      {"what", DifferenceOf(installed, *expected)}}),
+                          0);
 }
 
 void Simulation::EmitViolations(std::size_t first_index, EventId cause) {

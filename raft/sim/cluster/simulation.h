@@ -142,6 +142,8 @@ struct Simulation {
     std::uint64_t commit_count = 0;
     std::uint64_t term_change_count = 0;
     std::vector<GivenServer> given_servers{};  // Cleared when the run begins.
+    // The servers' snapshots when the run began. They are assumed to be right.
+    std::vector<std::shared_ptr<const Snapshot>> given_snapshots{};
 
     // Commands scheduled with `at`.
     std::vector<ScheduledCommand> scheduled_commands{};
@@ -160,6 +162,10 @@ struct Simulation {
     void RecordNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event);
     void RecordMessage(MessageFate fate, const InFlightMessage& in_flight, EventId cause,
                        LossReason loss, MessageId original_id);
+    // Compares the snapshot that `server` has just installed with the state that the committed
+    // entries produce. Entries are compared when they are committed and the state machine is
+    // deterministic, so a snapshot is the only other way for two states to differ.
+    void CheckInstalledState(const Server& server);
     // Pops and handles the next queue item. The stages that it triggers may be left to run.
     void TakeNext(Stepping stepping);
     // Handles up to `max_steps` queue items that are due by `until`, including all their stages.

@@ -953,6 +953,7 @@ void RuleTracer::operator()(const RequestEvent& event) {
         case RequestStep::kForwardLost:
         case RequestStep::kRelayLost:
         case RequestStep::kRejectedStale:
+        case RequestStep::kExecutedAgain:
             break;
     }
     if (trace_.handler == nullptr) Note(handler, kNoRuleNote);

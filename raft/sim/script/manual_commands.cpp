@@ -219,7 +219,7 @@ static bool IsIn(const Log& log, Index index, const Entry& entry) {
 }
 
 // Tells the clients' bookkeeping about commands in `log` that no server holds yet.
-static void RecordForgedCommands(Simulation& sim, NodeId id, const Log& log) {
+static void RecordForgedCommands(Simulation& sim, const Log& log) {
     for (Index index = log.first_index(); index <= log.last_index(); ++index) {
         const Entry& entry = log.At(index);
         const bool in_some_log =
@@ -227,7 +227,7 @@ static void RecordForgedCommands(Simulation& sim, NodeId id, const Log& log) {
             std::any_of(sim.servers.begin(), sim.servers.end(), [&](const Server& server) {
                 return IsIn(server.node().log(), index, entry);
             });
-        if (!in_some_log) sim.clients.RecordInjectedCommand(sim, id, *entry.command());
+        if (!in_some_log) sim.clients.RecordInjectedCommand(sim, *entry.command());
     }
 }
 
@@ -268,7 +268,7 @@ Status Edit::Do(Simulation& sim) const {
     event.vote_edited = vote.has_value();
     event.log_edited = has_log;
     const EventId edit_event = sim.Emit(target.id(), sim.command_event, event);
-    RecordForgedCommands(sim, target.id(), disk.log);
+    RecordForgedCommands(sim, disk.log);
     sim.servers.ReplaceDisk(sim, target, std::move(disk), edit_event);
     if (!has_log || log.empty()) return Status::Ok();
     // Check the edited entries as if they had just been replicated: other logs may conflict.
@@ -427,7 +427,7 @@ Status Inject::Do(Simulation& sim) const {
     if (const auto* append = std::get_if<AppendEntries>(&message.body)) {
         for (const Entry& entry : append->entries) {
             if (entry.command() != nullptr)
-                sim.clients.RecordInjectedCommand(sim, message.to, *entry.command());
+                sim.clients.RecordInjectedCommand(sim, *entry.command());
         }
     }
     // A forged snapshot replaces the whole state machine, so replies can no longer be checked.

@@ -53,6 +53,11 @@ constexpr VerdictSpec<RequestStep> kRequestSteps[] = {
      _("{client} discarded {server}'s stale reply to \"{command}\": it reflected index {state}, "
        "and {client} had seen newer state."),
      kFindLeaderRule},
+    {RequestStep::kExecutedAgain, "executed-again", kNotable, kNormal, {},
+     _("{client}'s \"{command}\" was executed more than once: as entry {state}, and now on "
+       "{server} as entry {index}."),
+     {_("Without a client session, the state machine cannot recognize a retried command, and "
+        "executes every copy that is committed."), "§8", "§6.3"}},
 };
 
 constexpr RuleCitation kAnswered = {

@@ -5,6 +5,7 @@
 // server, perform an action, and send client requests. Nothing here depends on the injected bugs.
 
 #include "raft/verify/fuzz/fuzzer.h"
+#include "raft/sim/cluster/property_verdict.h"
 
 #include <algorithm>
 #include <array>
@@ -174,6 +175,7 @@ class FuzzRun {
         }
         if (!options_.record_script) result_.script.commands.clear();
         result_.script.ends_at = cluster_.now();
+        result_.incomplete_checks = sim::IncompleteChecks(cluster_);
         result_.event_count = cluster_.last_event();
         result_.delivered_count = cluster_.delivered_count();
         result_.highest_term = cluster_.highest_term();

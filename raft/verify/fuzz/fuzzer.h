@@ -73,6 +73,7 @@ struct FuzzResult {
     std::uint64_t delivered_count = 0;
     Term highest_term = 0;
     Index highest_commit_index = 0;
+    std::vector<LocalizedText> incomplete_checks{};  // See `sim::IncompleteChecks`.
 };
 
 // Generates, executes and checks the run for `seed`.

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/sim/cluster/property_verdict.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/protocol_commands.h"
@@ -193,21 +194,21 @@ PropertyStatus PropertyStatusOf(const View& view, Property property) {
     const auto count =
         std::ranges::count(cluster.violations(), property, &raft::Violation::property);
     if (count > 0) {
+        const bool is_capped = cluster.violations().size() >= raft::SafetyMonitor::kViolationsMax;
+        const MsgId sentence = is_capped    ? _("Violated. Too many violations to list them all.")
+                               : count == 1 ? _("Violated once.")
+                                            : _("Violated {n} times.");
         return {Tone::kBad, _("Violated"),
-                view.translator.Say(count == 1 ? _("Violated once.") : _("Violated {n} times."),
-                                    {{"n", std::to_string(count)}})};
+                view.translator.Say(sentence, {{"n", std::to_string(count)}})};
     }
     if (property == Property::kLinearizability &&
         cluster.simulation().clients.last_stale_read_event() != 0)
         return {Tone::kBad, _("Stale read"), view.Say(_("A read returned a stale value."))};
-    if (!IsChecked(cluster, property)) {
+    const raft::sim::PropertyVerdict verdict = raft::sim::VerdictOf(cluster, property);
+    if (verdict.kind == raft::sim::PropertyVerdict::Kind::kNotChecked) {
         return {Tone::kPlain, _("Not checked"),
-                view.Say(_("A violation of this property would not be recorded in this run."))};
-    }
-    if (cluster.imported_trace() && cluster.imported_trace()->is_incomplete) {
-        return {
-            Tone::kPlain, _("Partly checked"),
-            view.Say(_("No violation was found, but a part of the trace could not be checked."))};
+                view.translator.Say(raft::FormatText(
+                    _("A violation could have gone unseen: {why}."), {{"why", verdict.detail}}))};
     }
     if (!view.app_state.script_error.empty()) {
         return {Tone::kPlain, _("Holds so far"),
@@ -321,9 +322,6 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
         column.AddMutedParagraph(
             view.Say(_("The check covers commands and linearizable reads. It excludes local, "
                        "snapshot and validated reads, which may return stale values.")));
-        if (view.cluster.load().generation != 0)
-            column.AddMutedParagraph(
-                view.Say(_("It also excludes the keys that \"load\" writes.")));
     }
     column.cursor.y += theme.spacing.small;
     DrawEvidenceVerdict(column, property);
@@ -366,22 +364,6 @@ PropertyStatement PropertyStatementOf(Property property) {
                     "§6, §7"};
     }
     RAFT_CHECK(false);
-}
-
-bool IsChecked(const Cluster& cluster, Property property) {
-    constexpr std::size_t kViolationsKept = 100;  // See `SafetyMonitor::violations`.
-    if (cluster.violations().size() >= kViolationsKept) return false;
-    const auto& imported_trace = cluster.imported_trace();
-    if (!imported_trace) {
-        return property != Property::kLinearizability ||
-               cluster.simulation().clients.checks_linearizability();
-    }
-    if (!imported_trace->checks_safety ||
-        (!imported_trace->has_logs && cluster.highest_term() == 0))
-        return false;
-    // A trace has neither clients nor configurations, and may have no entries.
-    return property == Property::kElectionSafety ||
-           (imported_trace->has_logs && property <= Property::kStateMachineSafety);
 }
 
 StatusLook LookOf(const Theme& theme, Tone tone) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/sim/cluster/property_verdict.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
 #include "render/views/actions.h"
@@ -68,6 +69,34 @@ bool HasTwoLeadersInOneTerm(const raft::sim::Cluster& cluster) {
     return false;
 }
 
+// The badge of a run in which nothing has gone wrong, as far as it was checked.
+StatusPill NoViolationPill(const View& view) {
+    const auto& imported_trace = view.cluster.imported_trace();
+    const bool elections_only = imported_trace && !imported_trace->has_logs;
+    const auto is_unchecked = [&](raft::Property property) {
+        return raft::sim::VerdictOf(view.cluster, property).kind ==
+               raft::sim::PropertyVerdict::Kind::kNotChecked;
+    };
+    // A trace never has the data for all properties, so the first stands for those that it has.
+    const std::size_t property_count = imported_trace ? 1 : raft::kPropertyCount;
+    std::size_t first_unchecked = 0;
+    while (first_unchecked < property_count &&
+           !is_unchecked(static_cast<raft::Property>(first_unchecked)))
+        first_unchecked += 1;
+    const bool partly_checked =
+        first_unchecked < property_count || !view.app_state.script_error.empty();
+    return {.id = "###badge",
+            .text = view.Say(partly_checked   ? _("No violation seen")
+                             : elections_only ? _("Election Safety holds")
+                                              : _("Safety holds")),
+            .tooltip = view.Say(partly_checked
+                                    ? _("Only a part of this run was checked. Click for details.")
+                                    : _("No safety property has been violated in this run. Click "
+                                        "for details.")),
+            .tone = partly_checked ? Tone::kPlain : Tone::kGood,
+            .property = static_cast<raft::Property>(first_unchecked % property_count)};
+}
+
 StatusPill SafetyPill(const View& view) {
     const Translator& translator = view.translator;
     if (view.cluster.is_draw_only()) {
@@ -122,19 +151,7 @@ StatusPill SafetyPill(const View& view) {
             .tone = Tone::kPlain,
             .property = raft::Property::kElectionSafety};
     }
-    const bool partly_checked = !view.app_state.script_error.empty() ||
-                                (imported_trace && imported_trace->is_incomplete) ||
-                                !IsChecked(view.cluster, raft::Property::kElectionSafety);
-    return {.id = "###badge",
-            .text = view.Say(partly_checked   ? _("No violation seen")
-                             : elections_only ? _("Election Safety holds")
-                                              : _("Safety holds")),
-            .tooltip = view.Say(partly_checked
-                                    ? _("Only a part of this run was checked. Click for details.")
-                                    : _("No safety property has been violated in this run. Click "
-                                        "for details.")),
-            .tone = partly_checked ? Tone::kPlain : Tone::kGood,
-            .property = raft::Property{}};
+    return NoViolationPill(view);
 }
 
 // Returns the pills from right to left: the safety badge, an error in the script, injected bugs and

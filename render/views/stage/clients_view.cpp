@@ -96,7 +96,8 @@ std::map<sim::RequestId, Operation> AllOperations(const View& view) {
     std::map<sim::RequestId, Operation> operations;
     std::vector<sim::EventId> violating_events;
     for (const sim::Event& event : view.app_state.story.major_events()) {
-        if (const auto* step = std::get_if<sim::RequestEvent>(&event.body)) {
+        const auto* step = std::get_if<sim::RequestEvent>(&event.body);
+        if (step != nullptr && step->step != RequestStep::kExecutedAgain) {
             TakeStep(event, *step, view.translator, operations[step->request_id]);
         }
         const auto* violation = std::get_if<sim::ViolationEvent>(&event.body);

@@ -208,7 +208,7 @@ TEST_CASE("json events: every enumerator in simulator events has a distinct name
         return raft::sim::MessageEvent{.fate = raft::sim::MessageFate::kLost,
                                        .loss_reason = reason};
     });
-    CheckWords("step", raft::sim::RequestStep::kRejectedStale,
+    CheckWords("step", raft::sim::RequestStep::kExecutedAgain,
                [](auto step) { return raft::sim::RequestEvent{.step = step}; });
     CheckWords("status", raft::sim::RequestStatus::kSuperseded,
                [](auto status) { return raft::sim::RequestEvent{.status = status}; });

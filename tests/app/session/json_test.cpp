@@ -80,8 +80,8 @@ TEST_CASE("json: the whole state has every part, in order") {
     std::string keys;
     for (const auto& [key, value] : state.items()) keys += key + " ";
     CHECK(keys ==
-          "ok now_us servers messages requests cuts violations broken stalls branch branches "
-          "bookmarks ");
+          "ok now_us servers messages requests cuts violations verdicts broken stalls branch "
+          "branches bookmarks ");
     CHECK(ToJsonLine(state.at("cuts")) == R"([["S1","S2"]])");
     CHECK(ToJsonLine(state.at("messages")) == "[]");
     CHECK(ToJsonLine(state.at("violations")) == "[]");

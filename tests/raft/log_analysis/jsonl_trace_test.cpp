@@ -162,6 +162,12 @@ TEST_CASE("JSON trace: a killed instance that keeps printing causes no violation
     CHECK(restarted.server(NodeId{3}).node().commit_index() == 0);
 }
 
+TEST_CASE("JSON trace: a commitIndex beyond the log is reported, and the run does not pass") {
+    const std::string text = Healthy() + Of(0, 200, "'log':[[1,7]],'commit':5");
+    CheckHas(VerdictOf(text), "a part of the trace could not be checked");
+    CheckHas(Read({text}).traces.at(0).jsonl_run->caveats.at(0).english(), "beyond the end");
+}
+
 TEST_CASE("JSON trace: a run with ignored lines does not pass, and a warning names the first") {
     const std::string rival = "'term':1,'role':'leader'";
     const std::string named = Healthy(0, "'instance':1,");

@@ -263,6 +263,9 @@ TEST_CASE("monitor: keeps at most 100 violations") {
     }
 
     CHECK(monitor.violations().size() == 100);
+    // The limit hides no property.
+    monitor.Report(Property::kLogMatching, S1, LocalizedText(std::string("another")), 0);
+    CHECK(monitor.violations().back().property == Property::kLogMatching);
 }
 
 }  // namespace raft::safety_numbers_test

@@ -1,6 +1,7 @@
 // Compares the linearizability checker with a brute-force search over all orders (§6.3, §6.4).
 //
 // Uses short random histories on one key, with some wrong replies, and compares after each reply.
+// The order that is proposed to the checker is right, missing or random, depending on the seed.
 #include <doctest/doctest.h>
 
 #include <cstdint>
@@ -74,13 +75,13 @@ struct Tally {
 
 class HistoryGenerator {
   public:
-    HistoryGenerator(std::uint64_t seed, Mix mix) : random_(seed), mix_(mix) {}
+    HistoryGenerator(std::uint64_t seed, Mix mix)
+        : random_(seed), mix_(mix), proposals_(static_cast<Proposals>(seed % 3)) {}
 
     // Generates one history, up to the first response that is not linearizable.
     void Generate(Tally& tally) {
         while (Next()) {
-            // A rejection can remove the only explanation for an earlier wrong response.
-            if (End(drawn_) ? !Judge(tally) : !IsLinearizable(history_)) return;
+            if (End(drawn_) && !Judge(tally)) return;
         }
     }
 
@@ -103,9 +104,7 @@ class HistoryGenerator {
                          .client = ClientId{1},
                          .key = "x",
                          .operation = next.operation,
-                         .invoked_at = now_,
-                         .event = asked_,
-                         .server = NodeId{1}});
+                         .invoked_at = now_});
         history_.push_back(std::move(next));
         done_.emplace_back();
         under_way_.push_back(history_.size() - 1);
@@ -137,10 +136,11 @@ class HistoryGenerator {
     }
 
     // Ends an operation, possibly after others have taken effect. Returns whether it got a
-    // response.
+    // response or a rejection.
     bool End(std::size_t which) {
         for (const std::size_t other : under_way_) {
             if (Draw(0, 2) == 0) Execute(other);
+            if (proposals_ == Proposals::kRandom && Draw(0, 2) == 0) Propose(other);
         }
         ClientCall& ended = history_[which];
         const OperationId id = which + 1;
@@ -151,9 +151,9 @@ class HistoryGenerator {
             return false;
         }
         if (ending < mix_.lost + mix_.failed && !done_[which].has_value()) {
-            monitor_.Fail(id);
+            clash_ = monitor_.Fail(id, {}).has_value();
             ended.failed = true;
-            return false;
+            return true;
         }
         for (const std::size_t lost : lost_) {
             if (Draw(0, 2) == 0) Execute(lost);
@@ -165,13 +165,14 @@ class HistoryGenerator {
             const std::int64_t any = Draw(0, 4);
             ended.answer = any == 0 ? Value{} : Value{std::to_string(any)};
         }
-        clash_ = monitor_.Return(id, ended.answer, now_, 100 + id, NodeId{1}).has_value();
+        clash_ = monitor_.Return(id, {ended.answer, now_, 100 + id, NodeId{1}}).has_value();
         return true;
     }
 
     // Returns true if the history is linearizable so far and the monitor agrees.
     bool Judge(Tally& tally) {
         const bool explained = IsLinearizable(history_);
+        REQUIRE(monitor_.why_unchecked().empty());
         tally.passed += explained && !clash_ ? 1 : 0;
         tally.clashes += !explained && clash_ ? 1 : 0;
         tally.false_alarms += explained && clash_ ? 1 : 0;
@@ -184,10 +185,18 @@ class HistoryGenerator {
         const std::optional<Operation>& operation = history_[which].operation;
         if (operation.has_value()) machine_ = ValueAfter(machine_, *operation);
         done_[which] = machine_;
+        if (proposals_ == Proposals::kRight) Propose(which);
     }
+
+    void Propose(std::size_t which) {
+        if (history_[which].operation) monitor_.Propose(which + 1, *history_[which].operation);
+    }
+
+    enum class Proposals : std::uint8_t { kRight, kNone, kRandom };
 
     Rng random_;
     Mix mix_;
+    Proposals proposals_;
     Micros now_ = 0;
     std::size_t asked_ = 0;
     std::size_t drawn_ = 0;
@@ -234,14 +243,13 @@ TEST_CASE("linearizability: rejected operations never take effect") {
     CHECK(tally.clashes > Scaled(2'000));
 }
 
-TEST_CASE("linearizability: abandoned operations cause no false alarms and few misses") {
+TEST_CASE("linearizability: abandoned operations cause no false alarms and no misses") {
     for (const std::int64_t increments : {0, 3, 10}) {
         const Tally tally =
             TallyOf(20'000, {.increments = increments, .lost = 3, .failed = 1, .under_way = 4});
         CAPTURE(increments);
         CHECK(tally.false_alarms == 0);
-        // The monitor lets operations that overlap an abandoned put read its value twice.
-        CHECK(tally.missed * 100 < tally.clashes);
+        CHECK(tally.missed == 0);
         CHECK(tally.passed > Scaled(20'000));
         CHECK(tally.clashes > Scaled(1'000));
     }
@@ -269,6 +277,12 @@ TEST_CASE("linearizability: a correct history is never a violation") {
     for (std::uint64_t i = 0; i < Scaled(5'000); ++i) {
         const auto increments = static_cast<std::int64_t>(i % 11);
         HistoryGenerator generator(i, {increments, 1, 1, 0, 1 + i % 5, 40});
+        CAPTURE(i);
+        REQUIRE(generator.Clashes() == 0);
+    }
+    // These are too long for the search to see all of them.
+    for (std::uint64_t i = 0; i < Scaled(300); ++i) {
+        HistoryGenerator generator(i, {static_cast<std::int64_t>(i % 4), 0, 1, 0, 2 + i % 5, 400});
         CAPTURE(i);
         REQUIRE(generator.Clashes() == 0);
     }

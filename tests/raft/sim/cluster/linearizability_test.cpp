@@ -31,8 +31,8 @@ class History {
 
     std::optional<LinearizabilityViolation> Return(OperationId id, const Value& value, Micros at,
                                                    std::uint32_t server = 1) {
-        return monitor.Return(id, value, at * kMillisecond, static_cast<EventId>(at),
-                              NodeId{server});
+        return monitor.Return(id,
+                              {value, at * kMillisecond, static_cast<EventId>(at), NodeId{server}});
     }
     bool Fits(OperationId id, const Value& value, Micros at) {
         return !Return(id, value, at).has_value();
@@ -49,9 +49,7 @@ class History {
                         .client = ClientId{client},
                         .key = key,
                         .operation = std::move(operation),
-                        .invoked_at = at * kMillisecond,
-                        .event = static_cast<EventId>(at),
-                        .server = NodeId{1}});
+                        .invoked_at = at * kMillisecond});
         return last_;
     }
 
@@ -85,7 +83,6 @@ TEST_CASE("linearizability: a stale read conflicts with the put that it missed")
     CHECK(conflicting_event->detail.english() ==
           "C2 read x=1 from S5 (request sent at 300ms), but C1's put x 2 had already completed at "
           "250ms.");
-    CHECK(conflicting_event->response_event == 310);
     CHECK(conflicting_event->conflicting_event == 250);
 }
 
@@ -193,7 +190,6 @@ TEST_CASE("linearizability: keys are independent") {
     history.key = "x";
     const OperationId read = history.Read(2, 50);
     CHECK(history.Fits(read, "1", 60));
-    CHECK(history.monitor.possibility_count("z") == 0);
 }
 
 TEST_CASE("linearizability: an abandoned operation may take effect once, at any later time") {
@@ -226,7 +222,7 @@ TEST_CASE("linearizability: an abandoned put that one read has seen cannot take 
 
 TEST_CASE("linearizability: a rejected operation never takes effect") {
     History history = AfterPut("1");
-    history.monitor.Fail(history.Put(1, "2", 30));
+    CHECK_FALSE(history.monitor.Fail(history.Put(1, "2", 30), {}).has_value());
     const OperationId read = history.Read(2, 40);
     CHECK_FALSE(history.Fits(read, "2", 50));
 }
@@ -234,7 +230,7 @@ TEST_CASE("linearizability: a rejected operation never takes effect") {
 TEST_CASE("linearizability: calls for an operation that is not pending are ignored") {
     History history = AfterPut("1");
     CHECK_FALSE(history.Return(1, "7", 30).has_value());
-    history.monitor.Fail(99);
+    CHECK_FALSE(history.monitor.Fail(99, {}).has_value());
     history.monitor.Abandon(99);
     CHECK(history.monitor.pending_count() == 0);
 }
@@ -250,7 +246,7 @@ TEST_CASE("linearizability: after a violation, the key is reset and checked agai
     CHECK_FALSE(history.Fits(next, "1", 80));
 }
 
-TEST_CASE("linearizability: many abandoned puts keep the state small and the check effective") {
+TEST_CASE("linearizability: many abandoned puts leave the check effective") {
     History history = AfterPut("0");
     for (int i = 1; i <= 100; ++i) {
         history.monitor.Abandon(history.Put(1, "lost " + std::to_string(i), 30));
@@ -265,43 +261,66 @@ TEST_CASE("linearizability: many abandoned puts keep the state small and the che
         CHECK(history.Fits(two, std::to_string(i - 1), at + 3));
         const OperationId read = history.Read(4, at + 4);
         CHECK(history.Fits(read, std::to_string(i), at + 5));
-        CHECK(history.monitor.possibility_count("x") < 10);
     }
     const OperationId stale = history.Read(2, 9000);
     CHECK_FALSE(history.Fits(stale, "49", 9001));
 }
 
-TEST_CASE("linearizability: long-pending operations keep the state bounded") {
-    History history = AfterPut("0");
-    const OperationId stuck_read = history.Read(3, 30);
-    const OperationId stuck_put = history.Put(4, "stuck", 30);
-    const OperationId stuck_increment = history.Increment(5, 1, 30);
-    for (int i = 1; i <= 3000; ++i) {
-        const Micros at = 100 * i;
-        const OperationId put = history.Put(1, std::to_string(i), at);
-        REQUIRE(history.Fits(put, std::to_string(i), at + 10));
-        REQUIRE(history.monitor.possibility_count("x") <= Possibilities::kSearchBranchesMax);
-    }
-    CHECK(history.Fits(stuck_read, "17", 400'000));
-    CHECK(history.Fits(stuck_put, "stuck", 400'000));
-    CHECK(history.Fits(stuck_increment, "42", 400'000));
+TEST_CASE("linearizability: a rejected put that was read is a violation") {
+    History history;
+    const OperationId put = history.Put(1, "2", 10);
+    CHECK(history.Fits(history.Read(2, 20), "2", 30));
+    CHECK(Detail(history.monitor.Fail(put, {.server = NodeId{1}})) ==
+          "S1 rejected C1's put x 2, but earlier replies show that it took effect.");
 }
 
-TEST_CASE("linearizability: too many pending operations suspend the check, without a false alarm") {
-    History history;
-    std::vector<OperationId> increments;
-    for (std::int64_t i = 0; i < 14; ++i) {
-        increments.push_back(history.Increment(1, std::int64_t{1} << i, 10));
+TEST_CASE("linearizability: a stale read is found among many concurrent operations") {
+    History history = AfterPut("old");
+    std::vector<std::pair<OperationId, std::string>> calls;
+    for (int i = 0; i < 300; ++i) {
+        calls.emplace_back(history.Put(1, std::to_string(i), 30), std::to_string(i));
+        calls.emplace_back(history.Read(2, 30), std::to_string(i));
     }
-    const OperationId put = history.Put(2, "0", 10);
-    CHECK(history.Fits(put, "0", 20));
-    for (const OperationId increment : increments) CHECK(history.Fits(increment, "9", 30));
+    for (const auto& [id, value] : calls) CHECK(history.Fits(id, value, 40));
+    CHECK(history.monitor.search_count() == 0);
+    CHECK(history.Fits(history.Put(1, "new", 50), "new", 60));
+    CHECK_FALSE(history.Fits(history.Read(2, 70), "old", 80));
+}
+
+TEST_CASE("linearizability: a search that runs out of steps says so, and is no violation") {
+    History history;
+    for (std::int64_t i = 1; i < 30; ++i) history.Increment(1, std::int64_t{1} << i, 10);
+    CHECK(history.Fits(history.Read(2, 20), "1", 30));
+    CHECK(history.monitor.why_unchecked().english().ends_with("reached its step limit"));
+    CheckChinese(history.monitor.why_unchecked());
 
     // The next put resumes the check.
-    const OperationId sharp = history.Put(2, "5", 40);
-    CHECK(history.Fits(sharp, "5", 50));
-    const OperationId wrong = history.Read(2, 60);
-    CHECK_FALSE(history.Fits(wrong, "9", 70));
+    CHECK(history.Fits(history.Put(2, "5", 40), "5", 50));
+    CHECK(history.Fits(history.Read(2, 60), "5", 70));
+    CHECK(history.monitor.search_count() == 1);
+}
+
+TEST_CASE("linearizability: a search of the recent operations can refute, but not prove") {
+    History history;
+    for (int i = 0; i < 1000; ++i)
+        REQUIRE(history.Fits(history.Put(1, std::to_string(i), i), std::to_string(i), i));
+    SUBCASE("a stale read") {
+        CHECK_FALSE(history.Fits(history.Read(2, 2000), "3", 2001));
+    }
+    SUBCASE("a read of a put that was not proposed") {
+        history.Put(1, "new", 2000);
+        CHECK(history.monitor.why_unchecked().empty());
+        CHECK(history.Fits(history.Read(2, 2000), "new", 2001));
+        CHECK(history.monitor.why_unchecked().english().ends_with("the recent operations"));
+    }
+}
+
+TEST_CASE("linearizability: a forgotten abandoned put causes no false alarm") {
+    History history;
+    for (std::size_t i = 0; i <= LinearizabilityMonitor::kKeptPerKeyMax; ++i)
+        history.monitor.Abandon(history.Put(1, std::to_string(i), 10));
+    CHECK(history.Fits(history.Read(2, 20), "0", 30));
+    CHECK(history.monitor.why_unchecked().english().ends_with("to keep them all"));
 }
 
 TEST_CASE("linearizability: memory stays bounded over a million operations") {
@@ -319,10 +338,14 @@ TEST_CASE("linearizability: memory stays bounded over a million operations") {
             case 0:
                 value = text;
                 open[history.Put(client, text, now)] = value;
+                history.monitor.Propose(open.rbegin()->first,
+                                        {Operation::Kind::kPut, "x", text, 0});
                 break;
             case 1:
                 value = ValueAfter(value, {Operation::Kind::kIncrement, "x", {}, 1});
                 open[history.Increment(client, 1, now)] = value;
+                history.monitor.Propose(open.rbegin()->first,
+                                        {Operation::Kind::kIncrement, "x", {}, 1});
                 break;
             default:
                 open[history.Read(client, now)] = value;
@@ -331,10 +354,10 @@ TEST_CASE("linearizability: memory stays bounded over a million operations") {
         const auto done = std::next(open.begin(), random.In(0, 2));
         REQUIRE_FALSE(history.Return(done->first, done->second, now).has_value());
         open.erase(done);
-        most = std::max(most, history.monitor.possibility_count("x"));
+        most = std::max(most, history.monitor.MemoryBytes());
     }
-    CHECK(most > 1);
-    CHECK(most < 200);
+    CHECK(history.monitor.search_count() == 0);
+    CHECK(most < 100'000);
     CHECK(history.monitor.pending_count() == 2);
 }
 

@@ -4,6 +4,7 @@
 // no alarm.
 #include <doctest/doctest.h>
 
+#include "raft/sim/cluster/property_verdict.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::history_test {
@@ -90,6 +91,8 @@ TEST_CASE("client history: without a session, each retry is a separate operation
     Cluster cluster = WithLeader();
     Do(cluster, {"increment n 5 no-session", "deliver all", "retry C1", "deliver all",
                  "get n from S1", "deliver all", "expect read C1 n=10"});
+    CHECK(std::ranges::count(All<RequestEvent>(cluster), RequestStep::kExecutedAgain,
+                             &RequestEvent::step) == 1);
     CHECK(cluster.violations().empty());
 }
 
@@ -110,16 +113,30 @@ TEST_CASE("client history: includes the entries of a given state") {
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("client history: only the keys that a load writes are excluded") {
+TEST_CASE("client history: the keys that a load writes are checked too") {
     Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms", "put a 1 as C2", "put x 1 as C2",
                  "run 300ms", "load 50/s", "run 1s", "get a as C2", "run 300ms"});
     CHECK(cluster.violations().empty());
     Do(cluster, {"load 0/s", "run 300ms", "break read-own-state", "isolate S1", "timeout S2",
-                 "run 300ms", "put x 2 to S2 as C3", "run 200ms", "get a from S1", "run 100ms"});
-    CHECK(cluster.violations().empty());
-    Do(cluster, {"get x from S1", "run 100ms"});
+                 "run 300ms", "put a new to S2 as C3", "run 200ms", "get a from S1", "run 100ms"});
     CHECK(cluster.violations().size() == 1);
+}
+
+TEST_CASE("verdicts: an installed snapshot is compared with the committed state") {
+    using enum PropertyVerdict::Kind;
+    const auto verdict_after = [](const std::string& snapshot) {
+        Cluster cluster = WithLeader();
+        Do(cluster,
+           {"isolate S3", "put x 1 no-session", "deliver all", "heal",
+            "inject InstallSnapshot S1 -> S3 term=1 snapshot_term=1 config={S1 S2 S3} " + snapshot,
+            "deliver InstallSnapshot last"});
+        CHECK(VerdictOf(cluster, Property::kLinearizability).kind == kNotChecked);
+        return VerdictOf(cluster, Property::kStateMachineSafety).kind;
+    };
+    CHECK(verdict_after("snapshot_index=2 data=\"x=1\\n\"") == kHolds);
+    CHECK(verdict_after("snapshot_index=2 data=\"x=666\\n\"") == kViolated);
+    CHECK(verdict_after("snapshot_index=9 data=\"x=1\\n\"") == kNotChecked);
 }
 
 TEST_CASE("client history: long runs with faults raise no alarm") {
@@ -141,6 +158,8 @@ TEST_CASE("client history: long runs with faults raise no alarm") {
         const std::string detail =
             cluster.violations().empty() ? "" : cluster.violations()[0].detail.english();
         CHECK_MESSAGE(detail.empty(), "seed " << seed << ": " << detail);
+        CHECK(IncompleteChecks(cluster).empty());
+        CHECK(cluster.simulation().clients.linearizability_monitor().search_count() == 0);
         std::size_t done = 0;
         for (const Request& request : cluster.requests()) {
             if (request.status == RequestStatus::kDone) done += 1;

@@ -1,0 +1,58 @@
+// Collects the violations and the limits of all checkers.
+
+#include "raft/sim/cluster/property_verdict.h"
+
+#include <utility>
+
+namespace raft::sim {
+
+// Why no check of `property` applies to this kind of run; empty if one does.
+static LocalizedText WhyInapplicable(const Cluster& cluster, Property property) {
+    if (cluster.is_draw_only()) return _("this state is only a drawing");
+    const auto& trace = cluster.imported_trace();
+    if (!trace) return {};
+    if (!trace->checks_safety) return _("the trace has its own verdict");
+    // A trace has neither clients nor configurations, and may have no entries.
+    const bool is_shown = trace->has_logs
+                              ? property <= Property::kStateMachineSafety
+                              : property == Property::kElectionSafety && cluster.highest_term() > 0;
+    if (!is_shown) return _("the trace lacks the data for this property");
+    return {};
+}
+
+static LocalizedText WhyIncomplete(const Cluster& cluster, Property property) {
+    const Simulation& sim = cluster.simulation();
+    if (sim.imported_trace && sim.imported_trace->is_incomplete)
+        return _("a part of the trace is missing or was ignored");
+    if (property != Property::kLinearizability) return sim.safety_monitor.WhyUnchecked(property);
+    if (!sim.clients.checks_linearizability())
+        return _("replies are not checked after an InstallSnapshot message was injected");
+    return sim.clients.linearizability_monitor().why_unchecked();
+}
+
+PropertyVerdict VerdictOf(const Cluster& cluster, Property property) {
+    using enum PropertyVerdict::Kind;
+    for (const Violation& violation : cluster.violations()) {
+        if (violation.property == property) return {property, kViolated, violation.detail};
+    }
+    LocalizedText reason = WhyInapplicable(cluster, property);
+    if (reason.empty()) reason = WhyIncomplete(cluster, property);
+    const PropertyVerdict::Kind kind = reason.empty() ? kHolds : kNotChecked;
+    return {property, kind, std::move(reason)};
+}
+
+std::vector<LocalizedText> IncompleteChecks(const Cluster& cluster) {
+    std::vector<LocalizedText> sentences;
+    for (std::size_t i = 0; i < kPropertyCount; ++i) {
+        const PropertyVerdict verdict = VerdictOf(cluster, static_cast<Property>(i));
+        if (verdict.kind != PropertyVerdict::Kind::kNotChecked ||
+            !WhyInapplicable(cluster, verdict.property).empty())
+            continue;
+        sentences.push_back(
+            FormatText(_("{property} was not checked completely: {why}."),
+                       {{"property", NamesOf(verdict.property)}, {"why", verdict.detail}}));
+    }
+    return sentences;
+}
+
+}  // namespace raft::sim
