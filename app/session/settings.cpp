@@ -109,7 +109,6 @@ void ForFlags(Ui& ui, Visit visit) {
     visit("class-names", ui.uses_classroom_names);
     visit("reduced-motion", ui.reduced_motion);
     visit("timeline-details", ui.timeline_open);
-    visit("pointer-trail", ui.shows_pointer_trail);
     visit("start-page", ui.show_start_page_at_launch);
     visit("auto-advance", ui.auto_advance_narration);
 }

@@ -502,8 +502,6 @@ std::vector<ActionSpec> AppearanceActions() {
                        view.ui.pointer_zoom =
                            view.ui.pointer_zoom >= 3 ? 1 : view.ui.pointer_zoom + 1;
                    }),
-        Switch(_("Pointer trail"), _("Highlight the pointer for an audience."),
-               &UiState::shows_pointer_trail),
         // Presentation remotes send one of these two keys.
         Switch(_("Blank the screen"), _("Show a black screen until the next key or click."),
                &UiState::is_screen_blank, {ImGuiKey_B, ImGuiKey_Period}),

@@ -1,8 +1,7 @@
-// Presentation aids: the toast, the blank screen, the recording indicator and the pointer trail.
+// Presentation aids: the toast, the blank screen and the recording indicator.
 #include <algorithm>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "render/views/actions.h"
 #include "render/views/screen.h"
@@ -72,71 +71,6 @@ void DrawRecordingIndicator(const UiContext& context, const UiState& ui) {
     canvas.Disc(corner + Vec2{height, height} * 0.5F, height / 4,
                 is_saving ? theme.tooltip_title_text : theme.alarm);
     canvas.Text(corner + Vec2{height, height / 2}, text, style);
-}
-
-// ---- The pointer's trail ----
-
-namespace {
-
-struct TrailPoint {
-    Vec2 at{};
-    bool is_click = false;
-    float age_seconds = 0;  // In real seconds.
-
-    [[nodiscard]] float life_left() const { return 1 - age_seconds / (is_click ? 0.6F : 0.45F); }
-};
-
-struct Trail {
-    std::vector<TrailPoint> points{};  // Oldest first.
-};
-
-// ImGui reports an absent pointer as a position far off screen.
-bool OnScreen(Vec2 p) {
-    const ImVec2 size = ImGui::GetIO().DisplaySize;
-    return p.x >= 0 && p.y >= 0 && p.x < size.x && p.y < size.y;
-}
-
-void AgeTrail(std::vector<TrailPoint>& trail, Vec2 pointer) {
-    constexpr std::size_t kPointsMax = 64;
-    constexpr float kPointSpacingMin = 2;  // Minimum distance between points, in pixels.
-    const ImGuiIO& io = ImGui::GetIO();
-    for (TrailPoint& point : trail) point.age_seconds += io.DeltaTime;
-    std::erase_if(trail, [](const TrailPoint& point) { return point.life_left() <= 0; });
-    if (trail.size() > kPointsMax) trail.erase(trail.begin());
-    if (!OnScreen(pointer)) return;
-    const bool moved = trail.empty() || Distance(trail.back().at, pointer) >= kPointSpacingMin;
-    if (moved && (io.MouseDelta.x != 0 || io.MouseDelta.y != 0)) trail.push_back({pointer});
-    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) ||
-        ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
-        trail.push_back({pointer, true});
-    }
-}
-
-}  // namespace
-
-void DrawTrail(const View& view) {
-    std::vector<TrailPoint>& trail = view.ViewState<Trail>().points;
-    if (!view.ui.shows_pointer_trail || view.ui.reduced_motion) trail.clear();
-    if (!view.ui.shows_pointer_trail) return;
-    const Theme& theme = view.theme;
-    const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
-    ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
-    const float radius = 9 * theme.scale;
-    if (OnScreen(pointer))
-        canvas.Disc(pointer, radius * 1.5F, theme.pointer_trail.WithAlpha(0.28F));
-    if (view.ui.reduced_motion) return;
-    AgeTrail(trail, pointer);
-    for (const TrailPoint& point : trail) {
-        const float life_left = point.life_left();
-        if (point.is_click) {
-            canvas.Arc(point.at, radius * (1.2F + 2.2F * (1 - life_left)), {0, 1},
-                       {theme.pointer_trail.WithAlpha(life_left), theme.thick_stroke});
-        } else {
-            canvas.Disc(point.at, radius * (0.3F + 0.7F * life_left),
-                        theme.pointer_trail.WithAlpha(0.3F * life_left));
-        }
-    }
-    if (!trail.empty()) view.ui.needs_another_frame = true;
 }
 
 }  // namespace render::views

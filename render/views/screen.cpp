@@ -484,7 +484,6 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     if (IsCoursePage(ui.page) || (ui.page == Page::kSession && !context.InLesson()))
         DrawToast(context, layout.main_view);
     ui.keyboard_focus.EndFrame(theme);
-    DrawTrail(context);
     return intents;
 }
 

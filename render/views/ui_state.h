@@ -168,7 +168,6 @@ struct UiState {
     ViewKind stage_view{0};                 // The main view.
     ViewKind dock_view{1};                  // The selected tab; see `DockView`.
     bool timeline_open = false;             // The detailed timeline.
-    bool shows_pointer_trail = false;       // Draw a pointer trail.
     bool show_start_page_at_launch = true;  // Open the start page when launched without a file.
     bool auto_advance_narration = false;  // Advance narration automatically after a reading delay.
 

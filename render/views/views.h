@@ -253,7 +253,5 @@ void DrawCaption(const View& view, const Rect& panel);
 void DrawSpeedControl(const View& view, const Rect& rect);
 // Draws a black screen. A key or a click ends it, and has no other effect.
 void DrawBlankScreen(UiState& ui);
-// Draws the pointer trail above everything else.
-void DrawTrail(const View& view);
 
 }  // namespace render::views

@@ -53,7 +53,6 @@ constexpr auto kColors = std::to_array<ColorRow>({
     {&Theme::alarm, {0xC4262B, 0xFF7372, 0xB00010}},
     {&Theme::alarm_soft, {0xFDEBEA, 0x3A1A1F, 0xFFE3E1}},
     {&Theme::bug_banner, {0xB3141B, 0xFF6160, 0xA0000E}},
-    {&Theme::pointer_trail, {0x0B69CC, 0x5AA8FF, 0x0047AB}},
     {&Theme::request_input, {0xA228B5, 0xF6BDFF, 0x8B17AE}},
     {&Theme::request_input_fill, {0xF9EAFB, 0x33203A, 0xFAEAFC}},
     {&Theme::message_input, {0x0D1A8E, 0x87A2FD, 0x042C73}},

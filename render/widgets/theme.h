@@ -86,9 +86,6 @@ struct Theme {
     Color alarm_soft{};
     Color bug_banner{};  // The banner shown on screen and in exports while a bug is injected.
 
-    // The pointer trail in presentations.
-    Color pointer_trail{};
-
     // The three kinds of server input: a text and outline color, and a matching fill.
     Color request_input{};
     Color request_input_fill{};

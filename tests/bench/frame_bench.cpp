@@ -51,12 +51,11 @@ void FrameWith51ServersAnd1000Messages(benchmark::State& state) {
     Frames(state, kCrowd, {});
 }
 
-// All panels are open, with caption and trail; the argument is the view in the dock, or, from
+// All panels are open, with the caption; the argument is the view in the dock, or, from
 // std::size(kViewSpecs) on, on the stage.
 void WithAllPanels(benchmark::State& state, const char* script) {
     const auto kinds = static_cast<std::int64_t>(std::size(render::views::kViewSpecs));
     render::views::UiState ui;
-    ui.shows_pointer_trail = true;
     const auto view = static_cast<render::views::ViewKind>(state.range(0) % kinds);
     if (state.range(0) < kinds) {
         ui.dock_view = view;

@@ -35,9 +35,6 @@ std::vector<Setting> SettingsOf(UiState& ui) {
     const auto pick = [](const MsgId& name, auto& field, auto value) {
         return Choice{name, field == value, [=, &field] { field = value; }};
     };
-    const auto toggle = [](const MsgId& name, bool& field) {
-        return Choice{name, field, [&field] { field = !field; }};
-    };
     std::vector<Choice> languages;
     for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
         const auto language = static_cast<Language>(i);
@@ -64,7 +61,6 @@ std::vector<Setting> SettingsOf(UiState& ui) {
         {_("Size"), sizes},
         {_("Animation"),
          {pick(_("Full"), ui.reduced_motion, false), pick(_("Reduced"), ui.reduced_motion, true)}},
-        {_("Show"), {toggle(_("Pointer trail"), ui.shows_pointer_trail)}},
         {_("On startup"),
          {pick(_("Start page"), ui.show_start_page_at_launch, true),
           pick(_("Last session"), ui.show_start_page_at_launch, false)}},

@@ -25,7 +25,7 @@ UiState Unusual() {
     ui.dock_view = views::ViewById("ring");
     ui.server_arrangement = views::Arrangement::kCustom;
     ui.custom_server_positions = {{0.25F, 0.5F}, {1, 0}};
-    ui.uses_classroom_names = ui.reduced_motion = ui.shows_pointer_trail = true;
+    ui.uses_classroom_names = ui.reduced_motion = true;
     ui.timeline_open = true;
     ui.show_start_page_at_launch = false;
     ui.side_panel_width = 400;

@@ -1,4 +1,4 @@
-// Tests the presenter's caption, trail and present mode.
+// Tests the presenter's caption and present mode.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -81,29 +81,6 @@ TEST_CASE("speed control: offers automatic and fixed speeds, and closes after a 
     };
     CHECK(choose("###speed-auto") == std::vector<Intent>{SetAutoSpeed{}});
     CHECK(choose("###speed-1000") == std::vector<Intent>{SetSpeed{1}});
-}
-
-TEST_CASE("trail: follows the pointer, fades, and then stops requesting frames") {
-    HeadlessScreen screen;
-    screen.ui.shows_pointer_trail = true;
-    Frames(screen, 2);
-    CHECK_FALSE(screen.ui.needs_another_frame);
-    for (float x = 300; x < 500; x += 40) {
-        screen.MoveTo({x, 300});
-        screen.Frame();
-    }
-    CHECK(screen.ui.needs_another_frame);
-    Frames(screen, 28);
-    CHECK_FALSE(screen.ui.needs_another_frame);
-    // A click leaves a ring that stays a little longer.
-    screen.Click({500, 80});
-    Frames(screen, 10);
-    CHECK(screen.ui.needs_another_frame);
-
-    screen.ui.reduced_motion = true;
-    screen.MoveTo({600, 320});
-    Frames(screen, 2);
-    CHECK_FALSE(screen.ui.needs_another_frame);
 }
 
 TEST_CASE("a bare view scales like present mode, its keys work, and Escape leaves it") {

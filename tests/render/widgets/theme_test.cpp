@@ -101,7 +101,6 @@ std::vector<Color> NonAlarmColors(const Theme& t) {
             t.accent_border,
             t.success,
             t.success_soft,
-            t.pointer_trail,
             t.request_input,
             t.request_input_fill,
             t.message_input,
@@ -198,9 +197,8 @@ TEST_CASE("theme: rims and marks stand out from what is behind them") {
                 CHECK(Contrast(term.outline, ground) >= kVisible);
             }
         }
-        for (const Color mark :
-             {theme.message_color, theme.alarm, theme.bug_banner, theme.success,
-              theme.pointer_trail, theme.accent, theme.quorum_old, theme.quorum_new}) {
+        for (const Color mark : {theme.message_color, theme.alarm, theme.bug_banner, theme.success,
+                                 theme.accent, theme.quorum_old, theme.quorum_new}) {
             CHECK(Contrast(mark, theme.stage_fill) >= kVisible);
             CHECK(Contrast(mark, theme.panel_fill) >= kVisible);
         }
