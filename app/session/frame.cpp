@@ -129,8 +129,7 @@ void FollowSession(Session& session, views::UiState& ui) {
         // The course continues where the student left it to look up a term.
         if (!narration.lesson_number.empty() && narration.page_count > 0 && !ui.lesson_detour) {
             ui.unfinished_lesson_id = lesson_ended ? "" : id;
-            // The pages of an earlier version do not correspond to those of the current lesson.
-            ui.unfinished_lesson_page = narration.is_old_lesson_version ? 1 : narration.page;
+            ui.unfinished_lesson_page = narration.page;
         }
         return;
     }

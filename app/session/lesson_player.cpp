@@ -174,7 +174,6 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.takeaway = script.takeaway;
     narration.paper_section = script.paper_section;
     narration.is_review = script.starts_with_review && !is_scene_ && narrator_.on_first_cluster();
-    narration.is_old_lesson_version = script.is_old_lesson_version;
     narration.next_lesson_teaser = script.next_lesson_teaser;
     narration.is_scene = is_scene_;
     // Above an early step of a multi-step answer, "Incorrect." would seem to refer to that step.

@@ -47,8 +47,6 @@ struct LoadedScript {
     bool starts_with_review = false;
     raft::LocalizedText takeaway{};
     raft::LocalizedText next_lesson_teaser{};
-    // An earlier version of a built-in lesson, restored from a saved session.
-    bool is_old_lesson_version = false;
     raft::sim::Script script{};
     // Set if this is a saved session, which resumes at its end.
     std::optional<SavedSession> saved_session{};

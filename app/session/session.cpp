@@ -294,7 +294,6 @@ void Session::Restart() {
         return LoadInBackground(LoadedScript(*pending_files_.deferred_reload),
                                 lesson_->narrator().CurrentNarration().page);
     }
-    if (script().is_old_lesson_version) return OpenChosen(script().path_or_id);
     if (!script().saved_session && !document_->starts_from_cluster_copy()) {
         LoadedScript script_copy = script();
         script_copy.homework.session_id = 0;

@@ -175,7 +175,8 @@ void ForgetForeignPath(LoadedScript& script) {
 }
 
 // Turns a saved session of a lesson back into that lesson, with the student's progress. If the
-// student had switched to the sandbox, leaves it as it is.
+// student had switched to the sandbox, leaves it as it is. A built-in lesson whose text has changed
+// since starts from its first page.
 void LeadBackToLesson(LoadedScript& script) {
     Homework& homework = script.saved_session->homework;
     const std::string& scenario = script.saved_session->scenario_source;
@@ -191,15 +192,14 @@ void LeadBackToLesson(LoadedScript& script) {
         return;
     }
     if (homework.lesson_text.empty() || homework.in_sandbox) return;
-    const auto builtin = LoadBuiltin(scenario);
+    auto builtin = LoadBuiltin(scenario);
+    if (builtin.ok() && builtin.value().homework.lesson_text != homework.lesson_text) {
+        script = std::move(builtin.value());  // The page and the answers fit only the saved text.
+        return;
+    }
     auto lesson = LoadScriptText(
         builtin.ok() ? scenario : files::path(scenario).filename().string(), homework.lesson_text);
     if (!lesson.ok()) return;
-    if (builtin.ok() && builtin.value().homework.lesson_text != homework.lesson_text) {
-        // The answers only fit the saved text. The lesson may also have been renumbered since.
-        lesson.value().is_old_lesson_version = true;
-        lesson.value().lesson_number = builtin.value().lesson_number;
-    }
     lesson.value().homework = std::move(homework);
     script = std::move(lesson.value());
 }

@@ -1061,12 +1061,6 @@ void DrawLessonBanners(const View& view, Rect& area) {
     const Theme& theme = view.theme;
     const Narration& narration = view.app_state.narration;
     if (view.ui.lesson_detour && view.shows_controls) DrawDetourBanner(view, area);
-    if (narration.is_old_lesson_version && view.shows_controls) {
-        DrawLessonBanner(view, "###outdated",
-                         view.Say(_("You are resuming an earlier version of this lesson. Open it "
-                                    "from the course list for the current one.")),
-                         theme.card_fill, theme.text, area);
-    }
     if (const raft::LocalizedText result = ResultText(narration.score);
         !result.empty() && !narration.is_scene && view.shows_controls) {
         DrawLessonBanner(view, "###result", view.translator.Say(result), theme.accent_soft,

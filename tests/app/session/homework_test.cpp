@@ -371,8 +371,7 @@ TEST_CASE("homework: a changed file is reported once, after it has stopped chang
     CHECK(changed());
 }
 
-TEST_CASE(
-    "homework: progress in an earlier version of a built-in lesson is resumed in that version") {
+TEST_CASE("homework: a built-in lesson whose text has changed starts from its first page") {
     session::Session before(
         session::LoadScriptText("lesson-06-consistency-check", kLesson).value());
     before.Narrate();
@@ -384,13 +383,10 @@ TEST_CASE(
     after.Open(session::OpenScriptText("last.raft", session::SessionText(before)));
     after.FinishWork();
     CHECK(after.script().path_or_id == "lesson-06-consistency-check");
-    CHECK(after.narration().is_old_lesson_version);
-    CHECK(after.narration().state == State::kTask);
-    CHECK(after.narration().next_lesson_id == "lesson-07-log-repair");
-    CHECK(after.lesson().narrator().answers().at(0).is_correct);
-    after.Apply(views::Restart{});
-    after.FinishWork();
-    CHECK_FALSE(after.narration().is_old_lesson_version);
+    CHECK(after.script().homework.lesson_text ==
+          session::LoadBuiltin("lesson-06-consistency-check").value().homework.lesson_text);
+    CHECK(after.narration().page <= 1);
+    CHECK(after.lesson().narrator().answers().empty());
 }
 
 TEST_CASE("homework: answers to generated questions are graded") {
