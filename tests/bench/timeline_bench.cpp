@@ -61,8 +61,7 @@ void Look(benchmark::State& state, double length, bool with_cone) {
     const auto look = [&](int moved) {
         const double begin = from + length / 1'000 * moved;
         const auto& picture = maker.Build(history, {begin, begin + length}, 1'800, pointed, true);
-        shapes =
-            picture.message_lines.size() + picture.message_density.size() + picture.marks.size();
+        shapes = picture.message_lines.size() + picture.marks.size();
     };
     // Warm up: page summaries are built during the first frames.
     for (int i = 0; i < 200; ++i) look(0);

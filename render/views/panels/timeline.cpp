@@ -208,7 +208,6 @@ class TimelinePanel {
             canvas_.PushClip(
                 {{lanes_area_.min.x - half, axis_.min.y}, {XAt(now_), lower_strip_.max.y}});
         }
-        DrawDensity();
         DrawLanes();
         DrawMarks(false);
         DrawLabels(MarksOf(Strip::kAbove), {});
@@ -331,20 +330,6 @@ class TimelinePanel {
             canvas_.Text({history_bar_.min.x + theme_.spacing.large, LaneY(server)},
                          view_.translator.Server(static_cast<raft::NodeId>(server)),
                          {theme_.text, size, FontKind::kSemiBold});
-        }
-    }
-
-    // Draws the histogram that replaces messages when there are too many.
-    void DrawDensity() {
-        const Color fill = theme_.message_color.WithAlpha(theme_.is_dark ? 0.2F : 0.14F);
-        for (std::size_t i = 0; i < data_->message_density.size(); ++i) {
-            const double from =
-                range_.start_time + data_->density_interval * static_cast<double>(i);
-            const double to = std::min(from + data_->density_interval, range_.end_time);
-            if (to <= from || data_->message_density[i] <= 0) continue;
-            const float height = lanes_area_.height() * data_->message_density[i];
-            canvas_.FillRect(
-                {{XAt(from), lanes_area_.max.y - height}, {XAt(to), lanes_area_.max.y}}, 0, fill);
         }
     }
 
@@ -678,14 +663,11 @@ class TimelinePanel {
     [[nodiscard]] std::string Note() const {
         const Translator& translator = view_.translator;
         if (!data_->is_complete) return translator.Say(_("Loading events…"));
-        const std::string messages = GroupDigits(data_->message_count);
-        if (!data_->message_density.empty()) {
-            return translator.Say(_("{n} messages; zoom in to see each one"), {{"n", messages}});
-        }
+        if (data_->omits_messages) return translator.Say(_("Zoom in to see the messages"));
         if (data_->message_lines.size() == data_->message_count) return "";
-        return translator.Say(
-            _("{n} messages merged into {lines} lines"),
-            {{"n", messages}, {"lines", GroupDigits(data_->message_lines.size())}});
+        return translator.Say(_("{n} messages merged into {lines} lines"),
+                              {{"n", GroupDigits(data_->message_count)},
+                               {"lines", GroupDigits(data_->message_lines.size())}});
     }
 
     // Draws the note as far right as it can go without hiding a mark, then the election labels.

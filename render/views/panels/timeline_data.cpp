@@ -26,13 +26,9 @@ struct TimelineCache {
     };
     // A summary of one full page of the event index. It survives eviction of the page's notes.
     struct PageSummary {
-        static constexpr std::size_t kBuckets = 32;
-
         raft::sim::Micros from = 0;
         raft::sim::Micros to = 0;
-        std::uint32_t event_count = 0;                  // 0 if not computed yet.
-        std::uint32_t ended_message_count = 0;          // Messages delivered or lost.
-        std::array<std::uint16_t, kBuckets> buckets{};  // Their histogram over the page's time.
+        std::uint32_t event_count = 0;  // 0 if not computed yet.
         std::vector<NotableEvent> notable_events{};
     };
     // A hash table from screen-position keys to indices, which is cleared in O(1) for each frame.
@@ -129,7 +125,7 @@ constexpr double kTimelineMinute = 60 * kTimelineSecond;
 constexpr double kTimelineHour = 60 * kTimelineMinute;
 constexpr double kShortestRange = 10;
 
-// A range with more events is drawn as a density histogram.
+// A range with more events is drawn without messages and commits.
 constexpr EventId kTimelineEventsMax = 150'000;
 // More lines could not be told apart.
 constexpr std::size_t kTimelineLinesMax = 6'000;
@@ -140,7 +136,6 @@ constexpr std::size_t kSummariesPerFrame = 32;
 constexpr std::uint32_t kCallsBetweenLoads = 8;
 // Merge widths in pixels, tried in order until few enough lines remain.
 constexpr std::array<double, 4> kMergeWidths = {1, 2, 4, 8};
-constexpr double kDensityWidth = 4;
 // Marks of one kind on one lane are merged within this many pixels.
 constexpr double kMarkWidth = 6;
 constexpr double kTickWidth = 5;
@@ -221,19 +216,11 @@ int RankOf(DisplayRole role) {
 }
 
 TimelineCache::PageSummary SummarizePage(const EventIndex::Page& page) {
-    using PageSummary = TimelineCache::PageSummary;
-    PageSummary summary{.from = page.start_time,
-                        .to = page.end_time,
-                        .event_count = page.event_count,
-                        .ended_message_count = page.delivered_count + page.lost_count};
-    const Micros length = page.end_time - page.start_time + 1;
+    TimelineCache::PageSummary summary{
+        .from = page.start_time, .to = page.end_time, .event_count = page.event_count};
     for (std::size_t i = 0; i < page.summaries.size(); ++i) {
         const EventSummary& event_summary = page.summaries[i];
-        if (IsMessageEnd(event_summary)) {
-            const auto kBuckets = static_cast<Micros>(PageSummary::kBuckets);
-            summary.buckets.at(
-                static_cast<std::size_t>(event_summary.time_offset * kBuckets / length)) += 1;
-        } else if (IsNotableEvent(event_summary)) {
+        if (IsNotableEvent(event_summary)) {
             summary.notable_events.push_back(
                 {page.first_event + i, page.start_time + event_summary.time_offset, event_summary});
         }
@@ -250,8 +237,7 @@ const TimelineCache::PageSummary* CachedSummary(const TimelineCache& cache,
     const TimelineCache::PageSummary& summary = found->second[page_index];
     const EventIndex::Page& page = segment.event_index->pages()[page_index];
     const bool is_current = summary.event_count != 0 && summary.event_count == page.event_count &&
-                            summary.from == page.start_time && summary.to == page.end_time &&
-                            summary.ended_message_count == page.delivered_count + page.lost_count;
+                            summary.from == page.start_time && summary.to == page.end_time;
     return is_current ? &summary : nullptr;
 }
 
@@ -470,7 +456,7 @@ class TimelineDataMaker {
         if (!is_dense_) GatherLines();
         data_.message_count = cache_.lines.size();
         if (is_dense_ || !MergeLines()) {
-            AddDensity();
+            data_.omits_messages = true;
             // With too many lines, draw only the highlighted ones, and of those only the first if
             // they are too many as well.
             cache_.lines.clear();
@@ -556,65 +542,6 @@ class TimelineDataMaker {
         return true;
     }
 
-    // Computes the histogram of delivered and lost messages.
-    void AddDensity() {
-        data_.density_interval = range_.length() / width_pixels_ * kDensityWidth;
-        std::vector<double> counts(static_cast<std::size_t>(width_pixels_ / kDensityWidth) + 1);
-        path_.EachPage(first_event_, last_event_,
-                       [&](const auto& segment, std::size_t page_index, const auto& /*page*/) {
-                           CountPage(segment, page_index, counts);
-                       });
-        double maximum = 0;
-        double sum = 0;
-        for (const double count : counts) {
-            maximum = std::max(maximum, count);
-            sum += count;
-        }
-        data_.message_count = static_cast<std::size_t>(std::llround(sum));
-        if (maximum <= 0) return;
-        for (const double count : counts) {
-            data_.message_density.push_back(static_cast<float>(count / maximum));
-        }
-    }
-
-    void CountPage(const IndexedPath::PathSegment& segment, std::size_t page_index,
-                   std::vector<double>& counts) const {
-        using PageSummary = TimelineCache::PageSummary;
-        const EventIndex::Page& page = segment.event_index->pages()[page_index];
-        const PageSummary* const summary = CachedSummary(cache_, segment, page_index);
-        const bool is_cut_by_fork = page.first_event + page.event_count - 1 > segment.last_event;
-        if (is_cut_by_fork || (summary == nullptr && !page.summaries.empty())) {
-            path_.Each(page.first_event, page.first_event + page.event_count - 1,
-                       [&](EventId /*id*/, Micros at, const EventSummary& event_summary) {
-                           const auto time = static_cast<double>(at);
-                           if (IsMessageEnd(event_summary)) Count(time, time, 1, counts);
-                       });
-            return;
-        }
-        const auto from = static_cast<double>(page.start_time);
-        const double length = static_cast<double>(page.end_time) - from + 1;
-        if (summary == nullptr || length < data_.density_interval) {
-            return Count(from, from + length, page.delivered_count + page.lost_count, counts);
-        }
-        for (std::size_t i = 0; i < PageSummary::kBuckets; ++i) {
-            const double bucket_length = length / PageSummary::kBuckets;
-            const double bucket_start = from + bucket_length * static_cast<double>(i);
-            Count(bucket_start, bucket_start + bucket_length, summary->buckets.at(i), counts);
-        }
-    }
-
-    // Adds `count` messages, spread evenly from `from` to `to`.
-    void Count(double from, double to, double count, std::vector<double>& counts) const {
-        const double length = std::max(to - from, 1.0);
-        const double first = (from - range_.start_time) / data_.density_interval;
-        const double last = (from + length - range_.start_time) / data_.density_interval;
-        const auto end = static_cast<double>(counts.size());
-        for (double at = std::max(0.0, std::floor(first)); at < std::min(last, end); at += 1) {
-            const double fraction = std::min(last, at + 1) - std::max(first, at);
-            counts[static_cast<std::size_t>(at)] += count * fraction / (last - first);
-        }
-    }
-
     void AddMarks() {
         cache_.table.Clear();
         GatherRare();
@@ -673,7 +600,7 @@ class TimelineDataMaker {
     // Adds commits, and highlighted events that have no line or mark of their own.
     void AddSmall() {
         // When messages are too dense to draw, so are commits.
-        const bool shows_commits = data_.message_density.empty();
+        const bool shows_commits = !data_.omits_messages;
         const auto add = [&](EventId id, Micros at, const EventSummary& event_summary) {
             const bool is_commit = event_summary.kind == SummaryKind::kCommit;
             const bool is_message =

@@ -95,13 +95,10 @@ struct TimelineMark {
 struct TimelineData {
     std::vector<std::vector<LaneSpan>> lanes{};  // S1 first; sorted and disjoint.
     std::vector<TimelineLine> message_lines{};
-    // Replaces the lines when there are too many: the message count in each interval of
-    // `density_interval` microseconds from the start of the range, relative to the busiest
-    // interval.
-    std::vector<float> message_density{};
-    double density_interval = 0;
+    bool omits_messages = false;  // There are too many, so only the highlighted ones have lines.
     std::vector<TimelineMark> marks{};
-    std::size_t message_count = 0;  // Messages in the range, merged or not.
+    // Messages in the range, merged or not. Unspecified if `omits_messages`.
+    std::size_t message_count = 0;
     // The event whose causes and effects are highlighted, or 0.
     raft::sim::EventId highlighted_event = 0;
     std::size_t caused_event_count = 0;  // The number of events that it caused.

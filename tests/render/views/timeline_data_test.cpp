@@ -292,18 +292,14 @@ TEST_CASE("timeline data: messages on the same pixels are merged into one line w
     const TimelineData& data = one.Look();
     CHECK(data.message_lines.size() < data.message_count);
     CHECK(Messages(data) == data.message_count);
-    CHECK(data.message_density.empty());
+    CHECK_FALSE(data.omits_messages);
 }
 
-TEST_CASE("timeline data: dense traffic becomes a density plot, except for highlighted lines") {
+TEST_CASE("timeline data: dense traffic is omitted, except for highlighted lines") {
     TimelineDataFixture one("cluster 7\nrun until leader\nload 400/s\nrun 6s\n");
     one.pixels = 4000;
     CHECK(one.Look().message_lines.empty());
-    const std::vector<float> density = one.Look().message_density;
-    REQUIRE(!density.empty());
-    CHECK(*std::max_element(density.begin(), density.end()) == 1);
-    const auto arrived = static_cast<double>(one.history.cluster().delivered_count());
-    CHECK(static_cast<double>(one.Look().message_count) == doctest::Approx(arrived).epsilon(0.02));
+    CHECK(one.Look().omits_messages);
     CHECK(MarksOf(one.Look(), SummaryKind::kRole).size() == 1);
     CHECK(MarksOf(one.Look(), SummaryKind::kCommit).empty());
 
@@ -313,7 +309,7 @@ TEST_CASE("timeline data: dense traffic becomes a density plot, except for highl
     CHECK(one.Look().highlighted_event == one.pointed);
     REQUIRE(!one.Look().message_lines.empty());
     for (const TimelineLine& line : one.Look().message_lines) CHECK(line.highlighted);
-    CHECK(!one.Look().message_density.empty());
+    CHECK(one.Look().omits_messages);
 }
 
 TEST_CASE("timeline data: an event's cone is exactly its causes and its effects") {
