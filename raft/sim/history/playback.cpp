@@ -330,14 +330,14 @@ double Faster(double speed) {
     for (const double step : kSpeedPresets) {
         if (step > speed * kPresetTolerance) return step;
     }
-    return kFastestSpeedPreset;
+    return speed;
 }
 
 double Slower(double speed) {
     for (auto step = kSpeedPresets.rbegin(); step != kSpeedPresets.rend(); ++step) {
         if (*step * kPresetTolerance < speed) return *step;
     }
-    return kSlowestSpeedPreset;
+    return speed;
 }
 
 }  // namespace raft::sim

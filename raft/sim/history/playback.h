@@ -116,14 +116,11 @@ class Pacer {
     bool is_repetitive_ = false;  // The latest moment is one of a long series.
 };
 
-// ---- Speed presets: a 1-2-5 series from 0.001 to 10 virtual seconds per real second ----
+// ---- Speed presets, in virtual seconds per real second ----
 
-inline constexpr std::array<double, 13> kSpeedPresets{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
-                                                      0.2,   0.5,   1,     2,    5,    10};
-inline constexpr double kSlowestSpeedPreset = 0.001;
-inline constexpr double kFastestSpeedPreset = 10;
+inline constexpr std::array<double, 5> kSpeedPresets{0.01, 0.05, 0.2, 1, 5};
 
-// Return the next preset above or below `speed`, saturating at the ends.
+// Return the next preset above or below `speed`, or `speed` itself if there is none.
 [[nodiscard]] double Faster(double speed);
 [[nodiscard]] double Slower(double speed);
 

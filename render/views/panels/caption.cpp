@@ -337,7 +337,7 @@ struct SpeedMenu {
 
 void DrawSpeedMenu(const View& view, Vec2 screen) {
     const Rect& anchor = view.ViewState<SpeedMenu>().anchor;
-    constexpr std::size_t kColumns = 4;
+    constexpr std::size_t kColumns = 3;
     const Theme& theme = view.theme;
     const float gap = theme.spacing.tight;
     const float margin = theme.spacing.medium;

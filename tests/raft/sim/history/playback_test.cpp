@@ -68,22 +68,27 @@ TEST_CASE("playback: a speed is written as a fraction below 1, as a number above
 
 TEST_CASE("speed: faster and slower walk the same steps and stop at the ends") {
     int steps = 0;
-    double speed = kSlowestSpeedPreset;
-    while (speed < kFastestSpeedPreset) {
+    double speed = kSpeedPresets.front();
+    while (speed < kSpeedPresets.back()) {
         const double next = Faster(speed);
         REQUIRE(next > speed);
         CHECK(Slower(next) == doctest::Approx(speed));
         speed = next;
         ++steps;
     }
-    CHECK(steps == 12);
-    CHECK(Faster(kFastestSpeedPreset) == doctest::Approx(kFastestSpeedPreset));
-    CHECK(Slower(kSlowestSpeedPreset) == doctest::Approx(kSlowestSpeedPreset));
+    CHECK(steps == 4);
+    CHECK(Faster(kSpeedPresets.back()) == doctest::Approx(kSpeedPresets.back()));
+    CHECK(Slower(kSpeedPresets.front()) == doctest::Approx(kSpeedPresets.front()));
 }
 
 TEST_CASE("speed: one between two steps goes to the neighbours") {
-    CHECK(Faster(0.3) == doctest::Approx(0.5));
+    CHECK(Faster(0.3) == doctest::Approx(1));
     CHECK(Slower(0.3) == doctest::Approx(0.2));
+}
+
+TEST_CASE("speed: beyond the presets, faster never slows down and slower never speeds up") {
+    CHECK(Faster(10) == doctest::Approx(10));
+    CHECK(Slower(0.001) == doctest::Approx(0.001));
 }
 
 }  // namespace raft::sim::playback_test
