@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "app/export/figure_files.h"
+#include "app/export/slide_files.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
 #include "raft/course/practice/script_draft.h"
@@ -45,19 +46,6 @@ std::string EscapeLatex(std::string_view text) {
             kReplacements, [&](const auto& each) { return each.first == bytes; });
         escaped += replacement == std::end(kReplacements) ? bytes : replacement->second;
         previous = bytes;
-    }
-    return escaped;
-}
-
-// Covers CommonMark and the extensions of GitHub and Pandoc. REQUIRES: `text` does not start a
-// line, where "-" and "1." would also have a meaning.
-std::string EscapeMarkdown(std::string_view text) {
-    std::string escaped;
-    for (const char c : text) {
-        const bool repeats = (c == '-' || c == '.') && escaped.ends_with(c);
-        if (repeats || std::string_view("\\`*_{}[]<>#|~^$&@").find(c) != std::string_view::npos)
-            escaped += '\\';
-        escaped += c;
     }
     return escaped;
 }
@@ -138,7 +126,7 @@ constexpr Templates kLatex{.escape = EscapeLatex,
                            .exercise = "\n  \\texttt{\\small raftarium {id}}\n"};
 
 constexpr Templates kMarkdown{
-    .escape = EscapeMarkdown,
+    .escape = MarkdownText,
     .figure_format = FigureFormat::kSvg,
     .figure_extension = ".svg",
     .document = "{body}",

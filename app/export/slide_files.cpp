@@ -48,19 +48,6 @@ std::string WithoutShortcodes(std::string_view text) {
     return ReplaceAll(ReplaceAll(plain, "{", "{" + joiner), "}", joiner + "}");
 }
 
-// Escapes `text` so that every dialect shows it literally. Further characters are special in the
-// first word, where they could start a list ("(a)", "1."), a block (":::") or notes ("Note:").
-std::string MarkdownText(std::string_view text) {
-    constexpr std::string_view kInlineSpecials = "\\`*_{}[]>#|~$^@&";
-    const std::string line = WithoutShortcodes(raft::Trim(render::PrintableText(text)));
-    const std::size_t first_word_end = std::min(line.find(' '), line.size());
-    // reveal.js puts the Markdown into a script element, which "\</script " would end.
-    return ReplaceAll(
-        WithBackslashes(line.substr(0, first_word_end), std::string(kInlineSpecials) + "().:+-=%") +
-            WithBackslashes(line.substr(first_word_end), kInlineSpecials),
-        "<", "&lt;");
-}
-
 // Like `MarkdownText`, for the alternative text of an image. Marp takes some of its words for
 // options, such as "bg" and "w:100".
 std::string ImageText(std::string_view text) {
@@ -411,6 +398,20 @@ Result<std::string> EncodePptx(const Deck& deck, const std::function<bool()>& ca
     }
     return Error{raft::FormatText(_("pandoc could not write the PowerPoint file: {why}"),
                                   {{"why", error_text}})};
+}
+
+std::string MarkdownText(std::string_view text) {
+    constexpr std::string_view kInlineSpecials = "\\`*_{}[]>#|~$^@&";
+    const std::string line = WithoutShortcodes(raft::Trim(render::PrintableText(text)));
+    // Further characters are special in the first word, where they could start a list ("(a)",
+    // "1."), a block (":::") or notes ("Note:").
+    const std::size_t first_word_end = std::min(line.find(' '), line.size());
+    const std::string escaped =
+        WithBackslashes(line.substr(0, first_word_end), std::string(kInlineSpecials) + "().:+-=%") +
+        WithBackslashes(line.substr(first_word_end), kInlineSpecials);
+    // Pandoc would turn the "--" of a flag into a dash. reveal.js puts the Markdown into a script
+    // element, which "\</script " would end.
+    return ReplaceAll(ReplaceAll(escaped, "--", "-\\-"), "<", "&lt;");
 }
 
 std::vector<OutputFile> MarkdownFiles(const Deck& deck, const std::string& folder) {
