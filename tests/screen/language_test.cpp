@@ -141,7 +141,7 @@ TEST_CASE("language: class names replace all server names and role terms") {
     exports::OffscreenRenderer screen({1440, 900});
     const std::set<std::string> gone = {"S1",       "S3",       "leader",   "Leader",
                                         "follower", "Follower", "followers"};
-    for (const char* scenario : {"class-names", "leader-crash", "joint-consensus"}) {
+    for (const char* scenario : {"first-election", "leader-crash", "joint-consensus"}) {
         session::Session session = AtEnd(scenario);
         UiState ui;
         ui.uses_classroom_names = true;

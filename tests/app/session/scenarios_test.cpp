@@ -1,7 +1,7 @@
 // Tests the built-in scenarios, and how scripts are looked up by name.
 //
-// Every scenario must parse, declare its topics and meet its expectations. The scenarios, and also
-// the lessons, must cover the topic table. A scenario that injects a bug is also run without it,
+// Every scenario must parse, declare its topics and meet its expectations. The lessons must cover
+// the topic table. A scenario that injects a bug is also run without it,
 // and must then violate nothing.
 #include "app/session/scenarios.h"
 
@@ -73,9 +73,10 @@ TEST_CASE("scenarios: they cover the topic table, with exactly one per injectabl
     const std::map<char, int> rows = {{'A', 10}, {'B', 11}, {'C', 3}, {'D', 3}, {'E', 7}, {'F', 7}};
     std::map<std::string, int> scenarios_of;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
-        if (!scenario.lesson_number.empty()) continue;
-        for (const std::string& row : scenario.topic_and_misconception_codes)
-            scenarios_of[row] += 1;
+        for (const std::string& row : scenario.topic_and_misconception_codes) {
+            // A lesson may stand in for a topic's scenario, but not for a bug's.
+            if (scenario.lesson_number.empty() || !raft::sim::BugNamed(row)) scenarios_of[row] += 1;
+        }
     }
     for (const auto& [chapter, last] : rows) {
         for (int number = 1; number <= last; ++number) {
