@@ -307,7 +307,7 @@ TEST_CASE("slides: a script's text cannot become markup") {
     for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
         if (!file.path.ends_with("md")) continue;
         CAPTURE(file.path);
-        CHECK(Has(file.bytes, "\n\\(a\\) &ensp;x\\_y &lt;b\\> --\\> \\$x\\$\n"));
+        CHECK(Has(file.bytes, "\n\\(a\\) &ensp;x\\_y &lt;b\\> -\\-\\> \\$x\\$\n"));
         CHECK(Has(file.bytes, "\n\\-\\-\\-\n"));
         CHECK_FALSE(Has(file.bytes, "<b> -->"));
     }

@@ -248,7 +248,7 @@ TEST_CASE("timeline: a label that would reach the next mark is omitted") {
 TEST_CASE("timeline: a note explains merged messages") {
     for (const auto& [script, note] :
          {std::pair{"cluster 3\nrun until leader\nload 100/s\nrun 3s\n", "messages merged into"},
-          {"cluster 7\nrun until leader\nload 400/s\nrun 8s\n", "zoom in to see each one"}}) {
+          {"cluster 7\nrun until leader\nload 400/s\nrun 8s\n", "Zoom in to see the messages"}}) {
         TimelineFixture fixture(script);
         ClickItem(fixture.screen, fixture.Panel(), {"###fit"});
         CHECK(fixture.screen.ShowsText(note));
