@@ -508,7 +508,6 @@ std::vector<std::uint8_t> ReadFramebuffer(int width, int height) {
 
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros elapsed) {
-    session.visible_session().lesson().narrator().SetAutoAdvance(ui.auto_advance_narration);
     session.Advance(ui.page != views::Page::kSession || ui.is_screen_blank ? 0 : elapsed);
     if (platform.package_player != nullptr) platform.package_player->Update(session);
     FollowSession(session, ui);

@@ -144,11 +144,7 @@ void MainLoop::QueueDroppedFile(std::string path) {
 
 bool MainLoop::is_animating() const {
     // Time is paused while a full-screen page is open.
-    const Session& front_session = session_.visible_session();
-    const bool auto_advance =
-        ui_.auto_advance_narration &&
-        front_session.narration().state != raft::course::Narration::State::kInactive;
-    const bool is_playing = (front_session.playing() || auto_advance) &&
+    const bool is_playing = session_.visible_session().playing() &&
                             ui_.page == views::Page::kSession && !ui_.is_screen_blank;
     return settle_frames_left_ > 0 || is_playing || ui_.needs_another_frame || zoom_.is_animating();
 }

@@ -110,7 +110,6 @@ void ForFlags(Ui& ui, Visit visit) {
     visit("reduced-motion", ui.reduced_motion);
     visit("timeline-details", ui.timeline_open);
     visit("start-page", ui.show_start_page_at_launch);
-    visit("auto-advance", ui.auto_advance_narration);
 }
 
 // Visits the lengths, in logical pixels; 0 means automatic.

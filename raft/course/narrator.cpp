@@ -476,10 +476,7 @@ void Narrator::Advance(Run run, Micros elapsed) {
                 unmet_goal_text_ = DescribeUnmetGoal(watch, history.cluster(), expects_requests);
         }
     }
-    if (task_running_ && goal_watch_) return RunTask(history, elapsed);
-    const Micros reading_time = sim::ReadingTime(
-        LocalizedText(current_page().text.english() + current_page().prompt.english()));
-    if (auto_advance_ && !ended_ && real_time_on_page_ > reading_time) Continue(run);
+    if (task_running_ && goal_watch_) RunTask(history, elapsed);
 }
 
 void Narrator::RunTask(sim::History& history, Micros real_elapsed) {
@@ -1336,7 +1333,6 @@ void Narrator::FailTask(const sim::History& history) {
             {{"unmet", DescribeUnmetFact(*goal_watch_->first_unmet_fact(), history.cluster())}});
     }
     task_running_ = false;
-    real_time_on_page_ = 0;  // Otherwise automatic advance would dismiss the reply at once.
     goal_watch_.reset();
     ShowHint();
 }

@@ -123,8 +123,6 @@ class Narrator {
     void SetRunning(bool running);
     // Simulates one event during a task.
     void Step(Run run);
-    // If set, pages advance automatically after a reading delay, as needed for videos.
-    void SetAutoAdvance(bool auto_advance) { auto_advance_ = auto_advance; }
 
     // Returns whether the cluster has been replaced by another since the last call.
     [[nodiscard]] bool TakeClusterChanged() { return std::exchange(cluster_changed_, false); }
@@ -290,7 +288,6 @@ class Narrator {
     std::size_t page_count_ = 0;  // How many pages the script will have.
     bool has_pages_ = false;
     bool in_sandbox_ = false;  // The student is in the sandbox.
-    bool auto_advance_ = false;
     bool ended_ = false;
     // A script can create several clusters. Earlier ones are saved so that the student can go back.
     struct SavedCluster {

@@ -483,8 +483,6 @@ std::vector<ActionSpec> AppearanceActions() {
         Switch(_("Classroom names"),
                _("Name the servers after students, and call the leader the class monitor."),
                &UiState::uses_classroom_names),
-        Switch(_("Auto-advance"), _("Continue a lesson or scenario after a pause for reading."),
-               &UiState::auto_advance_narration),
         Switch(_("Reduced motion"), _("Turn off decorative animations."), &UiState::reduced_motion),
         MakeAction(_("Zoom in"), resize_description,
                    {Global(Repeating(kCtrl | ImGuiKey_Equal)),

@@ -169,7 +169,6 @@ struct UiState {
     ViewKind dock_view{1};                  // The selected tab; see `DockView`.
     bool timeline_open = false;             // The detailed timeline.
     bool show_start_page_at_launch = true;  // Open the start page when launched without a file.
-    bool auto_advance_narration = false;  // Advance narration automatically after a reading delay.
 
     // The id of the unfinished lesson (empty if none), and the step reached.
     std::string unfinished_lesson_id{};

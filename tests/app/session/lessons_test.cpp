@@ -471,15 +471,11 @@ TEST_CASE("lessons: the sandbox can be opened in the middle of a lesson") {
     CHECK(session.narration().lesson_number.empty());
 }
 
-TEST_CASE("lessons: texts advance on their own only with auto-advance") {
+TEST_CASE("lessons: a text waits for the reader") {
     session::Session session = Told("first-election");
     const std::string text = session.narration().text.english();
     PlayFor(session, 20 * kSecond);
     CHECK(session.narration().text.english() == text);
-    session.lesson().narrator().SetAutoAdvance(true);
-    PlayFor(session, 60 * kSecond);
-    CHECK(session.narration().state == State::kInactive);
-    CHECK(session.cluster().leader().has_value());
 }
 
 TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer") {

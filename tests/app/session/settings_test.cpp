@@ -54,7 +54,7 @@ TEST_CASE("settings: every value round-trips through text") {
 TEST_CASE("settings: an invalid value is reported and ignored, and the others are applied") {
     UiState ui;
     const auto complaints = session::ApplySettings(
-        R"({"theme": "neon", "size": 900, "auto-advance": "yes", "places": [[2, 0]],
+        R"({"theme": "neon", "size": 900, "start-page": "yes", "places": [[2, 0]],
             "language": "zh",
             "opened": [1], "from-a-later-version": true})",
         ui);
