@@ -35,10 +35,8 @@ struct Named {
     Value value;
 };
 
-constexpr std::array<Named<Arrangement>, 4> kArrangements{{{"ring", Arrangement::kRing},
-                                                           {"line", Arrangement::kLine},
-                                                           {"sites", Arrangement::kSites},
-                                                           {"by-hand", Arrangement::kCustom}}};
+constexpr std::array<Named<Arrangement>, 2> kArrangements{
+    {{"ring", Arrangement::kRing}, {"by-hand", Arrangement::kCustom}}};
 
 template <class Table, class Value>
 const char* NameIn(const Table& table, Value value) {

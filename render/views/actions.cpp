@@ -431,18 +431,15 @@ std::vector<ActionSpec> ViewActions() {
                                        BrowseRuleHandler(view, handler.id);
                                    }));
     }
-    const auto arrange = [&](MsgId title, Arrangement arrangement) {
-        ActionSpec spec = Choose(title, _("Change where the servers are drawn."),
-                                 &UiState::server_arrangement, arrangement);
-        spec.handler = [=](const View& view) {
-            view.ui.server_arrangement = arrangement;
-            view.ui.custom_server_positions.clear();
-        };
-        specs.push_back(WithScope(ActionScope::kEverywhere, std::move(spec)));
-    };
-    arrange(_("Arrange servers in a ring"), Arrangement::kRing);
-    arrange(_("Arrange servers in a line"), Arrangement::kLine);
-    arrange(_("Arrange servers at two sites"), Arrangement::kSites);
+    specs.push_back(WithScope(
+        ActionScope::kEverywhere,
+        MakeAction(
+            _("Arrange servers in a ring"), _("Change where the servers are drawn."), {},
+            [](const View& view) {
+                view.ui.server_arrangement = Arrangement::kRing;
+                view.ui.custom_server_positions.clear();
+            },
+            {}, [](const UiState& ui) { return ui.server_arrangement == Arrangement::kRing; })));
     return specs;
 }
 

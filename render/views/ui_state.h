@@ -32,8 +32,6 @@ enum class ViewKind : std::uint8_t;  // Defined in render/views/views.h.
 // How the ring view positions the servers.
 enum class Arrangement : std::uint8_t {
     kRing,
-    kLine,
-    kSites,  // Two groups, left and right.
     kCustom  // Dragged by the user; see `UiState::custom_server_positions`.
 };
 

@@ -202,10 +202,6 @@ void AddStage(std::vector<GalleryPage>& pages) {
         ui.selected_target = {TargetKind::kServer, 1, 0};
         ui.inspector_shows_json = true;
     });
-    add("line", "leader-crash", 0,
-        [](session::Session&, UiState& ui) { ui.server_arrangement = views::Arrangement::kLine; });
-    add("sites", "minority-partition", 0,
-        [](session::Session&, UiState& ui) { ui.server_arrangement = views::Arrangement::kSites; });
     add("present", "leader-crash", 0,
         [](session::Session&, UiState& ui) { ui.in_present_mode = true; });
     add("tools", "leader-crash", 0,

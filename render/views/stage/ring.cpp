@@ -605,15 +605,12 @@ class Ring {
 
     void DrawSide(const Theme& theme, const ServerGroup& group) {
         SideHeading heading{false, {""}};
-        if (group.kind == ServerGroup::Kind::kSite) {
-            heading.text_variants = {
-                view_.Say(&group == ring_layout_.groups.data() ? _("Site A") : _("Site B"))};
-        } else if (view_.app_state.narration.state != Narration::State::kQuestion &&
-                   !view_.app_state.narration.is_open_question &&
-                   !view_.app_state.script_path_or_id.starts_with(kPracticePrefix) &&
-                   !view_.cluster.imported_trace() &&
-                   (view_.Shows(raft::sim::ScreenPart::kVotes) ||
-                    view_.Shows(raft::sim::ScreenPart::kTerms))) {
+        if (view_.app_state.narration.state != Narration::State::kQuestion &&
+            !view_.app_state.narration.is_open_question &&
+            !view_.app_state.script_path_or_id.starts_with(kPracticePrefix) &&
+            !view_.cluster.imported_trace() &&
+            (view_.Shows(raft::sim::ScreenPart::kVotes) ||
+             view_.Shows(raft::sim::ScreenPart::kTerms))) {
             // A question may ask which side can commit, an imported trace need not record the
             // voters, and a lesson without votes or terms has not explained majorities yet.
             heading = HeadingOf(view_, group);

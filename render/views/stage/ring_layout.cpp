@@ -36,8 +36,6 @@ std::vector<ServerGroup> GroupsOf(const RingSpec& spec) {
             group = {spec.partition_sides[slot], kSide};
         } else if (!is_custom && std::ranges::count(spec.non_members, slot) > 0) {
             group = {2, kOutsiders};
-        } else if (spec.arrangement == Arrangement::kSites && spec.server_count > 1) {
-            group = {slot < (spec.server_count + 1) / 2 ? 0 : 1, kSite};
         }
         groups[group.first].kind = group.second;
         groups[group.first].slots.push_back(slot);
@@ -82,9 +80,8 @@ void DivideArea(RingLayout& ring, std::size_t rows, const RingSpec& spec,
         for (std::size_t i = first; i < end; ++i) {
             ServerGroup& group = ring.groups[i];
             const Rect box = group.box = Rect{{x(i), y(first)}, {x(i + 1), y(end)}}.Inset(half_gap);
-            const bool has_heading = is_partitioned || group.kind == ServerGroup::Kind::kSite;
             group.heading_box = {
-                box.min, {box.max.x, box.min.y + (has_heading ? 1.7F * spec.min_font_size : 0)}};
+                box.min, {box.max.x, box.min.y + (is_partitioned ? 1.7F * spec.min_font_size : 0)}};
             if (is_partitioned && i > first)
                 ring.partition_lines.push_back({{x(i), box.min.y}, {x(i), box.max.y}});
         }
@@ -149,25 +146,6 @@ std::vector<Vec2> RingPoints(std::size_t server_count, Vec2 half, float radius, 
     return points;
 }
 
-// Like `RingPoints`, but from left to right, in as few rows as keep the servers `spacing` apart.
-std::vector<Vec2> LinePoints(std::size_t server_count, Vec2 half, float radius, float spacing) {
-    const std::size_t columns =
-        std::min(static_cast<std::size_t>(2 * half.x / spacing) + 1, server_count);
-    const std::size_t rows = (server_count + columns - 1) / columns;
-    const Vec2 steps{static_cast<float>(columns - 1), static_cast<float>(rows - 1)};
-    const Vec2 step{std::min(2 * half.x / std::max(steps.x, 1.0F), 5 * radius),
-                    std::min(2 * half.y / std::max(steps.y, 1.0F), 5 * radius)};
-    // A single row sits low, leaving space above for the curved links.
-    const float y_offset = rows > 1 ? 0 : std::max(half.y - 2.2F * radius, 0.0F);
-    std::vector<Vec2> points;
-    for (std::size_t i = 0; i < server_count; ++i) {
-        const std::size_t row = i / columns;
-        points.push_back({step.x * (static_cast<float>(i % columns) - steps.x / 2),
-                          step.y * (static_cast<float>(row) - steps.y / 2) + y_offset});
-    }
-    return points;
-}
-
 bool AreApart(const std::vector<Vec2>& points, float spacing) {
     for (std::size_t a = 0; a < points.size(); ++a) {
         for (std::size_t b = a + 1; b < points.size(); ++b) {
@@ -205,16 +183,11 @@ bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& sp
     const Vec2 half{std::max(max_half_size.x * (1 - squeeze.x), 0.1F),
                     std::max(max_half_size.y * (1 - squeeze.y), 0.1F)};
     const std::size_t server_count = group.slots.size();
-    const bool is_line = spec.arrangement == Arrangement::kLine && spec.partition_sides.empty();
     // A few servers stay close to a circle, unless the room is too low or too narrow for that.
     const float preferred_stretch =
         std::min(1.1F + 0.12F * static_cast<float>(server_count), kStretchMax);
-    std::vector<Vec2> points =
-        is_line ? LinePoints(server_count, half, r,
-                             r > kFullDetailRadiusMin * 1.05F * spec.scale ? 0.01F : spacing)
-                : RingPoints(server_count, half, r, preferred_stretch);
-    if (!is_line && !AreApart(points, spacing))
-        points = RingPoints(server_count, half, r, kStretchMax);
+    std::vector<Vec2> points = RingPoints(server_count, half, r, preferred_stretch);
+    if (!AreApart(points, spacing)) points = RingPoints(server_count, half, r, kStretchMax);
     Vec2 extent{0.1F, 0.1F};
     for (const Vec2 p : points) extent = {std::max(extent.x, p.x), std::max(extent.y, p.y)};
     const Vec2 center =
@@ -222,9 +195,7 @@ bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& sp
                                shift.y * std::max(max_half_size.y - extent.y, 0.0F)};
     for (std::size_t i = 0; i < server_count; ++i) {
         const Vec2 p = points[i];
-        const Vec2 outward = is_line             ? Vec2{0, 1}
-                             : server_count == 1 ? Vec2{0, -1}
-                                                 : Vec2{p.x / extent.x, p.y / extent.y};
+        const Vec2 outward = server_count == 1 ? Vec2{0, -1} : Vec2{p.x / extent.x, p.y / extent.y};
         ring.node_centers[group.slots[i]] = center + p;
         ring.outward_directions[group.slots[i]] =
             outward * (1 / std::max(Distance({}, outward), 1e-3F));
@@ -441,17 +412,17 @@ RingLayout LayOutGroups(const RingSpec& spec, bool shrinks_lone_servers) {
     ring.node_centers.resize(spec.server_count);
     ring.outward_directions.resize(spec.server_count);
     ring.label_boxes.resize(spec.labels.size());
-    const bool has_other_arrangement =
-        spec.partition_sides.empty() && spec.arrangement != Arrangement::kRing;
-    ring.has_curved_links = (has_other_arrangement || ring.groups.size() > 1) &&
-                            spec.server_count <= kCurvedLinkServersMax;
+    const bool is_placed_by_hand =
+        spec.partition_sides.empty() && spec.arrangement == Arrangement::kCustom;
+    ring.has_curved_links =
+        (is_placed_by_hand || ring.groups.size() > 1) && spec.server_count <= kCurvedLinkServersMax;
     RingLayout largest_layout;
     for (std::size_t rows = 1; rows <= std::min<std::size_t>(ring.groups.size(), 8); ++rows) {
         DivideArea(ring, rows, spec, shrinks_lone_servers);
         PlaceLargestServers(ring, spec);
         if (ring.node_radius > largest_layout.node_radius * 1.1F) largest_layout = ring;
     }
-    if (has_other_arrangement && spec.arrangement == Arrangement::kCustom) {
+    if (is_placed_by_hand) {
         PlaceByHand(largest_layout, spec);
         return WithLabels(std::move(largest_layout), spec, true);
     }

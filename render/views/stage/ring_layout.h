@@ -47,7 +47,7 @@ struct RingSpec {
 
 // Servers that stand together, apart from the others.
 struct ServerGroup {
-    enum class Kind : std::uint8_t { kCluster, kSide, kSite, kOutsiders };
+    enum class Kind : std::uint8_t { kCluster, kSide, kOutsiders };
 
     Kind kind = Kind::kCluster;
     std::vector<Slot> slots{};

@@ -27,8 +27,13 @@ RingLayout Circle(const Rect& area, std::size_t servers) {
     return Arranged(Arrangement::kRing, servers, area);
 }
 
-// Excludes the custom arrangement, in which the user may place servers anywhere.
-constexpr Arrangement kFixed[]{Arrangement::kRing, Arrangement::kLine, Arrangement::kSites};
+// Servers that the user has dragged into one row, with room above it for curved links.
+RingLayout Row(std::size_t servers) {
+    std::vector<Vec2> places;
+    for (std::size_t i = 0; i < servers; ++i)
+        places.push_back({(static_cast<float>(i) + 0.5F) / static_cast<float>(servers), 0.75F});
+    return Arranged(Arrangement::kCustom, servers, kStage, std::move(places));
+}
 
 }  // namespace
 
@@ -36,23 +41,20 @@ TEST_CASE("arrangement: any number of servers fit the stage without overlap") {
     const Rect dock{{800, 100}, {1250, 330}};
     const Rect compact{{20, 90}, {320, 340}};
     for (const Rect& area : {kStage, dock, compact}) {
-        for (const Arrangement arrangement : kFixed) {
-            for (const std::size_t servers : {1U, 2U, 3U, 5U, 7U, 9U, 15U, 51U}) {
-                CAPTURE(area.min.x);
-                CAPTURE(static_cast<int>(arrangement));
-                CAPTURE(servers);
-                const RingLayout ring = Arranged(arrangement, servers, area);
-                REQUIRE(ring.node_centers.size() == servers);
-                REQUIRE(ring.outward_directions.size() == servers);
-                CHECK(ring.node_radius > 3);
-                const float reach = ring.node_radius * 1.2F;
-                for (std::size_t i = 0; i < servers; ++i) {
-                    CHECK(area.Inset(reach).Contains(ring.node_centers[i]));
-                    CHECK(Distance({}, ring.outward_directions[i]) == doctest::Approx(1));
-                    for (std::size_t j = i + 1; j < servers; ++j) {
-                        CHECK(Distance(ring.node_centers[i], ring.node_centers[j]) >
-                              2.3F * ring.node_radius);
-                    }
+        for (const std::size_t servers : {1U, 2U, 3U, 5U, 7U, 9U, 15U, 51U}) {
+            CAPTURE(area.min.x);
+            CAPTURE(servers);
+            const RingLayout ring = Circle(area, servers);
+            REQUIRE(ring.node_centers.size() == servers);
+            REQUIRE(ring.outward_directions.size() == servers);
+            CHECK(ring.node_radius > 3);
+            const float reach = ring.node_radius * 1.2F;
+            for (std::size_t i = 0; i < servers; ++i) {
+                CHECK(area.Inset(reach).Contains(ring.node_centers[i]));
+                CHECK(Distance({}, ring.outward_directions[i]) == doctest::Approx(1));
+                for (std::size_t j = i + 1; j < servers; ++j) {
+                    CHECK(Distance(ring.node_centers[i], ring.node_centers[j]) >
+                          2.3F * ring.node_radius);
                 }
             }
         }
@@ -65,8 +67,8 @@ TEST_CASE("arrangement: 51 servers fill a wide stage, so that discs can be told 
     CHECK(Arranged(Arrangement::kRing, 15).node_radius > 20);
 }
 
-TEST_CASE("line: links and messages curve around the servers in between") {
-    const RingLayout line = Arranged(Arrangement::kLine, 5);
+TEST_CASE("row: links and messages curve around the servers in between") {
+    const RingLayout line = Row(5);
     for (Slot i = 1; i < 5; ++i)
         CHECK(line.node_centers[i].y == doctest::Approx(line.node_centers[0].y));
     CHECK(LinkOf(line, 0, 1).midpoint_offset == 0);
@@ -91,8 +93,8 @@ TEST_CASE("line: links and messages curve around the servers in between") {
           doctest::Approx(LinkOf(line, 0, 4).midpoint_offset));
 }
 
-TEST_CASE("line: a cut across arcs cuts them") {
-    const RingLayout line = Arranged(Arrangement::kLine, 3);
+TEST_CASE("row: a cut across arcs cuts them") {
+    const RingLayout line = Row(3);
     const Vec2 peak = PointOn(LinkOf(line, 0, 2), 0.5F);
     const auto cuts = [&](Slot a, Slot b) {
         return Crosses(LinkOf(line, a, b), peak - Vec2{3, 20}, peak + Vec2{-3, 10});
@@ -100,15 +102,6 @@ TEST_CASE("line: a cut across arcs cuts them") {
     CHECK(cuts(0, 2));
     CHECK_FALSE(cuts(0, 1));
     CHECK_FALSE(cuts(1, 2));
-}
-
-TEST_CASE("sites: servers form two halves") {
-    const RingLayout halves = Arranged(Arrangement::kSites, 5);
-    REQUIRE(halves.groups.size() == 2);
-    CHECK_FALSE(halves.groups[0].box.Overlaps(halves.groups[1].box));
-    for (Slot i = 0; i < 5; ++i)
-        CHECK(halves.groups[i < 3 ? 0 : 1].box.Contains(halves.node_centers[i]));
-    CHECK(halves.partition_lines.empty());
 }
 
 TEST_CASE("custom arrangement: servers stay where they were put, within the stage") {
@@ -136,7 +129,7 @@ TEST_CASE("custom arrangement: a link curves around a server that lies on it") {
 }
 
 TEST_CASE("lane: a curved lane joins the two discs, apart from the opposite lane") {
-    const RingLayout line = Arranged(Arrangement::kLine, 3);
+    const RingLayout line = Row(3);
     const Lane there = LaneOf(line, 0, 2);
     const Lane back = LaneOf(line, 2, 0);
     CHECK(Distance(there.from, line.node_centers[0]) < line.node_radius * 1.6F);

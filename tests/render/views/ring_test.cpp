@@ -525,8 +525,7 @@ TEST_CASE("ring: every arrangement of any number of servers is drawn, with a par
                                "cluster 51\npartition {S1 S2 S3} {S40 S41}\n"}) {
         HeadlessScreen screen;
         screen.Play(script);
-        for (const Arrangement arrangement :
-             {Arrangement::kRing, Arrangement::kLine, Arrangement::kSites, Arrangement::kCustom}) {
+        for (const Arrangement arrangement : {Arrangement::kRing, Arrangement::kCustom}) {
             screen.ui.server_arrangement = arrangement;
             screen.Frame();
             CHECK(screen.Vertices() > 1000);
