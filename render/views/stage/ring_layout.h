@@ -52,7 +52,7 @@ struct ServerGroup {
     Kind kind = Kind::kCluster;
     std::vector<Slot> slots{};
     Rect box{};
-    Rect heading_box{};  // The top of `box`, for a side or a site; otherwise empty.
+    Rect heading_box{};  // The top of `box`, for a side; otherwise empty.
 };
 
 // A layout, in screen coordinates. Nothing in it overlaps, unless the user has placed the servers.
