@@ -253,12 +253,6 @@ views::AppState AppStateOf(Session& session, const views::UiState& ui, const Pla
         .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
         .choose_file = platform.choose_file,
         .open_documentation = platform.open_documentation,
-        .json_of =
-            [&session](const raft::course::Target& target) {
-                const Json json = JsonOf(session, target);
-                return json.is_null() ? std::string()
-                                      : json.dump(2, ' ', false, Json::error_handler_t::replace);
-            },
         .json_fields_of =
             [&session](const raft::course::Target& target) {
                 return FieldsOf(JsonOf(session, target));

@@ -138,9 +138,8 @@ struct AppState {
     std::function<void()> choose_file{};
     // Opens the documentation in the browser; empty if its address is unknown.
     std::function<void()> open_documentation{};
-    // Return a server, message, event or entry in the external JSON format, and its non-nested
-    // fields.
-    std::function<std::string(const Target&)> json_of = [](const Target&) { return std::string(); };
+    // Returns the non-nested fields of a server, message, event or entry in the external JSON
+    // format.
     std::function<std::vector<JsonField>(const Target&)> json_fields_of = [](const Target&) {
         return std::vector<JsonField>();
     };

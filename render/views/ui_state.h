@@ -257,7 +257,6 @@ struct UiState {
     bool logs_show_progress = false;    // Mark matchIndex and nextIndex in the logs.
     bool show_state_machines = false;   // Draw each server's state machine beside it.
     bool show_disks = false;            // The same for its disk and memory.
-    bool inspector_shows_json = false;  // Show JSON instead of fields.
     bool shows_minor_events = false;    // List minor events too.
     bool scroll_to_why_event = false;   // Requests a scroll to `why_event_id`.
     std::string model_checker_query{};  // The query that the model checker should run next.

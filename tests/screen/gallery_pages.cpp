@@ -198,10 +198,6 @@ void AddStage(std::vector<GalleryPage>& pages) {
         if (event != nullptr) ui.why_event_id = event->id;
         ui.selected_target = {TargetKind::kServer, 1, 0};
     });
-    add("json", "leader-crash", 0, [](session::Session&, UiState& ui) {
-        ui.selected_target = {TargetKind::kServer, 1, 0};
-        ui.inspector_shows_json = true;
-    });
     add("present", "leader-crash", 0,
         [](session::Session&, UiState& ui) { ui.in_present_mode = true; });
     add("tools", "leader-crash", 0,

@@ -1,4 +1,4 @@
-// The inspector, which shows the selected item as fields or JSON above the "why?" card, and the
+// The inspector, which shows the selected item's fields above the "why?" card, and the
 // tooltip for the hovered item.
 #include <algorithm>
 #include <map>
@@ -610,31 +610,22 @@ void AddFieldsOfSelected(const View& view, Fields& fields) {
 
 // ---- The panel ----
 
-void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const std::string& title,
-                       const std::string& json) {
+void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect,
+                       const std::string& title) {
     const Theme& theme = view.theme;
-    UiState& ui = view.ui;
     const float y = rect.min.y + kInspectorHeaderHeight * theme.scale / 2;
-    const bool shows_json = ui.inspector_shows_json;
     const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
     float x = rect.max.x - theme.spacing.large;
-    // Places links from right to left. Returns true when clicked.
-    const auto link = [&](const char* id, const MsgId& label) {
-        const char* text = view.Say(label);
-        x -= canvas.MeasureText(text, style).x;
-        const bool clicked = TextLink(view, id, text, {x, y}, style).clicked;
-        x -= theme.spacing.large;
-        return clicked;
-    };
-    if (link("###inspector-tab", shows_json ? _("Fields") : _("JSON"))) {
-        ui.inspector_shows_json = !shows_json;
-    }
     // Offer to edit the disk of a crashed or paused server.
-    const Server* server = ServerAt(view.cluster, ui.selected_target);
+    const Server* server = ServerAt(view.cluster, view.ui.selected_target);
     const bool stopped = server != nullptr && (!server->up() || server->paused());
-    if (stopped && !view.cluster.imported_trace() && link("###edit-disk", _("Edit…")))
-        view.PostIntent(EditDisk{static_cast<Slot>(ui.selected_target.id)});
-    if (shows_json && link("###copy", _("Copy"))) ImGui::SetClipboardText(json.c_str());
+    if (stopped && !view.cluster.imported_trace()) {
+        const char* text = view.Say(_("Edit…"));
+        x -= canvas.MeasureText(text, style).x;
+        if (TextLink(view, "###edit-disk", text, {x, y}, style).clicked)
+            view.PostIntent(EditDisk{static_cast<Slot>(view.ui.selected_target.id)});
+        x -= theme.spacing.large;
+    }
     DrawEllipsized(canvas, {rect.min.x + theme.spacing.large, y}, title,
                    {theme.text, theme.font_size.large, FontKind::kSemiBold},
                    x - rect.min.x - theme.spacing.large);
@@ -655,20 +646,12 @@ Rect WhyPlace(const Theme& theme, const Rect& rect, float wanted_height, bool ha
             {rect.max.x - margin, rect.max.y - margin}};
 }
 
-void DrawInspectorBody(const View& view, const Rect& body, std::string& json) {
-    if (!view.ui.inspector_shows_json) {
-        BeginPanel("###fields", body, view.theme.panel_fill, true);
-        Fields fields(view, body);
-        AddFieldsOfSelected(view, fields);
-        fields.End();
-        return EndPanel();
-    }
-    const float margin = view.theme.spacing.medium;
-    const FontScope font(view, FontKind::kMono, view.theme.font_size.small);
-    ImGui::SetCursorScreenPos({body.min.x + margin, body.min.y});
-    ImGui::InputTextMultiline("###json", json.data(), json.size() + 1,
-                              {body.width() - 2 * margin, body.height()},
-                              ImGuiInputTextFlags_ReadOnly);
+void DrawInspectorBody(const View& view, const Rect& body) {
+    BeginPanel("###fields", body, view.theme.panel_fill, true);
+    Fields fields(view, body);
+    AddFieldsOfSelected(view, fields);
+    fields.End();
+    EndPanel();
 }
 
 // Draws the prompt for an empty selection and, if `with_buttons` is set, a button for each server.
@@ -794,12 +777,10 @@ void DrawInspector(const View& view, const Rect& rect) {
         DrawNoSelection(view, rect, why_height == 0);
         return EndPanel();
     }
-    std::string json =
-        view.ui.inspector_shows_json ? view.app_state.json_of(view.ui.selected_target) : "";
-    DrawInspectorHead(view, canvas, rect, title, json);
+    DrawInspectorHead(view, canvas, rect, title);
     const Rect body{{rect.min.x, rect.min.y + kInspectorHeaderHeight * theme.scale},
                     {rect.max.x - 2, bottom}};
-    if (body.height() >= kInspectorRowHeight * theme.scale) DrawInspectorBody(view, body, json);
+    if (body.height() >= kInspectorRowHeight * theme.scale) DrawInspectorBody(view, body);
     EndPanel();
 }
 
