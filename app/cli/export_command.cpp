@@ -52,20 +52,6 @@ Examples:
     .missing_operand_error =
         _("export needs lessons or a session: raftarium export 1 2 3 -o OUT.html")};
 
-// Returns the end of the branch called `name`, or the current position if `name` is empty.
-Result<raft::sim::HistoryCursor> CursorToExport(const raft::sim::History& history,
-                                                const std::string& name) {
-    if (name.empty()) return history.cursor();
-    if (const auto branch = history.Find(name))
-        return raft::sim::HistoryCursor{*branch, history.branches()[*branch].end_position};
-    std::string names;
-    for (const auto& branch : history.branches()) {
-        if (!branch.is_pruned) names += (names.empty() ? "" : ", ") + branch.name;
-    }
-    return Error{raft::FormatText(_("there is no branch {branch}; the branches are: {names}"),
-                                  {{"branch", name}, {"names", names}})};
-}
-
 // Resolves a file name, a lesson number or the id of a built-in script.
 Result<render::views::PackagedScript> ScriptToPackage(const std::string& operand) {
     const std::string path = InputPath(operand);
@@ -131,17 +117,13 @@ Result<std::string> UnchangedLecture(const session::LoadedScript& source, const 
 Result<int> ExportMain(CommandLine& args) {
     std::string output_path;
     std::string title;
-    std::string branch;
     bool all_branches = false;
     ScriptFlags script_flags;
     AddOutputFlag(args, output_path, _("Write to FILE instead of standard output"));
     args.Add("--title", "TEXT", title, _("The title of the HTML file or SCORM package"));
-    args.Add("--branch", "NAME", branch,
-             _("Export up to the end of this branch (default: the current position)"));
     args.Add("--all-branches", all_branches, _("Export all branches and bookmarks, as a session"));
     script_flags.AddWithPartialTo(args);
     if (auto early_exit = args.Parse(kExportUsage)) return *early_exit;
-    if (auto error = args.Conflict("--branch", "--all-branches")) return *error;
     const std::string extension =
         raft::ToLower(std::filesystem::path(output_path).extension().string());
     if (extension == ".html" || extension == ".htm" || extension == ".zip")
@@ -153,8 +135,7 @@ Result<int> ExportMain(CommandLine& args) {
     auto loaded = script_flags.Load(file, args.language());
     if (!loaded.ok()) return Error{loaded.error()};
     const session::LoadedScript& source = loaded.value();
-    if (session::HasSlideTitles(source.script) && !source.saved_session && !all_branches &&
-        branch.empty()) {
+    if (session::HasSlideTitles(source.script) && !source.saved_session && !all_branches) {
         const auto text = UnchangedLecture(source, file);
         if (!text.ok()) return Error{text.error()};
         return WriteOutput(output_path.empty() ? kStandardOutput : output_path, text.value(),
@@ -168,13 +149,11 @@ Result<int> ExportMain(CommandLine& args) {
             _("{file}: {sentence}"),
             {{"file", file}, {"sentence", session.document().script_problem()->message}})};
     }
-    const auto cursor = CursorToExport(session.history(), branch);
-    if (!cursor.ok()) return Error{cursor.error()};
-    const std::string text = all_branches
-                                 ? session::SessionText(session)
-                                 : session::ReplayScriptText(session.history(), cursor.value(),
-                                                             session.script().title.english(),
-                                                             session.document().runner());
+    const std::string text =
+        all_branches ? session::SessionText(session)
+                     : session::ReplayScriptText(session.history(), session.history().cursor(),
+                                                 session.script().title.english(),
+                                                 session.document().runner());
     return WriteOutput(output_path.empty() ? kStandardOutput : output_path, text, {file},
                        "way.raft");
 }

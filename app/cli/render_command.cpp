@@ -170,8 +170,6 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
              ValueSyntax<raft::course::Target>{
                  "ID", ParseSelection, _("a server from S1 to S99, or a message like '#17'"), "S3"},
              options.selection, _("Server (S3) or message ('#17') to select"));
-    args.Add("--names", ChoiceSyntax<bool>({{"class", true}, {"servers", false}}),
-             options.use_student_names, _("With class, name the servers after students"));
 }
 
 void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::FigureOptions& figure) {
@@ -465,7 +463,7 @@ views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScr
     ui.is_screenshot = !options.video;
     ui.theme = options.theme;
     ui.language = options.language;
-    ui.uses_classroom_names = options.use_student_names || script.use_student_names;
+    ui.uses_classroom_names = script.use_student_names;
     ui.selected_target = options.selection;
     if (IsSlide(options)) {
         ui.slide = {.title = options.video ? options.video->title : "",

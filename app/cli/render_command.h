@@ -39,7 +39,6 @@ struct RenderOptions {
     raft::course::Target selection{};
     std::optional<views::ViewKind> dock_view{};  // The view in the dock.
     std::optional<views::ViewKind> main_view{};  // The main view.
-    bool use_student_names = false;              // Name the servers like pupils of a class.
     bool main_view_only = false;                 // Draw only the main view.
     std::vector<PanelSwitch> panel_switches{};
     std::optional<exports::FigureOptions> figure{};

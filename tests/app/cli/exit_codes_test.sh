@@ -59,7 +59,6 @@ expect 0 export "$folder/kept.raft" -o "$folder/kept-way.raft"
 grep -q crash "$folder/kept-way.raft" && { echo "what was still to come was exported"; failures=1; }
 expect 2 grade
 expect 2 grade "$folder/good.raft" --lesson lesson-06-consistency-check --csv --json
-expect 2 export "$folder/good.raft" --branch none -o "$folder/x.raft"
 expect 2 run "$folder/none.raft"
 expect 2 run
 expect 2 --no-such-flag

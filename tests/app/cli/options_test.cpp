@@ -100,14 +100,13 @@ TEST_CASE("options: a video has a time range, a speed and a frame rate") {
     CHECK_FALSE(RenderOptionsOf({"x", "-o", "x.png"}).video.has_value());
 }
 
-TEST_CASE("options: a screenshot has views, panels, a selection and server names") {
-    const auto options = RenderOptionsOf(
-        {"x", "-o", "x.png", "--view", "members", "--main-view", "terms", "--names", "class",
-         "--panel", "story=off", "--panel", "caption=on", "--lang", "zh", "--select", "S3"});
+TEST_CASE("options: a screenshot has views, panels and a selection") {
+    const auto options =
+        RenderOptionsOf({"x", "-o", "x.png", "--view", "members", "--main-view", "terms", "--panel",
+                         "story=off", "--panel", "caption=on", "--lang", "zh", "--select", "S3"});
     CHECK(options.size == exports::PixelSize{1600, 900});
     CHECK(options.dock_view == views::ViewById("members"));
     CHECK(options.main_view == views::ViewById("terms"));
-    CHECK(options.use_student_names);
     CHECK(RenderOptionsOf({"x", "-o", "x.png", "--alone"}).main_view_only);
     CHECK(options.language == kChinese);
     CHECK(options.selection == raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
@@ -140,7 +139,6 @@ TEST_CASE("options: an error is one line that names the mistake and the fix") {
         {"drive something", "unexpected argument \"something\""},
         {"run", "run needs a script"},
         {"export", "export needs lessons or a session"},
-        {"export x --all-branches --branch main", "cannot be used together"},
         {"--speed fast", "invalid value \"fast\" for --speed"},
         {"--speed 5000/1", "from 1/1000 to 10, as in --speed 1/20"},
         {"--at 300", "a duration of at most an hour"},
