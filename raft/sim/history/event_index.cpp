@@ -168,7 +168,6 @@ EventId OriginOf(const Event& event, SendEventMap& send_events) {
 void Count(EventIndex::Page& page, SummaryKind kind) {
     page.event_count += 1;
     if (kind == SummaryKind::kDelivered) page.delivered_count += 1;
-    if (kind == SummaryKind::kLost) page.lost_count += 1;
     if (kind == SummaryKind::kCommit) page.commit_count += 1;
 }
 

@@ -107,7 +107,6 @@ class EventIndex {
         Micros end_time = 0;  // Time of its last event.
         std::uint32_t event_count = 0;
         std::uint32_t delivered_count = 0;
-        std::uint32_t lost_count = 0;
         std::uint32_t commit_count = 0;
         std::vector<EventSummary> summaries{};  // Empty if the summaries were dropped.
     };
