@@ -160,8 +160,8 @@ class JsonExplanation {
             Add("servers", {{"name", server.name},
                             {"other_names", server.other_names},
                             {"has_log", !server.file_indexes.empty()},
-                            {"clock_ahead", Seconds(server.clock_offset.offset)},
-                            {"clock_doubt",
+                            {"clock_offset", Seconds(server.clock_offset.offset)},
+                            {"clock_uncertainty",
                              is_offset_known ? Seconds(server.clock_offset.uncertainty) : Json()}});
         }
         for (const logs::TraceViolation& found : group_.trace_violations) {

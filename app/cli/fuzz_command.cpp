@@ -91,11 +91,11 @@ Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
     const bool is_safety_failure = shrunk.failure.kind == raft::verify::FuzzFailure::Kind::kSafety;
     return {{"kind", "failure"},
             {"seed", seed},
-            {"promise", is_safety_failure ? "safety" : "liveness"},
+            {"category", is_safety_failure ? "safety" : "liveness"},
             {"name", shrunk.failure.name},
             {"detail", detail},
-            {"broken", InjectedBugNames(options)},
-            {"call", ReproCommand(options, seed)},
+            {"bugs", InjectedBugNames(options)},
+            {"command", ReproCommand(options, seed)},
             {"lines", shrunk.commands.size()},
             {"script", script}};
 }

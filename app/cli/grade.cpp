@@ -529,10 +529,10 @@ Json GradesAsJson(const ClassGrades& grades, std::size_t points) {
                          {"lesson", grades.lesson_title.english()},
                          {"score", std::move(score)},
                          {"restarts", submission.restart_count},
-                         {"handed_in", submission.submitted_at},
+                         {"submitted_at", submission.submitted_at},
                          {"time_us", submission.task_time},
                          {"items", std::move(items)},
-                         {"remarks", std::move(notes)}});
+                         {"notes", std::move(notes)}});
     }
     return array;
 }

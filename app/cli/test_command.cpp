@@ -101,12 +101,12 @@ ReportedFailure ProgramFailure(const blackbox::TestFinding& finding, Language la
         {{"kind", "failure"},
          {"stage", NameOf(test_run.plan().level)},
          {"seed", test_run.plan().seed},
-         {"promise", kCategories[static_cast<int>(test_run.failure()->kind)]},
+         {"category", kCategories[static_cast<int>(test_run.failure()->kind)]},
          {"name", test_run.failure()->name.english()},
          {"detail", test_run.failure()->detail.In(language)},
          {"rule", deviating_turn == nullptr ? Json() : Json(deviating_turn->deviation->section)},
          {"steps", test_run.plan().steps.size()},
-         {"repeats", finding.nondeterminism_text.empty()},
+         {"reproducible", finding.nondeterminism_text.empty()},
          {"text", FindingText(finding, language)},
          {"script", TestRunScript(test_run, language)}}};
 }
@@ -180,12 +180,12 @@ ReportedFailure LabFailure(const blackbox::LabFinding& finding, Language languag
     return {{{"kind", "failure"},
              {"stage", NameOf(plan.level)},
              {"seed", plan.seed},
-             {"promise", report.category},
+             {"category", report.category},
              {"name", report.failure_name.english()},
              {"detail", report.detail},
              {"rule", report.rule_citation.empty() ? Json() : Json(report.rule_citation.english())},
              {"steps", plan.steps->size()},
-             {"repeats", finding.is_reproducible},
+             {"reproducible", finding.is_reproducible},
              {"text", report.text},
              {"script", script}},
             finding.run.solution_output};
@@ -396,7 +396,7 @@ class StageRunner {
                                     std::to_string(campaign_.shard_count)},
                       {"stage", NameOf(stage_)}};
             for (const auto& [name, sum] : totals_) json[name] = sum;
-            json.update({{"departures", deviating_runs_.count},
+            json.update({{"deviating_runs", deviating_runs_.count},
                          {"undecided", undecided_runs_.count},
                          {"failures", failure_count_},
                          {"seconds", runner_.elapsed_seconds()},

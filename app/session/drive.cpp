@@ -81,15 +81,15 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     for (const raft::verify::SuggestedFix& fix : search.fixes()) {
         Json actions = Json::array();
         for (const Command& action : fix.actions) actions.push_back(raft::sim::Print(action));
-        fixes.push_back({{"acts", actions}, {"after_us", fix.time_to_goal}});
+        fixes.push_back({{"commands", actions}, {"after_us", fix.time_to_goal}});
     }
     return {{"ok", true},
             {"now_us", history.now()},
             {"reached", explanation.goal_reached},
             {"answer", explanation.answer.english()},
-            {"needs", preconditions_json},
+            {"preconditions", preconditions_json},
             {"summary", explanation.goal_reached ? "" : search.Summary().english()},
-            {"helps", fixes}};
+            {"fixes", fixes}};
 }
 
 Json ExploreAnswer(TokenReader& reader, const raft::sim::Cluster& cluster) {
@@ -143,8 +143,8 @@ Json ExperimentAnswer(TokenReader& reader) {
         for (const raft::verify::TrialResult& run : series.runs)
             series_json["values"].push_back(number(run.value));
         if (plan.metric == raft::verify::Metric::kAdvice) {
-            series_json["elections_a_day"] = number(ForecastOf(series).elections_per_day);
-            series_json["seconds_a_month"] =
+            series_json["elections_per_day"] = number(ForecastOf(series).elections_per_day);
+            series_json["leaderless_seconds_per_month"] =
                 number(ForecastOf(series).leaderless_seconds_per_month);
         }
         all_series.push_back(std::move(series_json));
@@ -251,7 +251,7 @@ Json JsonDriver::Success(bool with_branch) {
     }
     Json json = {{"ok", true}, {"now_us", cluster().now()}};
     if (with_branch) json["branch"] = history_->branches()[history_->branch()].name;
-    if (filter_) json["left_out"] = all_events.size() - reported_events_.size();
+    if (filter_) json["omitted"] = all_events.size() - reported_events_.size();
     json["events"] = Json::array();
     return json;
 }

@@ -167,7 +167,7 @@ struct AddDecision {
         json["term"] = changed.term;
     }
     void operator()(const raft::TimerRestarted& timer) const {
-        json["length_us"] = timer.timeout;
+        json["timeout_us"] = timer.timeout;
         json["reason"] = NameOf(timer.reason);
     }
     void operator()(const raft::AppendJudged& judged) const {
@@ -201,7 +201,7 @@ struct AddDecision {
         json["snapshot_index"] = judged.last_included_index;
         json["stored"] = judged.bytes_stored;
         json["total"] = judged.total_bytes;
-        json["refused_index"] = judged.rejected_index;
+        json["rejected_index"] = judged.rejected_index;
     }
     void operator()(const raft::CommitAdvanced& advanced) const {
         json["index"] = advanced.to;
@@ -216,7 +216,7 @@ struct AddDecision {
         json["term"] = held_back.current_term;
         json["reason"] = NameOf(held_back.reason);
         json["holder"] = OptionalNameJson(held_back.lease_holder);
-        json["for_another_us"] = held_back.lease_remaining;
+        json["lease_remaining_us"] = held_back.lease_remaining;
         json["matched_index"] = held_back.match_index;
     }
     void operator()(const raft::ConfigurationChanged& changed) const {
@@ -263,14 +263,14 @@ struct AddDecision {
         json["catch_up"] = judged.needs_catch_up;
         json["early"] = judged.is_before_first_commit;
         if (judged.overlaps_pending_change) json["overlapping"] = true;
-        if (judged.by_autopilot) json["unasked"] = true;
+        if (judged.by_autopilot) json["autopilot"] = true;
     }
     void operator()(const raft::CatchUpEvent& event) const {
         json["target"] = NameJson(event.server);
         json["reason"] = NameOf(event.reason);
         json["round"] = event.round;
         json["index"] = event.target_index;
-        json["lasted_us"] = event.duration;
+        json["duration_us"] = event.duration;
     }
     void operator()(const raft::TransferEvent& event) const {
         json["target"] = NameJson(event.target);
@@ -284,11 +284,11 @@ struct AddDecision {
         json["index"] = judged.read_index;
         json["round"] = judged.round;
         json["other"] = OptionalNameJson(judged.peer);
-        json["left_us"] = judged.lease_remaining;
+        json["lease_remaining_us"] = judged.lease_remaining;
     }
     void operator()(const raft::LeaseTaken& taken) const {
         json["reason"] = NameOf(taken.reason);
-        json["left_us"] = taken.lease_remaining;
+        json["lease_remaining_us"] = taken.lease_remaining;
         json["term"] = taken.term;
     }
 };
@@ -298,7 +298,7 @@ struct AddDecision {
 void AddStall(Json& json, const raft::sim::StallEvent& stall) {
     json["stall"] = NameOf(stall.kind);
     json["because"] = NameOf(stall.cause);
-    json["lasted_us"] = stall.duration;
+    json["duration_us"] = stall.duration;
     json["count"] = stall.count;
     json["needed"] = stall.majority_size;
 }
@@ -377,7 +377,7 @@ struct AddBody {
     void operator()(const raft::sim::ViolationEvent& event) const {
         json["name"] = event.property_name;
         json["detail"] = event.detail.english();
-        json["clash"] =
+        json["conflicting_event"] =
             event.conflicting_event == 0 ? Json(nullptr) : Json(event.conflicting_event);
     }
     void operator()(const raft::sim::StallEvent& event) const { AddStall(json, event); }
@@ -490,7 +490,7 @@ Json SideJson(const Server* server) {
 }
 
 // The first of `actions` as a command, or null if there is none.
-Json ActJson(const std::vector<raft::sim::HistoryAction>& actions) {
+Json FirstActionJson(const std::vector<raft::sim::HistoryAction>& actions) {
     return actions.empty() ? Json(nullptr) : Json(raft::sim::Print(actions[0].command));
 }
 
@@ -649,7 +649,7 @@ Json StateJson(const Cluster& cluster, const LogIndexRange& log_range) {
             {"cuts", std::move(cuts)},
             {"violations", std::move(violations)},
             {"verdicts", VerdictsJson(cluster)},
-            {"broken", BugsJson(cluster.options())},
+            {"bugs", BugsJson(cluster.options())},
             {"stalls", std::move(stalls)}};
 }
 
@@ -682,7 +682,7 @@ Json StateJson(const raft::sim::History& history, const LogIndexRange& log_range
     const auto& violations = history.cluster().violations();
     for (std::size_t i = 0; i < violations.size(); ++i) {
         const EventId conflicting_event = violations[i].conflicting_event;
-        json["violations"][i]["clash"] =
+        json["violations"][i]["conflicting_event"] =
             conflicting_event == 0 ? Json(nullptr) : Json(conflicting_event);
     }
     const Json tree = BranchesJson(history);
@@ -705,7 +705,7 @@ Json WhyJson(History& history, EventId event) {
             {"branch", history.branches()[history.branch()].name},
             {"event", DescribedEventJson(history, event)},
             {"chain", std::move(links)},
-            {"left_out", chain.omitted_count}};
+            {"omitted", chain.omitted_count}};
 }
 
 Json CompareJson(History& history, BranchId left, BranchId right) {
@@ -724,13 +724,13 @@ Json CompareJson(History& history, BranchId left, BranchId right) {
     const raft::sim::Divergence fork = raft::sim::DivergenceOf(history, left, right);
     Json divergence = {{"branch", history.branches()[fork.branch].name},
                        {"at_us", fork.position.at},
-                       {"left", ActJson(fork.left_actions)},
-                       {"right", ActJson(fork.right_actions)}};
+                       {"left", FirstActionJson(fork.left_actions)},
+                       {"right", FirstActionJson(fork.right_actions)}};
     return {{"ok", true},
             {"now_us", history.now()},
             {"left", BranchJson(history, left, left_side.at)},
             {"right", BranchJson(history, right, right_side.at)},
-            {"parted", std::move(divergence)},
+            {"divergence", std::move(divergence)},
             {"servers", std::move(servers)}};
 }
 
@@ -747,9 +747,9 @@ Json ModelCheckJson(const raft::verify::ModelCheckJob& check_job) {
                  {"depth", check_job.depth()},
                  {"bounds", bounds},
                  {"scope", check_job.ScopeNotes(raft::Language::kEnglish)},
-                 {"left_out", Json::array()}};
+                 {"omissions", Json::array()}};
     for (const raft::verify::Omission& omission : check_job.omissions())
-        json["left_out"].push_back({{"name", omission.name}, {"text", omission.text.english()}});
+        json["omissions"].push_back({{"name", omission.name}, {"text", omission.text.english()}});
     if (!check_job.counterexample()) return json;
     json["commands"] = Json::array();
     for (const std::string& line : check_job.counterexample()->Lines(false))

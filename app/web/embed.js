@@ -212,7 +212,7 @@ if (!customElements.get('raftarium-view')) {
     #onNews(news) {
       if (news.key) return onKeyInView(this, news.key);
       if (news.idle) this.#saveSoon();
-      if ('did' in news) this.element.dispatchEvent(new CustomEvent('did', {detail: news}));
+      if ('announcement' in news) this.element.dispatchEvent(new CustomEvent('activity', {detail: news}));
     }
 
     // Keeps the still image current, since printing cannot wait for a new one.

@@ -502,7 +502,8 @@ function announce() {
     while (said.children.length > 20) said.firstChild.remove();
   }
   const now = read('last_command');
-  if (embedded && (news || now !== done)) tellParent({did: now !== done ? now : '', said: news});
+  if (embedded && (news || now !== done))
+    tellParent({command: now !== done ? now : '', announcement: news});
   done = now;
 }
 

@@ -91,7 +91,8 @@ void BandReader::Read(const History& history,
 
 EventId EventStartingBand(History& history, const StateBand& band, EventId since,
                           std::size_t server, raft::sim::SummaryKind kind) {
-    // `band.event` is the last event of the step that started the band, so search backwards.
+    // `band.previous_event` is the last event of the step that started the band, so search
+    // backwards.
     constexpr EventId kSearchDistanceMax = 2'000;
     const EventId search_limit = std::max(since, band.previous_event > kSearchDistanceMax
                                                      ? band.previous_event - kSearchDistanceMax

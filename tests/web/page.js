@@ -419,7 +419,7 @@ const deckOf = links => `<script>
     const show = () => slides.forEach((one, i) => one.hidden = i !== slide);
     show();
     document.onkeydown = ({keyCode}) => show(slide += {33: -1, 32: 1, 34: 1}[keyCode] ?? 0);
-    for (const view of views) view.addEventListener('did', ({detail}) => heard.push(detail.said));
+    for (const view of views) view.addEventListener('activity', ({detail}) => heard.push(detail.announcement));
     </script>`;
 const waitForRunning = (...wanted) => waitInPage(`views ${wanted} to run`,
     text => `${inside('iframe').map(frame => +Boolean(frame?.matches('.shown')))}` === text &&
@@ -753,7 +753,7 @@ testExtended('the app runs from a file: URL', async () => {
 testExtended('a sandboxed frame runs the app or names the missing permission', async () => {
   const frame = allowed => `<iframe width=360 height=560 sandbox="${allowed}" src="./${kLesson}">` +
       '</iframe><script>heard = [];' +
-      'onmessage = ({data}) => heard.push(data.raftarium.said ?? "")</script>';
+      'onmessage = ({data}) => heard.push(data.raftarium.announcement ?? "")</script>';
   const {url} = await site({files: {'a.html': frame('allow-scripts'), 'b.html': frame('')}});
   await browser.go(url + 'a.html');
   await waitForAnnouncement('A single server');

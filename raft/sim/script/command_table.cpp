@@ -103,7 +103,7 @@ constexpr CommandSpec kEventsQuery{
     .example = "events role commit last 100",
     .details =
         _("An event must match any of the kinds and any of the servers. \"last N\" keeps only the "
-          "last N\nmatches. The field left_out counts the omitted events. KIND is one of:"),
+          "last N\nmatches. The field \"omitted\" counts the other events. KIND is one of:"),
     .query_usage = "events all|none | events [KIND ...] [SERVER ...] [last N]",
 };
 

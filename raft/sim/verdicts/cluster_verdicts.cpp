@@ -49,7 +49,7 @@ constexpr VerdictSpec<RequestStep> kRequestSteps[] = {
     {RequestStep::kAnswered, "answered", kPlain, kNormal, {},
      {},  // The row of its RequestStatus has the text.
      kNoRule},
-    {RequestStep::kRejectedStale, "refused-old", kNotable, kNormal, {},
+    {RequestStep::kRejectedStale, "rejected-stale", kNotable, kNormal, {},
      _("{client} discarded {server}'s stale reply to \"{command}\": it reflected index {state}, "
        "and {client} had seen newer state."),
      kFindLeaderRule},
@@ -148,7 +148,7 @@ constexpr VerdictSpec<MessageFate> kMessageFates[] = {
 
 constexpr PhraseSpec<LossReason> kLossReasons[] = {
     {LossReason::kNone, "none", _("{message} from {from} to {to} was lost.")},
-    {LossReason::kChance, "chance",
+    {LossReason::kChance, "random-loss",
      _("{message} from {from} to {to} was lost to random packet loss.")},
     {LossReason::kCut, "cut", _("{message} from {from} to {to} was lost: the link was cut.")},
     {LossReason::kReceiverDown, "receiver-down",
@@ -214,7 +214,7 @@ constexpr VerdictSpec<Stall> kStalls[] = {
      {_("The cluster accepts commands only while it has a leader. Electing one requires a majority "
         "that is running and connected, and election timeouts that are long enough and "
         "randomized."), "§5.6", "§3.9"}},
-    {Stall::kLeaderChurn, "leaders-change", kBad, kHeadline, {},
+    {Stall::kLeaderChurn, "leader-churn", kBad, kHeadline, {},
      _("Leadership kept changing for {length} although no leader had failed: {cause}."),
      {_("A leader stays in office only if its heartbeats arrive before the followers time out. A "
         "cluster that keeps holding elections makes little progress."), "§5.6", "§3.9"}},

@@ -32,7 +32,7 @@ constexpr VerdictSpec<RoleReason> kRoleReasons[] = {
      _("{server}'s election timeout elapsed, so it became a {to} and started an election for term "
        "{term}."),
      kStartElectionRule},
-    {RoleReason::kManualCampaign, "told", kNotable, kHeadline, {Rule::kStartElection, kPassed},
+    {RoleReason::kManualCampaign, "manual", kNotable, kHeadline, {Rule::kStartElection, kPassed},
      _("{server} was forced to time out and became a {to} in term {term}."),
      kStartElectionRule},
     {RoleReason::kTransfer, "transfer", kNotable, kHeadline, {Rule::kOnTimeoutNow, kPassed},
@@ -99,7 +99,7 @@ constexpr VerdictSpec<TimerReason> kTimerReasons[] = {
     {TimerReason::kLeaderHeard, "leader-heard", kPlain, kDetail, {Rule::kResetOnLeader, kPassed},
      _("{server} reset its election timer to {length} because it heard from the leader."),
      kTimerRule},
-    {TimerReason::kRunsOn, "runs-on", kPlain, kDetail, {},
+    {TimerReason::kRunsOn, "timer-continues", kPlain, kDetail, {},
      _("{server} heard from the leader but did not reset its election timer, which would expire in "
        "{length}."),
      kNoRule,
@@ -229,7 +229,7 @@ constexpr VerdictSpec<VoteVerdict> kVoteVerdicts[] = {
       .why_not_text = _("{a} denies its vote: it heard from a leader {ago} ago, within the minimum "
                         "election timeout of {least}."),
       .error_text = _("{voter} rejected {candidate} because it had recently heard from a leader")}},
-    {VoteVerdict::kLeaderNamed, "trust", kNotable, kNormal, {Rule::kStickiness, kRejected},
+    {VoteVerdict::kLeaderNamed, "own-timer", kNotable, kNormal, {Rule::kStickiness, kRejected},
      _("{server} ignored {candidate}'s RequestVote: it heard from a leader {ago} ago, and its "
        "election timer had not expired."),
      kTrustOwnTimerRule,

@@ -44,7 +44,7 @@ constexpr VerdictSpec<ChangeVerdict> kChangeVerdicts[] = {
      _("{server} refused {change}: a leadership transfer was in progress."),
      kTransferStops,
      {.error_text = _("{asked} is transferring leadership and cannot append entries")}},
-    {ChangeVerdict::kInProgress, "under-way", kNotable, kNormal, {Rule::kOneChange, kRejected},
+    {ChangeVerdict::kInProgress, "in-progress", kNotable, kNormal, {Rule::kOneChange, kRejected},
      _("{server} refused {change}: another membership change was in progress."),
      kOneAtATime,
      {.error_text = _("another membership change is in progress on {asked}; only one is allowed at "
@@ -90,14 +90,14 @@ constexpr RuleCitation kRounds = {
     "§6", "§4.2.1"};
 
 constexpr VerdictSpec<CatchUpReason> kCatchUpReasons[] = {
-    {CatchUpReason::kRoundBegun, "round-begun", kPlain, kNormal, {Rule::kCatchUp, kWaiting},
+    {CatchUpReason::kRoundBegun, "round-started", kPlain, kNormal, {Rule::kCatchUp, kWaiting},
      _("{server} started catch-up round {round} for {whom}, up to index {target}{lasted}."),
      kRounds},
     {CatchUpReason::kCaughtUp, "caught-up", kGood, kNormal, {Rule::kCatchUp, kPassed},
      _("{server} found that {whom} had caught up: round {round} took {length}, less than an "
        "election timeout."),
      kRounds},
-    {CatchUpReason::kHasWholeLog, "holds-all", kGood, kNormal, {Rule::kCatchUp, kPassed},
+    {CatchUpReason::kHasWholeLog, "has-whole-log", kGood, kNormal, {Rule::kCatchUp, kPassed},
      _("{server} found that {whom} had caught up: round {round} took {length}, but {whom} then had "
        "the entire log."),
      kRounds},
@@ -126,7 +126,7 @@ constexpr VerdictSpec<ConfigurationReason> kConfigurationReasons[] = {
      {Rule::kUseLatestConfiguration, kPassed},
      _("{server} switched to the configuration in entry {index}: {members}."),
      kLatestConfiguration},
-    {ConfigurationReason::kReturned, "returned", kNotable, kNormal,
+    {ConfigurationReason::kReturned, "reverted", kNotable, kNormal,
      {Rule::kUseLatestConfiguration, kPassed},
      _("{server} reverted to an earlier configuration because a later one was deleted from its "
        "log: {members}."),
@@ -152,7 +152,7 @@ constexpr VerdictSpec<TransferReason> kTransferReasons[] = {
      _("{server} began transferring leadership to {target}: matchIndex[{target}] = {match}, last "
        "index {last}."),
      kTransferRule},
-    {TransferReason::kTimeoutNowSent, "told-to-go", kNotable, kNormal,
+    {TransferReason::kTimeoutNowSent, "timeout-now-sent", kNotable, kNormal,
      {Rule::kSendTimeoutNow, kPassed},
      _("{server} sent TimeoutNow to {target}, whose log was complete up to the last index, "
        "{last}."),
@@ -169,7 +169,7 @@ constexpr VerdictSpec<TransferReason> kTransferReasons[] = {
     {TransferReason::kNotLeader, "not-leader", kNotable, kNormal, {Rule::kStartTransfer, kRejected},
      _("{server} could not transfer leadership to {target}: it was not the leader."),
      kTransferRule},
-    {TransferReason::kTargetIsSelf, "to-itself", kNotable, kNormal,
+    {TransferReason::kTargetIsSelf, "target-is-self", kNotable, kNormal,
      {Rule::kStartTransfer, kRejected},
      _("{server} did not transfer leadership: {target} was already the leader."),
      kTransferRule},
@@ -178,7 +178,7 @@ constexpr VerdictSpec<TransferReason> kTransferReasons[] = {
      _("{server} could not transfer leadership to {target}: {target} was not a voter in the newest "
        "configuration."),
      kTransferRule},
-    {TransferReason::kInProgress, "under-way", kNotable, kNormal, {Rule::kStartTransfer, kRejected},
+    {TransferReason::kInProgress, "in-progress", kNotable, kNormal, {Rule::kStartTransfer, kRejected},
      _("{server} could not transfer leadership to {target}: another transfer was in progress."),
      kTransferRule},
 };
@@ -209,7 +209,7 @@ constexpr RuleCitation kReadBeforeCommitBug = {
       "predecessor's, so the read can return stale data."), "§8", "§6.4"};
 
 constexpr VerdictSpec<ReadReason> kReadReasons[] = {
-    {ReadReason::kRoundBegun, "round-begun", kPlain, kNormal, {Rule::kConfirmLeadership, kWaiting},
+    {ReadReason::kRoundBegun, "round-started", kPlain, kNormal, {Rule::kConfirmLeadership, kWaiting},
      _("{server} set readIndex = {index} for read {read}{asker} and started heartbeat round "
        "{round} to confirm that it is still leader."),
      kReadIndex},
@@ -227,14 +227,14 @@ constexpr VerdictSpec<ReadReason> kReadReasons[] = {
      _("A majority answered {server}'s heartbeat round {round}, so read {read}{asker} can be "
        "served at readIndex {index}."),
      kReadIndex},
-    {ReadReason::kLeaderLeaseValid, "lease-holds", kGood, kNormal, {Rule::kLeaseRead, kPassed},
+    {ReadReason::kLeaderLeaseValid, "leader-lease-valid", kGood, kNormal, {Rule::kLeaseRead, kPassed},
      _("{server} needed no heartbeats for read {read}{asker} at index {index}: its lease had "
        "{left} left."),
      kLease},
     {ReadReason::kNoLease, "no-lease", kNotable, kNormal, {Rule::kLeaseRead, kRejected},
      _("{server} had no valid lease for read {read}{asker}{since}."),
      kLease},
-    {ReadReason::kLeaseRevoked, "lease-given-up", kNotable, kNormal, {Rule::kLeaseRead, kRejected},
+    {ReadReason::kLeaseRevoked, "lease-revoked", kNotable, kNormal, {Rule::kLeaseRead, kRejected},
      _("{server} had no lease for read {read}{asker}: it had given up its lease for a leadership "
        "transfer."),
      {_("A leadership transfer lets the target be elected during the lease, and TimeoutNow can "
@@ -244,7 +244,7 @@ constexpr VerdictSpec<ReadReason> kReadReasons[] = {
        "with \"trust never\"."),
      {_("A lease relies on followers not voting for another server for an election timeout after "
         "they hear from the leader. Here they do so only with CheckQuorum."), "", "§6.4.1"}},
-    {ReadReason::kFollowerLeaseValid, "follower-holds", kGood, kNormal,
+    {ReadReason::kFollowerLeaseValid, "follower-lease-valid", kGood, kNormal,
      {Rule::kFollowerLease, kPassed},
      _("{server}'s lease had {left} left, so it could serve read {read} itself after applying its "
        "last entry, {index}."),

@@ -55,7 +55,7 @@ constexpr VerdictSpec<AppendVerdict> kAppendVerdicts[] = {
        "committed entry {index}, which has term {own_term}."),
      {_("Every later leader has every committed entry (Leader Completeness). A contradiction means "
         "that a bug was injected, a message was forged or a disk lost data."), "§5.4", "§3.6"}},
-    {AppendVerdict::kInvalidRequest, "contradicts", kBad, kNormal, {},
+    {AppendVerdict::kInvalidRequest, "invalid-request", kBad, kNormal, {},
      _("{server} dropped {leader}'s AppendEntries: the request was malformed."),
      {_("Terms never decrease along a log, and no entry has a term higher than its leader's."),
       "§5.3", "§3.5"}},
@@ -136,7 +136,7 @@ constexpr VerdictSpec<IgnoreReason> kIgnoreReasons[] = {
      _("{server} ignored {from}'s {type}: {server} was not the leader."),
      {_("Only a leader tracks the followers' progress and handles their ReadIndex requests."),
       "§5.3", "§3.5"}},
-    {IgnoreReason::kMisaddressed, "not-for-me", kBad, kNormal, {},
+    {IgnoreReason::kMisaddressed, "misaddressed", kBad, kNormal, {},
      _("{server} ignored {from}'s {type}: the sender or recipient was invalid."),
      kNoRule},
     {IgnoreReason::kImplausible, "implausible", kBad, kNormal, {},
@@ -152,7 +152,7 @@ constexpr VerdictSpec<IgnoreReason> kIgnoreReasons[] = {
      _("{server} ignored {from}'s {type}: {server} was not a voter and could not start an "
        "election."),
      kTransferTarget},
-    {IgnoreReason::kUnknownPeer, "stranger", kPlain, kNormal, {},
+    {IgnoreReason::kUnknownPeer, "unknown-peer", kPlain, kNormal, {},
      _("{server} ignored {from}'s {type}: {from} was not in its configuration."),
      kNoRule},
     {IgnoreReason::kUnknownRead, "unknown-read", kPlain, kNormal, {},
@@ -200,7 +200,7 @@ constexpr VerdictSpec<ProgressReason> kProgressReasons[] = {
      _("{server} ignored {follower}'s outdated rejection of prevLogIndex {refused}: "
        "nextIndex[{follower}] was already {next}."),
      kDelayedReplyRule},
-    {ProgressReason::kOldTermRejection, "term-over", kPlain, kNormal,
+    {ProgressReason::kOldTermRejection, "old-term-rejection", kPlain, kNormal,
      {Rule::kOnMismatch, kNoEffect},
      _("{server} ignored {follower}'s rejection: it referred to a request from an earlier term."),
      kDelayedReplyRule},
@@ -209,7 +209,7 @@ constexpr VerdictSpec<ProgressReason> kProgressReasons[] = {
      _("{server} ignored {follower}'s rejection of prevLogIndex {refused}: matchIndex[{follower}] "
        "was already {match}."),
      kDelayedReplyRule},
-    {ProgressReason::kRejectedInFlight, "doubted", kPlain, kNormal, {Rule::kOnMismatch, kWaiting},
+    {ProgressReason::kRejectedInFlight, "rejected-in-flight", kPlain, kNormal, {Rule::kOnMismatch, kWaiting},
      _("{follower} rejected a pipelined AppendEntries at prevLogIndex {refused}. Unless "
        "matchIndex[{follower}] advances first, {server} will resend from index {open} with its "
        "next heartbeat."),
@@ -227,10 +227,10 @@ constexpr VerdictSpec<ProgressReason> kProgressReasons[] = {
      _("{server} ignored {follower}'s acknowledgement: it referred to an index beyond the end of "
        "{server}'s log."),
      kMatch},
-    {ProgressReason::kUnknownPeer, "stranger", kPlain, kNormal, {},
+    {ProgressReason::kUnknownPeer, "unknown-peer", kPlain, kNormal, {},
      _("{server} ignored {follower}'s reply: {follower} was not in its configuration."),
      kNoRule},
-    {ProgressReason::kResent, "sent-again", kNotable, kNormal, {Rule::kOnMismatch, kPassed},
+    {ProgressReason::kResent, "resent", kNotable, kNormal, {Rule::kOnMismatch, kPassed},
      _("{server} backed up to nextIndex[{follower}] = {next}: {follower} had rejected a pipelined "
        "AppendEntries and made no progress since."),
      {_("The leader keeps resending entries until the follower acknowledges them."),
@@ -244,7 +244,7 @@ constexpr VerdictSpec<ProgressReason> kProgressReasons[] = {
      _("{server} learned that {follower} had received {stored} of {total} bytes of the snapshot up "
        "to index {snapshot}."),
      kSendsSnapshot},
-    {ProgressReason::kChunkResent, "chunk-sent-again", kNotable, kNormal,
+    {ProgressReason::kChunkResent, "chunk-resent", kNotable, kNormal,
      {Rule::kSendSnapshot, kPassed},
      _("{server} resent the snapshot chunk at offset {stored} of {total}: {follower} had not "
        "acknowledged it for a heartbeat interval."),
@@ -270,7 +270,7 @@ constexpr VerdictSpec<CommitReason> kCommitReasons[] = {
      {_("The leader advances commitIndex to an entry from its current term once a majority has "
         "stored that entry. All earlier entries are committed with it."),
       "§5.3, §5.4.2", "§3.5, §3.6.2"}},
-    {CommitReason::kLeaderCommit, "leader-said", kGood, kNormal, {Rule::kFollowCommit, kPassed},
+    {CommitReason::kLeaderCommit, "leader-commit", kGood, kNormal, {Rule::kFollowCommit, kPassed},
      _("{server} learned from leaderCommit that entry {index} is committed, and set commitIndex = "
        "{index}."),
      {_("A follower advances commitIndex to leaderCommit, but not beyond the last entry that this "
@@ -310,7 +310,7 @@ constexpr VerdictSpec<HoldBackReason> kHoldBackReasons[] = {
      _("{server} delayed committing entry {index}: {holder} had not acknowledged it and held a "
        "lease for up to {length} more."),
      kFollowerLeases},
-    {HoldBackReason::kRemovedHolder, "left-holder", kNotable, kNormal,
+    {HoldBackReason::kRemovedHolder, "removed-lease-holder", kNotable, kNormal,
      {Rule::kAwaitLeaseHolders, kWaiting},
      _("{server} delayed committing entry {index}: the removed server {holder} held a lease for up "
        "to {length} more."),
@@ -342,7 +342,7 @@ constexpr VerdictSpec<SnapshotVerdict> kSnapshotVerdicts[] = {
     {SnapshotVerdict::kStored, "stored", kPlain, kDetail, {Rule::kAwaitChunks, kWaiting},
      _("{server} stored {size} bytes of {leader}'s snapshot up to {last}, {stored} bytes so far."),
      kChunks},
-    {SnapshotVerdict::kWrongOffset, "out-of-place", kNotable, kNormal,
+    {SnapshotVerdict::kWrongOffset, "wrong-offset", kNotable, kNormal,
      {Rule::kWriteChunk, kRejected},
      _("{server} rejected a chunk of {leader}'s snapshot up to {last}: its offset was {offset}, "
        "but {server} expected {stored}."),
@@ -364,7 +364,7 @@ constexpr VerdictSpec<SnapshotVerdict> kSnapshotVerdicts[] = {
      _("{server} dropped {leader}'s InstallSnapshot for term {term}: {server} was itself the "
        "leader."),
      {_("Each term has at most one leader (Election Safety)."), "§5.2", "§3.4"}},
-    {SnapshotVerdict::kInvalidRequest, "contradicts", kBad, kNormal, {},
+    {SnapshotVerdict::kInvalidRequest, "invalid-request", kBad, kNormal, {},
      _("{server} dropped {leader}'s snapshot up to {last}: it was malformed or contradicted a "
        "committed entry."),
      {_("A valid snapshot ends at a committed entry, and its configuration has at least one "

@@ -10,4 +10,4 @@ GO111MODULE=off GOPATH=/usr/share/gocode go build -o "$folder/etcd" docs/your-ra
 cd "$folder" || exit 1
 "$program" test --jobs 1 --seeds "1..$seeds" --json ./etcd | tee said
 "$program" test --jobs 1 --seeds "1..$seeds" --json --network tcp --stage snapshots ./etcd | tee -a said
-[ "$(grep -c '"departures":0,"undecided":0,"failures":0' said)" = 5 ]
+[ "$(grep -c '"deviating_runs":0,"undecided":0,"failures":0' said)" = 5 ]

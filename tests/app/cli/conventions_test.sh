@@ -87,7 +87,7 @@ cat a.raft | r export -; r export a.raft -o -
 cat a.raft | r render - -o - --figure logs | wc -c; r render a.raft -o - --figure logs | wc -c
 cat a.raft | r explore - --steps 1 --json; r explore a.raft --steps 1 --json
 cat a.log | r explain - -o - | grep -c .; r explain a.log -o - | grep -c .
-cat a.raft | r grade - --lesson lesson-06-consistency-check --json | grep -o '"remarks.*'; r grade a.raft --lesson lesson-06-consistency-check --json | grep -o '"remarks.*'
+cat a.raft | r grade - --lesson lesson-06-consistency-check --json | grep -o '"notes.*'; r grade a.raft --lesson lesson-06-consistency-check --json | grep -o '"notes.*'
 cat test.raft | r test --replay - false --json; r test --replay test.raft false --json
 r fuzz --seed 3 --json; r fuzz --seeds 3..3 --json
 r test --seed 3 false --json; r test --seeds 3..3 false --json

@@ -51,7 +51,7 @@ echo 'expect S2 holds 1:x=1' >>there.raft
 "$program" run there.raft >out || fail "the run with a waiting client: $(cat out)"
 { cat here.raft; echo 'at 120ms put x 1'; } >scheduled.raft
 expect 3 '^Undecided.*scheduled with "at"' scheduled.raft --for 'S1 holds 1:x=1' --terms 0
-expect 3 '"left_out":\[{"name":"scheduled"' scheduled.raft --for 'S1 holds 1:x=1' --terms 0 --json
+expect 3 '"omissions":\[{"name":"scheduled"' scheduled.raft --for 'S1 holds 1:x=1' --terms 0 --json
 expect 1 '^The search omits.*scheduled' scheduled.raft --for 'S3 leads'
 { cat scheduled.raft; echo 'explore S1 holds 1:x=1'; } | "$program" drive |
     grep -q '"answer":"undecided".*"name":"scheduled"' || fail "drive does not name the omission"

@@ -34,7 +34,7 @@ TEST_CASE("drive events: filters select by kind, server or count, and report wha
     const Json all = Loaded({});
     const std::size_t count = all.at("events").size();
     REQUIRE(count > 500);
-    CHECK_FALSE(all.contains("left_out"));
+    CHECK_FALSE(all.contains("omitted"));
     CHECK(Loaded({"events none", "events all"}) == all);
 
     const struct {
@@ -63,7 +63,7 @@ TEST_CASE("drive events: filters select by kind, server or count, and report wha
         }
         const Json part = Loaded({row.line});
         CHECK((part.at("events") == wanted));
-        CHECK(part.at("left_out") == count - wanted.size());
+        CHECK(part.at("omitted") == count - wanted.size());
         CHECK((row.most == 0) == wanted.empty());
     }
 }
@@ -117,7 +117,7 @@ TEST_CASE("drive: an invalid filter is rejected with its column, and changes not
         CHECK(answer.at("column") == row.column);
         CHECK(answer.at("error").get<std::string>().find(row.says) != std::string::npos);
     }
-    CHECK_FALSE(drive.Answer("").contains("left_out"));
+    CHECK_FALSE(drive.Answer("").contains("omitted"));
 }
 
 TEST_CASE("drive: each seed in a loop gives the same run as on a new driver") {

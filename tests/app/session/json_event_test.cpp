@@ -71,27 +71,28 @@ TEST_CASE("json events: membership changes name the affected server") {
           R"("early":false})");
     CHECK(FieldsOf(raft::NodeEvent(raft::ChangeJudged{
               .kind = raft::ChangeKind::kReplace, .verdict = raft::ChangeVerdict::kInProgress})) ==
-          R"("change":"change","target":null,"accepted":false,"because":"under-way",)"
+          R"("change":"change","target":null,"accepted":false,"because":"in-progress",)"
           R"("catch_up":false,"early":false})");
     CHECK(FieldsOf(raft::NodeEvent(
               raft::CatchUpEvent{S3, raft::CatchUpReason::kCaughtUp, 2, 9, 12'000})) ==
-          R"("target":"S3","reason":"caught-up","round":2,"index":9,"lasted_us":12000})");
+          R"("target":"S3","reason":"caught-up","round":2,"index":9,"duration_us":12000})");
     CHECK(FieldsOf(raft::NodeEvent(
               raft::ConfigurationChanged{4, raft::ConfigurationReason::kReturned, 3, 2, 1})) ==
-          R"("index":4,"reason":"returned","voters":3,"outgoing":2,"learners":1})");
+          R"("index":4,"reason":"reverted","voters":3,"outgoing":2,"learners":1})");
 }
 
 TEST_CASE("json events: transfers, reads and leases name the values compared") {
     CHECK(FieldsOf(raft::NodeEvent(
               raft::TransferEvent{S3, raft::TransferReason::kTimeoutNowSent, 8, 8})) ==
-          R"("target":"S3","reason":"told-to-go","match":8,"last_index":8})");
-    CHECK(FieldsOf(raft::NodeEvent(raft::ReadJudged{.read_id = 6,
-                                                    .reason = raft::ReadReason::kNoLease,
-                                                    .read_index = 4,
-                                                    .lease_remaining = -200})) ==
-          R"("read":6,"reason":"no-lease","index":4,"round":0,"other":null,"left_us":-200})");
+          R"("target":"S3","reason":"timeout-now-sent","match":8,"last_index":8})");
+    CHECK(
+        FieldsOf(raft::NodeEvent(raft::ReadJudged{.read_id = 6,
+                                                  .reason = raft::ReadReason::kNoLease,
+                                                  .read_index = 4,
+                                                  .lease_remaining = -200})) ==
+        R"("read":6,"reason":"no-lease","index":4,"round":0,"other":null,"lease_remaining_us":-200})");
     CHECK(FieldsOf(raft::NodeEvent(raft::LeaseTaken{raft::LeaseReason::kRenewed, 50'000, 2})) ==
-          R"("reason":"renewed","left_us":50000,"term":2})");
+          R"("reason":"renewed","lease_remaining_us":50000,"term":2})");
     CHECK(
         FieldsOf(raft::NodeEvent(raft::CommitHeldBack{.index = 5,
                                                       .entry_term = 3,
@@ -100,7 +101,7 @@ TEST_CASE("json events: transfers, reads and leases name the values compared") {
                                                       .lease_holder = S3,
                                                       .lease_remaining = 40})) ==
         R"("index":5,"entry_term":3,"term":3,"reason":"lease-holder","holder":"S3",)"
-        R"("for_another_us":40,"matched_index":0})");
+        R"("lease_remaining_us":40,"matched_index":0})");
 }
 
 TEST_CASE("json events: a refused vote says how long ago the leader was heard, else null") {
@@ -134,7 +135,7 @@ TEST_CASE("json events: a read's reply has its mode and the state that it observ
                                  .read_mode = raft::ReadMode::kValidated,
                                  .last_applied_entry = {2, 4}};
     CHECK(FieldsOf(read) ==
-          R"("request":2,"step":"refused-old","client":"C1","command":"get x",)"
+          R"("request":2,"step":"rejected-stale","client":"C1","command":"get x",)"
           R"("status":"waiting","index":null,"term":null,"leader":null,"value":"1",)"
           R"("mode":"validated","state_index":4,"state_term":2})");
     read.last_applied_entry = {};
@@ -151,11 +152,13 @@ TEST_CASE("json events: narration includes its Chinese translation, if there is 
 TEST_CASE("json events: violations name the conflicting event, and stalls their cause") {
     CHECK(FieldsOf(raft::sim::ViolationEvent{"Linearizability", raft::LocalizedText("C2 read x=1."),
                                              5}) ==
-          R"("name":"Linearizability","detail":"C2 read x=1.","clash":5})");
-    CHECK(JsonOf(raft::sim::ViolationEvent{"Election Safety", {}, 0}).at("clash").is_null());
+          R"("name":"Linearizability","detail":"C2 read x=1.","conflicting_event":5})");
+    CHECK(JsonOf(raft::sim::ViolationEvent{"Election Safety", {}, 0})
+              .at("conflicting_event")
+              .is_null());
     CHECK(FieldsOf(raft::sim::StallEvent{raft::sim::Stall::kNoLeader,
                                          raft::sim::StallCause::kTooFewRunning, 2'000'000, 2, 3}) ==
-          R"("stall":"no-leader","because":"too-few-running","lasted_us":2000000,"count":2,)"
+          R"("stall":"no-leader","because":"too-few-running","duration_us":2000000,"count":2,)"
           R"("needed":3})");
 }
 

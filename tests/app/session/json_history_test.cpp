@@ -35,8 +35,8 @@ TEST_CASE("json history: why and compare in JSON") {
     CHECK(compare["ok"] == true);
     CHECK(compare["left"]["branch"] == "main");
     CHECK(compare["right"]["branch"] == "what-if");
-    CHECK(compare["parted"]["left"] == "crash S1");
-    CHECK(compare["parted"]["right"] == "pause S2");
+    CHECK(compare["divergence"]["left"] == "crash S1");
+    CHECK(compare["divergence"]["right"] == "pause S2");
     CHECK(compare["servers"].size() == 5);
     CHECK(compare["servers"][0]["left"]["up"] == false);
     CHECK(compare["servers"][0]["differs"] == true);

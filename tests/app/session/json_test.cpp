@@ -80,12 +80,12 @@ TEST_CASE("json: the whole state has every part, in order") {
     std::string keys;
     for (const auto& [key, value] : state.items()) keys += key + " ";
     CHECK(keys ==
-          "ok now_us servers messages requests cuts violations verdicts broken stalls branch "
+          "ok now_us servers messages requests cuts violations verdicts bugs stalls branch "
           "branches bookmarks ");
     CHECK(ToJsonLine(state.at("cuts")) == R"([["S1","S2"]])");
     CHECK(ToJsonLine(state.at("messages")) == "[]");
     CHECK(ToJsonLine(state.at("violations")) == "[]");
-    CHECK(ToJsonLine(state.at("broken")) == "[]");
+    CHECK(ToJsonLine(state.at("bugs")) == "[]");
     CHECK(ToJsonLine(state.at("stalls")) == "[]");
     CHECK(state.at("now_us") == 0);
 }
@@ -183,10 +183,10 @@ TEST_CASE("json: a read has its mode and key") {
 }
 
 TEST_CASE("json: injected bugs are listed until they are removed") {
-    CHECK(ToJsonLine(After({"break forget-vote", "break count-old-terms", "state"}).at("broken")) ==
+    CHECK(ToJsonLine(After({"break forget-vote", "break count-old-terms", "state"}).at("bugs")) ==
           R"(["count-old-terms","forget-vote"])");
     CHECK(ToJsonLine(After({"break forget-vote", "break forget-term", "fix forget-term", "state"})
-                         .at("broken")) == R"(["forget-vote"])");
+                         .at("bugs")) == R"(["forget-vote"])");
 }
 
 TEST_CASE("json: a compacted log starts after its snapshot") {

@@ -141,8 +141,8 @@ TEST_CASE("drive: why not answers with needs and with what helps") {
     session::JsonDriver drive;
     for (const char* line : {"cluster 2", "crash S1"}) CHECK(drive.Answer(line).at("ok") == true);
     const Json answer = drive.Answer("why not leader");
-    CHECK(answer.at("needs").at(1).at("dissertation") == "§3.4");
-    CHECK(answer.at("helps").at(0).at("acts").at(0) == "restart S1");
+    CHECK(answer.at("preconditions").at(1).at("dissertation") == "§3.4");
+    CHECK(answer.at("fixes").at(0).at("commands").at(0) == "restart S1");
     CHECK(drive.Answer("why not S1").at("code") == "syntax");
     CHECK(drive.Answer("why not answered").at("code") == "refused");
 }

@@ -118,7 +118,7 @@ AbstractStates AbstractStatesOf(const Cluster& start, const verify::Explorer& ex
 }
 
 // Tries every order of commands on copies of the whole cluster, without any reduction.
-// `left.terms` is the highest term allowed.
+// `left.max_new_terms` is the highest term allowed.
 void BruteForce(const Cluster& cluster, const verify::Bounds& left, std::size_t steps,
                 AbstractStates& looks) {
     Reach(cluster, steps, looks);
