@@ -36,16 +36,20 @@ constexpr auto kEnglish = raft::Language::kEnglish;
 constexpr std::string_view kMarker =
     "<!-- tests/app/cli/reference_test.cpp generates the rest of this page. -->\n";
 
+// `page` is relative to docs/.
+std::string ReadPage(const std::string& page) {
+    std::ifstream file("docs/" + page);
+    return {std::istreambuf_iterator<char>(file), {}};
+}
+
 // Returns the handwritten part of a page, up to and including the marker.
 std::string Introduction(const std::string& page) {
-    std::ifstream file("docs/" + page);
-    const std::string text(std::istreambuf_iterator<char>(file), {});
+    const std::string text = ReadPage(page);
     const std::size_t marker = text.find(kMarker);
     REQUIRE_MESSAGE(marker != std::string::npos, (page + " has no marker"));
     return text.substr(0, marker + kMarker.size());
 }
 
-// `page` is relative to docs/.
 void CheckPage(const std::string& page, const std::string& generated) {
     CheckGolden("../../docs/" + page, Introduction(page) + generated);
 }
@@ -71,7 +75,23 @@ std::string TableHead(const Lines& cells) {
     return "\n" + Row(cells) + Row(Lines(cells.size(), "---"));
 }
 
+// Returns the command that opens a scenario. A clone has no web app to link to; on the site,
+// app/packaging/site replaces the command with a link whose text is `label`.
+std::string OpenCommand(const std::string& scenario_id, const std::string& label) {
+    return Code("raftarium " + scenario_id) + "<!-- site link: " + label + " -->";
+}
+
 // ---- Scripts ----
+
+// Returns the output of `help TOPIC`.
+std::string ScriptHelp(std::string_view topic) {
+    return raft::sim::Help(topic).value_or("");
+}
+
+// How the help of an option begins. It follows the help of a command of the same name, if any.
+std::string OptionUsage(std::string_view name) {
+    return "set " + std::string(name) + " VALUE\n";
+}
 
 std::string Commands() {
     std::string text;
@@ -86,38 +106,36 @@ std::string Commands() {
         }
         const raft::sim::CommandSpec& row = *raft::sim::FindCommand(raft::SplitWords(line).front());
         text += std::string("\n### ") + row.keyword + "\n\n" + row.summary.english() + "\n";
-        const std::string details =
-            row.details.empty() ? "" : row.details.In(kEnglish) + std::string("\n\n");
-        text += Block("text", UsageOf(row, "\n") + "\n\n" + details + "Example: " + row.example);
+        std::string help = ScriptHelp(row.keyword);
+        help = help.substr(0, help.find("\n" + OptionUsage(row.keyword)));
+        const std::string summary = row.summary.english();
+        text += Block("text", help.replace(help.find(summary), summary.size(), ""));
     }
     return text;
 }
 
 std::string Options() {
-    std::string text = "\n## Options\n\nThese are the arguments of [`set`](#set).\n" +
-                       TableHead({"Option", "Default", "Meaning"});
+    std::string text = "\n## Options\n\nThese are the arguments of [`set`](#set).\n";
     for (const raft::sim::OptionSpec& row : raft::sim::kOptions) {
-        const auto usual =
-            raft::sim::PrintOptionValue(ValueOf(raft::sim::ClusterOptions{}, row.id));
-        std::string meaning = row.summary.english();
-        const char* separator = " Values: ";
-        for (const char* word : row.Choices())
-            meaning += std::exchange(separator, ", ") + Code(word);
-        text += Row({Code(row.name), Code(usual), meaning});
+        const std::string help = ScriptHelp(row.name);
+        const std::string summary = row.summary.english();
+        text += std::string("\n### set ") + row.name + "\n\n" + summary + "\n";
+        const std::string head = OptionUsage(row.name) + summary + "\n";
+        text += Block("text", help.substr(help.find(head) + head.size()));
     }
     return text;
 }
 
 std::string Bugs() {
-    std::string text = "\n## Injectable bugs\n\nThese are the arguments of [`break`](#break).\n" +
-                       TableHead({"Bug", "Mistake", "Correct behavior",
-                                  "Steps of the shortest counterexample", "In real systems"});
+    std::string text =
+        "\n## Injectable bugs\n\nThese are the arguments of [`break`](#break).\n" +
+        TableHead({"Bug", "Mistake", "Correct behavior", "Steps of the shortest counterexample"});
     for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
         const std::string steps =
             spec.violates_liveness ? "(violates liveness)"
                                    : std::to_string(spec.model_check_case.At("shortest").Integer());
-        text += Row({Code(spec.name), spec.description.english(), spec.correct_rule_text.english(),
-                     steps, raft::sim::DescribeSightings(spec.bug).english()});
+        text += Row({Code(spec.name), raft::sim::DescribeBug(spec.bug).english(),
+                     spec.correct_rule_text.english(), steps});
     }
     return text;
 }
@@ -126,10 +144,14 @@ std::string Profiles() {
     std::string text =
         "\n## Profiles\n\nThese are the arguments of [`like`](#like). A name without a version, "
         "such as `etcd`, selects the system's newest profile. Name the version in a script or link "
-        "that must keep its meaning.\n" +
-        TableHead({"Profile", "System", "Changes between releases"});
-    for (const raft::sim::Profile& row : raft::sim::Profiles().subspan(1))
-        text += Row({Code(row.name), row.Release(), row.release_differences.english()});
+        "that must keep its meaning.\n";
+    for (const raft::sim::Profile& row : raft::sim::Profiles().subspan(1)) {
+        const std::string help = ScriptHelp(row.name);
+        const char* prefix = "\n### ";  // The first line is the command.
+        for (const std::string_view line : raft::SplitAt(help, '\n')) {
+            if (!line.empty()) text += std::exchange(prefix, "\n") + std::string(line) + "\n";
+        }
+    }
     return text;
 }
 
@@ -150,8 +172,7 @@ std::string SystemsGuide(raft::Language language, const std::string& columns,
         if (!section.rows.empty()) text += "\n| " + columns + " | |\n|---|---|---|\n";
         for (const raft::course::SystemsGuideRow& row : section.rows) {
             text += "| " + row.system + " | " + row.behavior.In(language) + " | ";
-            if (!row.scenario_id.empty())
-                text += "[" + play + "](../build/page/index.html#" + row.scenario_id + ") ";
+            if (!row.scenario_id.empty()) text += OpenCommand(row.scenario_id, play) + " ";
             text += "|\n";
         }
     }
@@ -191,6 +212,24 @@ TEST_CASE("reference: script commands, options, bugs and profiles") {
     CheckPage("reference/scripts.md", Commands() + Options() + Bugs() + Profiles());
 }
 
+TEST_CASE("reference: every line of the script language's help is on the page") {
+    Lines topics;
+    for (const auto& row : raft::sim::CommandSpecs()) topics.emplace_back(row.keyword);
+    for (const auto& row : raft::sim::kOptions) topics.emplace_back(row.name);
+    for (const auto& row : raft::sim::BugSpecs()) topics.emplace_back(row.name);
+    for (const auto& row : raft::sim::Profiles()) topics.emplace_back(row.name);
+    const std::string page = ReadPage("reference/scripts.md");
+    for (const std::string& topic : topics) {
+        const std::string help = ScriptHelp(topic);
+        CHECK_MESSAGE(!help.empty(), topic);
+        for (const std::string_view line : raft::SplitAt(help, '\n')) {
+            // These only repeat the topic.
+            if (line == "break " + topic || line == "set " + topic + " VALUE") continue;
+            CHECK_MESSAGE(page.find(line) != std::string::npos, (topic + ": " + std::string(line)));
+        }
+    }
+}
+
 TEST_CASE("reference: the guide to real systems") {
     CheckPage("real-systems.md", SystemsGuide(kEnglish, "System | Behavior", "play"));
     CheckPage("real-systems.zh.md", SystemsGuide(*raft::LanguageOf("zh"), "系统 | 行为", "播放"));
@@ -206,8 +245,7 @@ TEST_CASE("reference: the frequently asked questions") {
             text += "\n## " + section.title.In(language) + "\n";
             for (const raft::course::FaqEntry& entry : section.entries) {
                 text += "\n### " + entry.question.In(language) + "\n\n" +
-                        entry.answer.In(language) + "\n\n[" + run + "](../build/page/index.html#" +
-                        entry.scenario_id + ")";
+                        entry.answer.In(language) + "\n\n" + OpenCommand(entry.scenario_id, run);
                 if (!entry.source_url.empty())
                     text += std::string(" · [") + source + "](" + entry.source_url + ")";
                 text += "\n";

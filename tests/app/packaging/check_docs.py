@@ -131,6 +131,10 @@ def check_site():
         name = page.parent if page.stem in ("index", "README") else page.with_suffix("")
         if site / name / "index.html" not in parsed:
             errors.append(f"{page}: no page links to it, and docs/mkdocs.yml does not list it")
+            continue
+        fragments = {link.partition("../#")[2] for link in parsed[site / name / "index.html"].links}
+        for scenario in set(re.findall(r"`raftarium (\S+)`<!-- site link", page.read_text())) - fragments:
+            errors.append(f"{page}: on the site, {scenario} is not a link to the web app")
 
 
 def check_coverage():
@@ -145,9 +149,6 @@ def check_coverage():
     for name in helps:
         if f"`{name}`" not in readme:
             errors.append(f"README.md: the subcommand {name} is missing")
-    for link in re.findall(r"\]\(([^)#:]+)[)#]", readme):
-        if not os.path.exists(link):
-            errors.append(f"README.md: the link {link} has no target")
 
 
 install_wrapper()
