@@ -24,7 +24,7 @@ struct PanelSwitch {
     std::optional<views::Dialog> dialog{};
 };
 
-// At most one of `is_figure` and `is_video` is set. With neither, the output is a screenshot.
+// At most one of `figure` and `video` is set. With neither, the output is a screenshot.
 struct RenderOptions {
     std::string input_path{};
     ScriptFlags script_flags{};

@@ -22,8 +22,8 @@ class Analyses {
     // Starts, steers or cancels a job for the current position of `history`.
     void Apply(const views::AnalysisIntent& intent, raft::sim::History& history);
     // Call before drawing a frame. Runs one slice of each job, or all of it if `ui.is_screenshot`
-    // is set. If `ui.experiment` is invalid, restores its previous value and puts the error in
-    // `ui.toast_text`.
+    // is set. If `ui.experiment_arguments` is invalid, restores its previous value and puts the
+    // error in `ui.toast_text`.
     void Advance(raft::sim::History& history, bool playing, views::UiState& ui);
     // Discards all results that depend on the history. The experiment does not.
     void ForgetHistory();
@@ -36,7 +36,7 @@ class Analyses {
   private:
     struct IntentHandler;
 
-    // Builds `experiment_` from `ui.experiment`; if that is invalid, reverts it and sets
+    // Builds `experiment_` from `ui.experiment_arguments`; if that is invalid, reverts it and sets
     // `ui.toast_text`.
     void RestartExperiment(views::UiState& ui);
     // Creates and plays `what_if_` while its page is open, and discards it once it is outdated.

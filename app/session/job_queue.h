@@ -49,7 +49,7 @@ class JobQueue : public raft::Job {
         progress_ = progress;
     }
     // The fraction last set, or else that of the simulated time covered towards
-    // `status().run_until`; nullopt if it is unknown.
+    // `status().target_time`; nullopt if it is unknown.
     [[nodiscard]] std::optional<float> progress() const override;
 
     // ---- Kinds of tasks. A `...Slice` method can be called from a task. ----

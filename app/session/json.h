@@ -35,19 +35,19 @@ struct LogIndexRange {
 // therefore omitted: their numbering continues from the previous cluster.
 [[nodiscard]] Json StateJson(const raft::sim::Cluster& cluster,
                              const LogIndexRange& log_range = {});
-// As above, plus the event that each violation conflicts with ("clash") and the fields "branch",
-// "branches" and "bookmarks" of `BranchesJson`.
+// As above, plus the event that each violation conflicts with ("conflicting_event") and the fields
+// "branch", "branches" and "bookmarks" of `BranchesJson`.
 [[nodiscard]] Json StateJson(const raft::sim::History& history,
                              const LogIndexRange& log_range = {});
 // Returns {"ok":true,"now_us":...,"branch":"main","branches":[...],"bookmarks":[...]}.
 [[nodiscard]] Json BranchesJson(const raft::sim::History& history);
 
-// Returns {"ok":true,"now_us":...,"branch":...,"event":{...},"chain":[...],"left_out":0}. The chain
+// Returns {"ok":true,"now_us":...,"branch":...,"event":{...},"chain":[...],"omitted":0}. The chain
 // runs from the event's direct cause to its root cause; each element is an event with its "text". A
 // message that was delivered or lost also has "sent_us".
 [[nodiscard]] Json WhyJson(raft::sim::History& history, raft::sim::EventId event);
-// Returns {"ok":true,"now_us":...,"left":{...},"right":{...},"parted":{...},"servers":[...]}. Each
-// branch is taken at the current time, or at its end if it ends earlier.
+// Returns {"ok":true,"now_us":...,"left":{...},"right":{...},"divergence":{...},"servers":[...]}.
+// Each branch is taken at the current time, or at its end if it ends earlier.
 [[nodiscard]] Json CompareJson(raft::sim::History& history, raft::sim::BranchId left,
                                raft::sim::BranchId right);
 

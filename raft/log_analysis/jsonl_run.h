@@ -88,7 +88,7 @@ struct JsonlRun {
     return std::tuple(line.at, line.file_index, line.line_number);
 }
 
-// The following functions require that `trace.run` is set.
+// The following functions require that `trace.jsonl_run` is set.
 
 // Returns the first violation of each safety property that the states and applied entries show.
 [[nodiscard]] std::vector<JsonlFailure> CheckJsonlRun(const ClusterTrace& trace);

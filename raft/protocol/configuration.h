@@ -50,7 +50,7 @@ struct Votes {
     std::size_t rejected_count = 0;
 };
 
-// Counts the replies of one set of voters. `answer_of` maps a NodeId to an Answer.
+// Counts the replies of one set of voters. `answer_of` maps a NodeId to a VoteResponse.
 template <typename AnswerOf>
 [[nodiscard]] Votes VotesOf(const std::vector<NodeId>& voters, const AnswerOf& answer_of) {
     Votes votes;

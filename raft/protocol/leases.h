@@ -104,8 +104,8 @@ class LeaseBarrier {
     // Records that `member` was removed. It can still serve reads until its lease expires.
     void OnRemoved(NodeId member, const LeaseGrant& lease, Micros now);
 
-    // Returns how much of `replicated_index` every lease holder has. REQUIRES: replicated >
-    // commit_index.
+    // Returns how much of `replicated_index` every lease holder has.
+    // REQUIRES: replicated_index > commit_index.
     [[nodiscard]] LeaseLimit FindLimit(Index replicated_index, Index commit_index,
                                        const std::vector<Progress>& followers, Micros now) const;
     // Returns how much of `replicated_index` the leader may commit, and sets or clears retry_at().

@@ -82,7 +82,7 @@ class Node {
     // (Figure 2, "State"; dissertation §3.8).
     void Restart(const DiskState& disk);
     // Forces the server into `given`. The whole log counts as durable, and all committed entries as
-    // applied. REQUIRES: given.commit <= given.disk.log.last_index().
+    // applied. REQUIRES: given.commit_index <= given.disk.log.last_index().
     void ForceState(const GivenState& given);
 
     // ---- Inputs. Call TakeReady after each. ----
@@ -153,7 +153,7 @@ class Node {
 
     // Returns the timer that fires next (`remaining` >= 0), or nullopt if none is running.
     [[nodiscard]] std::optional<TimerState> NextTimer() const;
-    // Returns NextTimer()->left, or nullopt if no timer is running.
+    // Returns NextTimer()->remaining, or nullopt if no timer is running.
     [[nodiscard]] std::optional<Micros> TimeUntilNextTimer() const;
     // Returns a lower bound on TimeUntilNextTimer() that is cheaper to compute. May be negative.
     [[nodiscard]] Micros NextTimerLowerBound() const;
@@ -320,8 +320,8 @@ class Node {
     void SetLeader(std::optional<NodeId> leader);  // A change fails the forwarded reads.
     void AdvanceCommit(Index index, CommitReason reason);
     void AppendToLog(Entry entry);  // May also put a configuration into effect.
-    void TruncateLog(
-        Index last_index);  // Keeps `last_index`. May revert to an earlier configuration.
+    // Keeps `last_index`. May revert to an earlier configuration.
+    void TruncateLog(Index last_index);
     void MarkUnsaved(Index first_index);
     [[nodiscard]] Entries Slice(Index first, std::size_t count);  // Log::Slice, cached.
     void RequestWrite(Ready& ready);
@@ -504,8 +504,7 @@ class Node {
 
     // Output for the next TakeReady.
     bool hard_state_unsaved_ = false;
-    std::optional<Index>
-        first_unsaved_index_{};  // The first index that changed since the last write.
+    std::optional<Index> first_unsaved_index_{};  // The first that changed since the last write.
     bool snapshot_unsaved_ = false;
     Ready ready_{};
 };

@@ -22,7 +22,7 @@ struct VoteReplies {
         for (const NodeId id : granted_by) answer = id == voter ? VoteResponse::kYes : answer;
         return answer;
     }
-    // REQUIRES: ResponseOf(voter) == Answer::kNone.
+    // REQUIRES: ResponseOf(voter) == VoteResponse::kNone.
     void Add(NodeId voter, bool vote_granted) {
         EnsureCapacity(vote_granted ? granted_by : rejected_by).push_back(voter);
     }

@@ -34,7 +34,7 @@ enum class VoteVerdict : std::uint8_t {
     kLogShorter,
     // Leader stickiness (§6; dissertation §4.2.3); see Node::LeaderStickiness.
     kLeaderHeard,  // The voter heard from a leader within the minimum election timeout.
-    kLeaderNamed,  // The voter knows a leader and its timer has not expired (Trust::kOwnTimer).
+    kLeaderNamed,  // It knows a leader and its timer has not expired (Stickiness::kOwnTimer).
     kLeads,        // The voter is the leader.
     kRestarted,    // The voter restarted within that timeout, and a lease may depend on it.
 };

@@ -50,10 +50,10 @@ struct FigureSettings {
                                                      const FigureSettings& settings);
 
 // Returns the areas that the braces below entries or time ranges will cover, with their texts.
-// Considers only targets that the view has anchored so far. REQUIRES: `view.panel` is set.
+// Considers only targets that the view has anchored so far. REQUIRES: `view.figure_panel` is set.
 [[nodiscard]] std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float width);
 // Returns the width that braces and labels of groups need on the right of servers.
-// REQUIRES: `view.panel` is set.
+// REQUIRES: `view.figure_panel` is set.
 [[nodiscard]] float WidthOfSideBraces(const View& view, Canvas& canvas);
 
 // Adds `panel.annotations` to `display_list`, which holds one panel of `cluster` that is `width`

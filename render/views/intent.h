@@ -144,7 +144,7 @@ struct OpenScenario {
 // Restarts the current scenario from the beginning.
 struct Restart {};
 
-// Returns to the sandbox run that the user has left; see `AppState::can_return_to_sandbox`.
+// Returns to the sandbox run that the user has left; see `AppState::has_saved_sandbox`.
 struct ReturnToSandbox {};
 
 // Returns to the run that was on screen when `UiState::preferences_session_id` was `session_id`,

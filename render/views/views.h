@@ -45,7 +45,7 @@ void DrawRules(const View& view, const Rect& area);
 // Makes the Rules panel show the handler with this id, until the user steps or selects an event.
 void BrowseRuleHandler(const View& view, std::string_view id);
 
-// Draws the legend for the logs of a figure. REQUIRES: `view.panel` is set.
+// Draws the legend for the logs of a figure. REQUIRES: `view.figure_panel` is set.
 void DrawLogsLegend(const View& view, const Rect& area);
 
 using DrawView = void (*)(const View& view, const Rect& area);

@@ -116,7 +116,7 @@ struct Theme {
     float normal_stroke = 1.5F;
     float thick_stroke = 3;
 
-    // Returns `term_hues[hue % terms.size()]`, or `no_term_hue` for `kNoTermHue`.
+    // Returns `term_hues[hue % term_hues.size()]`, or `no_term_hue` for `kNoTermHue`.
     [[nodiscard]] const TermHue& Term(std::size_t hue) const;
 };
 

@@ -20,7 +20,7 @@ namespace raft::sim {
 constexpr std::size_t kBacklogBytesMax = std::size_t{64} << 20U;
 [[nodiscard]] Status BacklogTooLarge();
 
-// The work of copying or serializing this much memory, in the unit of `History::work`.
+// The work of copying or serializing this much memory, in the unit of `History::total_work`.
 [[nodiscard]] constexpr std::uint64_t WorkOfCopying(std::size_t bytes) {
     return bytes / 2048;
 }

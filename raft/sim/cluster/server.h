@@ -358,7 +358,7 @@ class Server {
     std::uint64_t timer_generation_ = 0;
     bool timer_moved_ = false;  // The next timer may have become earlier.
 
-    bool is_in_work_list_ = false;  // Whether it is listed in `Servers::is_in_work_list_`.
+    bool is_in_work_list_ = false;  // Whether it is listed in `Servers::servers_with_work_`.
 };
 
 }  // namespace raft::sim

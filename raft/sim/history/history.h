@@ -61,7 +61,7 @@ struct Checkpoint {
     std::size_t unshared_bytes = 0;  // Estimated memory that it does not share.
     // The bytes of the keys and values in its committed entries, which all copies share.
     std::size_t committed_payload_bytes = 0;
-    // Of replaying from the previous checkpoint; see `History::work`.
+    // Of replaying from the previous checkpoint; see `History::total_work`.
     std::uint64_t replay_work = 0;
 };
 
@@ -104,10 +104,10 @@ struct HistoryLimits {
     std::size_t max_bytes = std::size_t{3} << 27;  // Keeps the process below 500 MB.
     std::size_t max_branches = 1000;               // Pruned ones do not count.
     std::size_t max_bookmarks = 10'000;
-    // The following are in the unit of `History::work`. Neither a seek nor a command that takes no
-    // simulated time can be interrupted, so these bound how long a window stops responding.
-    // Checkpoints are never thinned out beyond `max_replay_work`; they then count against
-    // `max_bytes`.
+    // The following are in the unit of `History::total_work`. Neither a seek nor a command that
+    // takes no simulated time can be interrupted, so these bound how long a window stops
+    // responding. Checkpoints are never thinned out beyond `max_replay_work`; they then count
+    // against `max_bytes`.
     std::uint64_t max_replay_work = 500'000;
     std::uint64_t max_back_command_work = 4'000'000;  // Of one `back` command.
     std::uint64_t max_command_work = 4'000'000;       // See `History::command_work`.

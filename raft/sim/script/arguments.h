@@ -4,7 +4,7 @@
 //
 //     // crash SERVER [at STAGE]
 //     static Arguments CrashArguments(Crash& crash) {
-//         return {Required(crash.server, kServerArg), Optional("at", crash.at, kStageArg)};
+//         return {Required(crash.server, kServerArg), Optional("at", crash.stage, kStageArg)};
 //     }
 //
 // argument_types.h has the common types of values, such as `kServerArg`.

@@ -137,7 +137,7 @@ class TokenReader {
 // ---- Value parsers ----
 //
 // Each consumes one value. On bad input it makes the reader fail, and its result is meaningless.
-// `description` describes the expected value in the error message.
+// `what` describes the expected value in the error message.
 
 // Limits on values in a script. Larger ones could take hours or exhaust memory, so they are
 // rejected.
