@@ -392,6 +392,7 @@ enum class CatchUpReason : std::uint8_t {
     kHasWholeLog,  // Done: the round took longer, but the server has the whole log.
     kTooSlow,      // The change is aborted: ten rounds were not enough, or one timed out.
     kSilent,       // Done at once: it acknowledged the whole log, but has since been silent.
+    kAbandoned,    // The leader stepped down or crashed. No other server knows of the change.
 };
 
 // A step in catching up a new server (dissertation §4.2.1).

@@ -128,7 +128,7 @@ class LeaseBarrier {
 class FollowerLease {
   public:
     // A follower without a lease. Timestamps that it sent before `started_at`, and therefore before
-    // a crash, cannot begin one.
+    // a crash or a change of the lease options, cannot begin one.
     explicit FollowerLease(Micros started_at = 0) : started_at_(started_at) {}
 
     // Takes the lease in `request`, shortened to `max_duration`, if it outlasts the current one.

@@ -134,15 +134,15 @@ void Node::ForceState(const GivenState& given) {
 void Node::SetOptions(const NodeOptions& options) {
     const NodeOptions old_options = options_;
     options_ = options;
-    // Follower leases of the old length may still be outstanding.
-    if (options.follower_lease_duration < old_options.follower_lease_duration ||
-        options.clock_drift_bound < old_options.clock_drift_bound) {
-        shortened_leases_until_ =
-            std::max(shortened_leases_until_, clock_ + MaxFollowerLease(old_options));
-    }
+    // Leaders now wait for leases by the new values, so the holder gives up an older lease, and any
+    // grant that is still on its way.
+    const bool drift_bound_changed = options.clock_drift_bound != old_options.clock_drift_bound;
+    if (drift_bound_changed ||
+        options.follower_lease_duration < old_options.follower_lease_duration)
+        follower_lease_ = FollowerLease(clock_ + 1);
     if (leading() == nullptr) return;
     const bool timing_changed =
-        options.election_timeout_min != old_options.election_timeout_min ||
+        drift_bound_changed || options.election_timeout_min != old_options.election_timeout_min ||
         options.check_quorum != old_options.check_quorum ||
         HasVariant(options.quorum_timeout != old_options.quorum_timeout) ||
         HasVariant(options.leader_stickiness != old_options.leader_stickiness);
@@ -239,8 +239,10 @@ void Node::BecomeFollower(RoleReason reason) {
     const Role previous_role = role();
     if (previous_role == Role::kFollower) return;
     if (previous_role == Role::kLeader) leader_state().pending_reads.FailOwn(leader_, outbox());
+    const std::vector<CatchUpEvent> abandoned = trace::AbandonedCatchUps(*this);
     state_ = Follower{};
     Emit(RoleChanged{previous_role, Role::kFollower, current_term_, reason});
+    for (const CatchUpEvent& event : abandoned) Emit(event);
     if (previous_role == Role::kLeader) ResetElectionTimer(TimerReason::kSteppedDown);
 }
 

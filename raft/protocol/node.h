@@ -130,7 +130,8 @@ class Node {
     // Saves memory without any observable effect; see Log::ShareWith.
     void ShareLogWith(const Log& other) { log_.ShareWith(other); }
 
-    // Changes the options of a running server. Changing a timing option revokes the leader lease.
+    // Changes the options of a running server, and ends the leases that depend on an old value.
+    // REQUIRES: all servers change those values at the same instant.
     void SetOptions(const NodeOptions& options);
     // Fixes the election timeout at `timeout`, or randomizes it again (nullopt). The running timer
     // takes the new length and keeps its elapsed time.
@@ -313,7 +314,8 @@ class Node {
     void AdoptTerm(Term term, NodeId sender, bool is_pre_vote = false);
     // Also forgets the leader, the follower lease and any partial snapshot. Keeps the role.
     void EnterTerm(Term term, std::optional<NodeId> voted_for);
-    // No-op for a follower. A leader fails its own pending reads and resets its election timer.
+    // No-op for a follower. A leader fails its own pending reads, abandons a catch-up, and resets
+    // its election timer.
     void BecomeFollower(RoleReason reason);
     void StepDown(RoleReason reason);              // BecomeFollower, and forgets the leader.
     void RecognizeLeader(NodeId leader);           // Follows it and resets the election timer.
@@ -485,7 +487,6 @@ class Node {
     Micros clock_ = 0;
     Micros restarted_at_ = kDistantPast;
     Micros leader_heard_at_ = kDistantPast;
-    Micros shortened_leases_until_ = 0;  // Expiry of leases granted before SetOptions lowered them.
 
     // Extensions. Those that only a leader needs are in Leader.
     ConfigurationHistory configurations_;

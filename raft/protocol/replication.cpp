@@ -19,8 +19,7 @@ void Node::InitLeaderState() {
     leader.StartRound(clock_);
     leader.next_quorum_check_at = clock_ + options_.QuorumTimeout();
     // An earlier leader may have granted follower leases at any time up to this election.
-    leader.lease_barrier =
-        LeaseBarrier(std::max(shortened_leases_until_, clock_ + MaxFollowerLease(options_)));
+    leader.lease_barrier = LeaseBarrier(clock_ + MaxFollowerLease(options_));
     state_ = std::move(leader);
 }
 
@@ -51,6 +50,7 @@ void Node::SendHeartbeat(Progress& progress) {
         SendAppendEntries(progress, BatchSize(progress, progress.unacked_last_index));
     } else {
         SendAppendEntries(progress, 0);
+        SendPending(progress);  // Entries that were held back by an option that has since changed.
     }
 
     // TimeoutNow has no reply and may have been lost (dissertation §3.10).

@@ -58,6 +58,14 @@ VoteJudged Vote(const Node& node, const Message& message, const RequestVote& req
     return event;
 }
 
+std::vector<CatchUpEvent> AbandonedCatchUps(const Node& node) {
+    std::vector<CatchUpEvent> events;
+    if (node.leading() == nullptr || !node.leading()->pending_change.has_value()) return events;
+    for (const CatchUp& one : node.leading()->pending_change->newcomers())
+        events.push_back({one.server, CatchUpReason::kAbandoned, one.round, one.target_index});
+    return events;
+}
+
 VoteCounted VoteCount(const Node& node, NodeId voter, bool granted, CountVerdict verdict,
                       bool is_pre_vote) {
     const VoteReplies* const votes =

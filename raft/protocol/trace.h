@@ -66,4 +66,7 @@ namespace raft::trace {
 [[nodiscard]] ReadJudged LeaseRead(const Node& node, const PendingRead& read,
                                    std::optional<Micros> lease_remaining);
 
+// One event for each new server whose promotion is lost if `node` stops being the leader now.
+[[nodiscard]] std::vector<CatchUpEvent> AbandonedCatchUps(const Node& node);
+
 }  // namespace raft::trace

@@ -8,6 +8,7 @@
 #include <utility>
 #include <variant>
 
+#include "raft/protocol/trace.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
@@ -281,6 +282,8 @@ void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& 
     const EventId crash_event = sim.Emit(server.id(), cause, WithDiskState(lifecycle, server));
     server.stop_event_ = 0;
     server.cause_events.crash_or_pause = crash_event;
+    for (const CatchUpEvent& event : raft::trace::AbandonedCatchUps(server.node()))
+        sim.EmitNodeEvent(server.id(), crash_event, event);
     // The requests that are pending at this server will fail.
     const std::vector<UnansweredRequest> unanswered = server.TakeUnanswered();
     sim.stall_detector.WatchCrash(sim, server);

@@ -393,8 +393,9 @@ constexpr CommandSpec kWipeCommand{
     .example = "wipe S2",
     .details =
         _("A running server crashes first, and \"restart\" starts it with an empty state. It has "
-          "also lost its\nvote, so it can vote twice in a term. To recover safely, \"remove\" it "
-          "and \"add\" it again, so that\nit votes only after it has caught up."),
+          "also lost its\nvote, so it can vote twice in a term. To recover safely, leave it down, "
+          "\"remove\" it, and\n\"add\" a server with a new name. Under its old name, it can still "
+          "vote in an earlier election."),
     .forms = {Form<ServerArgument<Wipe>>()},
 };
 

@@ -142,6 +142,26 @@ std::vector<LocalizedText> DescribeProfileSources(const Profile& profile) {
     add(_("Fitted to measured times (not its actual settings): {options}."),
         profile.fitted_settings);
     add(_("Assumed: {options}. Everything else is as in the paper."), AssumedSettings());
+    const NodeOptions options = OptionsLike(*FindProfile(profile.name)).node;
+    if (options.config_when_applied) {
+        paragraphs.push_back(FormatText(
+            _("Can stall in the simulation: with config-when-applied, a membership change can "
+              "leave no server able to win an election, even if only a minority is down."),
+            {}));
+    }
+    if (options.ignore_empty_votes) {
+        paragraphs.push_back(
+            FormatText(_("Can stall in the simulation: with ignore-empty-votes, no leader is "
+                         "elected while one voter is down and a majority needs a server whose log "
+                         "is empty, as in a new cluster."),
+                       {}));
+    }
+    if (options.vote_checks_log_length) {
+        paragraphs.push_back(
+            FormatText(_("Can stall in the simulation: with vote both, servers can reject each "
+                         "other's logs forever, even if only a minority is down."),
+                       {}));
+    }
     paragraphs.push_back(
         FormatText(_("Not simulated: {what}"), {{"what", profile.unmodeled_behavior}}));
     return paragraphs;

@@ -247,7 +247,8 @@ constexpr CommandSpec kAddCommand{
     .summary = _("Adds a server as a learner, and promotes it to a voter once it has caught up."),
     .example = "add S6",
     .details = _("With \"learner\" it stays a learner. With \"now\" it becomes a voter without "
-                 "catching up.\n\"via S1\" sends the request to that server. The default is the "
+                 "catching up.\nA new leader does not continue the promotion; request it "
+                 "again.\n\"via S1\" sends the request to that server. The default is the "
                  "leader with the highest term."),
     .forms = {Form<AddArguments>()},
 };

@@ -270,6 +270,12 @@ constexpr CommandSpec kSetCommand{
     .category = CommandCategory::kSetUp,
     .summary = _("Sets an option. Most options can be changed at any time."),
     .example = "set election-timeout 150ms..300ms",
+    .details =
+        _("A change during a run is safe: all servers switch at the same instant, and leases that "
+          "depend on\nthe old value end. Only sessions is refused, once sessions are in "
+          "use.\nUnsafe at any time: restart-fresh, hidden-rule, and default-read leader or local. "
+          "Lease reads are\nunsafe if clocks drift beyond clock-drift-bound, as manual clocks can, "
+          "or if \"timeout\" or \"timer\"\nmakes an election timer expire early."),
     .forms = {Form<SetArguments>()},
 };
 

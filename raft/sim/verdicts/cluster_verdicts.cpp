@@ -204,8 +204,8 @@ constexpr VerdictSpec<LifecycleChange> kLifecycleChanges[] = {
     {LifecycleChange::kWiped, "wipe", kBad, kHeadline, {},
      _("{server}'s disk was wiped: it lost its currentTerm, votedFor and log."),
      {_("Raft assumes that stable storage does not lose data. A server that forgets its vote and "
-        "log can vote twice in a term or lose committed entries. Remove it and add it again, so "
-        "that it catches up before it votes."), "Fig. 2", "§3.8"}},
+        "log can vote twice in a term or lose committed entries. Remove it, and add a server "
+        "with a new name in its place."), "Fig. 2", "§3.8"}},
 };
 
 constexpr VerdictSpec<Stall> kStalls[] = {

@@ -111,6 +111,11 @@ constexpr VerdictSpec<CatchUpReason> kCatchUpReasons[] = {
      {_("A learner that has acknowledged the entire log needs no catch-up, so its promotion does "
         "not show that it is running. A voter that is down makes a majority harder to reach."),
       "", "§4.2.1"}},
+    {CatchUpReason::kAbandoned, "abandoned", kBad, kNormal, {Rule::kCatchUp, kRejected},
+     _("{server} was no longer the leader, so the promotion of {whom} to a voter was abandoned."),
+     {_("Only the leader knows that a learner is to be promoted once it has caught up. A new leader "
+        "does not continue the change, so it must be requested again."),
+      "", "§4.2.1"}},
 };
 
 constexpr RuleCitation kLatestConfiguration = {

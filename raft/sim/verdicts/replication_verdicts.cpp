@@ -176,8 +176,7 @@ constexpr RuleCitation kDelayedReplyRule = {
 constexpr RuleCitation kLostDisk = {
     _("A follower acknowledges only entries that are on its disk, so either a bug is injected or "
       "the disk lost data. A server that lost its disk can vote twice in a term or elect a leader "
-      "that lacks committed entries. Remove it and add it again, so that it catches up before it "
-      "votes."), "Fig. 2", "§3.8, §4.2.1"};
+      "that lacks committed entries. Remove it, and add a server with a new name in its place."), "Fig. 2", "§3.8, §4.2.1"};
 constexpr RuleCitation kSendsSnapshot = {
     _("If the leader has already discarded the next entry that a follower needs, it sends its "
       "snapshot with InstallSnapshot, possibly in chunks, and then continues with AppendEntries."),

@@ -118,7 +118,7 @@ void Fingerprint::Put(const Node& node) {
     // A follower lease starts at a timestamp that is carried in messages.
     if (node.options_.follower_lease_duration != 0)
         Add(node.clock_, node.follower_lease_.started_at_);
-    Add(LeftOn(node, node.follower_lease_.expires_at_), LeftOn(node, node.shortened_leases_until_));
+    Add(LeftOn(node, node.follower_lease_.expires_at_));
     if (const Leader* leader = node.leading()) PutLeader(node, *leader);
 }
 

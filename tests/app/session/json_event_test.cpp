@@ -196,7 +196,7 @@ TEST_CASE("json events: every enumerator in node events has a distinct name") {
                [&](auto kind) { return inner(raft::ChangeJudged{.kind = kind}); });
     CheckWords("because", raft::ChangeVerdict::kSameVoters,
                [&](auto verdict) { return inner(raft::ChangeJudged{.verdict = verdict}); });
-    CheckWords("reason", raft::CatchUpReason::kTooSlow,
+    CheckWords("reason", raft::CatchUpReason::kAbandoned,
                [&](auto reason) { return inner(raft::CatchUpEvent{.reason = reason}); });
     CheckWords("reason", raft::TransferReason::kInProgress,
                [&](auto reason) { return inner(raft::TransferEvent{.reason = reason}); });

@@ -127,6 +127,15 @@ TEST_CASE("catch up: an unfinished round is aborted after twenty election timeou
     CHECK_FALSE(server.node.leading()->pending_change.has_value());
 }
 
+TEST_CASE("catch up: a leader that steps down reports the change as abandoned") {
+    Server server = LeaderOf(VotersUpTo(3));
+    server.Change({ChangeKind::kAdd, S4, {}});
+
+    server.Step(Append({S2, S1, 2}, {.prev = {1, 1}}));
+
+    CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kAbandoned});
+}
+
 TEST_CASE("catch up: each new server is tracked separately") {
     Server server = LeaderOf(VotersUpTo(1));
     server.Change({ChangeKind::kReplace, {}, {S1, S2, S3}});

@@ -130,6 +130,20 @@ TEST_CASE("deviations: leader_disk makes entries or heartbeats wait for the lead
     }
 }
 
+TEST_CASE("deviations: entries that waited for the disk are sent after leader_disk changes") {
+    Server server = With(&NodeOptions::leader_disk_mode, LeaderDisk::kFirst, Role::kLeader);
+    server.auto_persist = false;
+    server.Propose(Put("x", "1"));
+    server.node.SetOptions({});
+    server.SaveAll();
+
+    server.Heartbeat();
+
+    const auto sent = BodiesTo<AppendEntries>(S2, server.out);
+    REQUIRE_FALSE(sent.empty());
+    CHECK(sent.back().entries.size() == 1);
+}
+
 TEST_CASE("deviations: start_entries sets how many entries a new leader appends") {
     Network network(3, With(&NodeOptions::noop_count, std::uint32_t{3}).node.options());
     network.Elect(S1);

@@ -260,6 +260,27 @@ TEST_CASE("follower lease: a timestamp from before a restart or from the future 
     CHECK(server.node.LeaseLeft() == Micros{400});
 }
 
+TEST_CASE("follower lease: a shorter lease or another drift bound ends it, and earlier grants") {
+    NodeOptions shorter = Leasing();
+    shorter.follower_lease_duration = 100;
+    NodeOptions other_bound = Leasing();
+    other_bound.clock_drift_bound = 2'000'000;
+    for (const NodeOptions& options : {shorter, other_bound}) {
+        Server server = FollowerOfS1();
+        server.Step(Grant(400, 1000));
+        REQUIRE(server.node.LeaseLeft().has_value());
+
+        server.node.SetOptions(options);
+
+        CHECK_FALSE(server.node.LeaseLeft().has_value());
+        server.Tick(1);
+        server.Step(Grant(400, 1000));
+        CHECK_FALSE(server.node.LeaseLeft().has_value());
+        server.Step(Grant(100, 1001));
+        CHECK(server.node.LeaseLeft() == Micros{100});
+    }
+}
+
 TEST_CASE("follower lease: the duration must be positive and is capped by the local option") {
     Server server = FollowerOfS1();
     server.Step(Grant(-5, 1000));

@@ -152,37 +152,6 @@ TEST_CASE("new leader: does not wait if leases are disabled") {
     CHECK(server.node.commit_index() == 2);
 }
 
-TEST_CASE("new leader: waits for leases granted before the options were lowered") {
-    struct Row {
-        const char* what = "";
-        Micros lease = 0;
-        PartsPerMillion bound = 1'250'000;
-        bool waits = false;
-    };
-    const std::vector<Row> rows = {
-        {"switched off", 0, 1'250'000, true},
-        {"shorter", 100, 1'250'000, true},
-        {"a smaller bound", 400, 1'000'000, true},
-    };
-
-    for (const Row& row : rows) {
-        CAPTURE(row.what);
-        Server server({.servers = 3, .options = Leasing(), .log = {1}, .term = 1});
-        NodeOptions options = Leasing();
-        options.follower_lease_duration = row.lease;
-        options.clock_drift_bound = row.bound;
-        server.node.SetOptions(options);
-        server.Campaign();
-        server.Step(VoteReply({S2, S1, 2}, true));
-
-        server.Tick(499);
-        server.Step(AcceptRound({S2, S1, 2}, {.match = 2}));
-        CHECK(server.node.commit_index() == 0);
-        server.Tick(1);
-        CHECK(server.node.commit_index() == 2);
-    }
-}
-
 TEST_CASE("holder: a delayed commit is reported once per index") {
     Server server = LeaderWithHolder();
     server.Propose(Put("x", "1"));

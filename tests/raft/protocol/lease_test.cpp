@@ -248,6 +248,10 @@ TEST_CASE("lease: changing the timing options voids it") {
     options.max_entries_per_append = 5;
     server.node.SetOptions(options);
     CHECK(server.node.LeaseLeft() == Micros{720});
+    // A lower drift bound would lengthen it.
+    options.clock_drift_bound = kRatioOne;
+    server.node.SetOptions(options);
+    CHECK_FALSE(server.node.LeaseLeft().has_value());
 }
 
 TEST_CASE("lease: a restarted server rejects votes for one election timeout") {
