@@ -36,7 +36,8 @@ Usage:
 Each seed determines a cluster, its features, and its own mix of faults and requests. For up to
 three simulated seconds faults are injected; the safety properties must hold, and the answers to
 clients must be linearizable. In a recovery phase without faults, a leader must then be elected,
-commit an entry and serve reads. Runs are generated in the same way with or without --break.
+commit an entry and serve reads. In a third of the runs, it must do so while a minority stays down.
+Runs are generated in the same way with or without --break.
 
 {options}
 
@@ -280,7 +281,8 @@ class FuzzCampaign {
 
 Result<int> FuzzMain(CommandLine& args) {
     FuzzCommandOptions options;
-    options.AddTo(args, _("Seeds to run (default: 1..10000, or unlimited with --time)"),
+    options.last_seed = 15'000;
+    options.AddTo(args, _("Seeds to run (default: 1..15000, or unlimited with --time)"),
                   _("Write the script of each failure to a file in DIR"));
     options.cluster.AddTo(args);
     AddBreakFlag(args, options.bugs);

@@ -3,6 +3,9 @@
 // Each run draws its own features, actions and probabilities, and omits the rest (Groce et al.,
 // "Swarm Testing", ISSTA 2012). It then repeats one step: wait for a trigger, choose a target
 // server, perform an action, and send client requests. Nothing here depends on the injected bugs.
+//
+// Such steps rarely line up into a stale read, so every third run repeats a longer sequence: cut
+// off a server just after a random action, write on the other side, and read on both.
 
 #include "raft/verify/fuzz/fuzzer.h"
 #include "raft/sim/cluster/property_verdict.h"
@@ -93,8 +96,9 @@ class RandomChoice {
 
 // The features and the workload of one run. Numbers are percentages.
 struct RunFeatures {
-    explicit RunFeatures(Rng& rng)
-        : uses_leases(rng.Percent(30)),
+    RunFeatures(std::uint64_t seed, Rng& rng)
+        : compares_sides(seed % 3 == 0),
+          uses_leases(rng.Percent(compares_sides ? 75 : 30)),
           drift_bound(uses_leases ? rng.Pick(std::array<PartsPerMillion, 4>{1'100'000, 1'500'000,
                                                                             2'000'000, 3'000'000})
                                   : kRatioOne),
@@ -108,6 +112,7 @@ struct RunFeatures {
           increment_percent(rng.Pick(std::array{0, 30, 100})),
           send_once_percent(rng.Pick(std::array{10, 50, 100})) {}
 
+    bool compares_sides;            // The run consists of `CutOffAndCompare`.
     bool uses_leases;               // Reads rely on leases, and so on timers and clocks.
     PartsPerMillion drift_bound;    // The clock drift that leases must allow for.
     int membership_change_percent;  // Steps that request a membership change.
@@ -121,6 +126,7 @@ struct RunFeatures {
 };
 
 constexpr int kStepsMax = 150;
+constexpr int kCutOffsMax = 4;
 constexpr std::int64_t kClients = 3;
 
 bool IsLeader(const sim::Server& server) {
@@ -134,7 +140,10 @@ bool CanCampaign(const sim::Server& server) {
 class FuzzRun {
   public:
     FuzzRun(std::uint64_t seed, const FuzzOptions& options)
-        : rng_(seed * 2 + 1), options_(options), features_(rng_), cluster_(ChooseCluster(seed)) {
+        : rng_(seed * 2 + 1),
+          options_(options),
+          features_(seed, rng_),
+          cluster_(ChooseCluster(seed)) {
         Record(sim::MakeCluster{cluster_.initial_membership()});
         Record(sim::SetSeed{seed});
         for (const Bug bug : options.bugs.List()) Do(sim::SetBug{bug, true});
@@ -154,15 +163,17 @@ class FuzzRun {
             !features_.uses_leases && !node_options().check_quorum && !rng_.OneIn(4);
         ChooseTriggers();
         ChooseActions();
+        if (features_.compares_sides) ChooseNotableActions();
     }
 
     FuzzResult Run() {
         const Micros end_time = options_.fault_phase_duration * TimeScale();
-        for (int n = 0; n < kStepsMax && cluster_.now() < end_time && cluster_.violations().empty();
-             ++n)
-            Step();
+        const int step_count = features_.compares_sides ? kCutOffsMax : kStepsMax;
+        for (int n = 0;
+             n < step_count && cluster_.now() < end_time && cluster_.violations().empty(); ++n)
+            features_.compares_sides ? CutOffAndCompare() : Step();
         if (cluster_.violations().empty()) {
-            RepairAll();
+            RepairAll(rng_.OneIn(3) ? AnyMinority() : std::vector<NodeId>{});
             result_.failure = CheckRecovery(cluster_, result_.script);
             // The known stall is a failure only if the user asked for the option.
             if (result_.failure && chose_config_when_applied_ &&
@@ -190,10 +201,12 @@ class FuzzRun {
     using Action = void (FuzzRun::*)();
     using enum sim::OptionName;
 
-    // Executes and records `command`, unless it is rejected.
+    // Executes and records `command`, unless it is rejected or leaves the run's fault model.
     template <class CommandStruct>
     void Do(const CommandStruct& command) {
-        if (cluster_.Do(sim::Command::Borrowed(command)).ok()) Record(command);
+        const sim::Command borrowed = sim::Command::Borrowed(command);
+        if (features_.uses_leases && BreaksLeaseAssumptions(cluster_, borrowed)) return;
+        if (cluster_.Do(borrowed).ok()) Record(command);
     }
     template <class CommandStruct>
     void Record(const CommandStruct& command) {
@@ -244,7 +257,8 @@ class FuzzRun {
         constexpr std::array<std::uint32_t, 16> kVoters{1, 2, 2, 3, 3, 3, 3, 3,
                                                         3, 4, 4, 4, 5, 5, 5, 7};
         sim::ClusterShape shape{.voter_count = rng_.Pick(kVoters)};
-        if (rng_.OneIn(6)) shape.learner_count = 1;
+        if (features_.compares_sides) shape.voter_count = std::clamp(shape.voter_count, 3U, 5U);
+        if (rng_.OneIn(features_.compares_sides ? 3 : 6)) shape.learner_count = 1;
         if (features_.membership_change_percent > 0)
             shape.spare_count = static_cast<std::uint32_t>(rng_.In(0, 2));
         if (options_.server_count.has_value()) shape = {*options_.server_count, 0, 0};
@@ -285,11 +299,13 @@ class FuzzRun {
         const Micros max_latency = WithinLease(16 * kMillisecond);
         const Micros latency = UpTo(max_latency);
         SetRange(kLatency, {latency, latency * rng_.In(1, 4)});
-        if (rng_.OneIn(2)) {
+        // A stale read needs a quick election and a quick write.
+        const std::size_t rarity = features_.compares_sides ? 4 : 1;
+        if (rng_.OneIn(2 * rarity)) {
             const Micros fsync = UpTo(2 * max_latency);
             SetRange(kFsync, {rng_.OneIn(2) ? 0 : fsync, rng_.OneIn(4) ? fsync : 2 * fsync});
         }
-        if (rng_.OneIn(4)) SetRatio(kLoss, rng_.In(1, 30) * 10'000);
+        if (rng_.OneIn(4 * rarity)) SetRatio(kLoss, rng_.In(1, 30) * 10'000);
         if (rng_.OneIn(4)) SetRatio(kDuplicate, rng_.In(1, 30) * 10'000);
         if (rng_.OneIn(2)) SetSwitch(kReorder, true);
         if (rng_.OneIn(3)) SetSwitch(kBackoff, false);
@@ -344,11 +360,23 @@ class FuzzRun {
         maybe_add(forces_elections_ ? 100 : 60, &FuzzRun::ReplaceLeader, 8);
         maybe_add(30, &FuzzRun::Transfer);
         maybe_add(30, &FuzzRun::TakeSnapshot);
+        maybe_add(25, &FuzzRun::ChangeOption, 2);
         maybe_add(features_.membership_change_percent > 0 ? 100 : 0, &FuzzRun::ChangeMembers, 2);
         maybe_add(90, &FuzzRun::Write, 2);
         maybe_add(20, &FuzzRun::Retry);
         maybe_add(10, &FuzzRun::Register);
         maybe_add(features_.uses_leases ? 100 : 50, &FuzzRun::Read, 4);
+    }
+
+    // Chooses the actions that precede and follow a cut.
+    void ChooseNotableActions() {
+        notable_actions_.Add(&FuzzRun::WriteAndWait, rng_);
+        for (const Action action : {&FuzzRun::Read, &FuzzRun::Transfer, &FuzzRun::Reboot,
+                                    &FuzzRun::Crash, &FuzzRun::ChangeOption, &FuzzRun::Step}) {
+            if (rng_.OneIn(2)) notable_actions_.Add(action, rng_);
+        }
+        if (features_.membership_change_percent > 0)
+            notable_actions_.Add(&FuzzRun::ChangeMembers, rng_, 2);
     }
 
     // ---- One step ----
@@ -560,13 +588,32 @@ class FuzzRun {
         Do(sim::Delay{*selector, UpTo(4 * Timeout())});
     }
 
-    // Ends every fault, and restores the timing that Raft needs for progress (§5.6).
-    void RepairAll() {
+    // Returns as many servers as a majority can spare, preferably the leader and those that are
+    // down.
+    std::vector<NodeId> AnyMinority() {
+        std::vector<NodeId> order = ServersWhere([](NodeId) { return true; });
+        rng_.Shuffle(order);
+        if (rng_.OneIn(2)) {
+            std::ranges::stable_sort(order, {}, [&](NodeId id) {
+                return cluster_.server(id).up() && !IsLeader(cluster_.server(id));
+            });
+        }
+        std::vector<NodeId> minority;
+        for (const NodeId id : order) {
+            minority.push_back(id);
+            if (!HasMajorityWithout(cluster_, minority)) minority.pop_back();
+        }
+        return minority;
+    }
+
+    // Ends every fault, except that the servers in `down` crash or stay down, and restores the
+    // timing that Raft needs for progress (§5.6).
+    void RepairAll(const std::vector<NodeId>& down) {
         Heal();
         const sim::ClusterOptions& options = cluster_.options();
         if (options.loss_rate != 0) SetRatio(kLoss, 0);
         if (options.duplicate_rate != 0) SetRatio(kDuplicate, 0);
-        if (HasNarrowTimeouts(cluster_))
+        if (HasFaultyTimeouts(cluster_))
             SetRange(kElectionTimeout, {kNarrowTimeouts.low, 2 * kNarrowTimeouts.low});
         const sim::Range fast_link{rng_.OneIn(2) ? kMillisecond : 5 * kMillisecond,
                                    5 * kMillisecond};
@@ -583,18 +630,20 @@ class FuzzRun {
             if (server.fsync_duration_override().value_or(fast_disk).high > kRecoveryFsyncMax)
                 Do(sim::SetServerFsync{server.id(), fast_disk});
             // Trigger a pending crash or shutdown now, so that it cannot happen during recovery.
-            if (server.up() && (server.armed_crash_stage().has_value() || server.stopping()))
+            const bool stays_down = std::ranges::count(down, server.id()) > 0;
+            if (server.up() &&
+                (stays_down || server.armed_crash_stage().has_value() || server.stopping()))
                 Do(sim::Crash{server.id(), std::nullopt});
-            if (!server.up()) Do(sim::Restart{server.id()});
+            if (!server.up() && !stays_down) Do(sim::Restart{server.id()});
             if (server.paused()) Do(sim::Resume{server.id()});
         }
     }
 
     // ---- Elections and administration ----
 
-    // Safety does not depend on when a timer fires (§5.6), except with leases.
+    // Safety does not depend on when a timer fires (§5.6), except with leases; see `Do`.
     void FireTimeout() {
-        if (!features_.uses_leases && Retarget(CanCampaign)) Do(sim::FireTimeout{target_});
+        if (Retarget(CanCampaign)) Do(sim::FireTimeout{target_});
     }
 
     // Returns `candidate` and the first servers of `order` that make it a majority, sorted, or
@@ -662,6 +711,70 @@ class FuzzRun {
         if (!target().up() || node.last_applied() <= base) return;
         const Index index = base + 1 + rng_.Below(node.last_applied() - base);
         Do(sim::TakeSnapshot{target_, rng_.OneIn(2) ? std::optional(index) : std::nullopt});
+    }
+
+    // Returns a random value for the option, or nullopt if a run never changes it in this way.
+    std::optional<sim::SetOption> AnyValueOf(const sim::OptionSpec& spec) {
+        const auto any_choice = [&] {
+            return sim::SetChoice(spec, rng_.Below(spec.Choices().size()));
+        };
+        const auto duration = [&](Micros value) {
+            return sim::SetOption{.name = spec.id, .range = {value, value}};
+        };
+        switch (spec.id) {
+            case kElectionTimeout:
+                return sim::SetOption{.name = spec.id,
+                                      .range = rng_.OneIn(2) ? kShortTimeouts : kNarrowTimeouts};
+            case kHeartbeat:
+                return duration(rng_.In(10, 50) * kMillisecond);
+            case kLease:
+                return duration(rng_.OneIn(4) ? 0 : UpTo(400 * kMillisecond));
+            case kClockDriftBound:
+                return sim::SetOption{.name = spec.id, .fraction = kRatioOne * rng_.In(2, 6) / 2};
+            case kMaxEntries:
+            case kInflight:
+            case kSnapshotEvery:
+            case kChunk:
+            case kSessions:
+            case kStartEntries:
+                return sim::SetOption{.name = spec.id,
+                                      .count = static_cast<std::uint32_t>(
+                                          rng_.In(0, 3) * (spec.id == kChunk ? 8 : 1))};
+            case kConfigWhenApplied:
+                return chose_config_when_applied_ ? std::optional(any_choice()) : std::nullopt;
+            case kPreVote:
+            case kCheckQuorum:
+            case kNoop:
+            case kBackoff:
+            case kMembership:
+            case kReorder:
+            case kClientSessions:
+            case kClientRetry:
+            case kCatchUp:
+            case kHandOverOnRemoval:
+                return any_choice();
+            default:
+                return spec.fuzzing.fuzzed_choice_count > 0 ? std::optional(any_choice())
+                                                            : std::nullopt;
+        }
+    }
+
+    // Changes one option, unless the user has fixed it.
+    void ChangeOption() {
+        if (options_.profile_index != 0) return;
+        constexpr std::array kLeaseOptions{kElectionTimeout, kLease, kClockDriftBound,
+                                           kCheckQuorum};
+        std::optional<sim::SetOption> option;
+        if (features_.uses_leases && rng_.OneIn(2))
+            option = AnyValueOf(sim::RowOf(rng_.Pick(kLeaseOptions)));
+        while (!option) option = AnyValueOf(sim::kOptions[rng_.Below(std::size(sim::kOptions))]);
+        if (!IsFixed(option->name)) Do(*option);
+    }
+    [[nodiscard]] bool IsFixed(sim::OptionName name) const {
+        return std::ranges::any_of(options_.option_commands, [&](const sim::Command& setting) {
+            const auto* const option = setting.As<sim::SetOption>();
+            return option != nullptr && option->name == name;
+        });
     }
 
     MembershipChange AnyChangeOf(const Configuration& current) {
@@ -767,21 +880,202 @@ class FuzzRun {
         Do(get);
     }
 
-    // Waits for the latest write, and then reads its key from every server that can answer by
-    // itself, and from some others.
-    void ReadBack() {
+    // Runs until the latest write ends, or for at most `limit`. Returns whether it succeeded.
+    bool AwaitWrite(Micros limit) {
         const auto latest_write = [&]() -> const sim::Request& {
             // Skip the registration that it may need first.
             return *std::find_if(
                 cluster_.requests().rbegin(), cluster_.requests().rend(),
                 [](const sim::Request& request) { return !request.is_implicit_registration; });
         };
-        RunUntil(6 * HopDuration(), [&] { return !latest_write().waiting(); });
-        if (latest_write().status != sim::RequestStatus::kDone) return;
+        RunUntil(limit, [&] { return !latest_write().waiting(); });
+        return latest_write().status == sim::RequestStatus::kDone;
+    }
+
+    // Reads the current key from every server that can answer by itself, and from some others.
+    void ReadEverywhere() {
         for (const sim::Server& server : cluster_.servers()) {
-            if (server.up() && (IsLeader(server) || server.node().LeaseLeft() || rng_.OneIn(4)))
-                Do(sim::GetValue{KeyName(key_number_), server.id(), AnyClient(), FastestRead()});
+            const bool has_lease = features_.uses_leases && server.node().LeaseLeft().has_value();
+            if (!server.up() || !(IsLeader(server) || has_lease || rng_.OneIn(4))) continue;
+            ReadMode mode = has_lease ? ReadMode::kFollowerLease : ReadMode::kReadIndex;
+            if (IsLeader(server)) mode = FastestRead();
+            Do(sim::GetValue{KeyName(key_number_), server.id(), AnyClient(), mode});
         }
+    }
+
+    void ReadBack() {
+        if (AwaitWrite(6 * HopDuration())) ReadEverywhere();
+    }
+
+    // Sends a put to one server, and waits for as long as follower leases can delay its commit.
+    bool WriteTo(NodeId server) {
+        last_put_value_ += 100;
+        Do(sim::ClientCommand{
+            .operation = {Operation::Kind::kPut, KeyToWrite(), std::to_string(last_put_value_)},
+            .to = server,
+            .client = AnyClient(),
+            .no_session = true});
+        return AwaitWrite(8 * HopDuration() + MaxFollowerLease(node_options()));
+    }
+    void WriteAndWait() { WriteTo(ServerToContact()); }
+
+    // ---- Cutting off a server, and comparing the two sides ----
+
+    // Cuts off the leader or a lease holder just after something notable. Then writes on the other
+    // side as early as possible, and reads on both.
+    void CutOffAndCompare() {
+        if (!EstablishLeader()) return;
+        const NodeId leader = *cluster_.leader();
+        // A server that has not heard from the leader for a while can campaign at any time.
+        if (rng_.OneIn(3)) {
+            target_ = leader;
+            Separate({Peer()});
+            cluster_.RunUntil(cluster_.now() + node_options().election_timeout_min);
+        }
+        for (std::int64_t n = rng_.In(0, 2); n > 0; --n) {
+            DoNotableAction();
+            if (rng_.OneIn(2)) Await(triggers_.Draw(rng_));
+        }
+        if (rng_.OneIn(2)) HoldRecentMessages();
+
+        const std::vector<NodeId> side = ChooseSideToCutOff(leader);
+        if (features_.uses_leases && rng_.OneIn(2)) SkewClocks();
+        std::vector<sim::MessageFilter> late_messages = CutOff(side);
+        for (int n = 0; n < 2 && rng_.OneIn(2); ++n) DoNotableAction();
+        if (rng_.OneIn(2)) {
+            cluster_.RunUntil(cluster_.now() + UpTo(node_options().election_timeout_min));
+            DeliverAcross(side, std::exchange(late_messages, {}));
+        }
+
+        const std::optional<NodeId> writer = ElectOutside(side);
+        if (!writer.has_value()) return;
+        ReadEverywhere();
+        if (!WriteTo(*writer)) return;
+        for (const NodeId id : side) {
+            if (!cluster_.server(id).up()) Do(sim::Restart{id});
+        }
+        ReadEverywhere();
+        cluster_.RunUntil(cluster_.now() + 2 * HopDuration());
+        if (late_messages.empty()) return;
+        DeliverAcross(side, late_messages);
+        ReadEverywhere();
+        cluster_.RunUntil(cluster_.now() + 4 * HopDuration());
+    }
+
+    // Ends partitions and crashes, and usually lets a leader commit and obtain leases. Returns
+    // whether there is a leader.
+    bool EstablishLeader() {
+        Heal();
+        for (std::size_t i = 0; i < cluster_.servers().size(); ++i) RestartOrResume();
+        if (!IsFixed(kLatency)) SetDuration(kLatency, UpTo(WithinLease(16 * kMillisecond)));
+        const std::optional<NodeId> leader = ElectOutside({});
+        if (leader.has_value() && !rng_.OneIn(8)) {
+            WriteTo(*leader);
+            const Micros heartbeats = node_options().follower_lease_duration == 0 ? 1 : 3;
+            cluster_.RunUntil(
+                cluster_.now() +
+                rng_.In(0, heartbeats * node_options().heartbeat_interval / kMillisecond) *
+                    kMillisecond);
+        }
+        return cluster_.leader().has_value();
+    }
+
+    void DoNotableAction() {
+        target_ = AnyServer();
+        (this->*notable_actions_.Draw(rng_))();
+    }
+
+    // For a while, holds the messages that resemble a recent one or the reply to it.
+    void HoldRecentMessages() {
+        if (rng_.OneIn(2)) cluster_.RunUntil(cluster_.now() + UpTo(2 * HopDuration()));
+        const std::vector<const sim::InFlightMessage*> messages = cluster_.network().InFlight();
+        sim::MessageFilter filter = TargetsMessages();
+        if (!messages.empty()) {
+            const Message& message =
+                (rng_.OneIn(2) ? messages.back() : messages[rng_.Below(messages.size())])->message;
+            filter = rng_.Pick(std::array{sim::MessageFilter{TypeOf(message), {}, {}},
+                                          sim::MessageFilter{TypeOf(message), {}, message.to},
+                                          sim::MessageFilter{{}, {}, message.from}});
+        }
+        Do(sim::Hold{filter});
+        const Micros timeout = node_options().election_timeout_min;
+        cluster_.RunUntil(cluster_.now() + UpTo(timeout) + (rng_.OneIn(3) ? timeout : 0));
+    }
+
+    // Makes `leader` or a lease holder the target. Returns it alone, or with all the servers that
+    // some candidate's majority does not need.
+    std::vector<NodeId> ChooseSideToCutOff(NodeId leader) {
+        const auto holds_lease = [](const sim::Server& server) {
+            return !IsLeader(server) && server.node().LeaseLeft().has_value();
+        };
+        target_ = rng_.OneIn(3) ? leader : AnyServerWhere(holds_lease).value_or(leader);
+        const std::optional<NodeId> candidate = AnyServerWhere([&](const sim::Server& server) {
+            return server.id() != target_ && CanCampaign(server);
+        });
+        if (!candidate.has_value() || rng_.OneIn(3)) return {target_};
+        std::vector<NodeId> order = ServersWhere([&](NodeId id) { return id != target_; });
+        rng_.Shuffle(order);
+        const std::vector<NodeId> majority =
+            MajorityFor(cluster_.server(*candidate).node(), order, false);
+        if (majority.empty()) return {target_};
+        return ServersWhere([&](NodeId id) { return !Contains(majority, id); });
+    }
+
+    // Separates `side` from the others, and usually makes the network fast. The messages that are
+    // crossing the cut are lost, or else delayed; returns the link of each delayed one.
+    std::vector<sim::MessageFilter> CutOff(const std::vector<NodeId>& side) {
+        const bool was_holding = !cluster_.network().hold_filters().empty();
+        if (was_holding) Do(sim::Release{});
+        Separate(side);
+        if (!IsFixed(kLatency) && !rng_.OneIn(4)) SetDuration(kLatency, kMillisecond / 5);
+        std::vector<sim::MessageFilter> links;
+        if (!was_holding && rng_.OneIn(2)) return links;
+        for (const sim::InFlightMessage* const in_flight : cluster_.network().InFlight()) {
+            const Message& message = in_flight->message;
+            if (Contains(side, message.from) != Contains(side, message.to))
+                links.push_back({{}, message.from, message.to});
+        }
+        for (auto link = links.begin(); link != links.end(); ++link) {
+            if (std::find(links.begin(), link, *link) == link)
+                Do(sim::Delay{{{}, *link, sim::MessageSelector::Which::kAll}, 4 * Timeout()});
+        }
+        return links;
+    }
+
+    // Lets the oldest message on each of `links` through the cut around `side`.
+    void DeliverAcross(const std::vector<NodeId>& side,
+                       const std::vector<sim::MessageFilter>& links) {
+        if (links.empty()) return;
+        Heal();
+        for (const sim::MessageFilter& link : links) Do(sim::Deliver{{{}, link}});
+        Separate(side);
+    }
+
+    // Returns the leader of the servers outside `side`. While they have none, the most up-to-date
+    // of them campaigns as early and as often as it may. Returns nullopt if that fails.
+    std::optional<NodeId> ElectOutside(const std::vector<NodeId>& side) {
+        const auto has_leader = [&] {
+            const std::optional<NodeId> leader = cluster_.leader();
+            return leader.has_value() && !Contains(side, *leader);
+        };
+        const Micros deadline = cluster_.now() + Timeout() + 8 * HopDuration();
+        const Micros retry_interval = 6 * HopDuration() + UpTo(Timeout() / 4);
+        while (!has_leader() && cluster_.now() < deadline) {
+            const sim::Server* best = nullptr;
+            for (const sim::Server& server : cluster_.servers()) {
+                if (Contains(side, server.id()) || !CanCampaign(server)) continue;
+                const bool must_wait =
+                    (features_.uses_leases || node_options().check_quorum) &&
+                    BreaksLeaseAssumptions(cluster_,
+                                           sim::Command::Borrowed(sim::FireTimeout{server.id()}));
+                if (!must_wait &&
+                    (best == nullptr || best->node().log().last() < server.node().log().last()))
+                    best = &server;
+            }
+            if (best != nullptr) Do(sim::FireTimeout{best->id()});
+            RunUntil(best != nullptr ? retry_interval : Timeout() / 100, has_leader);
+        }
+        return has_leader() ? cluster_.leader() : std::nullopt;
     }
 
     Rng rng_;  // Independent of the cluster's generators.
@@ -793,6 +1087,7 @@ class FuzzRun {
     RandomChoice<Trigger> triggers_{};
     RandomChoice<TargetChoice> target_choices_{};
     RandomChoice<Action> actions_{};
+    RandomChoice<Action> notable_actions_{};
     NodeId target_{};
     std::vector<std::uint64_t> trigger_values_{};  // Scratch space of Await, one number per server.
     std::int64_t key_number_ = 1;                  // The number of the key that clients write.

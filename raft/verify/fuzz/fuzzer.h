@@ -18,10 +18,11 @@ namespace raft::verify {
 // ---- Fuzzing ----
 //
 // A run has two phases. The fault phase checks safety after every event. The recovery phase repairs
-// all faults and also checks liveness: the cluster must elect a leader, commit and serve reads.
+// the faults and also checks liveness: the cluster must elect a leader, commit and serve reads. It
+// must do so while a minority is still down, if there is one, and again after that has restarted.
 //
 // The fuzzer stays within Raft's fault model: it never wipes a disk, and when reads rely on
-// leases, it never forces a timer and keeps clock drift within the bound.
+// leases, it never makes a timer expire early and keeps clock drift within the bound.
 //
 // Dissertation Figure 3.2 (safety) and §3.9 (progress once timing is back within bounds).
 
@@ -85,21 +86,30 @@ struct FuzzResult {
 // A cluster counts as free of faults only up to this latency and this duration of a disk write.
 constexpr Micros kRecoveryLatencyMax = 10 * kMillisecond;
 constexpr Micros kRecoveryFsyncMax = 5 * kMillisecond;
-// The fuzzer draws these election timeouts to provoke split votes. They count as a fault.
+// The fuzzer draws these election timeouts to provoke split votes and needless elections. They
+// count as a fault.
 constexpr sim::Range kNarrowTimeouts{150 * kMillisecond, 180 * kMillisecond};
-[[nodiscard]] bool HasNarrowTimeouts(const sim::Cluster& cluster);
+constexpr sim::Range kShortTimeouts{50 * kMillisecond, 100 * kMillisecond};
+[[nodiscard]] bool HasFaultyTimeouts(const sim::Cluster& cluster);
+// Whether the servers other than `down` are a majority of the committed configuration, and of every
+// later one that may still be committed.
+[[nodiscard]] bool HasMajorityWithout(const sim::Cluster& cluster, const std::vector<NodeId>& down);
+// Whether `command` would make an election timer expire early, or let clocks drift beyond the
+// bound. Lease reads may then be stale even if the protocol is correct (dissertation §6.4.1).
+[[nodiscard]] bool BreaksLeaseAssumptions(const sim::Cluster& cluster, const sim::Command& command);
 // Whether the server's clock is exact, or fast in a way that cannot keep the cluster from making
 // progress.
 [[nodiscard]] bool HasTolerableClock(const sim::Cluster& cluster, const sim::Server& server);
 
 // Runs the recovery phase of `cluster`, which has just executed `script`, and returns the stall or
 // safety violation that it finds. Adds the phase's times and client requests to `script`. Checks
-// nothing if a fault is still active.
+// nothing if a fault is still active, other than servers that are down. It restarts those at the
+// end, or as soon as a majority needs them.
 [[nodiscard]] std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script);
 
 // Replays `script` on a new cluster and returns its failure, if any. Modifies `script`: commands
-// that are now rejected are removed, a violation in the fault phase truncates it, and the recovery
-// phase is recorded again.
+// that are now rejected or would excuse a stale lease read are removed, a violation in the fault
+// phase truncates it, and the recovery phase is recorded again.
 [[nodiscard]] std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script);
 
 // Whether `failure`, which `cluster` shows, is the stall that config-when-applied is known for:

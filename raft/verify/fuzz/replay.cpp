@@ -10,6 +10,7 @@
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/profiles.h"
+#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
@@ -41,38 +42,51 @@ sim::Fact Not(sim::Fact fact) {
     return fact;
 }
 
-// Returns true if `id` is neither in the committed configuration nor in a later one that may still
-// be committed.
-bool IsOutsider(const sim::Cluster& cluster, NodeId id) {
+// Returns true if `test` holds for the committed configuration, and for every later one that may
+// still be committed.
+template <class Test>
+bool HoldsForLiveConfigurations(const sim::Cluster& cluster, const Test& test) {
     const Log& committed_log = cluster.simulation().safety_monitor.committed_log();
     const Configuration* configuration = &cluster.servers().front().node().initial_configuration();
     for (Index index = committed_log.first_index(); index <= committed_log.last_index(); ++index) {
         if (const Configuration* later_configuration = committed_log.At(index).configuration())
             configuration = later_configuration;
     }
-    if (configuration->IsMember(id)) return false;
+    if (!test(*configuration)) return false;
     for (const sim::Server& server : cluster.servers()) {
         const Log& log = server.node().log();
         if (log.last() < committed_log.last()) continue;
         // With config_when_applied, the configuration in effect can be an earlier one.
-        if (server.node().configuration().IsMember(id)) return false;
+        if (!test(server.node().configuration())) return false;
         for (Index index = log.last_index();
              index > std::max(committed_log.last_index(), log.base().index); --index) {
             const Configuration* const later_configuration = log.At(index).configuration();
-            if (later_configuration != nullptr && later_configuration->IsMember(id)) return false;
+            if (later_configuration != nullptr && !test(*later_configuration)) return false;
         }
     }
     return true;
 }
 
-// Returns true if no fault is active, which is when Raft promises progress (§5.6).
+bool IsOutsider(const sim::Cluster& cluster, NodeId id) {
+    return HoldsForLiveConfigurations(
+        cluster, [&](const Configuration& configuration) { return !configuration.IsMember(id); });
+}
+
+bool ReadsByLease(const TimedCommand& timed_command) {
+    const auto* const get = timed_command.command.As<sim::GetValue>();
+    return get != nullptr &&
+           (get->mode == ReadMode::kLease || get->mode == ReadMode::kFollowerLease);
+}
+
+// Returns true if no fault is active, apart from servers that are down. Raft then promises progress
+// to a majority (§2, §5.6).
 bool IsFaultFree(const sim::Cluster& cluster) {
     const sim::ClusterOptions& options = cluster.options();
     if (options.loss_rate != 0 || options.duplicate_rate != 0) return false;
     if (options.latency.high > kRecoveryLatencyMax ||
         options.fsync_duration.high > kRecoveryFsyncMax)
         return false;
-    if (HasNarrowTimeouts(cluster)) return false;
+    if (HasFaultyTimeouts(cluster)) return false;
     const sim::Network& network = cluster.network();
     if (!network.cut_links().empty() || !network.hold_filters().empty()) return false;
     for (const sim::LinkSettings& link : network.link_settings()) {
@@ -80,8 +94,8 @@ bool IsFaultFree(const sim::Cluster& cluster) {
         if (link.latency.has_value() && link.latency->high > kRecoveryLatencyMax) return false;
     }
     return std::ranges::all_of(cluster.servers(), [&](const sim::Server& server) {
-        return server.up() && !server.paused() && !server.stopping() &&
-               !server.armed_crash_stage().has_value() && HasTolerableClock(cluster, server) &&
+        return !server.paused() && !server.stopping() && !server.armed_crash_stage().has_value() &&
+               HasTolerableClock(cluster, server) &&
                server.fsync_duration_override().value_or(sim::Range{}).high <= kRecoveryFsyncMax;
     });
 }
@@ -91,7 +105,11 @@ bool IsFaultFree(const sim::Cluster& cluster) {
 // mistaken for a stall. A new leader starts from the first step.
 class Recovery {
   public:
-    Recovery(sim::Cluster& cluster, FuzzScript& script) : cluster_(cluster), script_(script) {
+    Recovery(sim::Cluster& cluster, FuzzScript& script)
+        : cluster_(cluster), script_(script), initial_term_(cluster.highest_term()) {
+        for (const sim::Server& server : cluster.servers()) {
+            if (!server.up()) down_.push_back(server.id());
+        }
         Begin(Step::kElect);
     }
 
@@ -104,6 +122,8 @@ class Recovery {
             ShutDownDisruptiveServers();
             while (step_ != Step::kDone && GoalReached())
                 Begin(static_cast<Step>(static_cast<int>(step_) + 1));
+            if (!down_.empty() && (step_ == Step::kDone || !HasMajorityWithout(cluster_, down_)))
+                RestartServers();
             const bool timed_out = cluster_.now() - step_started_at_ >
                                    kTimeoutsPerStepMax * options.MaxTimeToElection();
             if (timed_out) return Stall();
@@ -119,8 +139,8 @@ class Recovery {
         kCommit,     // It commits the log that it has, without help from a client.
         kWrite,      // It commits and applies a client's write.
         kChange,     // It finishes or aborts any membership change.
-        kReplicate,  // Every member applies what it has committed.
-        kRead,       // Every member serves a read.
+        kReplicate,  // Every running member applies what it has committed.
+        kRead,       // Every running member serves a read.
         kDone,
     };
 
@@ -130,7 +150,14 @@ class Recovery {
         if (cluster_.Do(command).ok()) script_.commands.push_back({cluster_.now(), command});
     }
 
+    void RestartServers() {
+        for (const NodeId id : std::exchange(down_, {})) Do(sim::Restart{id});
+        Begin(step_ == Step::kDone ? Step::kReplicate : Step::kElect);
+    }
+
     void Write() {
+        if (!cluster_.options().clients_retry)
+            Do(sim::SetOption{.name = sim::OptionName::kClientRetry, .is_on = true});
         Do(sim::ClientCommand{.operation = {Operation::Kind::kPut, kProbeKey, "yes"},
                               .client = kProbeClient,
                               .no_session = true});  // The write is idempotent.
@@ -158,10 +185,16 @@ class Recovery {
         }
     }
 
+    // Whether the leader may have been elected while the option noop was off.
+    [[nodiscard]] bool MayLackNoop() const {
+        return !cluster_.options().node.append_noop ||
+               (term_ <= initial_term_ && leader().log().last().term != term_);
+    }
+
     void Begin(Step step) {
         step_ = step;
         step_started_at_ = cluster_.now();
-        if (step == Step::kStay && !cluster_.options().node.append_noop) {
+        if (step == Step::kStay && MayLackNoop()) {
             Write();  // Without a no-op, entries of earlier terms wait for one (§5.4.2).
         } else if (step == Step::kCommit) {
             goal_index_ = leader().log().last_index();
@@ -171,8 +204,10 @@ class Recovery {
         } else if (step == Step::kReplicate) {
             goal_index_ = leader().commit_index();
         } else if (step == Step::kRead) {
-            for (const NodeId id : leader().configuration().Members())
-                Do(sim::GetValue{kProbeKey, id, kProbeClient, ReadMode::kReadIndex, true});
+            for (const NodeId id : leader().configuration().Members()) {
+                if (!Contains(down_, id))
+                    Do(sim::GetValue{kProbeKey, id, kProbeClient, ReadMode::kReadIndex, true});
+            }
         }
     }
 
@@ -202,7 +237,7 @@ class Recovery {
 
     [[nodiscard]] NodeId LaggingMember() const {
         for (const NodeId id : leader().configuration().Members()) {
-            if (cluster_.Has(id) &&
+            if (cluster_.Has(id) && !Contains(down_, id) &&
                 cluster_.server(id).state_machine().last_applied() < goal_index_)
                 return id;
         }
@@ -219,9 +254,11 @@ class Recovery {
         return found == cluster_.requests().end() ? nullptr : &*found;
     }
 
-    static FuzzFailure Failure(const char* name, const std::string& detail,
-                               std::vector<sim::Fact> evidence) {
-        return {FuzzFailure::Kind::kLiveness, name, "all faults are healed, but " + detail,
+    [[nodiscard]] FuzzFailure Failure(const char* name, const std::string& detail,
+                                      std::vector<sim::Fact> evidence) const {
+        const char* const situation =
+            down_.empty() ? "all faults are healed, but " : "only a minority is down, but ";
+        return {FuzzFailure::Kind::kLiveness, name, situation + detail,
                 sim::Condition{std::move(evidence)}};
     }
 
@@ -280,6 +317,8 @@ class Recovery {
 
     sim::Cluster& cluster_;
     FuzzScript& script_;
+    Term initial_term_;           // The highest term when the recovery began.
+    std::vector<NodeId> down_{};  // The servers that have been down since then, sorted.
     Step step_ = Step::kElect;
     Micros step_started_at_ = 0;  // When the step began.
     Index goal_index_ = 0;        // The index that the step must commit or apply.
@@ -290,10 +329,40 @@ class Recovery {
 
 }  // namespace
 
-bool HasNarrowTimeouts(const sim::Cluster& cluster) {
+bool HasFaultyTimeouts(const sim::Cluster& cluster) {
     const NodeOptions& options = cluster.options().node;
-    return sim::Range{options.election_timeout_min, options.election_timeout_max} ==
-           kNarrowTimeouts;
+    const sim::Range timeouts{options.election_timeout_min, options.election_timeout_max};
+    return timeouts == kNarrowTimeouts || timeouts == kShortTimeouts;
+}
+
+bool HasMajorityWithout(const sim::Cluster& cluster, const std::vector<NodeId>& down) {
+    const auto response_of = [&](NodeId id) {
+        return std::ranges::count(down, id) == 0 ? VoteResponse::kYes : VoteResponse::kNo;
+    };
+    return HoldsForLiveConfigurations(cluster, [&](const Configuration& configuration) {
+        // A spare server has an empty configuration.
+        return configuration.voters.empty() ||
+               TallyVotes(configuration, response_of) == Tally::kWon;
+    });
+}
+
+bool BreaksLeaseAssumptions(const sim::Cluster& cluster, const sim::Command& command) {
+    const NodeOptions& options = cluster.options().node;
+    if (const auto* const timeout = command.As<sim::FireTimeout>()) {
+        if (!cluster.Has(timeout->server)) return false;
+        // No lease depends on a server that is already campaigning.
+        const sim::Server& server = cluster.server(timeout->server);
+        return server.node().role() == Role::kFollower &&
+               server.ElectionElapsed(cluster.now()) < options.election_timeout_min;
+    }
+    // The fuzzer makes clocks only faster, so a rate is also the drift.
+    if (const auto* const clock = command.As<sim::SetClockRate>())
+        return clock->clock_rate > options.clock_drift_bound;
+    const auto* const option = command.As<sim::SetOption>();
+    return option != nullptr && option->name == sim::OptionName::kClockDriftBound &&
+           std::ranges::any_of(cluster.servers(), [&](const sim::Server& server) {
+               return server.clock().rate() > option->fraction;
+           });
 }
 
 bool HasTolerableClock(const sim::Cluster& cluster, const sim::Server& server) {
@@ -340,11 +409,13 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
         if (time > cluster.now() && cluster.violations().empty()) cluster.RunUntil(time);
         return cluster.violations().empty();
     };
+    const bool uses_leases = std::ranges::any_of(script.commands, ReadsByLease);
     std::vector<TimedCommand> accepted_commands;
     for (TimedCommand& timed_command : script.commands) {
         if (timed_command.at > script.recovery_start.value_or(timed_command.at) ||
             !run_until(timed_command.at))
             break;
+        if (uses_leases && BreaksLeaseAssumptions(cluster, timed_command.command)) continue;
         if (cluster.Do(timed_command.command).ok())
             accepted_commands.push_back(std::move(timed_command));
     }

@@ -19,18 +19,13 @@ namespace raft::verify {
 
 namespace {
 
-// Counts the commands that must not be removed. Without the clock drift bound or the system
-// profile, the run would fail for a different reason. Without `cluster`, the cluster could not
-// shrink.
-std::size_t CountRequiredCommands(const FuzzScript& script) {
-    return static_cast<std::size_t>(std::count_if(
-        script.commands.begin(), script.commands.end(), [](const TimedCommand& timed_command) {
-            if (timed_command.command.Is<sim::UseProfile>() ||
-                timed_command.command.Is<sim::MakeCluster>())
-                return true;
-            const auto* set_option = timed_command.command.As<sim::SetOption>();
-            return set_option != nullptr && set_option->name == sim::OptionName::kClockDriftBound;
-        }));
+// Counts the commands that must not be removed. Without the system profile, the run would fail for
+// a different reason. Without `cluster`, the cluster could not shrink.
+std::ptrdiff_t CountRequiredCommands(const FuzzScript& script) {
+    return std::ranges::count_if(script.commands, [](const TimedCommand& timed_command) {
+        return timed_command.command.Is<sim::UseProfile>() ||
+               timed_command.command.Is<sim::MakeCluster>();
+    });
 }
 
 class Shrinker {

@@ -133,6 +133,20 @@ TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     }
 }
 
+TEST_CASE("fuzzer: progress is required while a minority is down, but not of a minority") {
+    const auto failure_after = [](const std::string& text) {
+        sim::Cluster cluster;
+        const auto setup = sim::ParseScript("cluster 3\nset latency 5ms\n" + text);
+        for (const auto& line : std::get<sim::Script>(setup).lines)
+            REQUIRE(cluster.Do(line.command).ok());
+        FuzzScript script;
+        return CheckRecovery(cluster, script).value_or(FuzzFailure{}).name;
+    };
+    CHECK(failure_after("crash S1") == "");
+    CHECK(failure_after("set ignore-empty-votes on\ncrash S1") == "No Leader");
+    CHECK(failure_after("crash S1\ncrash S2") == "");
+}
+
 TEST_CASE("fuzzer: narrow election timeouts are a fault, so a shrunk script must widen them") {
     const auto checks_recovery = [](const std::string& timeouts) {
         sim::Cluster cluster;

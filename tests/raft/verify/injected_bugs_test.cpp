@@ -20,7 +20,7 @@ namespace raft::verify::injected_bugs_test {
 
 namespace {
 
-constexpr std::uint64_t kSeedsMax = 40'000;
+constexpr std::uint64_t kSeedsMax = 60'000;
 constexpr std::size_t kLinesMax = 25;
 constexpr std::size_t kFailures = 3;
 
