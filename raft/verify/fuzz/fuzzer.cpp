@@ -999,7 +999,8 @@ class FuzzRun {
         }
         Do(sim::Hold{filter});
         const Micros timeout = node_options().election_timeout_min;
-        cluster_.RunUntil(cluster_.now() + UpTo(timeout) + (rng_.OneIn(3) ? timeout : 0));
+        const Micros minimum = rng_.OneIn(3) ? timeout : 0;
+        cluster_.RunUntil(cluster_.now() + minimum + UpTo(timeout));
     }
 
     // Makes `leader` or a lease holder the target. Returns it alone, or with all the servers that
