@@ -126,7 +126,7 @@ struct RunFeatures {
 };
 
 constexpr int kStepsMax = 150;
-constexpr int kCutOffsMax = 4;
+constexpr int kCutOffsMax = 5;
 constexpr std::int64_t kClients = 3;
 
 bool IsLeader(const sim::Server& server) {
@@ -407,6 +407,21 @@ class FuzzRun {
         return false;
     }
 
+    // Runs for `duration`. Reads when a server first holds a lease although its log is outdated.
+    void Wait(Micros duration) {
+        const Micros deadline = cluster_.now() + duration;
+        const auto is_outdated_holder = [&](const sim::Server& server) {
+            return server.node().log().last() <
+                       cluster_.simulation().safety_monitor.committed_log().last() &&
+                   server.node().LeaseLeft().value_or(0) > server.TimeSinceLastTick(cluster_.now());
+        };
+        const auto has_outdated_holder = [&] {
+            return std::ranges::any_of(cluster_.servers(), is_outdated_holder);
+        };
+        if (features_.uses_leases && RunUntil(duration, has_outdated_holder)) ReadEverywhere();
+        if (deadline > cluster_.now()) cluster_.RunUntil(deadline);
+    }
+
     // Runs until `trigger` happens, and makes its server the target. Returns false if it does not.
     bool Await(Trigger trigger) {
         if (trigger == Trigger::kNothing) return true;
@@ -414,7 +429,7 @@ class FuzzRun {
             const Micros limit = trigger == Trigger::kRoundTrips
                                      ? 8 * cluster_.options().latency.high
                                      : 2 * NodeOptions{}.election_timeout_max * TimeScale();
-            cluster_.RunUntil(cluster_.now() + UpTo(limit));
+            Wait(UpTo(limit));
             return true;
         }
         const std::vector<sim::Server>& servers = cluster_.servers();
@@ -764,10 +779,17 @@ class FuzzRun {
         if (options_.profile_index != 0) return;
         constexpr std::array kLeaseOptions{kElectionTimeout, kLease, kClockDriftBound,
                                            kCheckQuorum};
+        // Usually the same option again, so that it also changes back.
+        if (rng_.OneIn(4)) changing_option_.reset();
+        if (!changing_option_ && features_.uses_leases && rng_.OneIn(2))
+            changing_option_ = rng_.Pick(kLeaseOptions);
         std::optional<sim::SetOption> option;
-        if (features_.uses_leases && rng_.OneIn(2))
-            option = AnyValueOf(sim::RowOf(rng_.Pick(kLeaseOptions)));
-        while (!option) option = AnyValueOf(sim::kOptions[rng_.Below(std::size(sim::kOptions))]);
+        while (!option || *option == sim::ValueOf(cluster_.options(), option->name)) {
+            option =
+                AnyValueOf(changing_option_ ? sim::RowOf(*changing_option_)
+                                            : sim::kOptions[rng_.Below(std::size(sim::kOptions))]);
+        }
+        changing_option_ = option->name;
         if (!IsFixed(option->name)) Do(*option);
     }
     [[nodiscard]] bool IsFixed(sim::OptionName name) const {
@@ -932,18 +954,23 @@ class FuzzRun {
             Separate({Peer()});
             cluster_.RunUntil(cluster_.now() + node_options().election_timeout_min);
         }
-        for (std::int64_t n = rng_.In(0, 2); n > 0; --n) {
+        if (rng_.OneIn(3)) {
             DoNotableAction();
-            if (rng_.OneIn(2)) Await(triggers_.Draw(rng_));
+            Await(triggers_.Draw(rng_));
         }
-        if (rng_.OneIn(2)) HoldRecentMessages();
+        if (!rng_.OneIn(4)) DoNotableAction();
+        if (rng_.OneIn(2)) {
+            HoldRecentMessages();
+        } else if (rng_.OneIn(2)) {
+            Await(triggers_.Draw(rng_));
+        }
 
         const std::vector<NodeId> side = ChooseSideToCutOff(leader);
         if (features_.uses_leases && rng_.OneIn(2)) SkewClocks();
         std::vector<sim::MessageFilter> late_messages = CutOff(side);
         for (int n = 0; n < 2 && rng_.OneIn(2); ++n) DoNotableAction();
-        if (rng_.OneIn(2)) {
-            cluster_.RunUntil(cluster_.now() + UpTo(node_options().election_timeout_min));
+        if (!rng_.OneIn(3)) {
+            if (rng_.OneIn(2)) Wait(UpTo(node_options().election_timeout_min));
             DeliverAcross(side, std::exchange(late_messages, {}));
         }
 
@@ -956,10 +983,13 @@ class FuzzRun {
         }
         ReadEverywhere();
         cluster_.RunUntil(cluster_.now() + 2 * HopDuration());
-        if (late_messages.empty()) return;
-        DeliverAcross(side, late_messages);
-        ReadEverywhere();
-        cluster_.RunUntil(cluster_.now() + 4 * HopDuration());
+        if (!late_messages.empty()) {
+            DeliverAcross(side, late_messages);
+            ReadEverywhere();
+            Wait(4 * HopDuration());
+        }
+        // Leave `side` several entries behind.
+        for (std::int64_t n = rng_.In(0, 2); n > 0; --n) WriteTo(*writer);
     }
 
     // Ends partitions and crashes, and usually lets a leader commit and obtain leases. Returns
@@ -968,6 +998,9 @@ class FuzzRun {
         Heal();
         for (std::size_t i = 0; i < cluster_.servers().size(); ++i) RestartOrResume();
         if (!IsFixed(kLatency)) SetDuration(kLatency, UpTo(WithinLease(16 * kMillisecond)));
+        // Watch the servers that were cut off catch up.
+        if (node_options().follower_lease_duration != 0 && cluster_.leader().has_value())
+            Wait(2 * node_options().heartbeat_interval);
         const std::optional<NodeId> leader = ElectOutside({});
         if (leader.has_value() && !rng_.OneIn(8)) {
             WriteTo(*leader);
@@ -987,7 +1020,7 @@ class FuzzRun {
 
     // For a while, holds the messages that resemble a recent one or the reply to it.
     void HoldRecentMessages() {
-        if (rng_.OneIn(2)) cluster_.RunUntil(cluster_.now() + UpTo(2 * HopDuration()));
+        if (rng_.OneIn(3)) Wait(UpTo(2 * HopDuration()));
         const std::vector<const sim::InFlightMessage*> messages = cluster_.network().InFlight();
         sim::MessageFilter filter = TargetsMessages();
         if (!messages.empty()) {
@@ -999,8 +1032,8 @@ class FuzzRun {
         }
         Do(sim::Hold{filter});
         const Micros timeout = node_options().election_timeout_min;
-        const Micros minimum = rng_.OneIn(3) ? timeout : 0;
-        cluster_.RunUntil(cluster_.now() + minimum + UpTo(timeout));
+        const Micros minimum = rng_.OneIn(2) ? timeout : 0;
+        Wait(minimum + UpTo(timeout));
     }
 
     // Makes `leader` or a lease holder the target. Returns it alone, or with all the servers that
@@ -1059,6 +1092,12 @@ class FuzzRun {
             const std::optional<NodeId> leader = cluster_.leader();
             return leader.has_value() && !Contains(side, *leader);
         };
+        // An election that is under way gets its chance first.
+        const auto is_campaigning = [&](const sim::Server& server) {
+            return !Contains(side, server.id()) && server.node().candidate_votes() != nullptr;
+        };
+        if (!has_leader() && std::ranges::any_of(cluster_.servers(), is_campaigning))
+            RunUntil(4 * HopDuration(), has_leader);
         const Micros deadline = cluster_.now() + Timeout() + 8 * HopDuration();
         const Micros retry_interval = 6 * HopDuration() + UpTo(Timeout() / 4);
         while (!has_leader() && cluster_.now() < deadline) {
@@ -1090,6 +1129,7 @@ class FuzzRun {
     RandomChoice<Action> actions_{};
     RandomChoice<Action> notable_actions_{};
     NodeId target_{};
+    std::optional<sim::OptionName> changing_option_{};  // The option that changed last.
     std::vector<std::uint64_t> trigger_values_{};  // Scratch space of Await, one number per server.
     std::int64_t key_number_ = 1;                  // The number of the key that clients write.
     sim::RequestId last_request_before_key_ = 0;   // The last request before that key was chosen.
