@@ -162,8 +162,8 @@ TEST_CASE("state editor: what a paste leaves out is named, and Undo restores the
     EditorFixture fixture;
     fixture.Open();
     fixture.Paste("Figure 7\nServer\tLog\tNotes\nP1\t1 1 4\tslow\nP2\t1\n");
-    CHECK(FindFrameText("Figure7”wasleftout"));
-    CHECK(FindFrameText("Notes”wasleftout"));
+    for (const char* const text : {"Figure7", "doesnotlooklikeaserver", "Notes", "takesoneeach"})
+        CHECK_MESSAGE(FindFrameText(text), std::string(text));
     fixture.Paste("Index\tS1\tS2\n1\t7\t7\n2\t8\t9\n");
     CHECK(FindFrameText("Nothingwaspasted"));
     CHECK(FindFrameText("breaksnoneoftherules"));  // The text did not go into the field either.

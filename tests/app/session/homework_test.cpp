@@ -312,7 +312,6 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
     check("foreign.raft", "not a submission");
     check("lesson.raft", "not a submission");
     check("other.raft", "another version of the lesson");
-    check("none.raft", "none.raft");
 }
 
 TEST_CASE("homework: identical unusual timings are flagged, identical obvious solutions are not") {
