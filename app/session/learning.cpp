@@ -39,7 +39,6 @@ static void NoteAnswers(const Session& session, views::UiState& ui) {
             raft::course::RecordAnswer(ui.answer_history, KindIn(source), answer.is_correct);
             continue;
         }
-        if (session.script().is_old_lesson_version) continue;
         std::string misconceptions;
         for (const Scenario& lesson : Scenarios()) {
             if (lesson.id != source || answer.is_correct || !answer.choice_index) continue;
