@@ -246,7 +246,8 @@ constexpr PhraseSpec<StallCause> kStallCauses[] = {
     {StallCause::kCutOff, "cut-off",
      _("no server could reach more than {count} of the voters, itself included, and a majority is "
        "{needed}")},
-    {StallCause::kSplitVotes, "split-votes", _("at least {count} elections or pre-votes in a row produced no leader")},
+    {StallCause::kSplitVotes, "split-votes",
+     _("at least {count} elections or pre-votes in a row produced no leader")},
     {StallCause::kDeposed, "deposed",
      _("{count} running leaders were deposed by other servers' elections")},
     {StallCause::kLeftEarly, "left-early",

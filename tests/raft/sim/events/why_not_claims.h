@@ -681,11 +681,13 @@ inline constexpr ClaimKind kEntryClaims[] = {
      SendsSnapshot},
     {"{b} is sending {a} a snapshot up to index {index}; {n} of {total} bytes are acknowledged.",
      [](const Claim& c) {
-         return AnyBody<InstallSnapshot>(
-             Replicate(c.cluster(), c.b(), c.a()), [&](const auto& chunk) {
-                 return chunk.last_included.index == c.index() && chunk.offset == c.Number("n") &&
-                        chunk.offset <= c.Number("total");
-             });
+         Bench bench(c.cluster());
+         // The second heartbeat without a reply repeats the chunk that is under way.
+         for (int i = 0; i < 2; ++i) bench[c.b()].Heartbeat();
+         return AnyBody<InstallSnapshot>(bench.Exchange(c.b(), {c.a()}), [&](const auto& chunk) {
+             return chunk.last_included.index == c.index() && chunk.offset == c.Number("n") &&
+                    chunk.offset <= c.Number("total");
+         });
      }},
     {"{a} is in a snapshot loop: it has needed at least {n} snapshots in a row.",
      [](const Claim& c) { return c.run.past.snapshots_sent_to.at(c.a()).size() >= c.Number("n"); }},
