@@ -61,9 +61,8 @@ std::string StoryLine(const raft::sim::Event& event, const raft::sim::Translator
 // Formats and clears the events that `history` has buffered.
 std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& options) {
     std::string text;
-    const auto& recorded_trace = history.cluster().imported_trace();
     const raft::sim::Translator translator(options.language, false,
-                                           recorded_trace ? recorded_trace->ShortNames() : nullptr);
+                                           history.cluster().short_names());
     for (const raft::sim::Event& event : history.cluster().events()) {
         if (options.json) {
             text += ToJsonLine(session::EventJson(event)) + "\n";

@@ -352,7 +352,8 @@ class FigureLayout {
         const raft::sim::Micros to =
             range_.to.value_or(std::max<raft::sim::Micros>(shot.session->history().now(), 1));
         const raft::sim::Micros from = range_.from.value_or(
-            view == views::ViewById("diagram") && !shot.session->cluster().imported_trace()
+            view == views::ViewById("diagram") &&
+                    shot.session->cluster().Knows(raft::sim::Knowledge::kOptions)
                 ? std::max<raft::sim::Micros>(to - kDiagramSpan, 0)
                 : 0);
         if (to <= from) {

@@ -692,8 +692,7 @@ bool InSameSection(const SlideStep& previous, const SlideStep& next, const DeckP
     for (std::size_t i = first; i < end; ++i) {
         const raft::sim::Command& command = lines[i].command;
         if (command.Is<raft::sim::MakeCluster>()) return false;
-        if (has_slide_title &&
-            command.Is<raft::sim::Hide, raft::sim::NameServer, raft::sim::SelectFields>())
+        if (has_slide_title && EffectOf(command) == raft::sim::CommandEffect::kFigureStyle)
             return false;
     }
     const auto is_text_slide = [](const SlideStep& step) {

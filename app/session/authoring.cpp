@@ -64,8 +64,7 @@ LoadedScript OriginalOf(const Session& session) {
 
 // Returns whether `command` belongs to the next page, and is not its text or one of its choices.
 bool DecoratesPage(const sim::Command& command) {
-    return command.Is<sim::Annotation, sim::Focus, sim::LessonLink, sim::SlideTitle,
-                      sim::SlidePoint, sim::SpeakerNote>();
+    return EffectOf(command) == sim::CommandEffect::kPageDetail || command.Is<sim::SlideTitle>();
 }
 
 // Returns whether the screen shows a page as the script's text defines it. It replays the script,

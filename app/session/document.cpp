@@ -114,9 +114,8 @@ void Document::PlayThrough() {
 }
 
 raft::sim::Speed Document::default_speed() const {
-    const auto& recorded_trace = cluster().imported_trace();
-    if (recorded_trace && !recorded_trace->has_logs && !recorded_trace->has_all_messages)
-        return raft::sim::SpeedFrom(2);
+    using enum raft::sim::Knowledge;
+    if (!cluster().Knows(kLogs) && !cluster().Knows(kAllMessages)) return raft::sim::SpeedFrom(2);
     return raft::sim::Profiles()[cluster().options().profile_index].playback_speed;
 }
 
@@ -357,15 +356,10 @@ bool Document::worth_saving() const {
 
 // ---- Commands ----
 
-bool IsJump(const Command& command) {
-    return command.Is<raft::sim::GoBack, raft::sim::GoTo, raft::sim::SwitchBranch, raft::sim::Undo,
-                      raft::sim::Redo>();
-}
-
 void Document::OnCommand(const Command& command) {
     last_command_ = raft::sim::Print(command);
     notice_ = {};
-    if (IsJump(command)) playback_.Pause();
+    if (EffectOf(command) == raft::sim::CommandEffect::kJump) playback_.Pause();
     const bool advances_time = KindOf(command) == raft::sim::CommandKind::kTime;
     if (IsAction(command) || (advances_time && history_.at_end())) {
         // What the script has shown so far is not the user's work.

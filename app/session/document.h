@@ -50,8 +50,7 @@ class Document {
     // Whether automatic speed is in effect. An imported trace plays at `default_speed()` instead,
     // unless it has messages to go by.
     [[nodiscard]] bool uses_auto_pacing() const {
-        return auto_speed_ &&
-               (!cluster().imported_trace() || cluster().imported_trace()->has_all_messages);
+        return auto_speed_ && cluster().Knows(raft::sim::Knowledge::kAllMessages);
     }
     void CopySpeedFrom(const Document& other);
     // The fixed speed last set. It is `default_speed()` with automatic speed, or if that has
@@ -212,8 +211,5 @@ class Document {
     std::string saved_path_{};      // Where the script was last saved.
     std::string overwrite_path_{};  // The path last passed to `MayWrite`.
 };
-
-// Returns whether `command` moves to another position in the history.
-[[nodiscard]] bool IsJump(const raft::sim::Command& command);
 
 }  // namespace app::session

@@ -543,15 +543,16 @@ Json FlightJson(const raft::sim::InFlightMessage& in_flight) {
 
 Json ServerJson(const Cluster& cluster, const Server& server, const LogIndexRange& log_range) {
     const raft::Node& node = server.node();
-    if (const auto& recorded_trace = cluster.imported_trace()) {
-        // An imported trace: whatever the logs do not reveal is null or omitted.
+    if (!cluster.Knows(raft::sim::Knowledge::kInternals)) {
+        // What is unknown is null or omitted.
+        const bool knows_log = cluster.Knows(raft::sim::Knowledge::kLogs);
         return {{"id", raft::PrintServer(server.id())},
                 {"up", server.is_state_known() ? Json(server.up()) : Json()},
                 {"role", server.is_state_known() ? Json(RoleName(node)) : Json()},
                 {"term", node.current_term() > 0 ? Json(node.current_term()) : Json()},
                 {"vote", NameJson(node.voted_for())},
-                {"commit", recorded_trace->has_logs ? Json(node.commit_index()) : Json()},
-                {"log", recorded_trace->has_logs ? LogJson(node.log(), log_range) : Json()}};
+                {"commit", knows_log ? Json(node.commit_index()) : Json()},
+                {"log", knows_log ? LogJson(node.log(), log_range) : Json()}};
     }
     Json next = Json::object();
     Json match = Json::object();

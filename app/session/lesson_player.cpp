@@ -8,7 +8,6 @@
 #include "app/session/session.h"
 #include "raft/base/text.h"
 #include "raft/course/review_state.h"
-#include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
@@ -235,8 +234,8 @@ raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const 
         return _(
             "In a lesson, you can change the cluster only in a task or after choosing Experiment.");
     }
-    const bool allowed_in_task =
-        KindOf(command) != raft::sim::CommandKind::kHistory || IsJump(command);
+    const bool allowed_in_task = KindOf(command) != raft::sim::CommandKind::kHistory ||
+                                 EffectOf(command) == raft::sim::CommandEffect::kJump;
     if (allowed_in_task && !command.Is<raft::sim::MakeCluster, raft::sim::SwitchBranch>())
         return narrator_.WhyTaskForbids(command);
     return _("A task cannot switch clusters or branches.");
@@ -318,7 +317,7 @@ void LessonPlayer::PlayScene(raft::sim::Script scene) {
     // Keep the names, the fields and what is visible, until the scene changes them.
     script.script.lines.resize(narrator_.page_end_line());
     std::erase_if(script.script.lines, [](const raft::sim::Script::Line& line) {
-        return !line.command.Is<raft::sim::NameServer, raft::sim::Hide, raft::sim::SelectFields>();
+        return EffectOf(line.command) != raft::sim::CommandEffect::kFigureStyle;
     });
     scene.lines.insert(scene.lines.begin(), script.script.lines.begin(), script.script.lines.end());
     script.script = std::move(scene);

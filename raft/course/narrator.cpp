@@ -16,8 +16,7 @@
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/history/what_if_run.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -37,9 +36,7 @@ const sim::Say* SayIn(const sim::Script::Line& line) {
 // Returns whether the line only affects the display and does not start a page. A `slide` line is
 // not one of these: it separates a text from the question after it.
 bool IsPresentationOnly(const sim::Script::Line& line) {
-    return line.command
-        .Is<sim::Show, sim::Focus, sim::LessonLink, sim::Annotation, sim::Footnote, sim::NameServer,
-            sim::Hide, sim::SelectFields, sim::SlidePoint, sim::SpeakerNote>();
+    return EffectOf(line.command) >= sim::CommandEffect::kPageDetail;
 }
 
 // Returns whether a question or task comes next. It then shares a page with the preceding text.
@@ -83,14 +80,8 @@ std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task_l
     return deadline;
 }
 
-// Returns the command that an `at` schedules, or else `command` itself.
-sim::Command Unscheduled(const sim::Command& command) {
-    const auto* const scheduled = command.As<sim::At>();
-    return scheduled != nullptr ? scheduled->command : command;
-}
-
 bool SendsRequest(const sim::Command& command) {
-    return Unscheduled(command).Is<sim::ClientCommand, sim::GetValue, sim::Load>();
+    return CommandSpecOf(Unscheduled(command)).category == sim::CommandCategory::kClients;
 }
 
 // Animations are slow while messages are in flight, and faster otherwise.
@@ -1279,25 +1270,21 @@ std::vector<std::string> WordsOf(const sim::Command& command) {
 }  // namespace
 
 LocalizedText Narrator::WhyTaskForbids(const sim::Command& command) const {
-    constexpr std::array<std::string_view, 5> kBypassCommands{"given", "edit", "inject", "break",
-                                                              "wipe"};
-    constexpr std::array<std::string_view, 7> kSettingCommands{"set",   "like",  "latency", "loss",
-                                                               "clock", "timer", "fsync"};
     if (command.Is<sim::At>()) return WhyTaskForbids(Unscheduled(command));
     const Page& page = current_page();
+    const sim::CommandSpec& spec = CommandSpecOf(command);
     const std::vector<std::string> words = WordsOf(command);
     const bool in_solution = std::ranges::any_of(page.solution, [&](const sim::Command& step) {
-        return WordsOf(Unscheduled(step)).front() == words.front();
+        return &CommandSpecOf(Unscheduled(step)) == &spec;
     });
     auto forbidden_word = std::ranges::find_first_of(words, page.forbidden_words);
-    if (!in_solution && std::ranges::count(kBypassCommands, words.front()) > 0)
-        forbidden_word = words.begin();
+    if (!in_solution && !spec.why_outside_model.empty()) forbidden_word = words.begin();
     if (forbidden_word != words.end())
         return FormatText(_("This task must be solved without “{word}”."),
                           {{"word", *forbidden_word}});
     const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
     if (!page.option_buttons.empty() && is_action && !in_solution &&
-        std::ranges::count(kSettingCommands, words.front()) == 0)
+        spec.effect != sim::CommandEffect::kSetting)
         return _("This task must be solved by changing a setting.");
     return {};
 }

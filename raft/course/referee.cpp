@@ -11,10 +11,8 @@
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/manual_commands.h"
-#include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
@@ -270,55 +268,37 @@ sim::Script SceneOf(const PreventedViolationFinder::Finding& found) {
 
 namespace {
 
-// Faults are changes to servers, disks, clocks, messages and options. Repairs, client requests and
-// operator requests to the leader are not.
-bool IsFault(const sim::Command& command) {
-    namespace sim = sim;
-    return command.Is<sim::Crash, sim::Pause, sim::Wipe, sim::Cut, sim::Partition, sim::Isolate,
-                      sim::SetLinkLatency, sim::SetLinkLoss, sim::SetClockRate, sim::SetServerFsync,
-                      sim::SetFixedTimeout, sim::Inject, sim::Deliver, sim::Drop, sim::Duplicate,
-                      sim::Delay, sim::Hold, sim::FireTimeout, sim::Edit, sim::SetOption>();
-}
-
-// Counts over all branches, so undone faults count until they are overwritten. The game's initial
-// settings do not count.
+// Counts faults and changed settings, scheduled or not, over all branches: undone faults count
+// until they are overwritten. The game's initial settings do not count.
 std::size_t FaultsIn(const sim::History& history) {
     std::size_t faults = 0;
     for (const sim::Branch& branch : history.branches()) {
         for (const sim::HistoryAction& action : branch.actions) {
             const bool is_initial_setting =
                 action.position.at == 0 && action.command.Is<sim::SetOption>();
-            faults += IsFault(action.command) && !is_initial_setting ? 1 : 0;
+            const sim::CommandEffect effect = EffectOf(sim::Unscheduled(action.command));
+            const bool counts =
+                effect == sim::CommandEffect::kFault || effect == sim::CommandEffect::kSetting;
+            faults += counts && !is_initial_setting ? 1 : 0;
         }
     }
     return faults;
 }
 
-bool SetsHiddenRule(const sim::Command& command) {
+bool ChangesRules(const sim::Command& command) {
     const auto* const set = command.As<sim::SetOption>();
-    return set != nullptr && set->name == sim::OptionName::kHiddenRule;
+    return command.Is<sim::SetBug>() ||
+           (set != nullptr && set->name == sim::OptionName::kHiddenRule);
 }
 
-// Forbids commands that are outside Raft's fault model.
+// Forbids commands that are outside Raft's fault model, some of them because of their arguments.
 MsgId WhyNotInChallenge(const sim::Command& command) {
-    if (command.Is<sim::Wipe, sim::Edit>()) {
-        return _("not allowed in this challenge: Raft assumes that stable storage keeps its data");
-    }
-    if (command.Is<sim::SetBug>() || SetsHiddenRule(command)) {
-        return _("not allowed in this challenge: all rules stay in force");
-    }
-    if (command.Is<sim::Inject>()) {
-        return _("not allowed in this challenge: Raft does not tolerate forged messages");
-    }
+    if (ChangesRules(command)) return _("all rules stay in force");
     const auto* const read = command.As<sim::GetValue>();
     const bool trusts_clocks = read != nullptr && (read->mode == ReadMode::kLease ||
                                                    read->mode == ReadMode::kFollowerLease);
-    if (trusts_clocks) {
-        return _(
-            "not allowed in this challenge: leases need bounded clock drift, and you control the "
-            "clocks");
-    }
-    return {};
+    if (trusts_clocks) return _("leases need bounded clock drift, and you control the clocks");
+    return sim::CommandSpecOf(command).why_outside_model;
 }
 
 }  // namespace
@@ -334,14 +314,12 @@ Referee::Referee(std::string_view id) {
 }
 
 LocalizedText Referee::RejectionReason(const sim::Command& command) const {
-    if (const auto* const scheduled_command = command.As<sim::At>()) {
-        return RejectionReason(scheduled_command->command);
-    }
-    if (game_.kind == Game::Kind::kChallenge) return WhyNotInChallenge(command);
-    const bool changes_rules = command.Is<sim::SetBug>() || SetsHiddenRule(command);
-    if (game_.kind == Game::Kind::kNone || !changes_rules) return {};
-    return _(
-        "not allowed in this challenge: your task is to find the rule that is already missing");
+    MsgId reason;
+    if (game_.kind == Game::Kind::kChallenge) reason = WhyNotInChallenge(sim::Unscheduled(command));
+    if (game_.kind == Game::Kind::kMissing && ChangesRules(sim::Unscheduled(command)))
+        reason = _("your task is to find the rule that is already missing");
+    if (reason.empty()) return {};
+    return FormatText(_("not allowed in this challenge: {reason}"), {{"reason", reason}});
 }
 
 void Referee::Update(sim::History& history, const ShouldYield& should_yield) {

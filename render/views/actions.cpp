@@ -617,14 +617,11 @@ MsgId DisabledReason(const View& view, const ActionSpec& spec) {
     if (view.InLesson() && spec.scope == ActionScope::kTasks && !has_task) {
         return _("The lesson controls the cluster until it gives you a task.");
     }
-    if (spec.group == ActionGroup::kCluster && view.cluster.imported_trace()) {
-        return _("An imported trace cannot be changed.");
-    }
-    const bool runs_cluster = spec.group == ActionGroup::kCluster || spec.id == Action::kPlay ||
-                              (spec.id == Action::kWhatIf && view.ui.page != Page::kWhatIf) ||
-                              spec.id == Action::kModelChecker;
-    if (runs_cluster && view.cluster.is_draw_only())
-        return _("This state is only a drawing. It cannot be run.");
+    const bool runs_cluster = spec.id == Action::kPlay || spec.id == Action::kModelChecker ||
+                              (spec.id == Action::kWhatIf && view.ui.page != Page::kWhatIf);
+    if ((spec.group == ActionGroup::kCluster && view.cluster.is_read_only()) ||
+        (runs_cluster && view.cluster.is_draw_only()))
+        return view.cluster.WhyReadOnly();
     return spec.disabled_reason ? spec.disabled_reason(view) : MsgId();
 }
 

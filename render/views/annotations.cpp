@@ -737,8 +737,7 @@ class Annotator {
             const std::vector<Rect> ends = RectsOf({.servers = {link.first, link.second}}, panel_);
             if (ends.empty()) continue;
             std::string label = raft::NameOf(raft::TypeOf(in_flight_message->message));
-            // An imported trace need not record the fields.
-            if (!cluster.imported_trace()) {
+            if (cluster.Knows(Knowledge::kMessageFields)) {
                 for (const std::string& field :
                      RpcFieldTexts(in_flight_message->message, *panel_.settings))
                     label += "\n" + field;

@@ -398,7 +398,7 @@ std::optional<NodeId> DisruptiveServer(const sim::Cluster& cluster) {
     const raft::NodeOptions& options = cluster.options().node;
     // With pre-vote its outdated log keeps it from raising its term, and with CheckQuorum servers
     // that hear from a leader disregard it.
-    if (cluster.imported_trace() || options.prevote != raft::PreVote::kOff ||
+    if (!cluster.Knows(Knowledge::kOptions) || options.prevote != raft::PreVote::kOff ||
         (options.check_quorum && cluster.leader()))
         return std::nullopt;
     for (const sim::Server& server : cluster.servers()) {
@@ -438,8 +438,7 @@ std::optional<NodeId> LearnerToPromote(const View& view) {
 
 void DoClusterCommand(const View& view, const sim::Command& command) {
     view.Do(command);
-    const bool needs_time = command.Is<sim::ClientCommand, sim::GetValue, sim::ChangeMembers,
-                                       sim::TransferLeadershipCommand, sim::Load>();
+    const bool needs_time = EffectOf(command) == sim::CommandEffect::kRequest;
     // Lessons and the what-if page resume by themselves.
     if (!needs_time || view.app_state.playing || view.InLesson() || view.ui.page == Page::kWhatIf)
         return;

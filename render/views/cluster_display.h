@@ -89,10 +89,9 @@ struct StatusLook {
 [[nodiscard]] std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,
                                               const raft::sim::Server& server);
 
-// Formats `term`. Returns "?" for term 0 in an imported trace, where it means unknown.
+// Formats `term`. Returns "?" for term 0 where it means unknown.
 [[nodiscard]] std::string TermNumber(const View& view, raft::Term term);
-// For views that imported traces have no data for: if the cluster is such a trace, draws an
-// explanation in `area` and returns true.
-bool DrawNotRecorded(const View& view, const Rect& area);
+// If the cluster lacks what a view needs, draws an explanation in `area` and returns true.
+bool DrawNotRecorded(const View& view, const Rect& area, Knowledge needed);
 
 }  // namespace render::views

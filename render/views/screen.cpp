@@ -369,11 +369,11 @@ void DrawDialogs(const View& view, std::optional<Dialog> top_before, Vec2 screen
     DrawJobDialog(view, screen);
 }
 
-// Returns the names that replace S1, S2 and so on. Long names from imported logs do not.
+// Returns the names that replace S1, S2 and so on. Long real names do not.
 std::vector<std::string> ServerNames(const AppState& app_state) {
-    if (const auto& imported_trace = app_state.history.cluster().imported_trace())
-        return imported_trace->ShortNames() ? imported_trace->server_names
-                                            : std::vector<std::string>();
+    const raft::sim::Cluster& cluster = app_state.history.cluster();
+    if (const auto* const names = cluster.short_names()) return *names;
+    if (!cluster.real_names().empty()) return {};
     return app_state.figure_settings != nullptr ? app_state.figure_settings->server_names
                                                 : std::vector<std::string>();
 }

@@ -120,8 +120,8 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
         write(name, -0.27F, 1.6F, style(0.68F, FontKind::kSemiBold));
         return write("t" + TermNumber(view, term), 0.38F, 1.5F, style(0.6F, FontKind::kRegular));
     }
-    // In an imported trace the server may have shut down gracefully.
-    const std::string title = view.cluster.imported_trace() && !server.up()
+    // Unless it is known to have crashed, the server may have shut down gracefully.
+    const std::string title = !view.cluster.Knows(Knowledge::kReasons) && !server.up()
                                   ? view.Say(_("Not running"))
                                   : ServerTitle(view, server);
     const float small_font_ratio = Clamp(placement.min_font_size / r, kTermFontRatio, 0.44F);

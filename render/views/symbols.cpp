@@ -226,7 +226,7 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
         symbol.is_success = vote->vote_granted;
     } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
         symbol.is_success = reply->success;
-        if (view.cluster.imported_trace()) symbol.is_routine = false;
+        if (!view.cluster.Knows(Knowledge::kMessageFields)) symbol.is_routine = false;
     } else if (const auto* snapshot_reply =
                    std::get_if<raft::InstallSnapshotReply>(&message.body)) {
         symbol.is_success = snapshot_reply->success;
@@ -234,8 +234,8 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
         const raft::Log* const log = view.cluster.Has(message.from)
                                          ? &view.cluster.server(message.from).node().log()
                                          : nullptr;
-        // An imported trace need not record prevLogIndex.
-        const bool hides_commitment = HidesCommitment(view) || view.cluster.imported_trace();
+        const bool hides_commitment =
+            HidesCommitment(view) || !view.cluster.Knows(Knowledge::kMessageFields);
         // The cells show terms.
         if (!view.Shows(raft::sim::ScreenPart::kTerms)) return symbol;
         symbol.has_more_entries = append->entries.size() > max_cells;

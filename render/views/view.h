@@ -19,6 +19,8 @@
 
 namespace render::views {
 
+using raft::sim::Knowledge;
+
 // References to everything that a view needs for one frame. `cluster` is normally the history's
 // current cluster, but comparisons substitute a copy.
 struct View : UiContext {
@@ -33,16 +35,16 @@ struct View : UiContext {
     FigurePanel* annotation_panel = nullptr;
 
     // Returns whether `part` is drawn. Lessons hide parts not yet introduced, figures can omit
-    // parts, and imported traces have no timers, votes or replication progress. State machines,
-    // disks and sessions are drawn only if the script or the user asks for them.
+    // parts, and the cluster may not know a part. State machines, disks and sessions are drawn only
+    // if the script or the user asks for them.
     [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const {
         if (figure_panel != nullptr && std::ranges::count(figure_panel->omitted_parts, part) > 0)
             return false;
         using enum raft::sim::ScreenPart;
-        const bool needs_server_internals =
-            part == kTimers || part == kVotes || part == kProgress || part == kDisks;
-        if (needs_server_internals && cluster.imported_trace()) return false;
-        if ((part == kTimers || part == kProgress) && cluster.is_draw_only()) return false;
+        if ((part == kVotes || part == kDisks) && !cluster.Knows(Knowledge::kInternals))
+            return false;
+        if (part == kTimers && !cluster.Knows(Knowledge::kTimers)) return false;
+        if (part == kProgress && !cluster.Knows(Knowledge::kProgress)) return false;
         const auto& parts = app_state.narration.visible_parts;
         const bool is_requested = parts && std::ranges::count(*parts, part) > 0;
         if (part == kValues) return is_requested || ui.show_state_machines;

@@ -24,7 +24,7 @@ void DrawTransportBar(const View& view, const Rect& rect);
 // ---- The action bar ----
 
 // Returns the height in pixels, margins included: one row of buttons, or two if `width` is small.
-// It is 0 for an imported trace or a drawing, which cannot be changed.
+// It is 0 for a read-only cluster.
 [[nodiscard]] float ActionBarHeight(const View& view, float width);
 void DrawActionBar(const View& view, const Rect& rect);
 

@@ -41,6 +41,7 @@ constexpr Ban kBans[] = {
     {"render/", "GLFW",        "a view draws the same frame without a window"},
     {"render/", "<chrono>",    "a frame depends on the cluster, not on when it is drawn"},
     {"render/", "std::clamp",  "undefined if the bounds cross in a small window; use Clamp"},
+    {"render/", "imported_trace", "a view asks what the cluster knows and permits, not its origin"},
     {"app/blackbox/",   "\"app/session/",   "the tester does not depend on the open document"},
     {"app/web/",        "\"app/cli/",       "only the desktop program has a command line"},
     {"render/widgets/", "\"raft/protocol/", "widgets use only raft/base"},

@@ -9,6 +9,40 @@ namespace raft::sim {
 Cluster::Cluster(ClusterShape shape, std::uint64_t seed, ClusterOptions options)
     : sim_(shape, seed, options, 0, true) {}
 
+MsgId Cluster::WhyReadOnly() const {
+    if (sim_.is_draw_only) return _("This state is only a drawing. It cannot be run.");
+    return sim_.imported_trace ? _("An imported trace cannot be changed.") : MsgId();
+}
+
+bool Cluster::Knows(Knowledge what) const {
+    if (sim_.is_draw_only) return what != Knowledge::kTimers && what != Knowledge::kProgress;
+    const auto& trace = sim_.imported_trace;
+    return !trace || (what == Knowledge::kLogs && trace->has_logs) ||
+           (what == Knowledge::kAllMessages && trace->has_all_messages);
+}
+
+LocalizedText Cluster::test_failure() const {
+    return sim_.imported_trace ? sim_.imported_trace->test_failure : LocalizedText();
+}
+
+std::span<const std::string> Cluster::real_names() const {
+    if (!sim_.imported_trace) return {};
+    return sim_.imported_trace->server_names;
+}
+
+const std::vector<std::string>* Cluster::short_names() const {
+    return sim_.imported_trace ? sim_.imported_trace->ShortNames() : nullptr;
+}
+
+std::optional<Index> Cluster::ReportedLastApplied(NodeId id) const {
+    if (!sim_.imported_trace) return std::nullopt;
+    return sim_.imported_trace->servers[Number(id) - 1].last_applied;
+}
+
+const std::string* Cluster::RawFieldsOf(MessageId id) const {
+    return sim_.imported_trace ? sim_.imported_trace->RawFieldsOf(id).get() : nullptr;
+}
+
 Position Cluster::position() const {
     Position position = sim_.position;
     position.at = sim_.now;

@@ -6,12 +6,28 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "raft/sim/cluster/simulation.h"
 
 namespace raft::sim {
+
+// A kind of information that a cluster may lack; see `Cluster::Knows`.
+enum class Knowledge : std::uint8_t {
+    kLogs,           // Log entries and commit indexes.
+    kAllMessages,    // Every message, with its latency.
+    kMessageFields,  // The fields of a message besides its type and term.
+    kAllStates,      // Every role and term of every server. Without it, term 0 means unknown.
+    kTimers,
+    kProgress,   // A leader's nextIndex and matchIndex.
+    kInternals,  // Vote counts, disks, input queues, state machines and client requests.
+    kMembers,    // The configuration, and thus what a majority is.
+    kOptions,    // The options in effect, and thus the time scale of the run.
+    kReasons,    // Which rule a server applied, and whether it crashed or was shut down.
+};
 
 class Cluster {
   public:
@@ -23,6 +39,9 @@ class Cluster {
     // Executes one command, including those that advance time (`run`, `step`). Returns the error if
     // the command is refused.
     Status Do(const Command& command) { return sim_.Do(command); }
+    // Returns why `Do` refuses every command that would act on the servers; empty if it does not.
+    [[nodiscard]] MsgId WhyReadOnly() const;
+    [[nodiscard]] bool is_read_only() const { return !WhyReadOnly().empty(); }
 
     // ---- Time ----
 
@@ -68,11 +87,28 @@ class Cluster {
     // is still checked.
     void SetRecording(bool record_events) { sim_.record_events = record_events; }
 
+    // ---- What is known ----
+
+    // Whether the state and the events give this information. If not, the fields that would hold it
+    // have meaningless defaults. A simulated cluster knows everything.
+    [[nodiscard]] bool Knows(Knowledge what) const;
+    // Why the test that produced this run has failed; empty unless it has.
+    [[nodiscard]] LocalizedText test_failure() const;
+    // The names of the real servers, S1 first; an unknown name is empty. Empty if there are none.
+    [[nodiscard]] std::span<const std::string> real_names() const;
+    // The real names if all are like "S0", so that they can replace S1, S2, ...; otherwise null.
+    [[nodiscard]] const std::vector<std::string>* short_names() const;
+    // The lastApplied that a real server has reported, if any. REQUIRES: `Has(id)`.
+    [[nodiscard]] std::optional<Index> ReportedLastApplied(NodeId id) const;
+    // The fields of a message in flight as a real server printed them, or null.
+    [[nodiscard]] const std::string* RawFieldsOf(MessageId id) const;
+
     // ---- State ----
 
     [[nodiscard]] const ClusterShape& initial_membership() const { return sim_.initial_membership; }
     [[nodiscard]] const ClusterOptions& options() const { return sim_.options; }
     // Set if the servers do not run but show a trace imported from the logs of a real cluster.
+    // Views use `Knows` and `WhyReadOnly` instead, which tests/lint enforces.
     [[nodiscard]] const std::optional<TraceInfo>& imported_trace() const {
         return sim_.imported_trace;
     }

@@ -28,6 +28,20 @@ enum class CommandKind : std::uint8_t {
     kQuestion,      // A query; changes nothing.
 };
 
+// What a command does, for the games, lessons and exports that treat a group of commands alike.
+// The order matters: effects from `kPageDetail` on change only what is displayed.
+enum class CommandEffect : std::uint8_t {
+    kOther,
+    kFault,        // Disturbs a server, a link or a message. A repair is not a fault.
+    kSetting,      // Changes an option of the cluster, a server or a link.
+    kRequest,      // A request of a client or an operator, which takes time to complete.
+    kJump,         // Moves to another position in the history.
+    kNarration,    // A narrated script stops after it.
+    kPageDetail,   // Adds to one page or figure, and is neither its title nor its text.
+    kFigureStyle,  // Sets how servers and messages are drawn from here on.
+    kDisplay,      // Changes the display in another way.
+};
+
 // Holds any one command, which is a struct with these members:
 //
 //     static constexpr CommandKind kKind;
@@ -127,6 +141,8 @@ class Command {
 
 // Returns one script line that parses to an equal command. Defined with the command table.
 [[nodiscard]] std::string Print(const Command& command);
+// Returns `CommandSpec::effect`. Also defined with the command table.
+[[nodiscard]] CommandEffect EffectOf(const Command& command);
 
 [[nodiscard]] inline CommandKind KindOf(const Command& command) {
     return command.type().kind;

@@ -102,8 +102,8 @@ bool GoalWatch::Reached(const Cluster& cluster) const {
         case Goal::Kind::kCommit:
             return node(goal_.server).commit_index() >= goal_.index;
         case Goal::Kind::kApplied:
-            // An imported trace has no state machines, so committed counts as applied.
-            if (cluster.imported_trace())
+            // Without state machines, committed counts as applied.
+            if (!cluster.Knows(Knowledge::kInternals))
                 return cluster.server(goal_.server).node().commit_index() >= goal_.index;
             return cluster.server(goal_.server).state_machine().last_applied() >= goal_.index;
         case Goal::Kind::kVote:

@@ -317,22 +317,19 @@ void Simulation::EmitViolations(std::size_t first_index, EventId cause) {
 
 // ---- Executing commands ----
 
-Status Simulation::CheckNotDrawing(const Command& command) const {
-    if (!is_draw_only) return Status::Ok();
-    const bool changes_state =
-        KindOf(command) <= CommandKind::kSilentAction && !command.type().allowed_in_drawing;
-    if (!changes_state && KindOf(command) != CommandKind::kTime) return Status::Ok();
-    return Refused(kDrawingCannotRun);
+Status Simulation::CheckPermitted(const Command& command) const {
+    const Command::Type& type = command.type();
+    const bool acts = type.kind <= CommandKind::kSilentAction;
+    if (is_draw_only && (acts ? !type.allowed_in_drawing : type.kind == CommandKind::kTime))
+        return Refused(kDrawingCannotRun);
+    if (!imported_trace || !acts || type.allowed_on_trace) return Status::Ok();
+    return Refused(
+        _("an imported trace is read-only; use raftarium explain --as-script to get a cluster "
+          "that you can change"));
 }
 
 Status Simulation::Do(const Command& command) {
-    RAFT_RETURN_IF_ERROR(CheckNotDrawing(command));
-    if (imported_trace && KindOf(command) <= CommandKind::kSilentAction &&
-        !command.type().allowed_on_trace) {
-        return Refused(
-            _("an imported trace is read-only; use raftarium explain --as-script to get a cluster "
-              "that you can change"));
-    }
+    RAFT_RETURN_IF_ERROR(CheckPermitted(command));
     const EventId outer_command_event = command_event;
     const bool is_action = KindOf(command) == CommandKind::kAction;
     command_event = 0;

@@ -88,8 +88,8 @@ struct Simulation {
     void ShareLogsWith(const Simulation& other);
 
     // ---- For components and commands ----
-    // Returns an error if this is a drawing, and `command` would change it or let time pass.
-    [[nodiscard]] Status CheckNotDrawing(const Command& command) const;
+    // Returns an error if `command` would change an imported trace or a drawing, or run a drawing.
+    [[nodiscard]] Status CheckPermitted(const Command& command) const;
     // Ends the setup phase. Idempotent.
     void Begin();
     void SetNow(Micros t);

@@ -1161,21 +1161,20 @@ const RuleStep* RuleTrace::Find(Rule rule) const {
 }
 
 RuleTrace RulesInEffect(const RuleHandler& handler, const Cluster& cluster, Language language) {
-    // The options of an imported trace do not say whether its servers pipeline.
-    return {
-        .handler = &handler,
-        .title = handler.name.In(language),
-        .bugs = cluster.options().node.bugs,
-        .uses_pipelining = !cluster.imported_trace() && cluster.options().node.UsesPipelining()};
+    return {.handler = &handler,
+            .title = handler.name.In(language),
+            .bugs = cluster.options().node.bugs,
+            .uses_pipelining =
+                cluster.Knows(Knowledge::kOptions) && cluster.options().node.UsesPipelining()};
 }
 
 RuleTrace TraceRules(const Event* event, const EventLookup& find_event, const Cluster& cluster,
                      Language language) {
     RuleTrace trace{.handler = FindRuleHandler("follower")};
     if (cluster.options().hidden_bug_seed != 0 ||
-        (event != nullptr && event->hide_reasons && !cluster.imported_trace())) {
+        (event != nullptr && event->hide_reasons && cluster.Knows(Knowledge::kReasons))) {
         trace.note = _("Highlighting is off, because it would reveal the hidden bug.").In(language);
-    } else if (cluster.imported_trace()) {
+    } else if (!cluster.Knows(Knowledge::kReasons)) {
         trace.note = _("Imported logs do not record which rules a server applied.").In(language);
     } else if (event == nullptr) {
         if (cluster.leader().has_value()) trace.handler = FindRuleHandler("leader");

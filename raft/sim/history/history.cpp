@@ -11,10 +11,12 @@
 #include "raft/sim/cluster/conditions.h"
 #include "raft/sim/cluster/memory.h"
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
+#include "raft/sim/script/trace_commands.h"
 
 namespace raft::sim {
 
@@ -76,7 +78,7 @@ bool Counts(const EventSummary& summary, StepUnit unit) {
 }
 
 bool SetsUp(const Command& command) {
-    return command.Is<SetSeed, SetOption, SetInitialState>();
+    return CommandSpecOf(command).category == CommandCategory::kSetUp && !command.Is<Observation>();
 }
 
 // Greater than every event id.
@@ -181,7 +183,7 @@ History::IncrementalRun History::Begin(const Command& command) {
             return history.FinishWith(status);
         }};
     };
-    if (Status status = cluster().simulation().CheckNotDrawing(command); !status.ok())
+    if (Status status = cluster().simulation().CheckPermitted(command); !status.ok())
         return refuse(status);
     if (const auto* run = command.As<RunFor>()) {
         return run->duration > kMaxDuration ? refuse(DurationTooLong())

@@ -11,7 +11,6 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
-#include "raft/sim/script/why_not_command.h"
 
 namespace raft::sim {
 
@@ -19,16 +18,12 @@ namespace {
 
 using Unit = StepUnit;
 
-bool IsNarration(const Script::Line& line) {
-    return line.command.Is<Say, Question, Task, PlayAsServer, EndOfTask, AskWhyNot>();
-}
-
 // Whether the command moves the cursor by a jump, which discards unread events.
 bool JumpsInHistory(const Command& command) {
     if (const auto* step = command.As<StepOnce>()) {
         return step->unit == Unit::kBookmark;
     }
-    return command.Is<GoBack, GoTo, SwitchBranch>();
+    return KindOf(command) == CommandKind::kHistory && EffectOf(command) == CommandEffect::kJump;
 }
 
 }  // namespace
@@ -82,7 +77,8 @@ ScriptRunner::Stop ScriptRunner::Advance(History& history, Micros limit, bool st
         Begin(history, line);
         if (jumps && !problem_ && CurrentBranchState(history).state.idle()) return Stop::kJumped;
         if (line.command.Is<PauseHere>()) return Stop::kPauseHere;
-        if (stop_at_narration && !problem_ && IsNarration(line)) return Stop::kNarrated;
+        if (stop_at_narration && !problem_ && EffectOf(line.command) == CommandEffect::kNarration)
+            return Stop::kNarrated;
     }
     return Stop::kProblem;
 }
@@ -102,7 +98,7 @@ ScriptRunner::Stop ScriptRunner::RunSlice(History& history, bool stop_at_narrati
 // ---- Executing one line ----
 
 void ScriptRunner::Begin(History& history, const Script::Line& line) {
-    if (const auto status = history.cluster().simulation().CheckNotDrawing(line.command);
+    if (const auto status = history.cluster().simulation().CheckPermitted(line.command);
         !status.ok()) {
         return Fail(history, line, status.error());
     }

@@ -74,6 +74,7 @@ static Arguments DeleteArguments(ClientCommand& command) {
 constexpr CommandSpec kPutCommand{
     .keyword = "put",
     .category = CommandCategory::kClients,
+    .effect = CommandEffect::kRequest,
     .summary = _("Writes a value to a key, as a client."),
     .example = "put x 1",
     .details = kClientDetails,
@@ -83,6 +84,7 @@ constexpr CommandSpec kPutCommand{
 constexpr CommandSpec kIncrementCommand{
     .keyword = "increment",
     .category = CommandCategory::kClients,
+    .effect = CommandEffect::kRequest,
     .summary = _("Adds to a number, as a client. The result reveals duplicate execution."),
     .example = "increment n 5",
     .details = kClientDetails,
@@ -92,6 +94,7 @@ constexpr CommandSpec kIncrementCommand{
 constexpr CommandSpec kDeleteCommand{
     .keyword = "delete",
     .category = CommandCategory::kClients,
+    .effect = CommandEffect::kRequest,
     .summary = _("Deletes a key, as a client."),
     .example = "delete x",
     .details = kClientDetails,
@@ -123,6 +126,7 @@ static Arguments GetArguments(GetValue& get) {
 constexpr CommandSpec kGetCommand{
     .keyword = "get",
     .category = CommandCategory::kClients,
+    .effect = CommandEffect::kRequest,
     .summary = _("Reads a key, as a client."),
     .example = "get x mode lease",
     .details =
@@ -152,6 +156,7 @@ static Arguments ClientAndServerArguments(Struct& command) {
 constexpr CommandSpec kRegisterCommand{
     .keyword = "register",
     .category = CommandCategory::kClients,
+    .effect = CommandEffect::kRequest,
     .summary = _("Registers a client session."),
     .example = "register C1",
     .details = _("A client does this automatically before its first command that uses a session."),
@@ -161,6 +166,7 @@ constexpr CommandSpec kRegisterCommand{
 constexpr CommandSpec kRetryCommand{
     .keyword = "retry",
     .category = CommandCategory::kClients,
+    .effect = CommandEffect::kRequest,
     .summary = _("Resends a client's last command."),
     .example = "retry C1 to S2",
     .forms = {Form<ClientAndServerArguments<Retry>>()},
@@ -203,6 +209,7 @@ static Arguments LoadArguments(Load& load) {
 constexpr CommandSpec kLoadCommand{
     .keyword = "load",
     .category = CommandCategory::kClients,
+    .effect = CommandEffect::kRequest,
     .summary = _("Starts a workload of client commands at a steady rate."),
     .example = "load 200/s for 2s",
     .details = _("RATE is in commands per second. \"load 0/s\" stops the workload."),

@@ -48,6 +48,7 @@ constexpr CommandSpec kExploreQuery{
 constexpr CommandSpec kWhyQuery{
     .keyword = "why",
     .category = CommandCategory::kQuery,
+    .effect = CommandEffect::kNarration,
     .summary = _("Explains what caused an event, or what prevents one."),
     .example = "why 1234",
     .details =
@@ -161,19 +162,21 @@ MsgId WhyNotInteractive(const CommandSpec& spec) {
     if (spec.category == CommandCategory::kDriveQuery) {
         return _("\"{word}\" is available only in raftarium drive");
     }
-    if (spec.category != CommandCategory::kTeaching || EqualsIgnoreCase(spec.keyword, "say"))
-        return {};
+    if (spec.category != CommandCategory::kTeaching || spec.is_unrestricted) return {};
     return _("\"{word}\" is available only in scripts");
 }
 
 MsgId WhyNotSchedulable(const CommandSpec& spec) {
-    if (spec.category == CommandCategory::kHistory) {
+    if (spec.is_unrestricted || spec.forms[0].type == nullptr) return {};
+    const CommandKind kind = spec.forms[0].type->kind;
+    if (kind == CommandKind::kHistory)
         return _("\"{word}\" cannot be scheduled with \"at\", because it operates on the history");
-    }
-    const bool advances_time =
-        spec.category == CommandCategory::kTime && !EqualsIgnoreCase(spec.keyword, "cancel");
-    if (!advances_time && !EqualsIgnoreCase(spec.keyword, "cluster")) return {};
-    return _("\"{word}\" cannot be scheduled with \"at\", because it changes the time");
+    if (spec.category == CommandCategory::kTime || kind == CommandKind::kNewCluster)
+        return _("\"{word}\" cannot be scheduled with \"at\", because it changes the time");
+    if (kind == CommandKind::kAction || kind == CommandKind::kQuestion) return {};
+    return _(
+        "\"{word}\" cannot be scheduled with \"at\", because it sets up the run or its "
+        "presentation");
 }
 
 static void OfferCommands(TokenReader& reader, bool scheduled) {
@@ -213,26 +216,35 @@ Command ParseCommand(TokenReader& reader, bool is_scheduled) {
     return {};
 }
 
-std::string Print(const Command& command) {
-    const CommandSpec* best_spec = nullptr;
-    const CommandForm* best_form = nullptr;
+// Returns the entry and the form that suit `command` best. The no-op command has no form.
+static std::pair<const CommandSpec*, const CommandForm*> BestForm(const Command& command) {
+    static constexpr CommandSpec kNoOp{.keyword = "", .category = {}, .summary = {}, .example = ""};
+    std::pair<const CommandSpec*, const CommandForm*> best{&kNoOp, nullptr};
     FormMatch best_match = FormMatch::kNone;
     for (const CommandSpec& spec : CommandSpecs()) {
-        for (const CommandForm& form : spec.forms) {
-            if (form.type == nullptr) break;
+        for (const CommandForm& form : FormsOf(spec)) {
             const FormMatch match = MatchForm(form, command);
             if (match <= best_match) continue;
-            best_spec = &spec;
-            best_form = &form;
+            best = {&spec, &form};
             best_match = match;
         }
     }
-    if (best_form == nullptr) {
-        RAFT_CHECK(command == Command());  // Any other struct needs a form in the table.
-        return {};
-    }
-    std::string line = best_spec->keyword;
-    AppendArguments(line, *best_form, command);
+    RAFT_CHECK(best.second != nullptr || command == Command());  // Every struct needs a form.
+    return best;
+}
+
+const CommandSpec& CommandSpecOf(const Command& command) {
+    return *BestForm(command).first;
+}
+
+CommandEffect EffectOf(const Command& command) {
+    return CommandSpecOf(command).effect;
+}
+
+std::string Print(const Command& command) {
+    const auto [spec, form] = BestForm(command);
+    std::string line = spec->keyword;
+    if (form != nullptr) AppendArguments(line, *form, command);
     return line;
 }
 

@@ -35,9 +35,14 @@ enum class CommandCategory : std::uint8_t {
 struct CommandSpec {
     const char* keyword;  // The first word of the line.
     CommandCategory category;
-    MsgId summary;        // One sentence.
-    const char* example;  // In the form in which `Print` writes it.
-    MsgId details{};      // Further help on the arguments; may be empty.
+    CommandEffect effect = CommandEffect::kOther;
+    // Why Raft's guarantees do not cover it; empty if they do. The challenge forbids such a
+    // command, and so does a task whose solution does not use it.
+    MsgId why_outside_model{};
+    bool is_unrestricted = false;  // May be typed and scheduled, whatever its category and kind.
+    MsgId summary;                 // One sentence.
+    const char* example;           // In the form in which `Print` writes it.
+    MsgId details{};               // Further help on the arguments; may be empty.
     // Its argument lists; usually one. A query has them only for what may appear in a script.
     std::array<CommandForm, 5> forms{};
     const char* query_usage = "";  // For a query, whose arguments the caller parses.
@@ -66,6 +71,8 @@ struct CommandSpec {
 [[nodiscard]] std::span<const CommandSpec> CommandSpecs();
 // Returns the entry for `word`, ignoring case, or null.
 [[nodiscard]] const CommandSpec* FindCommand(std::string_view word);
+// Returns the entry whose keyword `Print` writes. That of the no-op `Command()` is empty.
+[[nodiscard]] const CommandSpec& CommandSpecOf(const Command& command);
 // Returns the keyword that `word` is most likely a typo of, or nullopt.
 [[nodiscard]] std::optional<std::string> NearestCommand(std::string_view word);
 // Returns why the command cannot be typed in the GUI, or an empty message if it can. The message
@@ -98,6 +105,8 @@ Command ParseCommand(TokenReader& reader, bool is_scheduled = false);
 Bug ReadBug(TokenReader& reader);
 // Returns "S1 S2" or "S1 -> S2".
 [[nodiscard]] std::string PrintLink(NodeId from, NodeId to, bool one_way);
+
+inline constexpr MsgId kStorageIsStable = _("Raft assumes that stable storage keeps its data");
 
 inline constexpr MsgId kConditionDetails = _(
     "CONDITION: leader, leader S1, leader for TIME, no leader, S1 "

@@ -60,6 +60,7 @@ static Arguments CrashArguments(Crash& crash) {
 constexpr CommandSpec kCrashCommand{
     .keyword = "crash",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kFault,
     .summary =
         _("Crashes a server. It loses its volatile state, and messages in flight to it are lost."),
     .example = "crash S3",
@@ -84,6 +85,7 @@ Status Crash::Do(Simulation& sim) const {
 constexpr CommandSpec kStopCommand{
     .keyword = "stop",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kFault,
     .summary = _("Shuts a server down gracefully. With the option hand-over, a leader first "
                  "transfers leadership."),
     .example = "stop S1",
@@ -121,6 +123,7 @@ Status Restart::Do(Simulation& sim) const {
 constexpr CommandSpec kPauseCommand{
     .keyword = "pause",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kFault,
     .summary =
         _("Pauses a server's process, as a long garbage collection would. It keeps its state."),
     .example = "pause S2",
@@ -174,6 +177,7 @@ static Arguments CutArguments(Cut& cut) {
 constexpr CommandSpec kCutCommand{
     .keyword = "cut",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kFault,
     .summary = _("Cuts a link in one or both directions."),
     .example = "cut S1 -> S2",
     .details = _("A message is lost if the link is cut when it is due to arrive."),
@@ -241,6 +245,7 @@ static Arguments PartitionArguments(Partition& partition) {
 constexpr CommandSpec kPartitionCommand{
     .keyword = "partition",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kFault,
     .summary = _("Partitions the network into groups that cannot reach each other."),
     .example = "partition {S1 S2} {S3 S4 S5}",
     .details = _("Links within a group are healed in both directions, and all other links are "
@@ -278,6 +283,7 @@ Status Partition::Do(Simulation& sim) const {
 constexpr CommandSpec kIsolateCommand{
     .keyword = "isolate",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kFault,
     .summary = _("Cuts all links of a server."),
     .example = "isolate S1",
     .forms = {Form<ServerArgument<Isolate>>()},
@@ -302,6 +308,7 @@ static Arguments LatencyArguments(SetLinkLatency& command) {
 constexpr CommandSpec kLatencyCommand{
     .keyword = "latency",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kSetting,
     .summary = _("Sets the latency of one link, in both directions."),
     .example = "latency S1 S2 20ms..40ms",
     .forms = {Form<LatencyArguments>()},
@@ -323,6 +330,7 @@ static Arguments LossArguments(SetLinkLoss& command) {
 constexpr CommandSpec kLossCommand{
     .keyword = "loss",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kSetting,
     .summary = _("Sets the message loss rate of one link, in both directions."),
     .example = "loss S1 S2 10%",
     .forms = {Form<LossArguments>()},
@@ -348,6 +356,7 @@ static Arguments ClockArguments(SetClockRate& command) {
 constexpr CommandSpec kClockCommand{
     .keyword = "clock",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kSetting,
     .summary = _("Sets the rate of a server's clock, to simulate clock drift."),
     .example = "clock S2 1.5",
     .details = _("The rate is from 0.001 to 1000. A clock with rate 1.5 runs 50% fast."),
@@ -373,6 +382,7 @@ static Arguments FsyncArguments(SetServerFsync& command) {
 constexpr CommandSpec kFsyncCommand{
     .keyword = "fsync",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kSetting,
     .summary = _("Sets the disk write latency of one server."),
     .example = "fsync S2 20ms",
     .forms = {Form<FsyncArguments>()},
@@ -389,6 +399,8 @@ Status SetServerFsync::Do(Simulation& sim) const {
 constexpr CommandSpec kWipeCommand{
     .keyword = "wipe",
     .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kFault,
+    .why_outside_model = kStorageIsStable,
     .summary = _("Erases a server's disk."),
     .example = "wipe S2",
     .details =

@@ -89,6 +89,7 @@ constexpr MsgId kAnnotatedDetails =
 constexpr CommandSpec kNoteCommand{
     .keyword = "note",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kPageDetail,
     .summary = _("Adds an annotation to the figure of the next bookmark or render."),
     .example = "note log S3 2 \"on a majority\"",
     .details = kAnnotatedDetails,
@@ -98,6 +99,7 @@ constexpr CommandSpec kNoteCommand{
 constexpr CommandSpec kArrowCommand{
     .keyword = "arrow",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kPageDetail,
     .summary = _("Adds arrows to the figure of the next bookmark or render."),
     .example = "arrow log S1 2 to log S3 2",
     .details =
@@ -110,6 +112,7 @@ constexpr CommandSpec kArrowCommand{
 constexpr CommandSpec kBoxCommand{
     .keyword = "box",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kPageDetail,
     .summary = _("Draws a box around things in the figure of the next bookmark or render."),
     .example = "box log S1 2..3 log S2 2..3 \"identical\"",
     .details = kAnnotatedDetails,
@@ -119,6 +122,7 @@ constexpr CommandSpec kBoxCommand{
 constexpr CommandSpec kBraceCommand{
     .keyword = "brace",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kPageDetail,
     .summary = _("Adds a brace to the figure of the next bookmark or render."),
     .example = "brace log S3 1..4 \"committed entries\"",
     .details =
@@ -130,6 +134,7 @@ constexpr CommandSpec kBraceCommand{
 constexpr CommandSpec kGroupCommand{
     .keyword = "group",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kPageDetail,
     .summary = _("Shades a set of servers in the figure of the next bookmark or render."),
     .example = "group S1 S2 S3 \"a majority\"",
     .details = _("Two groups have different colors, and show which servers they share."),
@@ -146,6 +151,7 @@ static Arguments FootnoteArguments(Footnote& footnote) {
 constexpr CommandSpec kFootnoteCommand{
     .keyword = "footnote",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kDisplay,
     .summary = _("Adds a numbered mark to sequence diagrams, with its text below the figure."),
     .example = "footnote S1 at 150ms \"S1 has a majority of the votes.\"",
     .details = _("It appears in every figure whose time range includes TIME. raftarium explain "
@@ -174,6 +180,7 @@ static Arguments NameArguments(NameServer& command) {
 constexpr CommandSpec kNameCommand{
     .keyword = "name",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kFigureStyle,
     .summary = _("Sets the name under which a server is shown."),
     .example = "name S1 \"leader\"",
     .details = _("Commands still refer to the server as S1, S2 and so on."),
@@ -216,6 +223,7 @@ static Arguments HideArguments(Hide& hide) {
 constexpr CommandSpec kHideCommand{
     .keyword = "hide",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kFigureStyle,
     .summary = _("Leaves servers, messages or details out of the picture."),
     .example = "hide S4 S5",
     .details = _("Hidden servers keep running. MESSAGES: a type, like AppendEntriesReply or "
@@ -254,6 +262,7 @@ static Arguments FieldsArguments(SelectFields& command) {
 constexpr CommandSpec kFieldsCommand{
     .keyword = "fields",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kFigureStyle,
     .summary = _("Selects the RPC fields that are shown for messages."),
     .example = "fields prevLogIndex prevLogTerm success",
     .details = _("FIELD, shown by default: term, prevLogIndex, prevLogTerm, entries, leaderCommit, "

@@ -48,6 +48,7 @@ static Arguments BackArguments(GoBack& back) {
 constexpr CommandSpec kBackCommand{
     .keyword = "back",
     .category = CommandCategory::kHistory,
+    .effect = CommandEffect::kJump,
     .summary = _("Steps back by one event, by N events, or to before the last event of a kind."),
     .example = "back role",
     .details = kStepDetails,
@@ -96,6 +97,7 @@ static Arguments GotoEventArguments(GoTo& command) {
 constexpr CommandSpec kGotoCommand{
     .keyword = "goto",
     .category = CommandCategory::kHistory,
+    .effect = CommandEffect::kJump,
     .summary = _("Goes to a time, an event or a bookmark without changing the history."),
     .example = "goto 412.6ms",
     .details =
@@ -133,6 +135,7 @@ static Arguments SwitchArguments(SwitchBranch& command) {
 constexpr CommandSpec kSwitchCommand{
     .keyword = "switch",
     .category = CommandCategory::kHistory,
+    .effect = CommandEffect::kJump,
     .summary = _("Switches to another branch."),
     .example = "switch main",
     .details = _("Goes to the position last visited on that branch, or else to its end."),
@@ -210,6 +213,7 @@ constexpr CommandSpec kUnmarkCommand{
 constexpr CommandSpec kUndoCommand{
     .keyword = "undo",
     .category = CommandCategory::kHistory,
+    .effect = CommandEffect::kJump,
     .summary = _("Undoes the last action by going to the position just before it."),
     .example = "undo",
     .forms = {Form<NoArguments<Undo>>()},
@@ -218,6 +222,7 @@ constexpr CommandSpec kUndoCommand{
 constexpr CommandSpec kRedoCommand{
     .keyword = "redo",
     .category = CommandCategory::kHistory,
+    .effect = CommandEffect::kJump,
     .summary = _("Redoes the action that was last undone."),
     .example = "redo",
     .forms = {Form<NoArguments<Redo>>()},

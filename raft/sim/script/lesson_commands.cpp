@@ -24,6 +24,8 @@ static Arguments TextArgument(Struct& command) {
 constexpr CommandSpec kSayCommand{
     .keyword = "say",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kNarration,
+    .is_unrestricted = true,
     .summary = _("Shows a caption or a lesson step."),
     .example = "say \"S1 will time out first.\"",
     .details =
@@ -64,6 +66,7 @@ static Arguments ShowArguments(Show& show) {
 constexpr CommandSpec kShowCommand{
     .keyword = "show",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kDisplay,
     .summary = _("Shows these parts of the lesson screen and hides all others."),
     .example = "show ring timers",
     .details =
@@ -84,6 +87,7 @@ static Arguments FocusArguments(Focus& focus) {
 constexpr CommandSpec kFocusCommand{
     .keyword = "focus",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kPageDetail,
     .summary = _("Highlights servers, entries or messages until the next step."),
     .example = "focus S3",
     .details = _("THING: servers, like S1 S3; entries, like log S1 2; messages, like AppendEntries "
@@ -103,6 +107,7 @@ static Arguments LessonLinkArguments(LessonLink& link) {
 constexpr CommandSpec kLessonLinkCommand{
     .keyword = "link",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kPageDetail,
     .summary = _("Adds a link below the next step. Clicking it runs the given command."),
     .example = "link \"What is a crash?\" types \"help crash\"",
     .forms = {Form<LessonLinkArguments>()},
@@ -147,6 +152,7 @@ constexpr CommandSpec kSlideCommand{
 constexpr CommandSpec kPointCommand{
     .keyword = "point",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kPageDetail,
     .summary = _("Adds an item to a text slide. The items replace the picture until the next "
                  "slide."),
     .example = "point \"Election Safety: A term has at most one leader.\"",
@@ -158,6 +164,7 @@ constexpr CommandSpec kPointCommand{
 constexpr CommandSpec kSpeakerNoteCommand{
     .keyword = "speaker-note",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kPageDetail,
     .summary = _("Adds a paragraph to the speaker notes of the next step's slide."),
     .example = "speaker-note \"Let the class vote first.\"",
     .forms = {Form<TextArgument<SpeakerNote>>()},
@@ -172,6 +179,7 @@ static Arguments AskArguments(Question& question) {
 constexpr CommandSpec kAskCommand{
     .keyword = "ask",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kNarration,
     .summary = _("Asks a question. Its choices follow."),
     .example = "ask \"Who wins?\"",
     .details =
@@ -365,6 +373,7 @@ static Arguments TaskArguments(Task& task) {
 constexpr CommandSpec kTaskCommand{
     .keyword = "task",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kNarration,
     .summary =
         _("Lets the student act until a condition holds. The lines up to done are the solution."),
     .example = "task \"Make S5 the leader.\" until leader S5",
@@ -407,6 +416,7 @@ constexpr CommandSpec kOfferCommand{
 constexpr CommandSpec kBeCommand{
     .keyword = "be",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kNarration,
     .summary = _("Lets the student reply to each message on behalf of a server, up to done."),
     .example = "be S3",
     .forms = {Form<ServerArgument<PlayAsServer>>()},
@@ -417,6 +427,7 @@ constexpr CommandSpec kBeCommand{
 constexpr CommandSpec kDoneCommand{
     .keyword = "done",
     .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kNarration,
     .summary = _("Ends a task or be block. The task's condition must hold here."),
     .example = "done",
     .forms = {Form<NoArguments<EndOfTask>>()},

@@ -89,6 +89,7 @@ static Arguments TimerArguments(SetFixedTimeout& timer) {
 constexpr CommandSpec kTimerCommand{
     .keyword = "timer",
     .category = CommandCategory::kManualControl,
+    .effect = CommandEffect::kSetting,
     .summary = _(
         "Fixes a server's election timeout without resetting its timer; \"random\" reverts this."),
     .example = "timer S1 12ms",
@@ -234,6 +235,8 @@ static void RecordForgedCommands(Simulation& sim, const Log& log) {
 constexpr CommandSpec kEditCommand{
     .keyword = "edit",
     .category = CommandCategory::kManualControl,
+    .effect = CommandEffect::kFault,
+    .why_outside_model = kStorageIsStable,
     .summary = _("Edits the persistent state of a paused or crashed server, and discards its "
                  "volatile state."),
     .example = "edit S3 term 4 vote S1 log [1:x=1 2:x=2]",
@@ -409,6 +412,8 @@ bool Inject::operator==(const Inject& other) const {
 constexpr CommandSpec kInjectCommand{
     .keyword = "inject",
     .category = CommandCategory::kManualControl,
+    .effect = CommandEffect::kFault,
+    .why_outside_model = _("Raft does not tolerate forged messages"),
     .summary = _("Injects a handwritten message into a link."),
     .example = "inject AppendEntries S3 -> S1 term=2 prev_index=1 prev_term=1 entries=[2:x=1]",
     .details =

@@ -105,6 +105,7 @@ static Arguments DeliverRequestArguments(DeliverRequest& deliver) {
 constexpr CommandSpec kDeliverCommand{
     .keyword = "deliver",
     .category = CommandCategory::kMessages,
+    .effect = CommandEffect::kFault,
     .summary = _("Delivers a message now, even a held one. With \"set requests manual\", delivers "
                  "client request N."),
     .example = "deliver #17",
@@ -130,6 +131,7 @@ Status DeliverRequest::Do(Simulation& sim) const {
 constexpr CommandSpec kDropCommand{
     .keyword = "drop",
     .category = CommandCategory::kMessages,
+    .effect = CommandEffect::kFault,
     .summary = _("Drops a message."),
     .example = "drop AppendEntries S1 -> S3 all",
     .details = kMessageDetails,
@@ -153,6 +155,7 @@ Status Drop::Do(Simulation& sim) const {
 constexpr CommandSpec kDuplicateCommand{
     .keyword = "duplicate",
     .category = CommandCategory::kMessages,
+    .effect = CommandEffect::kFault,
     .summary = _("Duplicates a message."),
     .example = "duplicate #17",
     .details = kMessageDetails,
@@ -192,6 +195,7 @@ static Arguments DelayArguments(Delay& delay) {
 constexpr CommandSpec kDelayCommand{
     .keyword = "delay",
     .category = CommandCategory::kMessages,
+    .effect = CommandEffect::kFault,
     .summary = _("Delays a message by the given duration."),
     .example = "delay S1 -> S3 50ms",
     .details = kMessageDetails,
@@ -214,6 +218,7 @@ Status Delay::Do(Simulation& sim) const {
 constexpr CommandSpec kHoldCommand{
     .keyword = "hold",
     .category = CommandCategory::kMessages,
+    .effect = CommandEffect::kFault,
     .summary = _("Holds current and future messages that match a filter."),
     .example = "hold AppendEntries S1 -> S3",
     .details = kFilterDetails,

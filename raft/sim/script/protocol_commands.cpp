@@ -40,6 +40,7 @@ Status ResolveLeader(const Simulation& sim, const std::optional<NodeId>& via, No
 constexpr CommandSpec kTimeoutCommand{
     .keyword = "timeout",
     .category = CommandCategory::kProtocol,
+    .effect = CommandEffect::kFault,
     .summary = _("Makes a server's election timeout expire now."),
     .example = "timeout S2",
     .forms = {Form<ServerArgument<FireTimeout>>()},
@@ -119,6 +120,7 @@ static LocalizedText WhyNot(TransferReason reason, const Node& node, NodeId targ
 constexpr CommandSpec kTransferCommand{
     .keyword = "transfer",
     .category = CommandCategory::kProtocol,
+    .effect = CommandEffect::kRequest,
     .summary = _("Transfers leadership to a server."),
     .example = "transfer S3",
     .details = kViaDetails,
@@ -244,6 +246,7 @@ static Arguments ChangeArguments(ChangeMembers& command) {
 constexpr CommandSpec kAddCommand{
     .keyword = "add",
     .category = CommandCategory::kProtocol,
+    .effect = CommandEffect::kRequest,
     .summary = _("Adds a server as a learner, and promotes it to a voter once it has caught up."),
     .example = "add S6",
     .details = _("With \"learner\" it stays a learner. With \"now\" it becomes a voter without "
@@ -256,6 +259,7 @@ constexpr CommandSpec kAddCommand{
 constexpr CommandSpec kPromoteCommand{
     .keyword = "promote",
     .category = CommandCategory::kProtocol,
+    .effect = CommandEffect::kRequest,
     .summary = _("Promotes a learner to a voter once it has caught up."),
     .example = "promote S6",
     .details = kViaDetails,
@@ -265,6 +269,7 @@ constexpr CommandSpec kPromoteCommand{
 constexpr CommandSpec kDemoteCommand{
     .keyword = "demote",
     .category = CommandCategory::kProtocol,
+    .effect = CommandEffect::kRequest,
     .summary = _("Demotes a voter to a learner."),
     .example = "demote S6 via S1",
     .details = kViaDetails,
@@ -274,6 +279,7 @@ constexpr CommandSpec kDemoteCommand{
 constexpr CommandSpec kRemoveCommand{
     .keyword = "remove",
     .category = CommandCategory::kProtocol,
+    .effect = CommandEffect::kRequest,
     .summary = _("Removes a server from the configuration."),
     .example = "remove S2",
     .details = kViaDetails,
@@ -283,6 +289,7 @@ constexpr CommandSpec kRemoveCommand{
 constexpr CommandSpec kChangeCommand{
     .keyword = "change",
     .category = CommandCategory::kProtocol,
+    .effect = CommandEffect::kRequest,
     .summary = _("Changes the voters to the given set by joint consensus."),
     .example = "change {S1 S4 S5}",
     .details = kViaDetails,
@@ -346,6 +353,7 @@ static Arguments FixArguments(SetBug& command) {
 constexpr CommandSpec kInjectBugCommand{
     .keyword = "break",
     .category = CommandCategory::kBugs,
+    .why_outside_model = _("all rules stay in force"),
     .summary = _("Injects a protocol bug into all servers or one, to show why a rule is needed."),
     .example = "break count-old-terms",
     .details = kBugDetails,

@@ -268,6 +268,7 @@ static Arguments SetArguments(SetOption& option) {
 constexpr CommandSpec kSetCommand{
     .keyword = "set",
     .category = CommandCategory::kSetUp,
+    .effect = CommandEffect::kSetting,
     .summary = _("Sets an option. Most options can be changed at any time."),
     .example = "set election-timeout 150ms..300ms",
     .details =
@@ -356,6 +357,7 @@ static Arguments LikeArguments(UseProfile& command) {
 constexpr CommandSpec kLikeCommand{
     .keyword = "like",
     .category = CommandCategory::kSetUp,
+    .effect = CommandEffect::kSetting,
     .summary = _("Sets the options to match the measured behavior of a real system."),
     .example = "like nomad-1.11",
     .details =
@@ -399,6 +401,7 @@ static Arguments GivenArguments(SetInitialState& given) {
 constexpr CommandSpec kGivenCommand{
     .keyword = "given",
     .category = CommandCategory::kSetUp,
+    .why_outside_model = _("a state that you set may be one that Raft cannot reach"),
     .summary = _("Sets the initial state of a server, before the first event."),
     .example = "given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1",
     .details = _(

@@ -173,20 +173,14 @@ static Arguments AtArguments(At& at) {
     return {Required(at.time, kTimeArg), Required(at.command, kScheduledCommandArg)};
 }
 
-// Returns true if `at` can schedule `command`. It must not advance time or reset the cluster.
-static bool IsSchedulable(const Command& command) {
-    const CommandKind kind = KindOf(command);
-    if (kind == CommandKind::kAction) return !command.Is<At>();
-    return kind == CommandKind::kQuestion || command.Is<Cancel, Say>();
-}
-
 constexpr CommandSpec kAtCommand{
     .keyword = "at",
     .category = CommandCategory::kTime,
     .summary = _("Schedules a command for a virtual time."),
     .example = "at 250ms crash S3",
-    .details = _("Any command can be scheduled, except cluster and those that move time or operate "
-                 "on the history.\nThe \"at\" command itself does not advance time."),
+    .details = _("It schedules say, cancel, pause-here, expect and the commands that act on a "
+                 "running cluster.\n"
+                 "The \"at\" command itself does not advance time."),
     .forms = {Form<AtArguments>()},
 };
 
@@ -196,10 +190,9 @@ Status At::Do(Simulation& sim) const {
             FormatText(_("{time} is in the past; the current time is {now}"),
                        {{"time", PrintDuration(time)}, {"now", PrintDuration(sim.now)}}));
     }
-    if (!IsSchedulable(command)) {
-        return Refused(FormatText(_("this command cannot be scheduled: \"{command}\""),
-                                  {{"command", Print(command)}}));
-    }
+    const CommandSpec& spec = CommandSpecOf(command);
+    if (const MsgId why_not = WhyNotSchedulable(spec); !why_not.empty())
+        return Refused(FormatText(why_not, {{"word", spec.keyword}}));
     constexpr std::size_t kScheduledMax = 10'000;
     if (sim.scheduled_commands.size() >= kScheduledMax) {
         return Refused(FormatText(_("{most} commands are already scheduled; let some run first"),
@@ -221,6 +214,7 @@ static Arguments CancelArguments(Cancel& cancel) {
 constexpr CommandSpec kCancelCommand{
     .keyword = "cancel",
     .category = CommandCategory::kTime,
+    .is_unrestricted = true,
     .summary = _("Cancels the Nth command that was scheduled with \"at\"."),
     .example = "cancel 1",
     .forms = {Form<CancelArguments>()},

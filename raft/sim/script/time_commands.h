@@ -54,6 +54,11 @@ struct At {
     bool operator==(const At&) const = default;
 };
 
+// Returns the command that an `at` schedules, or else `command` itself.
+[[nodiscard]] inline const Command& Unscheduled(const Command& command) {
+    return command.Is<At>() ? command.As<At>()->command : command;
+}
+
 // `cancel N`: cancels the N-th command scheduled with `at`, counting from 1.
 struct Cancel {
     std::uint64_t command_id = 0;

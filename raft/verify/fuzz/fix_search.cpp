@@ -110,7 +110,7 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
             leader && uncommitted && !is_own_entry_)
             goal_entry_ = EntryAt(cluster, *leader, goal.index);
     }
-    if (analysis.preconditions.empty() || cluster.imported_trace()) phase_ = Phase::kOver;
+    if (analysis.preconditions.empty() || cluster.is_read_only()) phase_ = Phase::kOver;
     Try({});
 }
 

@@ -326,12 +326,11 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     column.cursor.y += theme.spacing.small;
     DrawEvidenceVerdict(column, property);
     const bool violated = DrawViolations(column, property) > 0;
-    const auto& imported_trace = view.cluster.imported_trace();
     const bool is_log_property =
         property >= Property::kLeaderAppendOnly && property <= Property::kStateMachineSafety;
-    if (violated && is_log_property && (!imported_trace || imported_trace->has_logs))
+    if (violated && is_log_property && view.cluster.Knows(Knowledge::kLogs))
         DrawClashingLogs(column);
-    if (!imported_trace) DrawBugs(column, violated);
+    if (view.cluster.Knows(Knowledge::kOptions)) DrawBugs(column, violated);
 }
 
 }  // namespace

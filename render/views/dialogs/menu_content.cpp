@@ -492,7 +492,7 @@ Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
         builder.Add(builder.Say(_("Show details")), Select{target});
         return menu;
     }
-    if (cluster.imported_trace()) return menu;  // An imported trace cannot be changed.
+    if (cluster.is_read_only()) return menu;
     if (target.kind == TargetKind::kRing) {
         menu.title = ClusterPageTitle(view, place.page);
         menu.has_network_sliders = place.page == MenuPage::kNetwork;

@@ -135,7 +135,7 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
 }  // namespace
 
 float ActionBarHeight(const View& view, float width) {
-    if (view.cluster.imported_trace() || view.cluster.is_draw_only()) return 0;
+    if (view.cluster.is_read_only()) return 0;
     const auto rows = static_cast<float>(ActionBarRowCount(view.theme, width));
     return (rows * (kActionButtonHeight + kActionGap) + kActionGap) * view.theme.scale;
 }

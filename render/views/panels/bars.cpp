@@ -59,7 +59,7 @@ struct StatusPill {
 // A bug can make a server lead a term without an election, which the safety monitor does not
 // report.
 bool HasTwoLeadersInOneTerm(const raft::sim::Cluster& cluster) {
-    if (cluster.imported_trace()) return false;
+    if (!cluster.Knows(Knowledge::kAllStates)) return false;
     std::vector<raft::Term> terms;
     for (const raft::sim::Server& server : cluster.servers()) {
         if (!server.up() || server.node().leading() == nullptr) continue;
@@ -71,14 +71,14 @@ bool HasTwoLeadersInOneTerm(const raft::sim::Cluster& cluster) {
 
 // The badge of a run in which nothing has gone wrong, as far as it was checked.
 StatusPill NoViolationPill(const View& view) {
-    const auto& imported_trace = view.cluster.imported_trace();
-    const bool elections_only = imported_trace && !imported_trace->has_logs;
+    const bool elections_only = !view.cluster.Knows(Knowledge::kLogs);
     const auto is_unchecked = [&](raft::Property property) {
         return raft::sim::VerdictOf(view.cluster, property).kind ==
                raft::sim::PropertyVerdict::Kind::kNotChecked;
     };
     // A trace never has the data for all properties, so the first stands for those that it has.
-    const std::size_t property_count = imported_trace ? 1 : raft::kPropertyCount;
+    const std::size_t property_count =
+        view.cluster.Knows(Knowledge::kInternals) ? raft::kPropertyCount : 1;
     std::size_t first_unchecked = 0;
     while (first_unchecked < property_count &&
            !is_unchecked(static_cast<raft::Property>(first_unchecked)))
@@ -120,14 +120,12 @@ StatusPill SafetyPill(const View& view) {
                 .tooltip = translator.Say(first_violation.detail),
                 .property = first_violation.property};
     }
-    // An imported trace has no clients and usually no entries, so fewer properties are checked.
-    const auto& imported_trace = view.cluster.imported_trace();
-    if (imported_trace && !imported_trace->test_failure.empty()) {
+    if (const raft::LocalizedText failure = view.cluster.test_failure(); !failure.empty()) {
         return {.id = "###badge",
                 .text = view.Say(_("Test failed")),
-                .tooltip = translator.Say(imported_trace->test_failure)};
+                .tooltip = translator.Say(failure)};
     }
-    const bool elections_only = imported_trace && !imported_trace->has_logs;
+    const bool elections_only = !view.cluster.Knows(Knowledge::kLogs);
     if (const auto stall = elections_only ? std::nullopt : StallSummaryOf(view)) {
         return {.id = "###badge",
                 .text = view.Say(_("No progress: why?")),

@@ -392,25 +392,23 @@ void AddFaultFields(const Server& server, const Translator& translator, Fields& 
 }
 
 void AddRecordedFields(const View& view, const Server& server, Fields& fields) {
-    const sim::TraceInfo& imported_trace = *view.cluster.imported_trace();
+    const bool knows_log = view.cluster.Knows(Knowledge::kLogs);
     const Node& node = server.node();
     const std::string unknown = view.Say(_("unknown"));
-    fields.Add(_("name in log files"),
-               imported_trace.server_names[SlotOf(view.cluster, server.id())]);
+    if (const auto names = view.cluster.real_names(); !names.empty())
+        fields.Add(_("name in log files"), names[SlotOf(view.cluster, server.id())]);
     fields.Add("currentTerm", node.current_term() > 0 ? Digits(node.current_term()) : unknown,
                kDisk);
     fields.Add("votedFor", node.voted_for() ? view.translator.Server(*node.voted_for()) : unknown,
                kDisk);
-    fields.Add(_("log"), imported_trace.has_logs ? LogText(node.log(), view.translator) : unknown,
-               kDisk);
-    fields.Add("commitIndex", imported_trace.has_logs ? Digits(node.commit_index()) : unknown,
-               kMemory);
-    const auto applied = imported_trace.servers[SlotOf(view.cluster, server.id())].last_applied;
+    fields.Add(_("log"), knows_log ? LogText(node.log(), view.translator) : unknown, kDisk);
+    fields.Add("commitIndex", knows_log ? Digits(node.commit_index()) : unknown, kMemory);
+    const auto applied = view.cluster.ReportedLastApplied(server.id());
     if (applied) fields.Add("lastApplied", Digits(*applied), kMemory);
 }
 
 void AddServerFields(const View& view, const Server& server, Fields& fields) {
-    if (view.cluster.imported_trace()) return AddRecordedFields(view, server, fields);
+    if (!view.cluster.Knows(Knowledge::kInternals)) return AddRecordedFields(view, server, fields);
     const Translator& translator = view.translator;
     const Node& node = server.node();
     fields.Add("currentTerm", Digits(node.current_term()), kDisk);
@@ -455,9 +453,7 @@ std::vector<JsonField> FieldsAfter(const View& view, std::string_view last_in_ti
 
 void AddMessageFields(const View& view, const InFlightMessage& in_flight_message, Fields& fields) {
     const Translator& translator = view.translator;
-    const auto& imported_trace = view.cluster.imported_trace();
-    const auto raw_fields =
-        imported_trace ? imported_trace->RawFieldsOf(in_flight_message.id) : nullptr;
+    const std::string* const raw_fields = view.cluster.RawFieldsOf(in_flight_message.id);
     if (raw_fields) fields.Add(_("fields", "of a message"), *raw_fields);
     for (const JsonField& field : FieldsAfter(view, "to")) {
         const auto* append = std::get_if<raft::AppendEntries>(&in_flight_message.message.body);
@@ -482,7 +478,7 @@ void AddMessageFields(const View& view, const InFlightMessage& in_flight_message
             }
             fields.Add(field.name,
                        entries.empty() ? translator.Say(_("none (heartbeat)")) : entries);
-        } else if (!view.cluster.imported_trace() || field.name == "term") {
+        } else if (view.cluster.Knows(Knowledge::kMessageFields) || field.name == "term") {
             fields.Add(field.name, field.value);
         }
     }
@@ -492,7 +488,7 @@ void AddEventFields(const View& view, const sim::Event& event, Fields& fields) {
     for (const JsonField& field : FieldsAfter(view, "id")) {
         if (field.name == "at_us") {
             fields.Add(_("time"), TimeText(event.at));
-        } else if (!view.cluster.imported_trace() || !event.hide_reasons) {
+        } else if (view.cluster.Knows(Knowledge::kReasons) || !event.hide_reasons) {
             fields.Add(field.name, field.value);
         }
     }
@@ -619,7 +615,7 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect,
     // Offer to edit the disk of a crashed or paused server.
     const Server* server = ServerAt(view.cluster, view.ui.selected_target);
     const bool stopped = server != nullptr && (!server->up() || server->paused());
-    if (stopped && !view.cluster.imported_trace()) {
+    if (stopped && !view.cluster.is_read_only()) {
         const char* text = view.Say(_("Edit…"));
         x -= canvas.MeasureText(text, style).x;
         if (TextLink(view, "###edit-disk", text, {x, y}, style).clicked)
@@ -684,11 +680,9 @@ std::vector<std::string> TooltipFor(const View& view, const InFlightMessage& in_
         MessageName(translator, in_flight_message.message),
         "#" + Digits(in_flight_message.id) + " · " +
             translator.Say(kTermNumber, {{"term", Digits(in_flight_message.message.term)}})};
-    if (const auto& imported_trace = view.cluster.imported_trace()) {
-        if (const auto raw_fields = imported_trace->RawFieldsOf(in_flight_message.id))
-            lines.push_back(*raw_fields);
-        return lines;
-    }
+    if (const auto* const raw_fields = view.cluster.RawFieldsOf(in_flight_message.id))
+        lines.push_back(*raw_fields);
+    if (!view.cluster.Knows(Knowledge::kMessageFields)) return lines;
     for (const raft::LocalizedText& line : sim::ParaphraseMessage(in_flight_message.message)) {
         lines.push_back(translator.Say(line));
     }
@@ -704,9 +698,8 @@ std::vector<std::string> TooltipFor(const View& view, const InFlightMessage& in_
 std::vector<std::string> TooltipFor(const View& view, const Server& server) {
     const Translator& translator = view.translator;
     const Node& node = server.node();
-    if (const auto& imported_trace = view.cluster.imported_trace()) {
-        return {translator.Server(server.id()) + " · " +
-                imported_trace->server_names[SlotOf(view.cluster, server.id())]};
+    if (const auto names = view.cluster.real_names(); !names.empty()) {
+        return {translator.Server(server.id()) + " · " + names[SlotOf(view.cluster, server.id())]};
     }
     const auto vote = node.voted_for();
     std::vector<std::string> lines{

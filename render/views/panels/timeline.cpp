@@ -62,14 +62,13 @@ TimelineRange RangeInView(const View& view) {
     constexpr double kPlayheadFraction = 0.8;
     const auto& state = view.ViewState<TimelineState>();
     const bool is_chosen = state.chosen_range.length() > 0;
-    // An imported trace without messages has no heartbeats to crowd it.
-    constexpr double kImportedTraceLength = 300'000'000;
+    // No heartbeats crowd a timeline without messages.
+    constexpr double kLengthWithoutMessages = 300'000'000;
     const raft::sim::Speed speed_factor =
         raft::sim::Profiles()[view.cluster.options().profile_index].playback_speed /
         raft::sim::kSpeedDefault;
-    const auto& imported_trace = view.cluster.imported_trace();
-    const double default_length = imported_trace && !imported_trace->has_all_messages
-                                      ? kImportedTraceLength
+    const double default_length = !view.cluster.Knows(Knowledge::kAllMessages)
+                                      ? kLengthWithoutMessages
                                       : kDefaultLength * static_cast<double>(speed_factor);
     const double automatic_length =
         Clamp(EndOfRun(view) / kPlayheadFraction, kShortestLength, default_length);

@@ -182,7 +182,7 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
         view.ui.why_not_goal.reset();
     // The suggested fixes stay visible however long the analysis is.
     const float footer_height =
-        analysis.preconditions.empty() || view.cluster.imported_trace()
+        analysis.preconditions.empty() || view.cluster.is_read_only()
             ? 0
             : std::min(state.fixes_height + theme.spacing.small, area.height() * 0.45F);
     const float divider_y = std::max(area.max.y - footer_height, head.cursor.y + 1);

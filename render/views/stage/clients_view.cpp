@@ -553,7 +553,7 @@ ClientsFrame FrameOf(const View& view) {
 }  // namespace
 
 void DrawClients(const View& view, const Rect& area) {
-    if (DrawNotRecorded(view, area)) return;
+    if (DrawNotRecorded(view, area, Knowledge::kInternals)) return;
     const Theme& theme = view.theme;
     BeginPanel("###clients", area, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);

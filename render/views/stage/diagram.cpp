@@ -72,8 +72,8 @@ std::string KeyTextOf(const Arrow& arrow) {
 
 // Returns the messages in `range` in the order sent, at most the last `kArrowsMax`.
 std::vector<Arrow> ArrowsWithin(const View& view, const TimelineRange& range) {
-    // Over the minutes of an imported trace, arrows would be meaningless vertical lines.
-    if (view.cluster.imported_trace() && range.length() > 2 * sim::kSecond) return {};
+    // A run of unknown time scale may last minutes, over which arrows would be vertical lines.
+    if (!view.cluster.Knows(Knowledge::kOptions) && range.length() > 2 * sim::kSecond) return {};
     const sim::History& history = view.app_state.history;
     const sim::IndexedPath path(history, history.branch());
     const EventId last = std::min(path.LastEventUntil(static_cast<Micros>(range.end_time)),
@@ -178,7 +178,7 @@ class Diagram {
         }
         for (const Arrow& arrow : arrows) DrawArrow(arrow);
         if (view_.figure_panel != nullptr) MarkFootnotes();
-        if (view_.cluster.imported_trace()) DrawCuts();
+        if (!view_.cluster.Knows(Knowledge::kOptions)) DrawCuts();
         for (const auto& [at, text] : event_labels_) LabelEvent(at, text);
         std::size_t unlabeled_count = 0;
         for (const Arrow& arrow : arrows) unlabeled_count += Label(arrow, labels) ? 0U : 1U;
@@ -250,8 +250,7 @@ class Diagram {
         key_top_ = y + style.size * (wall_clock_start ? 2.5F : 1.5F);
     }
 
-    // Draws partitions as red lines below the lane, since an imported trace has no lost
-    // messages.
+    // Draws partitions as red lines below the lane, for diagrams that may omit the lost messages.
     void DrawCuts() {
         const sim::History& history = view_.app_state.history;
         std::map<std::size_t, Micros> cut_start_times;
@@ -296,7 +295,7 @@ class Diagram {
         const Stroke line{theme_.text, theme_.normal_stroke};
         if (band.role == DisplayRole::kUnknown)
             return DrawUnknownInterval(canvas_, theme_, from, to, y);
-        const bool is_imported = view_.cluster.imported_trace().has_value();
+        const bool knows_why = view_.cluster.Knows(Knowledge::kReasons);
         if (band.role == DisplayRole::kDown || band.role == DisplayRole::kPaused) {
             canvas_.Line({from, y}, {to, y},
                          {theme_.text_muted.WithAlpha(0.35F), theme_.thin_stroke});
@@ -304,9 +303,9 @@ class Diagram {
             const bool is_down = band.role == DisplayRole::kDown;
             if (is_down)
                 DrawIcon(canvas_, Icon::kCross, {from, y}, 11 * theme_.scale, theme_.alarm);
-            event_labels_.emplace_back(Vec2{from, y}, view_.Say(!is_down      ? _("paused")
-                                                                : is_imported ? _("stopped")
-                                                                              : _("crash")));
+            event_labels_.emplace_back(Vec2{from, y}, view_.Say(!is_down    ? _("paused")
+                                                                : knows_why ? _("crash")
+                                                                            : _("stopped")));
             return;
         }
         const bool is_leader = band.role == DisplayRole::kLeader;
@@ -337,7 +336,7 @@ class Diagram {
             return canvas_.Text({box.min.x + theme_.spacing.tight, box.center().y}, text, style);
         }
         const float half = canvas_.MeasureText(number, style).x / 2;
-        if (view_.cluster.imported_trace() && 2 * half < box.width())
+        if (!view_.cluster.Knows(Knowledge::kOptions) && 2 * half < box.width())
             canvas_.Text(box.center() - Vec2{half, 0}, number, style);
     }
 
@@ -500,8 +499,9 @@ class Diagram {
     // Labels a timeout, crash or pause next to its point on the lane.
     void LabelEvent(Vec2 at, const std::string& text) {
         const float x_offset = canvas_.MeasureText(text, LabelStyle()).x / 2 + theme_.spacing.small;
-        // No arrows leave the faults of an imported trace, so prefer the right, above the fault.
-        const float preferred_x_offset = view_.cluster.imported_trace() ? x_offset : -x_offset;
+        // Arrows leave a timeout to the right. Without timers, prefer the right, above the fault.
+        const float preferred_x_offset =
+            view_.cluster.Knows(Knowledge::kTimers) ? -x_offset : x_offset;
         const float near_offset = HalfBand() + theme_.font_size.tiny / 2;
         const float far_offset = near_offset + theme_.spacing.tight + theme_.thin_stroke;
         std::vector<Vec2> candidate_centers;
@@ -638,9 +638,8 @@ void DrawDiagramInFigure(const View& view, Canvas& canvas, const Rect& area) {
                               static_cast<double>(panel.end_time)};
     std::vector<Arrow> arrows = ArrowsWithin(view, range);
     if (!panel.fit_error.empty()) return;
-    // An imported trace need not record the fields.
     const bool shows_fields =
-        !panel.settings->message_fields.empty() && !view.cluster.imported_trace();
+        !panel.settings->message_fields.empty() && view.cluster.Knows(Knowledge::kMessageFields);
     std::set<std::string> distinct_messages;
     for (Arrow& arrow : arrows) {
         if (!shows_fields || distinct_messages.size() > kKeyLinesMax) break;

@@ -1138,7 +1138,7 @@ class InsideServer {
 }  // namespace
 
 void DrawInside(const View& view, const Rect& area) {
-    if (DrawNotRecorded(view, area)) return;
+    if (DrawNotRecorded(view, area, Knowledge::kInternals)) return;
     BeginPanel("###inside", area, view.theme.panel_fill);
     InsideServer(view, area).Draw();
     EndPanel();

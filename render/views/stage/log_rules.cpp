@@ -327,9 +327,9 @@ void DrawAcknowledgements(const View& view, Canvas& canvas, const raft::Node& le
 std::optional<LogComparison> ComparisonInFocus(const View& view) {
     const Event* const focus = view.app_state.focused_event;
     const raft::sim::Cluster& cluster = view.cluster;
-    if (focus == nullptr || focus->hide_reasons || AsksQuestion(view) || cluster.imported_trace() ||
-        &cluster != &view.app_state.history.cluster() || !focus->server ||
-        !cluster.Has(*focus->server) || IsHidden(view, *focus->server))
+    if (focus == nullptr || focus->hide_reasons || AsksQuestion(view) ||
+        !cluster.Knows(Knowledge::kReasons) || &cluster != &view.app_state.history.cluster() ||
+        !focus->server || !cluster.Has(*focus->server) || IsHidden(view, *focus->server))
         return std::nullopt;
     // Only the sandbox has a caption that would explain an event from a while ago.
     const bool lacks_caption = view.InLesson() || view.figure_panel != nullptr;
@@ -435,7 +435,7 @@ void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& c
 
 bool HasLogNote(const View& view, const Server& server) {
     const raft::Node& node = server.node();
-    if (view.cluster.imported_trace()) return false;
+    if (!view.cluster.Knows(Knowledge::kInternals)) return false;
     if (node.leading() != nullptr) return server.up() && CountsAcknowledgements(view, server);
     if (!node.voted_for() || !view.Shows(raft::sim::ScreenPart::kVotes)) return false;
     return std::ranges::any_of(view.cluster.servers(), [&](const Server& other) {

@@ -1130,9 +1130,7 @@ class LogsWindow {
 }  // namespace
 
 void DrawLogs(const View& view, const Rect& area) {
-    if (view.cluster.imported_trace() && !view.cluster.imported_trace()->has_logs &&
-        DrawNotRecorded(view, area))
-        return;
+    if (DrawNotRecorded(view, area, Knowledge::kLogs)) return;
     BeginPanel("###logs", area, view.InLesson() ? view.theme.stage_fill : view.theme.panel_fill);
     view.figure_panel != nullptr ? DrawLogsInFigure(view, area) : LogsWindow(view, area).Draw();
     EndPanel();

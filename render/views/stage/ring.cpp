@@ -113,9 +113,7 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
         if (in_flight_message->id % sample_stride != 0) continue;
         ShownMessage shown_message{.message = &in_flight_message->message,
                                    .id = in_flight_message->id};
-        if (view.cluster.imported_trace())
-            shown_message.raw_fields =
-                view.cluster.imported_trace()->RawFieldsOf(shown_message.id).get();
+        shown_message.raw_fields = view.cluster.RawFieldsOf(shown_message.id);
         shown_message.held = in_flight_message->held;
         shown_message.link_is_cut = view.cluster.network().IsCut(in_flight_message->link_index);
         if (in_flight_message->held || in_flight_message->awaits_manual_delivery) {
@@ -219,7 +217,7 @@ class Ring {
         AddTabStops();
         if (CornerLink("###legend", _("Legend"), 0)) ui_.Open(Dialog::kLegend);
         if (view_.InLesson() || view_.cluster.is_draw_only()) return;
-        if (!view_.cluster.imported_trace() && !ui_.in_present_mode &&
+        if (view_.cluster.Knows(Knowledge::kReasons) && !ui_.in_present_mode &&
             !RunningLeader(view_.cluster)) {
             if (CornerLink("###why-no-leader", _("Why no leader?"), 1)) OpenWhyNot(view_, {});
         } else if (ui_.server_arrangement == Arrangement::kCustom &&
@@ -608,11 +606,11 @@ class Ring {
         if (view_.app_state.narration.state != Narration::State::kQuestion &&
             !view_.app_state.narration.is_open_question &&
             !view_.app_state.script_path_or_id.starts_with(kPracticePrefix) &&
-            !view_.cluster.imported_trace() &&
+            view_.cluster.Knows(Knowledge::kMembers) &&
             (view_.Shows(raft::sim::ScreenPart::kVotes) ||
              view_.Shows(raft::sim::ScreenPart::kTerms))) {
-            // A question may ask which side can commit, an imported trace need not record the
-            // voters, and a lesson without votes or terms has not explained majorities yet.
+            // A question may ask which side can commit, and a lesson without votes or terms has not
+            // explained majorities yet.
             heading = HeadingOf(view_, group);
         }
         FramedRect(canvas_, group.box, theme.corner_radius_large, theme.panel_fill,

@@ -224,12 +224,12 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
     if (is_non_member && ServerTitle(view, server) != view.Say(_("Non-member")) &&
         (node.log().last_index() > 0 || node.configuration().IsMember(server.id())))
         label.lines.push_back({view.translator.Say(_("Not a member")), theme.alarm, true});
-    if (const auto& imported_trace = view.cluster.imported_trace()) {
-        const std::string& name = imported_trace->server_names[slot];
+    if (const auto names = view.cluster.real_names(); !names.empty()) {
+        const std::string& name = names[slot];
         // A figure has the name in the disc, where a long one is hard to read.
         const bool legible = name.size() <= 10 && name == view.translator.Server(server.id());
         if (!name.empty() && !legible) label.lines.push_back({name, theme.text});
-        if (const auto last_applied = imported_trace->servers[slot].last_applied)
+        if (const auto last_applied = view.cluster.ReportedLastApplied(server.id()))
             label.lines.push_back({"lastApplied " + std::to_string(*last_applied), theme.text});
     }
     if (server.up() && view.Shows(ScreenPart::kVotes)) AddVoteLines(view, node, label);
@@ -320,7 +320,8 @@ RingLabel StateLabel(const View& view, const Server& server) {
     RingLabel label{
         {LabelSpec::Kind::kState, slot, slot}, {}, {theme.no_term_hue.outline, theme.thin_stroke}};
     if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
-    if (!view.Shows(ScreenPart::kValues) || view.cluster.imported_trace()) return label;
+    if (!view.Shows(ScreenPart::kValues) || !view.cluster.Knows(Knowledge::kInternals))
+        return label;
     const std::string values = server.up() ? StateMachineText(server.state_machine()) : "";
     const std::string values_text =
         !server.up()     ? view.translator.Say(_("lost", "a crashed server's state machine"))
@@ -588,8 +589,7 @@ bool IsProjected(const View& view) {
 }
 
 std::vector<Slot> OutsidersOf(const View& view) {
-    // An imported trace need not record the configuration.
-    if (view.cluster.imported_trace()) return {};
+    if (!view.cluster.Knows(Knowledge::kMembers)) return {};
     // After a violation, two sides may each have committed a different configuration.
     if (view.InLesson() && !view.cluster.violations().empty()) return {};
     const raft::Configuration& committed = raft::sim::CommittedMembers(view.cluster);
@@ -681,7 +681,7 @@ void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& mess
     if (raw_fields != nullptr) {
         for (const std::string_view field : raft::SplitWords(*raw_fields))
             fields.emplace_back(field);
-    } else if (!view.cluster.imported_trace()) {
+    } else if (view.cluster.Knows(Knowledge::kMessageFields)) {
         FigureSettings settings{.hides_commands = SettingsOf(view).hides_commands,
                                 .message_fields = SettingsOf(view).message_fields};
         // Figure 2 does not have this field, but it says what a reply acknowledges.

@@ -203,7 +203,8 @@ class TermStrip {
             const std::string first = std::to_string(terms_[block.first]->first_band.term);
             return Say(_("terms {a}–{b}"), {{"a", first}, {"b", number}});
         }
-        if (IsTermZero(block) && !view_.cluster.imported_trace()) return Say(_("no term yet"));
+        if (IsTermZero(block) && view_.cluster.Knows(Knowledge::kAllStates))
+            return Say(_("no term yet"));
         return Say(_("term {n}"), {{"n", number}});
     }
     // Returns the names of the leaders, or why there is none.

@@ -186,8 +186,10 @@ TEST_CASE("challenge: no allowed action causes a violation") {
 }
 
 TEST_CASE("challenge: faults outside Raft's model are refused, even if scheduled") {
-    for (const char* const line : {"wipe S1", "edit S1 term 9", "break count-old-terms",
-                                   "set hidden-rule 7", "get x mode lease", "at 3s wipe S2"}) {
+    for (const char* const line :
+         {"wipe S1", "edit S1 term 9", "break count-old-terms", "set hidden-rule 7",
+          "get x mode lease", "at 3s wipe S2", "given S1 term 9", "fix count-old-terms",
+          "inject TimeoutNow S1 -> S2 term=1"}) {
         CAPTURE(std::string(line));
         session::Session session = Opened("dare");
         session.Apply(views::RunCommandText{line});
@@ -314,6 +316,16 @@ TEST_CASE("missing rule: faults and wrong guesses are counted, and the result re
     session.Apply(views::RunCommandText{"fix count-old-terms"});
     CHECK(
         session.document().notice().text.english().starts_with("not allowed in this challenge: "));
+}
+
+TEST_CASE("missing rule: every fault and changed setting counts, even if scheduled") {
+    for (const std::string line : {"stop S2", "like etcd", "at 5s crash S2", "at 5s set loss 9%"}) {
+        CAPTURE(line);
+        session::Session session = Opened("missing:7");
+        Type(session, "run until leader\nat 4s put x 1\n" + line + "\n");
+        Think(session);
+        CHECK(session.lesson().referee().game().fault_count == 1);
+    }
 }
 
 }  // namespace app::game_test

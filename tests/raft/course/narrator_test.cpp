@@ -242,6 +242,8 @@ TEST_CASE("narrator: a task refuses what it excludes, and commands that bypass t
     CHECK(forbids("partition {S1 S5}"));
     CHECK(forbids("at 1s restart S5"));
     CHECK(forbids("break small-quorum"));
+    CHECK_FALSE(forbids("fix small-quorum"));
+    CHECK(forbids("given S1 term 9"));
 }
 
 TEST_CASE("narrator: a solved task ends within seconds, without the text about the old state") {

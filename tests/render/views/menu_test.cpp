@@ -354,6 +354,12 @@ TEST_CASE("sandbox: cluster actions are disabled in an imported trace") {
     CHECK(screen.ui.toast_text == "An imported trace cannot be changed.");
 }
 
+TEST_CASE("menu: a drawing offers no commands, since it would refuse them") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\ngiven S1 term 1 draw-only\n");
+    screen.Draw([&](const View& view) { CHECK(MenuOf(view, kCluster, {}).rows.empty()); });
+}
+
 TEST_CASE("sandbox: an imported trace without terms shows none, and does not claim safety") {
     HeadlessScreen screen;
     screen.Play("cluster 3\nrecorded\nseen S2 leader term 0 \"S2 leads.\"\nrun 5s\n");

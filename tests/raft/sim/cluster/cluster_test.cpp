@@ -8,6 +8,7 @@
 
 #include <map>
 
+#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/time_commands.h"
 #include "tests/raft/sim/helpers.h"
 
@@ -267,6 +268,23 @@ TEST_CASE("stages: an input goes through all six, in order, one at a time") {
     CHECK(stages == std::vector<Stage>{Stage::kTake, Stage::kStep, Stage::kPersist, Stage::kSend,
                                        Stage::kApply, Stage::kAdvance});
     CHECK(busy->node().role() == Role::kCandidate);
+}
+
+TEST_CASE("cluster: says what it knows, and is read-only exactly if it refuses a fault") {
+    const auto check = [](const char* setup, bool logs, bool messages, bool timers) {
+        CAPTURE(std::string(setup));
+        Cluster cluster;
+        Do(cluster, {setup});
+        CHECK(cluster.Knows(Knowledge::kLogs) == logs);
+        CHECK(cluster.Knows(Knowledge::kAllMessages) == messages);
+        CHECK(cluster.Knows(Knowledge::kTimers) == timers);
+        CHECK(cluster.is_read_only() != cluster.Do(Isolate{NodeId{1}}).ok());
+    };
+    check("seed 1", true, true, true);
+    check("given S1 term 1 draw-only", true, true, false);
+    check("recorded", false, false, false);
+    check("recorded logs", true, false, false);
+    check("recorded messages", false, true, false);
 }
 
 }  // namespace raft::sim::cluster_test

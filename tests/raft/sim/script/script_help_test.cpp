@@ -7,10 +7,12 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/translation_checks.h"
 
 namespace raft::sim::script_help_test {
@@ -193,6 +195,19 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     REQUIRE(later.size() >= 1);
     CHECK(later[0].line == "at 5ms crash ");
     CHECK(later[0].display_text == "at 5ms crash SERVER [at STAGE]");
+}
+
+TEST_CASE("at: completion, parsing and execution agree on what can be scheduled") {
+    for (const CommandSpec& row : CommandSpecs()) {
+        if (row.is_query()) continue;
+        const std::string line = std::string("at 1s ") + row.example;
+        CAPTURE(line);
+        const Command command = std::get<Command>(*ParseLine(row.example));
+        CHECK(&CommandSpecOf(command) == &row);
+        const bool is_accepted = Cluster().Do(At{kSecond, command}).ok();
+        CHECK(std::holds_alternative<Command>(*ParseLine(line)) == is_accepted);
+        if (!is_accepted) CHECK_FALSE(Offers("at 1s ", std::string("at 1s ") + row.keyword));
+    }
 }
 
 TEST_CASE("suggestions: always start with the completions") {

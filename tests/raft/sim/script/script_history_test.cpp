@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/sim/history/history.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
@@ -165,6 +166,17 @@ TEST_CASE("script of history: invalid positions and names are rejected with a re
     const auto parsed = ParseLine("branch " + longest);
     REQUIRE(parsed);
     CHECK(std::holds_alternative<Command>(*parsed));
+}
+
+TEST_CASE("script of history: the start of a run comes after all of its setup") {
+    const auto start_of = [](const char* setup) {
+        History history;
+        for (const char* const line : {setup, "run 1s", "goto start"})
+            REQUIRE(history.Do(std::get<Command>(*ParseLine(line))).ok());
+        return history.cluster();
+    };
+    CHECK(start_of("recorded").is_read_only());
+    CHECK(start_of("like etcd").options().profile_index != ClusterOptions().profile_index);
 }
 
 TEST_CASE("completion: step units, positions, branch names and bookmarks") {
