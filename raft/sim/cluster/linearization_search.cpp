@@ -229,6 +229,18 @@ class LinearizationSearch {
         }
     }
 
+    // Whether a call that depends on the value of `overwrite` can follow it directly.
+    bool CanBeObservedNext(const Call& overwrite, const std::vector<std::size_t>& candidates) {
+        // Increments without a response are sorted last.
+        if (!calls_.back().is_required() && calls_.back().kind == Call::Kind::kIncrement)
+            return true;
+        Spend(candidates.size());
+        return std::ranges::any_of(candidates, [&](std::size_t i) {
+            return calls_[i].kind == Call::Kind::kIncrement ||
+                   (calls_[i].kind == Call::Kind::kRead && calls_[i].value == overwrite.value);
+        });
+    }
+
     // Queues the successor of `node` in which call `i` is next, if its response allows that.
     void TakeEffect(std::size_t node, std::size_t i, const std::vector<std::size_t>& candidates) {
         if (steps_left_ <= 0) return;
@@ -237,6 +249,7 @@ class LinearizationSearch {
         ValueCode value = call.value;
         if (call.kind == Call::Kind::kOverwrite) {
             if (nodes_[node].must_be_observed) return;
+            if (!call.is_required() && !CanBeObservedNext(call, candidates)) return;
         } else if (!state.value.is_known()) {
             if (!call.is_required()) return;
         } else if (call.kind == Call::Kind::kIncrement) {
