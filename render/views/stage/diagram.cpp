@@ -322,7 +322,7 @@ class Diagram {
         occupied_rects_.push_back(box);
         band_boxes_.push_back(box);
         if (is_leader) WriteTerm(band.term, box);
-        if (is_campaigning && begins_in_range && !is_imported)
+        if (is_campaigning && begins_in_range && knows_why)
             event_labels_.emplace_back(Vec2{from, y}, view_.Say(_("timeout")));
     }
 
