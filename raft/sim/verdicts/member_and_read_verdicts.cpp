@@ -113,7 +113,8 @@ constexpr VerdictSpec<CatchUpReason> kCatchUpReasons[] = {
       "", "§4.2.1"}},
     {CatchUpReason::kAbandoned, "abandoned", kBad, kNormal, {Rule::kCatchUp, kRejected},
      _("{server} was no longer the leader, so the promotion of {whom} to a voter was abandoned."),
-     {_("Only the leader knows that a learner is to be promoted once it has caught up. A new leader "
+     {_("Only the leader knows that a learner is to be promoted once it has caught up. A new "
+        "leader "
         "does not continue the change, so it must be requested again."),
       "", "§4.2.1"}},
 };
@@ -183,7 +184,8 @@ constexpr VerdictSpec<TransferReason> kTransferReasons[] = {
      _("{server} could not transfer leadership to {target}: {target} was not a voter in the newest "
        "configuration."),
      kTransferRule},
-    {TransferReason::kInProgress, "in-progress", kNotable, kNormal, {Rule::kStartTransfer, kRejected},
+    {TransferReason::kInProgress, "in-progress", kNotable, kNormal,
+     {Rule::kStartTransfer, kRejected},
      _("{server} could not transfer leadership to {target}: another transfer was in progress."),
      kTransferRule},
 };
@@ -214,7 +216,8 @@ constexpr RuleCitation kReadBeforeCommitBug = {
       "predecessor's, so the read can return stale data."), "§8", "§6.4"};
 
 constexpr VerdictSpec<ReadReason> kReadReasons[] = {
-    {ReadReason::kRoundBegun, "round-started", kPlain, kNormal, {Rule::kConfirmLeadership, kWaiting},
+    {ReadReason::kRoundBegun, "round-started", kPlain, kNormal,
+     {Rule::kConfirmLeadership, kWaiting},
      _("{server} set readIndex = {index} for read {read}{asker} and started heartbeat round "
        "{round} to confirm that it is still leader."),
      kReadIndex},
@@ -232,7 +235,8 @@ constexpr VerdictSpec<ReadReason> kReadReasons[] = {
      _("A majority answered {server}'s heartbeat round {round}, so read {read}{asker} can be "
        "served at readIndex {index}."),
      kReadIndex},
-    {ReadReason::kLeaderLeaseValid, "leader-lease-valid", kGood, kNormal, {Rule::kLeaseRead, kPassed},
+    {ReadReason::kLeaderLeaseValid, "leader-lease-valid", kGood, kNormal,
+     {Rule::kLeaseRead, kPassed},
      _("{server} needed no heartbeats for read {read}{asker} at index {index}: its lease had "
        "{left} left."),
      kLease},

@@ -176,7 +176,8 @@ constexpr RuleCitation kDelayedReplyRule = {
 constexpr RuleCitation kLostDisk = {
     _("A follower acknowledges only entries that are on its disk, so either a bug is injected or "
       "the disk lost data. A server that lost its disk can vote twice in a term or elect a leader "
-      "that lacks committed entries. Remove it, and add a server with a new name in its place."), "Fig. 2", "§3.8, §4.2.1"};
+      "that lacks committed entries. Remove it, and add a server with a new name in its place."),
+     "Fig. 2", "§3.8, §4.2.1"};
 constexpr RuleCitation kSendsSnapshot = {
     _("If the leader has already discarded the next entry that a follower needs, it sends its "
       "snapshot with InstallSnapshot, possibly in chunks, and then continues with AppendEntries."),
@@ -208,7 +209,8 @@ constexpr VerdictSpec<ProgressReason> kProgressReasons[] = {
      _("{server} ignored {follower}'s rejection of prevLogIndex {refused}: matchIndex[{follower}] "
        "was already {match}."),
      kDelayedReplyRule},
-    {ProgressReason::kRejectedInFlight, "rejected-in-flight", kPlain, kNormal, {Rule::kOnMismatch, kWaiting},
+    {ProgressReason::kRejectedInFlight, "rejected-in-flight", kPlain, kNormal,
+     {Rule::kOnMismatch, kWaiting},
      _("{follower} rejected a pipelined AppendEntries at prevLogIndex {refused}. Unless "
        "matchIndex[{follower}] advances first, {server} will resend from index {open} with its "
        "next heartbeat."),

@@ -85,12 +85,12 @@ TEST_CASE("json events: transfers, reads and leases name the values compared") {
     CHECK(FieldsOf(raft::NodeEvent(
               raft::TransferEvent{S3, raft::TransferReason::kTimeoutNowSent, 8, 8})) ==
           R"("target":"S3","reason":"timeout-now-sent","match":8,"last_index":8})");
-    CHECK(
-        FieldsOf(raft::NodeEvent(raft::ReadJudged{.read_id = 6,
-                                                  .reason = raft::ReadReason::kNoLease,
-                                                  .read_index = 4,
-                                                  .lease_remaining = -200})) ==
-        R"("read":6,"reason":"no-lease","index":4,"round":0,"other":null,"lease_remaining_us":-200})");
+    CHECK(FieldsOf(raft::NodeEvent(raft::ReadJudged{.read_id = 6,
+                                                    .reason = raft::ReadReason::kNoLease,
+                                                    .read_index = 4,
+                                                    .lease_remaining = -200})) ==
+          R"("read":6,"reason":"no-lease","index":4,"round":0,"other":null,)"
+          R"("lease_remaining_us":-200})");
     CHECK(FieldsOf(raft::NodeEvent(raft::LeaseTaken{raft::LeaseReason::kRenewed, 50'000, 2})) ==
           R"("reason":"renewed","lease_remaining_us":50000,"term":2})");
     CHECK(
