@@ -194,6 +194,7 @@ class WhyNotAnalyzer {
         });
         if (const auto time = blames_fault ? TimeToImminentGoal(cluster_, goal) : std::nullopt) {
             preconditions_.clear();
+            if (goal.kind == Goal::Kind::kVote) answer_ = {};  // It was one of those obstacles.
             AddPrecondition(_("Only time must pass."), {});
             AddObstacle({kTime}, _("It will happen in {time}."), {Time("time", *time)});
         }

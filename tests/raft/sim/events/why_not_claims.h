@@ -281,6 +281,7 @@ inline VoteJudged AskForVote(const Claim& c, NodeId voter, NodeId id) {
 
 template <VoteVerdict kVerdict>
 bool Denies(const Claim& c) {
+    if (c.obstacle == nullptr) return false;  // A denial that is not listed as an obstacle.
     const NodeId candidate = c.obstacle->other_server;
     const VoteJudged judged = AskForVote(c, c.a(), candidate);
     const auto says = [&](const char* name) { return c.values.contains(name); };
