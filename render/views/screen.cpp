@@ -356,13 +356,9 @@ auto DrawFunctionOf(Dialog dialog) -> void (*)(const View&, Vec2) {
     RAFT_CHECK(false);
 }
 
-// `top_before` is the top dialog at the start of the frame.
-void DrawDialogs(const View& view, std::optional<Dialog> top_before, Vec2 screen) {
-    UiState& ui = view.ui;
+void DrawDialogs(const View& view, Vec2 screen) {
     if (view.app_state.damaged_file_error != nullptr) return DrawDamagedFileDialog(view, screen);
-    if (const std::optional<Dialog> top = ui.top_dialog()) {
-        // A click on the page that opens a dialog is also a click outside the others.
-        if (top != top_before && ImGui::IsMouseReleased(ImGuiMouseButton_Left)) ui.dialogs = {*top};
+    if (const std::optional<Dialog> top = view.ui.top_dialog()) {
         const auto draw = DrawFunctionOf(*top);
         draw(view, screen);
     }
@@ -453,7 +449,6 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     FollowWhyNot(context);
     if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
         ui.in_present_mode = false;
-    const std::optional<Dialog> top_dialog = ui.top_dialog();
     const ScreenLayout layout = ui.layout = LayOutFor(context, size);
     BeginInput(ui);
     BeginScreen(theme, size);
@@ -478,7 +473,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     DrawHoverTooltip(context, hovered_before);
     context.shows_tooltips = shows_tooltips;
     DrawStartPage(context, size);
-    DrawDialogs(context, top_dialog, size);
+    DrawDialogs(context, size);
     DrawHoveredDefinition(context, size);
     // Lessons and the tools' pages place the toast themselves.
     if (IsCoursePage(ui.page) || (ui.page == Page::kSession && !context.InLesson()))

@@ -199,9 +199,9 @@ TEST_CASE("palette: a question gets an answer, even if it starts with a keyword"
     for (const char* question : {"What happens to uncommitted entries?", "why uncommitted entries",
                                  "crash with uncommitted entries", "未提交的日志会丢失吗"}) {
         OpenPalette palette(question);
-        CHECK(palette.ShowsText("depending on who is elected"));
         // After a keyword, the first row is the command's error.
         if (question[0] == 'w' || question[0] == 'c') palette.Press(ImGuiKey_DownArrow);
+        CHECK(palette.ShowsText("depending on who is elected"));
         CHECK(palette.Enter() == Intents{OpenScenario{"figure-8"}});
     }
     CHECK(OpenPalette("xyzzy plugh").ShowsText("No results."));

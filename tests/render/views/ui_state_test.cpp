@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/base/random.h"
-#include "tests/render/find_item.h"
+#include "tests/render/headless.h"
 
 namespace render::views::ui_state_test {
 
@@ -73,13 +73,13 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
     }
 }
 
-TEST_CASE("UI state: the palette opens above a dialog, but a click on the page replaces both") {
+TEST_CASE("UI state: the palette opens above a dialog, and a click outside returns to it") {
     HeadlessScreen screen;
     screen.Run("Settings");
     screen.Press(ImGuiKey_K, false, true);
     CHECK(screen.ui.dialogs == std::vector{Dialog::kSettings, Dialog::kPalette});
-    ClickItem(screen, screen.Layout().playback_bar, {"###speed"});
-    CHECK(screen.ui.dialogs == std::vector{Dialog::kSpeedMenu});
+    screen.Click({10, 400});
+    CHECK(screen.ui.dialogs == std::vector{Dialog::kSettings});
 }
 
 }  // namespace render::views::ui_state_test
