@@ -485,9 +485,13 @@ inline constexpr ClaimKind kElectionClaims[] = {
     {"{a}, the leader of term {term}, must not have been replaced.", LeadsTerm},
     {"A leader was elected in term {term}, which {a} does not know.",
      [](const Claim& c) {
-         return c.A().current_term() < c.Number("term") &&
-                std::ranges::any_of(c.run.past.wins,
-                                    [&](const auto& win) { return win.first == c.Number("term"); });
+         const Term term = c.Number("term");
+         const auto leads_term = [&](NodeId id) {  // An imported trace shows only the outcome.
+             return c.NodeOf(id).leading() != nullptr && c.NodeOf(id).current_term() == term;
+         };
+         return c.A().current_term() < term &&
+                (std::ranges::count(c.run.past.wins, term, &std::pair<Term, NodeId>::first) > 0 ||
+                 std::ranges::any_of(c.everyone(), leads_term));
      }},
     {"{a} is already in term {term} and rejects {b}'s requests.",
      [](const Claim& c) {
