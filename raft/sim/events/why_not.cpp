@@ -1626,14 +1626,15 @@ class WhyNotAnalyzer {
     }
 
     void ExplainPendingRead(const Request& request) {
+        // A client that retries does not depend on a stopped server.
+        const bool is_bound = request.is_single_attempt || IsRunning(request.last_contacted_server);
         for (const WaitingRead& read :
              cluster_.server(request.last_contacted_server).waiting_reads()) {
-            if (read.request_id == request.id && read.read_index)
+            if (is_bound && read.request_id == request.id && read.read_index)
                 return ExplainApply(request.last_contacted_server, *read.read_index);
         }
         const bool served_locally = *request.read_mode >= ReadMode::kValidated;
-        if (request.is_single_attempt || served_locally)
-            RequireRunning(request.last_contacted_server);
+        if (request.is_single_attempt) RequireRunning(request.last_contacted_server);
         if (served_locally && request.attempt_count <= 1) return;
         const auto leader =
             RequireLeader(request.is_single_attempt ? request.last_contacted_server : NodeId{});
