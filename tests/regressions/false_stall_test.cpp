@@ -38,6 +38,12 @@ TEST_CASE("liveness check: a leader that is about to commit has not stalled") {
                        "change {S4}\n run 900ms\n add S3 now\n put ping yes\n") == "");
 }
 
+TEST_CASE("liveness check: a minority is restarted if a learner's log blocks every candidate") {
+    CHECK(FailureAfter("cluster 3 learners 1\n set latency 5ms\n given S1 term 2 log [1 2]\n"
+                       "given S2 term 2 log [1 1:config{S1 S2 S3}->{S4}]\n"
+                       "given S3 term 2 log [1]\n given S4 term 2 log [1 2]\n crash S1\n") == "");
+}
+
 TEST_CASE("liveness check: removed servers that disrupt elections are shut down") {
     CHECK(FailureAfter("cluster 5\n set latency 5ms\n timeout S1\n run 100ms\n"
                        "change {S1 S2}\n run 1s\n") == "");

@@ -126,7 +126,8 @@ class Recovery {
                 RestartServers();
             const bool timed_out = cluster_.now() - step_started_at_ >
                                    kTimeoutsPerStepMax * options.MaxTimeToElection();
-            if (timed_out) return Stall();
+            if (timed_out && !MayBeBlockedByLearner()) return Stall();
+            if (timed_out) RestartServers();
             if (leader_count_ > kLeadersMax) return IsDisrupted() ? std::nullopt : Instability();
         }
         return std::nullopt;
@@ -148,6 +149,19 @@ class Recovery {
 
     void Do(const sim::Command& command) {
         if (cluster_.Do(command).ok()) script_.commands.push_back({cluster_.now(), command});
+    }
+
+    // An uncommitted promotion can make candidates need the vote of a learner whose log is more
+    // up-to-date than theirs, and which cannot campaign. Only the servers that are down can help.
+    [[nodiscard]] bool MayBeBlockedByLearner() const {
+        if (down_.empty() || leader_ != NodeId{}) return false;
+        return std::ranges::any_of(cluster_.servers(), [&](const sim::Server& learner) {
+            return learner.up() && learner.node().configuration().IsLearner(learner.id()) &&
+                   std::ranges::any_of(cluster_.servers(), [&](const sim::Server& other) {
+                       return other.up() && other.node().configuration().IsVoter(learner.id()) &&
+                              other.node().log().last() < learner.node().log().last();
+                   });
+        });
     }
 
     void RestartServers() {

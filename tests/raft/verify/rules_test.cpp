@@ -361,8 +361,12 @@ std::optional<bool> AgreesOnReplication(const RuleStep& step, const Handled& in)
         case kHeartbeat:
             return in.before.role() == Role::kLeader;
         case kNoop:
-            return grew && log.At(log.last_index()).is_noop() &&
-                   Shows(step, "index = " + Text(log.last_index()));
+            // With start-entries, one election appends several.
+            for (Index index = in.before.log().last_index() + 1; index <= log.last_index();
+                 ++index) {
+                if (log.At(index).is_noop() && Shows(step, "index = " + Text(index))) return true;
+            }
+            return false;
         case kAppendCommand:
             // A request that opens its session appends two entries.
             return grew && Shows(step, "term = " + Text(in.after.current_term())) &&

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "raft/sim/script/profiles.h"
+#include "raft/sim/script/script.h"
 #include "raft/sim/verdicts/verdicts.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/raft/sim/helpers.h"
@@ -286,7 +287,7 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
         Cluster cluster;
         for (const verify::TimedCommand& one : script.commands) {
             cluster.SetRecording(false);
-            cluster.RunUntil(one.at);
+            if (one.at > cluster.now()) cluster.RunUntil(one.at);
             cluster.Do(one.command);
         }
         cluster.RunUntil(script.ends_at);
@@ -295,8 +296,12 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
         Do(cluster, {"load 5/s"});
         cluster.RunUntil(cluster.now() + 30 * cluster.options().node.election_timeout_max);
         // A request that was sent once and lost really waits for ever.
+        std::string text;
+        for (const Command& command : verify::ToScriptCommands(script, std::nullopt))
+            text += Print(command) + "\n";
+        CAPTURE(text);
         for (std::size_t i = before; i < cluster.stalls().size(); ++i)
-            CHECK(NameOf(cluster.stalls()[i].cause) == std::string("no-retry"));
+            CHECK(std::string(NameOf(cluster.stalls()[i].cause)) == "no-retry");
     }
 }
 
