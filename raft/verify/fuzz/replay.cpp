@@ -165,7 +165,10 @@ class Recovery {
     }
 
     void RestartServers() {
-        for (const NodeId id : std::exchange(down_, {})) Do(sim::Restart{id});
+        // A removed server stays down; see ShutDownDisruptiveServers.
+        for (const NodeId id : std::exchange(down_, {})) {
+            if (!IsOutsider(cluster_, id)) Do(sim::Restart{id});
+        }
         Begin(step_ == Step::kDone ? Step::kReplicate : Step::kElect);
     }
 

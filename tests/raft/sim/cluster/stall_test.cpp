@@ -295,7 +295,17 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
         const std::size_t before = cluster.stalls().size();
         Do(cluster, {"load 5/s"});
         cluster.RunUntil(cluster.now() + 30 * cluster.options().node.election_timeout_max);
-        // A request that was sent once and lost really waits for ever.
+        // A request that was sent once and lost really waits for ever. The detector does not know
+        // that cause if the server that forwarded the request has since become the leader.
+        const auto was_lost_by_leader = [&](const ForwardedRequest& forwarded) {
+            const Request* const request =
+                cluster.simulation().clients.RequestOf(forwarded.request_id);
+            return request != nullptr && request->waiting() && request->is_single_attempt &&
+                   request->last_contacted_server == cluster.leader();
+        };
+        if (std::ranges::any_of(cluster.simulation().clients.forwarded_requests(),
+                                was_lost_by_leader))
+            continue;
         std::string text;
         for (const Command& command : verify::ToScriptCommands(script, std::nullopt))
             text += Print(command) + "\n";
