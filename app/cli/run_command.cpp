@@ -101,11 +101,13 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
     raft::sim::History history;
     raft::sim::ScriptRunner runner(script);
     auto stop_reason = Stop::kReachedLimit;
+    bool has_jumped = false;
     const bool has_why_not = !options.json && std::ranges::any_of(script.lines, AsksWhyNot);
     while (FlushStdout() && stop_reason != Stop::kFinished && stop_reason != Stop::kProblem) {
         // Run in slices, so that a long run streams its output and buffers few events.
         stop_reason = runner.RunSlice(history, has_why_not);
         emit(TakeEventsAsText(history, options));
+        has_jumped |= stop_reason == Stop::kJumped;
         if (stop_reason == Stop::kJumped && !options.json)
             emit(JumpSeparator(history, options.language));
         if (stop_reason != Stop::kNarrated) continue;
@@ -113,10 +115,16 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         if (const auto* why_not = command.As<raft::sim::AskWhyNot>())
             emit(AnswerWhyNot(history, why_not->goal, options.language));
     }
-    for (const raft::LocalizedText& sentence : raft::sim::IncompleteChecks(history.cluster())) {
-        const std::string line = sentence.In(options.language) + "\n";
-        // With --json, the output holds only events.
-        options.json ? PrintError(line) : emit(line);
+    if (options.json) {  // The output holds only events.
+        for (const auto& sentence : raft::sim::IncompleteChecks(history.cluster()))
+            PrintError(sentence.In(options.language) + "\n");
+    } else {
+        if (has_jumped) {
+            emit(
+                _("--- verdicts for the run that leads to the final state\n").In(options.language));
+        }
+        for (const auto& sentence : raft::sim::VerdictSummary(history.cluster(), options.language))
+            emit(sentence.In(options.language) + "\n");
     }
     auto problem = runner.TakeProblem();
     if (stop_reason == Stop::kFinished) problem = raft::sim::CheckScenes(script);

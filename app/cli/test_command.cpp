@@ -500,6 +500,12 @@ Result<int> TestMain(CommandLine& args) {
         const int code = StageRunner(options, tester.value(), stage, signals).RunSeeds();
         if (code != 0) return code;
     }
+    if (!options.campaign.json_output) {
+        const MsgId scope =
+            _("Not checked: client sessions, reads and membership changes, because the test uses "
+              "none of them.");
+        options.campaign.Report(scope.In(options.campaign.language) + "\n");
+    }
     return 0;
 }
 

@@ -649,9 +649,11 @@ Json StateJson(const Cluster& cluster, const LogIndexRange& log_range) {
             {"requests", std::move(requests)},
             {"cuts", std::move(cuts)},
             {"violations", std::move(violations)},
+            {"violation_count", cluster.simulation().safety_monitor.violation_count()},
             {"verdicts", VerdictsJson(cluster)},
             {"bugs", BugsJson(cluster.options())},
-            {"stalls", std::move(stalls)}};
+            {"stalls", std::move(stalls)},
+            {"stall_count", cluster.simulation().stall_detector.count()}};
 }
 
 Json BranchesJson(const raft::sim::History& history) {

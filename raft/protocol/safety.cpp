@@ -301,8 +301,14 @@ bool SafetyMonitor::CheckCommitted(const EventContext& context, Index index, con
                EventOfCommit(index));
         return false;
     }
-    if (index != committed_log_.last_index() + 1)
-        return false;  // A gap: earlier entries are unknown.
+    if (index != committed_log_.last_index() + 1) {
+        const LocalizedText reason =
+            FormatText(_("{server} committed index {index}, and earlier entries are unknown"),
+                       {{"server", PrintServer(context.node.id())}, {"index", index}});
+        ReportUnchecked(Property::kLeaderCompleteness, reason);
+        ReportUnchecked(Property::kStateMachineSafety, reason);
+        return false;
+    }
     committed_log_.Append(entry);
     if (entry.configuration() != nullptr) configuration_indexes_.push_back(index);
     for (const EarlyApply& early_apply : early_applies_) {
@@ -422,9 +428,12 @@ void SafetyMonitor::Report(Property property, NodeId server, LocalizedText detai
             return violation.property == property && violation.server == server &&
                    violation.detail == detail;
         });
-    const bool is_surplus = violations_.size() >= kViolationsMax &&
-                            std::ranges::count(violations_, property, &Violation::property) > 0;
-    if (is_duplicate || is_surplus) return;
+    if (is_duplicate) return;
+    if (violations_.size() >= kViolationsMax &&
+        std::ranges::count(violations_, property, &Violation::property) > 0) {
+        ++surplus_count_;
+        return;
+    }
     violations_.push_back({property, server, std::move(detail), conflicting_event});
 }
 

@@ -82,6 +82,10 @@ class SafetyMonitor {
     static constexpr std::size_t kViolationsMax = 100;
     // Oldest first, without duplicates. Beyond `kViolationsMax`, only the first of each property.
     [[nodiscard]] const std::vector<Violation>& violations() const { return violations_; }
+    // The size of `violations()` plus the number of reports that exceeded its limit.
+    [[nodiscard]] std::uint64_t violation_count() const {
+        return violations_.size() + surplus_count_;
+    }
     // Every entry that any server has committed so far, as it was first committed.
     [[nodiscard]] const Log& committed_log() const { return committed_log_; }
     // Saves memory by sharing the storage of `committed_log()` with `other` where they are equal.
@@ -159,6 +163,7 @@ class SafetyMonitor {
     bool dropped_commit_events_ = false;           // Whether older commits were dropped.
     std::vector<EarlyApply> early_applies_{};      // The most recent ones only.
     std::vector<Violation> violations_{};
+    std::uint64_t surplus_count_ = 0;
     std::vector<std::pair<Property, LocalizedText>> unchecked_reasons_{};
 };
 

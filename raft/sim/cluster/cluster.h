@@ -25,7 +25,7 @@ enum class Knowledge : std::uint8_t {
     kProgress,   // A leader's nextIndex and matchIndex.
     kInternals,  // Vote counts, disks, input queues, state machines and client requests.
     kMembers,    // The configuration, and thus what a majority is.
-    kOptions,    // The options in effect, and thus the time scale of the run.
+    kTiming,     // The options in effect, and thus the time scale of the run.
     kReasons,    // Which rule a server applied, and whether it crashed or was shut down.
 };
 

@@ -2,6 +2,8 @@
 
 #include "raft/sim/cluster/property_verdict.h"
 
+#include <map>
+#include <string>
 #include <utility>
 
 namespace raft::sim {
@@ -51,6 +53,33 @@ std::vector<LocalizedText> IncompleteChecks(const Cluster& cluster) {
         sentences.push_back(
             FormatText(_("{property} was not checked completely: {why}."),
                        {{"property", NamesOf(verdict.property)}, {"why", verdict.detail}}));
+    }
+    return sentences;
+}
+
+std::vector<LocalizedText> VerdictSummary(const Cluster& cluster, Language language) {
+    // The properties with the same verdict and reason share a sentence.
+    std::map<std::pair<PropertyVerdict::Kind, std::string>, std::string> groups;
+    for (std::size_t i = 0; i < kPropertyCount; ++i) {
+        const auto [property, kind, detail] = VerdictOf(cluster, static_cast<Property>(i));
+        const bool has_reason = kind == PropertyVerdict::Kind::kNotChecked;
+        std::string& names = groups[{kind, has_reason ? detail.In(language) : ""}];
+        names += (names.empty() ? "" : ", ") + NamesOf(property).In(language);
+    }
+    if (groups.size() == 1 && groups.begin()->first.first == PropertyVerdict::Kind::kHolds)
+        return {_("All safety properties hold in this run.")};
+    constexpr MsgId kPatterns[] = {_("Hold in this run: {names}."), _("Violated: {names}."),
+                                   _("Not checked, because {why}: {names}.")};
+    std::vector<LocalizedText> sentences;
+    for (const auto& [verdict, names] : groups) {
+        sentences.push_back(
+            FormatText(kPatterns[static_cast<std::size_t>(verdict.first)],
+                       {{"names", LocalizedText(names)}, {"why", LocalizedText(verdict.second)}}));
+    }
+    if (cluster.simulation().safety_monitor.violation_count() > cluster.violations().size()) {
+        sentences.push_back(
+            FormatText(_("After {n} violations, only the first of each property was listed."),
+                       {{"n", SafetyMonitor::kViolationsMax}}));
     }
     return sentences;
 }

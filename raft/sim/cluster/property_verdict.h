@@ -26,4 +26,8 @@ struct PropertyVerdict {
 // do not apply to the run at all, as in a drawing or an imported trace.
 [[nodiscard]] std::vector<LocalizedText> IncompleteChecks(const Cluster& cluster);
 
+// The verdicts of the run in a few sentences: which properties are violated, which were not checked
+// and why, and which hold.
+[[nodiscard]] std::vector<LocalizedText> VerdictSummary(const Cluster& cluster, Language language);
+
 }  // namespace raft::sim

@@ -550,7 +550,7 @@ void StallDetector::ReportStall(Simulation& sim, const StallEvent& stall,
                                 std::optional<NodeId> server, EventId cause) {
     sim.Emit(server, cause, stall);
     if (stall.kind != Stall::kLagging) stalled_at_ = sim.now;
-    if (stalls_.size() < kStallsMax) stalls_.push_back(stall);
+    if (++stall_count_ <= kStallsMax) stalls_.push_back(stall);
 }
 
 }  // namespace raft::sim

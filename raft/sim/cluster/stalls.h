@@ -40,6 +40,8 @@ class StallDetector {
   public:
     // The first 100 stalls reported.
     [[nodiscard]] const std::vector<StallEvent>& all() const { return stalls_; }
+    // The number of all stalls reported.
+    [[nodiscard]] std::uint64_t count() const { return stall_count_; }
     [[nodiscard]] Micros next_check_at() const { return next_check_at_; }
     // The number of consecutive elections without a winner.
     [[nodiscard]] std::uint32_t failed_election_count() const { return failed_elections_; }
@@ -107,6 +109,7 @@ class StallDetector {
                      EventId cause);
 
     std::vector<StallEvent> stalls_{};
+    std::uint64_t stall_count_ = 0;
     // No new stall can be due before this time.
     Micros next_check_at_ = kMinStallDuration;
     // The time of the last external action on the cluster.

@@ -112,7 +112,7 @@ static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
             case StepUnit::kTerm:
                 return sim.term_change_count;
             case StepUnit::kViolation:
-                return sim.safety_monitor.violations().size() + sim.stall_detector.all().size();
+                return sim.safety_monitor.violation_count() + sim.stall_detector.count();
             default:
                 return 0;
         }

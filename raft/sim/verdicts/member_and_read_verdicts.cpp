@@ -114,8 +114,7 @@ constexpr VerdictSpec<CatchUpReason> kCatchUpReasons[] = {
     {CatchUpReason::kAbandoned, "abandoned", kBad, kNormal, {Rule::kCatchUp, kRejected},
      _("{server} was no longer the leader, so the promotion of {whom} to a voter was abandoned."),
      {_("Only the leader knows that a learner is to be promoted once it has caught up. A new "
-        "leader "
-        "does not continue the change, so it must be requested again."),
+        "leader does not continue the change, so it must be requested again."),
       "", "§4.2.1"}},
 };
 

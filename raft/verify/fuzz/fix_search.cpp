@@ -151,8 +151,8 @@ void FixSearch::StepTrial() {
             return Try(actions);
     }
     if (reached || !due || *due > initial_cluster_.now() + time_limit_) {
-        const bool is_unsafe =
-            trial_cluster_.violations().size() > initial_cluster_.violations().size();
+        const bool is_unsafe = trial_cluster_.simulation().safety_monitor.violation_count() >
+                               initial_cluster_.simulation().safety_monitor.violation_count();
         // Waiting is always an answer to a question about an empty slot.
         const bool replaced_entry = reached && !entry_superseded_ &&
                                     (is_own_entry_ || !trial_actions_.empty()) && ReplacedEntry();
