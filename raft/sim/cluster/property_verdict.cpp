@@ -64,7 +64,7 @@ std::vector<LocalizedText> VerdictSummary(const Cluster& cluster, Language langu
         const auto [property, kind, detail] = VerdictOf(cluster, static_cast<Property>(i));
         const bool has_reason = kind == PropertyVerdict::Kind::kNotChecked;
         std::string& names = groups[{kind, has_reason ? detail.In(language) : ""}];
-        names += (names.empty() ? "" : ", ") + NamesOf(property).In(language);
+        names.append(names.empty() ? "" : ", ").append(NamesOf(property).In(language));
     }
     if (groups.size() == 1 && groups.begin()->first.first == PropertyVerdict::Kind::kHolds)
         return {_("All safety properties hold in this run.")};

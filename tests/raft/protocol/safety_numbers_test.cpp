@@ -240,6 +240,18 @@ TEST_CASE("snapshot: a commit beyond a gap in the known committed log is not rec
     servers.Commits(S3, 3, 4, 12);
     CHECK(servers.monitor.committed_log().last_index() == 1);
     CHECK(servers.violations().empty());
+    for (const Property property : {Property::kLeaderCompleteness, Property::kStateMachineSafety}) {
+        CHECK(servers.monitor.WhyUnchecked(property).english() ==
+              "S3 committed index 4, and earlier entries are unknown");
+    }
+}
+
+TEST_CASE("monitor: violations beyond the limit of the list are counted") {
+    SafetyMonitor monitor;
+    for (int i = 0; i < 150; ++i)
+        monitor.ReportNotLinearizable(S1, LocalizedText(std::to_string(i)), 0);
+    CHECK(monitor.violations().size() == SafetyMonitor::kViolationsMax);
+    CHECK(monitor.violation_count() == 150);
 }
 
 TEST_CASE("monitor: a linearizability violation is reported once, with the conflicting event") {
