@@ -115,9 +115,10 @@ add_subdirectory(app/cli)
 add_subdirectory(app/desktop)
 add_subdirectory(app/packaging)
 
-# -O1 takes a third less time to compile. Simulation, log analysis and rasterizing, which users wait
-# for, are in other libraries.
-foreach(library raft_course render_views app_session app_cli app_desktop)
+# -O1 takes a third less time to compile. Simulation, log analysis and drawing, which users wait for,
+# are in other libraries.
+foreach(library imgui raft_course render_views app_os app_log_import app_session app_export
+        app_blackbox app_cli app_desktop)
     target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
 

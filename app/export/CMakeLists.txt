@@ -7,10 +7,9 @@ raftarium_library(app_export
     rasterizer.cpp
     zip_archive.cpp)
 target_link_libraries(app_export PUBLIC app_session PRIVATE minizip_library)
-if(EMSCRIPTEN)
-    # The rest of the web app is optimized for size.
-    set_source_files_properties(rasterizer.cpp PROPERTIES COMPILE_OPTIONS -O2)
-else()
+# The rest of this library is optimized for size in the web app, and for compile time elsewhere.
+set_source_files_properties(rasterizer.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release,MinSizeRel>:-O2>)
+if(NOT EMSCRIPTEN)
     target_sources(app_export PRIVATE
         cairo_canvas.cpp
         event_player.cpp

@@ -68,20 +68,3 @@ raftarium_library(render_views
     stage/roles.cpp
     stage/terms.cpp)
 target_link_libraries(render_views PUBLIC raft_course render_widgets)
-
-# Where each library is one unity unit, split this largest one into three of similar size, so that
-# editing a view recompiles only a third of it. More units would mostly repeat the headers' cost.
-if(CMAKE_UNITY_BUILD_BATCH_SIZE EQUAL 0 AND NOT EMSCRIPTEN)
-    set_target_properties(render_views PROPERTIES UNITY_BUILD_MODE GROUP)
-    get_target_property(sources render_views SOURCES)
-    foreach(source ${sources})
-        if(source MATCHES "^stage/")
-            set(group stage)
-        elseif(source MATCHES "^(dialogs|panels)/")
-            set(group panels)
-        else()
-            set(group screens)
-        endif()
-        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
-    endforeach()
-endif()
