@@ -504,7 +504,7 @@ Result<int> TestMain(CommandLine& args) {
         const MsgId scope =
             _("Not checked: client sessions, reads and membership changes, because the test uses "
               "none of them.");
-        options.campaign.Report(scope.In(options.campaign.language) + "\n");
+        options.campaign.Report(std::string(scope.In(options.campaign.language)) + "\n");
     }
     return 0;
 }
