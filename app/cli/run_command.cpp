@@ -103,7 +103,7 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
     auto stop_reason = Stop::kReachedLimit;
     bool has_jumped = false;
     const bool has_why_not = !options.json && std::ranges::any_of(script.lines, AsksWhyNot);
-    while (FlushStdout() && stop_reason != Stop::kFinished && stop_reason != Stop::kProblem) {
+    while (stop_reason != Stop::kFinished && stop_reason != Stop::kProblem && FlushStdout()) {
         // Run in slices, so that a long run streams its output and buffers few events.
         stop_reason = runner.RunSlice(history, has_why_not);
         emit(TakeEventsAsText(history, options));

@@ -21,6 +21,8 @@ expect() {
 }
 
 printf 'run until leader\nexpect leader\n' >"$folder/good.raft"
+printf '%s\n' 'set noop off' 'timeout S1' 'timeout S3' 'drop all' \
+    'inject RequestVoteReply S'{2,4}' -> S'{1,3}' term=1 granted=true' 'run 20ms' >"$folder/unsafe.raft"
 printf 'run 10ms\nexpect leader\n' >"$folder/fails.raft"
 printf 'run 10ms\nexpct leader\n' >"$folder/wrong.raft"
 
@@ -32,6 +34,11 @@ expect 0 list split brain
 expect 1 list xyzzy
 expect 0 drive
 expect 0 run first-election
+verdict() { grep -qx "$1" "$folder/out" || { echo "no verdict: $1"; failures=1; }; }
+verdict 'All safety properties hold in this run.'
+expect 0 run "$folder/unsafe.raft"
+verdict 'Violated: Election Safety.'
+verdict 'Hold in this run: Leader Append-Only, .*'
 expect 0 run "$folder/good.raft" --json
 expect 1 run "$folder/fails.raft"
 grep -q 'line 2: expected "leader"' "$folder/err" || { echo "no line number"; failures=1; }

@@ -64,8 +64,9 @@ TEST_CASE("step violation: stops at the next violation or stall") {
     CHECK(stuck.violations().empty());
     CHECK(stuck.stalls().size() == 1);
     // It also stops at the stalls that no longer fit in the list.
-    for (int i = 0; i < 110; ++i)
-        Do(stuck, {"restart S1", "restart S2", "run 2s", "crash S1", "crash S2", "step violation"});
+    for (int i = 0; i < 110; ++i) {
+        Do(stuck, {"restart S1", "run 2s", "crash S1", "crash S3", "restart S3", "step violation"});
+    }
     CHECK(stuck.stalls().size() == 100);
     CHECK(stuck.simulation().stall_detector.count() == 111);
 }
