@@ -121,7 +121,7 @@ if(TARGET raftarium)
             set_tests_properties(${name} PROPERTIES COST 100)
         endif()
         # With `tests/run --full` these take much longer.
-        if(name MATCHES "^(raft/protocol/mutations|app/blackbox/.*|lint/clang_tidy)$")
+        if(name MATCHES "^(raft/protocol/mutations|app/blackbox/.*|lint/clang_tidy|.*/plain_cmake)$")
             set_tests_properties(${name} PROPERTIES TIMEOUT 7200)
         endif()
         # Browsers start early, and one at a time, because each runs many processes.

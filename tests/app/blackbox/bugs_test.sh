@@ -9,7 +9,8 @@ cd "$folder" || exit 1
 run_test() { "$program" test --jobs 1 "$@" >said 2>&1; }
 says() { grep -q -- "$1" said || fail "it does not say '$1': $(cat said)"; }
 
-run_test --seeds 1..6 -- "${raft[@]}" && [ "$(grep -c passed said) $(wc -l <said)" = "4 4" ] || fail "a correct server: $(cat said)"
+run_test --seeds 1..6 -- "${raft[@]}" && [ "$(grep -c passed said) $(wc -l <said)" = "4 5" ] || fail "a correct server: $(cat said)"
+says '^Not checked: '
 
 # finds BUG STAGE MOST_STEPS TEXT
 finds() {

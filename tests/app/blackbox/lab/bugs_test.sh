@@ -44,7 +44,7 @@ while IFS='|' read -r bug _ stage symptoms _; do
     symptom=$(tr 'A-Z ' 'a-z-' <<<"$name" | sed 's/contents/content/; s/flood/message-flood/')
     [[ " $symptoms " == *" $symptom "* ]] || fail "$bug cannot cause $name"
     [[ $rule =~ ^$expected$ ]] || fail "$bug is blamed on '$rule'"
-    [ "$(field repeats)" = True ] || fail "$bug does not repeat"
+    [ "$(field reproducible)" = True ] || fail "$bug does not repeat"
     detail=$(field detail)
 
     # The saved file plays to the same verdict, and fails again.

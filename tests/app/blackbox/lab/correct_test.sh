@@ -10,7 +10,7 @@ if is_full; then seeds=2500 years=$(seq 2021 2026) harmless=$(variants harmless 
 # passes ARGUMENT... : all four stages pass, without any warning.
 passes() {
     run_test "$@"
-    [ "$? $(grep -c ': passed' said) $(wc -l <said)" = "0 4 4" ] || fail "${RAFT_BUG:-} $*: $(cat said)"
+    [ "$? $(grep -c ': passed' said) $(wc -l <said)" = "0 4 5" ] || fail "${RAFT_BUG:-} $*: $(cat said)"
 }
 
 passes --seeds "1..$seeds" "$lab"
