@@ -115,8 +115,8 @@ add_subdirectory(app/cli)
 add_subdirectory(app/desktop)
 add_subdirectory(app/packaging)
 
-# -O1 takes a third less time to compile. Simulation, log analysis and drawing, which users wait for,
-# are in other libraries.
+# -O1 takes a third less time to compile. Simulation and log analysis, which users wait for, are in
+# other libraries. The rasterizer and ImGui's draw lists keep -O2 as a property of their files.
 foreach(library imgui raft_course render_views app_os app_log_import app_session app_export
         app_blackbox app_cli app_desktop)
     target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O1>)

@@ -22,11 +22,11 @@ enum class Knowledge : std::uint8_t {
     kMessageFields,  // The fields of a message besides its type and term.
     kAllStates,      // Every role and term of every server. Without it, term 0 means unknown.
     kTimers,
-    kProgress,   // A leader's nextIndex and matchIndex.
-    kInternals,  // Vote counts, disks, input queues, state machines and client requests.
-    kMembers,    // The configuration, and thus what a majority is.
-    kTiming,     // The options in effect, and thus the time scale of the run.
-    kReasons,    // Which rule a server applied, and whether it crashed or was shut down.
+    kProgress,      // A leader's nextIndex and matchIndex.
+    kInternals,     // Vote counts, disks, input queues, state machines and client requests.
+    kMembers,       // The configuration, and thus what a majority is.
+    kOptionValues,  // The options in effect, and thus the time scale of the run.
+    kReasons,       // Which rule a server applied, and whether it crashed or was shut down.
 };
 
 class Cluster {

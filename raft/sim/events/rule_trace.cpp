@@ -1165,7 +1165,7 @@ RuleTrace RulesInEffect(const RuleHandler& handler, const Cluster& cluster, Lang
             .title = handler.name.In(language),
             .bugs = cluster.options().node.bugs,
             .uses_pipelining =
-                cluster.Knows(Knowledge::kTiming) && cluster.options().node.UsesPipelining()};
+                cluster.Knows(Knowledge::kOptionValues) && cluster.options().node.UsesPipelining()};
 }
 
 RuleTrace TraceRules(const Event* event, const EventLookup& find_event, const Cluster& cluster,

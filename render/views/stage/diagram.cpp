@@ -73,7 +73,8 @@ std::string KeyTextOf(const Arrow& arrow) {
 // Returns the messages in `range` in the order sent, at most the last `kArrowsMax`.
 std::vector<Arrow> ArrowsWithin(const View& view, const TimelineRange& range) {
     // A run of unknown time scale may last minutes, over which arrows would be vertical lines.
-    if (!view.cluster.Knows(Knowledge::kTiming) && range.length() > 2 * sim::kSecond) return {};
+    if (!view.cluster.Knows(Knowledge::kOptionValues) && range.length() > 2 * sim::kSecond)
+        return {};
     const sim::History& history = view.app_state.history;
     const sim::IndexedPath path(history, history.branch());
     const EventId last = std::min(path.LastEventUntil(static_cast<Micros>(range.end_time)),
@@ -178,7 +179,7 @@ class Diagram {
         }
         for (const Arrow& arrow : arrows) DrawArrow(arrow);
         if (view_.figure_panel != nullptr) MarkFootnotes();
-        if (!view_.cluster.Knows(Knowledge::kTiming)) DrawCuts();
+        if (!view_.cluster.Knows(Knowledge::kOptionValues)) DrawCuts();
         for (const auto& [at, text] : event_labels_) LabelEvent(at, text);
         std::size_t unlabeled_count = 0;
         for (const Arrow& arrow : arrows) unlabeled_count += Label(arrow, labels) ? 0U : 1U;
@@ -336,7 +337,7 @@ class Diagram {
             return canvas_.Text({box.min.x + theme_.spacing.tight, box.center().y}, text, style);
         }
         const float half = canvas_.MeasureText(number, style).x / 2;
-        if (!view_.cluster.Knows(Knowledge::kTiming) && 2 * half < box.width())
+        if (!view_.cluster.Knows(Knowledge::kOptionValues) && 2 * half < box.width())
             canvas_.Text(box.center() - Vec2{half, 0}, number, style);
     }
 

@@ -46,7 +46,7 @@ float LeastFont(const View& view, const Rect& area) {
 // Names the modes in which the cluster does not run by itself; empty if there is none.
 std::string ModesText(const View& view) {
     if (view.InLesson() || !view.shows_controls || view.cluster.is_draw_only()) return {};
-    if (!view.cluster.Knows(Knowledge::kTiming)) return view.Say(_("Imported from logs"));
+    if (!view.cluster.Knows(Knowledge::kOptionValues)) return view.Say(_("Imported from logs"));
     const raft::sim::ClusterOptions& options = view.cluster.options();
     std::string text =
         options.clock_mode == raft::sim::DriveMode::kManual ? view.Say(_("Manual clock")) : "";

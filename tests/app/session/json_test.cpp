@@ -81,8 +81,7 @@ TEST_CASE("json: the whole state has every part, in order") {
     for (const auto& [key, value] : state.items()) keys += key + " ";
     CHECK(keys ==
           "ok now_us servers messages requests cuts violations violation_count verdicts bugs "
-          "stalls stall_count branch "
-          "branches bookmarks ");
+          "stalls stall_count branch branches bookmarks ");
     CHECK(ToJsonLine(state.at("cuts")) == R"([["S1","S2"]])");
     CHECK(ToJsonLine(state.at("messages")) == "[]");
     CHECK(ToJsonLine(state.at("violations")) == "[]");
