@@ -1,0 +1,174 @@
+// Plays every lesson, lecture and scenario, and tests that its picture holds still: rows keep their
+// order, servers keep their places, and a new cluster or a jump back in time is marked.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/session/scenarios.h"
+#include "imgui.h"
+#include "render/views/stage/ring_layout.h"
+#include "render/views/views.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
+
+namespace app::stable_picture_test {
+
+namespace {
+
+using raft::course::Narration;
+using raft::sim::kMillisecond;
+
+// Returns the words of `frame` in the panel with this ImGui id.
+std::vector<DrawnWord> WordsIn(const FrameText& frame, std::string_view panel_id) {
+    std::vector<DrawnWord> words = frame.words;
+    std::erase_if(words, [&](const DrawnWord& word) {
+        const ImDrawList* list = ImGui::GetDrawData()->CmdLists[static_cast<int>(word.window)];
+        return std::string_view(list->_OwnerName).find(panel_id) == std::string_view::npos;
+    });
+    return words;
+}
+
+// Returns the numbers of the servers at the left edge of the logs, from top to bottom.
+std::vector<int> RowOrder(const FrameText& frame) {
+    std::vector<DrawnWord> names = WordsIn(frame, "###log-rows");
+    std::erase_if(names, [](const DrawnWord& word) {
+        return word.text.size() != 2 || word.text[0] != 'S' || word.text[1] > '9';
+    });
+    std::ranges::sort(names, {}, [](const DrawnWord& word) { return word.box.min.y; });
+    float left = 1e6F;
+    for (const DrawnWord& name : names) left = std::min(left, name.box.min.x);
+    std::vector<int> numbers;
+    for (const DrawnWord& name : names) {
+        if (name.box.min.x < left + 4) numbers.push_back(name.text[1] - '0');
+    }
+    return numbers;
+}
+
+bool HasOverlap(const views::RingLayout& ring) {
+    for (std::size_t a = 0; a < ring.node_centers.size(); ++a) {
+        for (std::size_t b = 0; b < a; ++b) {
+            if (Distance(ring.node_centers[a], ring.node_centers[b]) < 2 * ring.node_radius)
+                return true;
+        }
+    }
+    return false;
+}
+
+// Returns whether the servers follow each other clockwise, once around their center.
+bool IsClockwise(const views::RingLayout& ring) {
+    const std::vector<render::Vec2>& centers = ring.node_centers;
+    render::Vec2 middle{};
+    for (const render::Vec2 p : centers)
+        middle = middle + p * (1 / static_cast<float>(centers.size()));
+    const auto angle = [&](std::size_t i) {
+        const render::Vec2 offset = centers[i % centers.size()] - middle;
+        return std::atan2(offset.y, offset.x);
+    };
+    int turns = 0;
+    for (std::size_t i = 0; i < centers.size(); ++i) turns += angle(i + 1) < angle(i) ? 1 : 0;
+    return turns <= 1;
+}
+
+// A page that shows a cluster, once it has come to rest.
+struct Picture {
+    std::uint64_t cluster_id = 0;
+    raft::sim::Position position{};
+    Narration narration{};
+    views::RingLayout ring{};
+};
+
+// Turns the pages of one script, as a reader who gives no answers.
+class Reader {
+  public:
+    Reader(const std::string& id, render::Vec2 size)
+        : session_(session::LoadScript(id).value()), driver_(session_, ui_, size) {
+        session_.Narrate();
+    }
+
+    void ReadAll() {
+        for (int turn = 0; turn < 300; ++turn) {
+            CAPTURE(session_.narration().page);
+            PlayToPage();
+            const Narration narration = session_.narration();
+            if (narration.state == Narration::State::kInactive) return;
+            const bool shows_cluster = narration.slide.bullet_points.empty() &&
+                                       !views::IsSlideDiagram(narration.slide.view_id);
+            if (shows_cluster && session_.lesson().scene() == nullptr) CheckPage(narration);
+            if (narration.state == Narration::State::kEnded) return;
+            session_.Apply(views::NarratorRequest{});
+            session_.FinishWork();
+        }
+        FAIL("the script does not end");
+    }
+
+  private:
+    void PlayToPage() {
+        bool has_overlap = false;
+        bool is_clockwise = true;
+        for (bool is_moving = true; is_moving;) {
+            // Servers move by at most 100 ms per frame, so each motion is seen at several points.
+            driver_.DrawFrame(500 * kMillisecond);
+            const views::RingLayout& ring = views::LastRingLayout(ui_);
+            has_overlap = has_overlap || HasOverlap(ring);
+            is_clockwise = is_clockwise && IsClockwise(ring);
+            is_moving =
+                ring.node_centers != last_centers_ ||
+                session_.visible_session().narration().state == Narration::State::kAnimating;
+            last_centers_ = ring.node_centers;
+        }
+        CHECK_FALSE(has_overlap);
+        CHECK(is_clockwise);
+    }
+
+    void CheckPage(const Narration& narration) {
+        CAPTURE(narration.page);
+        const FrameText frame = ReadFrameText();
+        const bool rows_are_in_order = std::ranges::is_sorted(RowOrder(frame));
+        CHECK(rows_are_in_order);
+        const Picture now{session_.history().restart_count(), session_.history().position(),
+                          narration, views::LastRingLayout(ui_)};
+        const std::optional<Picture> before = std::exchange(last_picture_, now);
+        if (!before) return;
+        std::string mark;
+        for (const DrawnWord& word : WordsIn(frame, "###example")) mark += word.text;
+        std::erase(mark, ' ');
+        const bool is_new_cluster = now.cluster_id != before->cluster_id;
+        // The closing page returns to the picture of an earlier page.
+        if (narration.state == Narration::State::kEnded) {
+            if (is_new_cluster) CHECK(mark.starts_with("Backintime"));
+            return;
+        }
+        CHECK(mark.starts_with("Newcluster") == is_new_cluster);
+        if (is_new_cluster) return;
+        if (now.position.at < before->position.at) CHECK(mark.starts_with("Backintime"));
+        if (narration.visible_parts != before->narration.visible_parts ||
+            now.ring.node_centers.size() != before->ring.node_centers.size())
+            return;
+        const float height_change = now.ring.area.height() - before->ring.area.height();
+        CAPTURE(height_change);
+        const bool servers_stay = now.ring.node_centers == before->ring.node_centers;
+        CHECK(servers_stay);
+    }
+
+    session::Session session_;
+    views::UiState ui_{};
+    InputDriver driver_;
+    std::vector<render::Vec2> last_centers_{};
+    std::optional<Picture> last_picture_{};
+};
+
+}  // namespace
+
+TEST_CASE("stable picture: rows and servers keep their places, and a new example is marked") {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        CAPTURE(scenario.id);
+        Reader(scenario.id, {1280, 720}).ReadAll();
+    }
+}
+
+}  // namespace app::stable_picture_test
