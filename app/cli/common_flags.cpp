@@ -10,6 +10,7 @@
 #include "app/os/terminal.h"
 #include "app/session/session_file.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
@@ -238,8 +239,7 @@ void InsertAfterSetup(raft::sim::Script& script, const std::vector<raft::sim::Co
         const sim::Command& command = line.command;
         if (command.Is<sim::MakeCluster>()) {
             in_setup = true;
-        } else if (!command.Is<sim::SetSeed>() && !command.Is<sim::SetOption>() &&
-                   !command.Is<sim::UseProfile>()) {
+        } else if (!command.Is<sim::SetSeed, sim::SetOption, sim::UseProfile, sim::HoldTimers>()) {
             end_setup();
         }
         lines.push_back(std::move(line));

@@ -309,7 +309,13 @@ std::string EventsText(const SlideStep& step, raft::Language language) {
     std::string events;
     for (const auto& one : ranked_events) {
         events += events.empty() ? "" : " ";
-        events += raft::sim::Describe(*document.Find(one.second), language).text;
+        raft::sim::Event event = *document.Find(one.second);
+        // For the audience, a timeout that the script forces is an ordinary one.
+        auto* const change =
+            std::get_if<raft::RoleChanged>(std::get_if<raft::NodeEvent>(&event.body));
+        if (change != nullptr && change->reason == raft::RoleReason::kManualCampaign)
+            change->reason = raft::RoleReason::kElectionTimeout;
+        events += raft::sim::Describe(event, language).text;
     }
     if (events.empty()) return "";
     return raft::FormatText(_("Main events of this step: {events}"),

@@ -9,8 +9,10 @@
 #include "app/os/files.h"
 #include "app/session/session_file.h"
 #include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace app::session {
 
@@ -34,7 +36,7 @@ void Document::Reset(LoadedScript script, bool same_id) {
         raft::sim::History(initial_cluster_ ? *initial_cluster_ : raft::sim::Cluster(), limits_);
     runner_ = raft::sim::ScriptRunner(script_.script);
     ClearEventsAndUndo();
-    modified_ = was_resumed_ = false;
+    modified_ = user_controls_timers_ = was_resumed_ = false;
     notice_ = {};
     script_problem_.reset();
     last_command_ = saved_path_ = overwrite_path_ = "";
@@ -312,6 +314,7 @@ bool Document::ReplaySlice() {
 bool Document::RestoreSavedPosition() {
     was_resumed_ = true;
     modified_ = script_.saved_session->user_acted;
+    user_controls_timers_ = modified_;  // The first action has released those of the script.
     playback_.Pause();
     const bool replay_succeeded = !script_problem_.has_value();
     runner_ = raft::sim::ScriptRunner();
@@ -366,7 +369,20 @@ void Document::OnCommand(const Command& command) {
         if (!std::exchange(modified_, true)) feed_.phenomena().ForgetLatest();
         runner_.IgnoreFailures(history_.branch());
     }
+    if (Unscheduled(command).Is<raft::sim::HoldTimers, raft::sim::ReleaseTimers>())
+        user_controls_timers_ = true;
     Sync();
+}
+
+void Document::ReleaseScriptTimers(bool after_action) {
+    if (user_controls_timers_ || !cluster().has_held_timers()) return;
+    const Command release = raft::sim::ReleaseTimers{};
+    const auto branch = runner_.BranchAtScript(history_);
+    const auto status =
+        after_action ? undo_stack_.DoInLastStep(history_, release) : history_.Do(release);
+    runner_.Follow(history_, branch);
+    Sync();
+    if (!status.ok()) ReportError(status.error());
 }
 
 void Document::OnNewCluster(const Command& command) {

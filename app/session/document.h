@@ -96,6 +96,9 @@ class Document {
     void ReportScriptProblem();
     // Updates the notice, the last command and `modified()` after the user's `command` succeeded.
     void OnCommand(const raft::sim::Command& command);
+    // Call when the user takes over the cluster. Releases the timers that the script holds, unless
+    // the user has held or released any. With `after_action`, undoing that action holds them again.
+    void ReleaseScriptTimers(bool after_action);
     // Like `OnCommand`, for a command that created a new cluster: it becomes the whole script.
     void OnNewCluster(const raft::sim::Command& command);
     // Call when the user's what-if run was added to the history as `branch`.
@@ -205,6 +208,7 @@ class Document {
     bool stops_at_pauses_ = true;  // Whether playback stops at the script's pauses.
 
     bool modified_ = false;
+    bool user_controls_timers_ = false;
     bool was_resumed_ = false;
     raft::sim::Notice notice_{};
     std::string last_command_{};

@@ -421,10 +421,7 @@ Json LeaseJson(const Cluster& cluster, const Server& server) {
     const auto lease_left = server.up() ? server.node().LeaseLeft() : std::nullopt;
     if (!lease_left) return nullptr;
     // The node's clock advances only on input, so subtract the time since its last input.
-    const auto timer_at_last_input = server.node().TimeUntilNextTimer();
-    const auto timer_now = server.TimeUntilTimer(cluster.now());
-    const raft::Micros time_since_input =
-        timer_at_last_input && timer_now ? *timer_at_last_input - *timer_now : 0;
+    const raft::Micros time_since_input = server.TimeSinceLastTick(cluster.now());
     return *lease_left > time_since_input ? Json(*lease_left - time_since_input) : Json(nullptr);
 }
 

@@ -48,8 +48,10 @@ void LessonPlayer::WithNarrator(const std::function<void()>& action) {
     if (narrator_.TakeClusterChanged()) document_.OnHistoryReplaced();
     document_.ReportScriptProblem();
     document_.Sync();
-    if (narrator_.ended() && document_.script().lesson_number.empty() && !is_scene_)
+    if (narrator_.ended() && document_.script().lesson_number.empty() && !is_scene_) {
         narrator_ = raft::course::Narrator();
+        document_.ReleaseScriptTimers(false);
+    }
     if (auto scene = narrator_.TakeScene()) PlayScene(std::move(*scene));
 }
 

@@ -128,9 +128,13 @@ void Session::Act(const Command& command) {
     // An action replaces the undone future by itself.
     if (!undo_or_redo && !IsAction(command) && KindOf(command) != raft::sim::CommandKind::kQuestion)
         lesson_->DiscardUndoneFuture();
+    const std::uint64_t old_action_count = history().position().action_count;
     jobs_->Do(command);
-    if (IsAction(command) && document_->last_command() == raft::sim::Print(command))
+    if (IsAction(command) && history().position().action_count > old_action_count) {
         RetireLaterRuns(UndoLabelForOpening(script()));
+        // A task depends on its held timers.
+        if (!lesson_->InLesson()) document_->ReleaseScriptTimers(true);
+    }
     RunInitialSlices();
 }
 

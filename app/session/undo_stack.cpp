@@ -83,6 +83,12 @@ Status UndoStack::Do(History& history, const Command& command) {
     return Status::Ok();
 }
 
+Status UndoStack::DoInLastStep(History& history, const Command& command) {
+    RAFT_RETURN_IF_ERROR(history.Do(command));
+    undo_steps_.back().cursor_after = history.cursor();
+    return Status::Ok();
+}
+
 void UndoStack::DropCutSteps(const History& history, BranchId branch,
                              std::uint32_t truncation_count) {
     const Branch& changed_branch = history.branches()[branch];

@@ -21,6 +21,9 @@ class UndoStack {
   public:
     // Executes any command, including `undo` and `redo`. A rejected command changes nothing.
     raft::sim::Status Do(raft::sim::History& history, const raft::sim::Command& command);
+    // Executes the action `command` such that it is undone together with the action just executed.
+    // REQUIRES: `can_undo()`.
+    raft::sim::Status DoInLastStep(raft::sim::History& history, const raft::sim::Command& command);
 
     [[nodiscard]] bool can_undo() const { return !undo_steps_.empty(); }
     [[nodiscard]] bool can_redo() const { return !redo_steps_.empty(); }

@@ -15,10 +15,10 @@
 #include "raft/protocol/configuration.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/history/playback.h"
-#include "raft/sim/history/what_if_run.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
@@ -1164,6 +1164,8 @@ void Narrator::SetSandbox(Run run, bool in_sandbox) {
         return Arrive(run);
     }
     BranchWithoutScript(run.history, run.runner);
+    if (run.history.cluster().has_held_timers())
+        static_cast<void>(run.history.Do(sim::ReleaseTimers{}));
     sandbox_start_event_ = run.history.cluster().last_event();
 }
 
@@ -1237,10 +1239,7 @@ void Narrator::ForecastTask(const sim::History& history) {
     if (page.is_finished) return;
     sim::Cluster future_cluster = history.cluster();
     sim::ConditionWatch watch = *goal_watch_;
-    // A disabled election timer is only a very long one, so playback must not skip ahead to it.
-    const Micros span = sim::NobodyTimesOut(future_cluster)
-                            ? 30 * kSecond
-                            : 2 * sim::StableLeaderDuration(future_cluster);
+    const Micros span = 2 * sim::StableLeaderDuration(future_cluster);
     const Micros horizon = page.deadline.value_or(history.now() + span);
     while (future_cluster.last_event() < history.cluster().last_event() + kEventsMax &&
            future_cluster.NextDue().value_or(horizon) < horizon && future_cluster.StepEvent()) {

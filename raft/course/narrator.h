@@ -108,7 +108,7 @@ class Narrator {
     void ShowSolution(Run run);
     // Restarts the current task or sandbox branch, or clears the constructed answer.
     void TryAgain(Run run);
-    // Enters the sandbox on a new branch, or leaves it and returns to the current page.
+    // Enters the sandbox on a new branch, on which all timers run, or returns to the current page.
     void SetSandbox(Run run, bool in_sandbox);
     // Attaches the current page to the history's current position and discards the later pages.
     void AnchorToCurrentState(Run run);

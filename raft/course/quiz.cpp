@@ -46,11 +46,7 @@ std::optional<Handled> HandledBy(const sim::Cluster& cluster, const sim::InFligh
 
     // The node's clock is only updated on input, so advance it to the time of arrival. Otherwise a
     // leader last heard long ago would still be a reason to reject a vote.
-    Node node = server.node();
-    const Micros arrival_time = std::max(cluster.now(), flight.arrival_time().value_or(0));
-    const auto remaining = server.TimeUntilTimer(arrival_time);
-    if (remaining.has_value())
-        node.Tick(std::max<Micros>(0, *node.TimeUntilNextTimer() - *remaining));
+    Node node = server.NodeAt(std::max(cluster.now(), flight.arrival_time().value_or(0)));
     Ready discarded;
     node.TakeReady(discarded);
 

@@ -91,6 +91,8 @@ class Node {
     void Step(const Message& message);
     // Advances the local clock and fires the timers that are due. REQUIRES: elapsed >= 0.
     void Tick(Micros elapsed);
+    // Like Tick, but the timers stand still. Leases and leader stickiness still expire.
+    void AdvanceClock(Micros elapsed) { clock_ += elapsed; }
     // Appends a client's command and starts replicating it. Rejected unless this server is the
     // leader and no leadership transfer is in progress.
     ProposeResult Propose(std::shared_ptr<const Payload> payload);

@@ -85,8 +85,18 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
     const float width = std::max(placement.radius * 0.09F, 1.2F);
     const float fraction =
         std::min(static_cast<float>(time_left) / static_cast<float>(full_duration), 1.0F);
-    canvas.Arc(placement.center, placement.radius * kTimerRadiusFactor - width / 2, {0, fraction},
-               {Mix(view.theme.text_muted, view.theme.stage_fill, 0.35F), width});
+    const float radius = placement.radius * kTimerRadiusFactor - width / 2;
+    const Stroke stroke{Mix(view.theme.text_muted, view.theme.stage_fill, 0.35F), width};
+    // A pause symbol takes the place of the start of a held timer's arc.
+    const float start = server.timer_held() ? 0.04F : 0;
+    const float end = server.timer_held() ? std::min(fraction, 1 - start) : fraction;
+    if (start < end) canvas.Arc(placement.center, radius, {start, end}, stroke);
+    if (!server.timer_held()) return;
+    for (const float x : {-0.8F * width, 0.8F * width}) {
+        const Vec2 middle = placement.center + Vec2{x, -radius - 0.3F * width};
+        canvas.Line(middle - Vec2{0, 1.2F * width}, middle + Vec2{0, 1.2F * width},
+                    {stroke.color, 0.8F * width});
+    }
 }
 
 // Draws the name, the role and the term on three lines, each as large as the disc allows.

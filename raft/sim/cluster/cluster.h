@@ -120,6 +120,7 @@ class Cluster {
     [[nodiscard]] Index omitted_entry_count() const { return sim_.omitted_entry_count; }
     [[nodiscard]] std::uint64_t seed() const { return sim_.seed; }
     [[nodiscard]] const std::vector<Server>& servers() const { return sim_.servers.all(); }
+    [[nodiscard]] bool has_held_timers() const { return sim_.servers.has_held_timers(); }
     [[nodiscard]] bool Has(NodeId id) const { return sim_.servers.Has(id); }
     // REQUIRES: `Has(id)`.
     [[nodiscard]] const Server& server(NodeId id) const { return sim_.servers[id]; }

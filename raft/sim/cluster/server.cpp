@@ -206,11 +206,11 @@ std::optional<Micros> Server::TimeUntilTimer(Micros now) const {
     if (!up_) return std::nullopt;
     const auto time_until_timer = node_.TimeUntilNextTimer();
     if (!time_until_timer.has_value()) return std::nullopt;
-    return std::max<Micros>(0, node_ticked_until_ + *time_until_timer - clock_.At(now));
+    return std::max<Micros>(0, *time_until_timer - TimerRunSinceLastTick(now));
 }
 
 std::optional<Micros> Server::TimerDue(Micros now) const {
-    if (!up_) return std::nullopt;
+    if (!up_ || timer_held()) return std::nullopt;
     const auto time_until_timer = node_.TimeUntilNextTimer();
     if (!time_until_timer.has_value() || clock_.manual()) return std::nullopt;
     const auto due_at = clock_.VirtualTimeOf(node_ticked_until_ + *time_until_timer);
@@ -219,13 +219,21 @@ std::optional<Micros> Server::TimerDue(Micros now) const {
 }
 
 Micros Server::ElectionElapsed(Micros now) const {
-    const Micros time_since_tick = up_ ? clock_.At(now) - node_ticked_until_ : 0;
+    const Micros time_since_tick = up_ ? TimerRunSinceLastTick(now) : 0;
     const Micros elapsed =
         node_.election_elapsed() + (node_.election_timer_runs() ? time_since_tick : 0);
     return std::clamp<Micros>(elapsed, 0, node_.election_timeout());
 }
 
+Node Server::NodeAt(Micros now) const {
+    Node node = node_;
+    const Micros elapsed = up_ ? TimeSinceLastTick(now) : 0;
+    if (elapsed > 0) timer_held() ? node.AdvanceClock(elapsed) : node.Tick(elapsed);
+    return node;
+}
+
 Micros Server::ElectionTimeoutMax() const {
+    if (held_timers_.election) return kMaxDuration;
     const Micros local_timeout =
         fixed_election_timeout_.value_or(node_.options().MaxTimeToElection());
     return clock_.rate() == 0 ? kMaxDuration : local_timeout * kRatioOne / clock_.rate();

@@ -196,6 +196,31 @@ struct WaitingRead {
     ReadMode mode = ReadMode::kReadIndex;
 };
 
+// Selects the timers to hold or release.
+struct TimerFilter {
+    enum class Kind : std::uint8_t {
+        kAll,
+        kElection,
+        kLeader,  // Every timer of a leader: heartbeat, CheckQuorum, transfer and lease expiry.
+    };
+
+    Kind kind = Kind::kAll;
+    std::optional<NodeId> server{};  // nullopt is every server, including those added later.
+    bool operator==(const TimerFilter&) const = default;
+};
+
+// Which of a server's timers are held. A held timer stands still, but is reset as usual. A hold
+// outlasts crashes and role changes.
+struct HeldTimers {
+    bool election = false;
+    bool leader = false;
+
+    void Set(TimerFilter::Kind kind, bool held) {
+        if (kind != TimerFilter::Kind::kLeader) election = held;
+        if (kind != TimerFilter::Kind::kElection) leader = held;
+    }
+};
+
 // Returns the configuration that server `id` starts with, before any entry; empty for a spare.
 [[nodiscard]] std::shared_ptr<const Configuration> InitialConfiguration(const ClusterShape& shape,
                                                                         NodeId id);
@@ -255,9 +280,15 @@ class Server {
     // The highest index that the node has released to the state machine.
     [[nodiscard]] Index apply_limit_index() const { return apply_limit_index_; }
 
-    // Local time from `now` until its next timer fires; nullopt if it is down or no timer runs.
+    [[nodiscard]] HeldTimers held_timers() const { return held_timers_; }
+    // Whether the timers of its current role are held.
+    [[nodiscard]] bool timer_held() const {
+        return node_.leading() != nullptr ? held_timers_.leader : held_timers_.election;
+    }
+    // Local time left at `now` on its next timer, held or not; nullopt if it is down or has none.
     [[nodiscard]] std::optional<Micros> TimeUntilTimer(Micros now) const;
-    // The virtual time of that timer, at least `now`; also nullopt if its clock is stopped.
+    // The virtual time of that timer, at least `now`; also nullopt if the timer is held or
+    // the clock is stopped.
     [[nodiscard]] std::optional<Micros> TimerDue(Micros now) const;
     // Elapsed part of the election timeout at `now`, in [0, node().election_timeout()].
     [[nodiscard]] Micros ElectionElapsed(Micros now) const;
@@ -265,7 +296,10 @@ class Server {
     [[nodiscard]] Micros TimeSinceLastTick(Micros now) const {
         return clock_.At(now) - node_ticked_until_;
     }
-    // Its longest possible election timeout in virtual time; one hour if its clock rate is 0.
+    // Returns a copy of the node whose time is advanced to `now`, which may fire a timer.
+    [[nodiscard]] Node NodeAt(Micros now) const;
+    // Its longest possible election timeout in virtual time; one hour if the timer is held or the
+    // clock rate is 0.
     [[nodiscard]] Micros ElectionTimeoutMax() const;
     // The virtual time at which it last heard from a majority. REQUIRES: it is the leader.
     [[nodiscard]] Micros HeardMajorityAt(Micros now) const;
@@ -320,6 +354,11 @@ class Server {
         return busy_ && !timer_runs_first_ ? 1 : 0;
     }
 
+    // The part of `TimeSinceLastTick` that counts on its timer.
+    [[nodiscard]] Micros TimerRunSinceLastTick(Micros now) const {
+        return timer_held() ? 0 : TimeSinceLastTick(now);
+    }
+
     // Applies `entry` to the state machine, and remembers if its command is skipped.
     // REQUIRES: index == state_machine().last_applied() + 1.
     ApplyResult Apply(Index index, const Entry& entry, std::size_t sessions_max);
@@ -339,6 +378,7 @@ class Server {
     std::optional<Stage> crash_stage_{};
     std::optional<Range> fsync_duration_{};
     std::optional<Micros> fixed_election_timeout_{};
+    HeldTimers held_timers_{};
 
     std::vector<Input> queue_{};  // Live from `queue_head_` on, including the current input.
     std::size_t queue_head_ = 0;

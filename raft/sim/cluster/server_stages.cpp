@@ -166,7 +166,7 @@ bool Servers::CrashesAt(Simulation& sim, Server& server, Stage stage) {
 
 bool Servers::TimerFires(const Server& server, const InputHead& input) {
     const Micros elapsed = input.arrived_at - server.node_ticked_until_;
-    if (elapsed < server.node_.NextTimerLowerBound()) return false;
+    if (elapsed < server.node_.NextTimerLowerBound() || server.timer_held()) return false;
     const auto time_until_timer = server.node_.TimeUntilNextTimer();
     return time_until_timer.has_value() && *time_until_timer <= elapsed &&
            (IsTimeInput(input) || elapsed > 0);
@@ -215,7 +215,11 @@ void Servers::StepStageOf(Simulation& sim, Server& server) {
 
 ProposeResult Servers::StepNode(Simulation& sim, Server& server, const InputHead& input) {
     const Micros elapsed = input.arrived_at - server.node_ticked_until_;
-    if (elapsed > 0 || IsTimeInput(input)) server.node_.Tick(elapsed);
+    if (server.timer_held()) {
+        server.node_.AdvanceClock(elapsed);
+    } else if (elapsed > 0 || IsTimeInput(input)) {
+        server.node_.Tick(elapsed);
+    }
     server.node_ticked_until_ = input.arrived_at;
     return input.kind == Input::Kind::kMessage ? ProposeResult{}
                                                : DispatchToNode(sim, server, input);

@@ -35,6 +35,12 @@ Term Servers::highest_term() const {
     return highest;
 }
 
+bool Servers::has_held_timers() const {
+    return std::ranges::any_of(servers_, [](const Server& server) {
+        return server.held_timers_.election || server.held_timers_.leader;
+    });
+}
+
 Status Servers::CheckExists(std::optional<NodeId> id) const {
     if (!id.has_value() || Has(*id)) return Status::Ok();
     const MsgId single_server_text = _("there is no server {server}; this cluster has only S1");
@@ -85,6 +91,7 @@ void Servers::MakeServersUpTo(Simulation& sim, NodeId last_id) {
                                                EffectiveNodeOptions(sim.options, id),
                                                SeedOf(sim.seed, RngStream::kServers, Number(id)));
         sim.network.AddServer();
+        server.held_timers_ = held_timers_of_new_servers_;
         if (sim.options.clock_mode == DriveMode::kManual) server.clock_.SetManual(sim.now, true);
         server.node_ticked_until_ = server.clock_.At(sim.now);
         FlushNodeEvents(sim, server, sim.command_event);
@@ -382,6 +389,28 @@ void Servers::FixTimeout(Simulation& sim, Server& server, std::optional<Micros> 
     server.node_.FixElectionTimeout(timeout);
     FlushNodeEvents(sim, server, sim.command_event);
     ScheduleTimer(sim, server);
+}
+
+void Servers::SetTimersHeld(Simulation& sim, const TimerFilter& filter, bool held) {
+    if (!filter.server) held_timers_of_new_servers_.Set(filter.kind, held);
+    for (Server& server : servers_) {
+        if (filter.server.value_or(server.id()) != server.id()) continue;
+        // The time so far counts as it did before, except after an input that is still waiting.
+        const Input* input = server.current_input();
+        if (input == nullptr && server.queued() > 0) input = &server.queued(0);
+        const Micros until = input != nullptr ? input->arrived_at : server.clock_.At(sim.now);
+        if (const Micros elapsed = until - server.node_ticked_until_; elapsed > 0 && server.up()) {
+            // Only an input may fire a timer, so stop just short of it.
+            const Micros time_left = server.node_.TimeUntilNextTimer().value_or(0);
+            const Micros counted =
+                server.timer_held() ? 0 : std::clamp<Micros>(time_left - 1, 0, elapsed);
+            if (counted > 0) server.node_.Tick(counted);
+            server.node_.AdvanceClock(elapsed - counted);
+            server.node_ticked_until_ = until;
+        }
+        server.held_timers_.Set(filter.kind, held);
+        ScheduleTimer(sim, server);
+    }
 }
 
 void Servers::FinishWrites(Simulation& sim, Server& server) {

@@ -31,6 +31,8 @@ class Servers {
     [[nodiscard]] std::optional<NodeId> leader() const;
     // The highest term of any server.
     [[nodiscard]] Term highest_term() const;
+    // Whether a timer of any server is held, even one that the server's role does not use.
+    [[nodiscard]] bool has_held_timers() const;
     // Returns an error if `id` is set and there is no such server.
     [[nodiscard]] Status CheckExists(std::optional<NodeId> id) const;
     // Returns an error if the server does not exist or is down.
@@ -71,6 +73,8 @@ class Servers {
     void TickManually(Simulation& sim, Server& server, std::uint32_t count);
     // Fixes the election timeout at `timeout`; nullopt makes it random again.
     void FixTimeout(Simulation& sim, Server& server, std::optional<Micros> timeout);
+    // Holds or releases timers, which keep their remaining time. REQUIRES: `filter.server` exists.
+    void SetTimersHeld(Simulation& sim, const TimerFilter& filter, bool held);
     // Makes all waiting writes durable now.
     void FinishWrites(Simulation& sim, Server& server);
     // May trigger a crash armed for the apply stage, or queue a snapshot.
@@ -153,6 +157,7 @@ class Servers {
 
     std::vector<Server> servers_{};
     Rng disk_rng_{};
+    HeldTimers held_timers_of_new_servers_{};
     // Servers that have work, in the order in which they got it.
     std::vector<NodeId> servers_with_work_{};
 };

@@ -525,8 +525,7 @@ class WhyNotAnalyzer {
     [[nodiscard]] VoteJudged SimulateVote(NodeId voter, NodeId candidate, Term term,
                                           bool is_pre_vote) const {
         if (!IsRunning(voter)) return ByBallot(voter, candidate, term);
-        Node copy = NodeOf(voter);
-        copy.Tick(cluster_.server(voter).TimeSinceLastTick(cluster_.now()));
+        Node copy = cluster_.server(voter).NodeAt(cluster_.now());
         copy.Step({candidate, voter, std::min(term, kNumberMax),
                    RequestVote{NodeOf(candidate).log().last(), is_pre_vote}});
         Ready ready;
@@ -686,7 +685,9 @@ class WhyNotAnalyzer {
             LinkOf(*leader, id).loss_rate.value_or(options_.loss_rate) == kRatioOne;
         const bool is_blocked =
             options_.node.leader_disk_mode == LeaderDisk::kBlocks && WaitsForDisk(*leader);
-        return is_held || is_lost || is_blocked ? std::nullopt : leader;
+        return is_held || is_lost || is_blocked || cluster_.server(*leader).timer_held()
+                   ? std::nullopt
+                   : leader;
     }
 
     void ReportFollowing(NodeId id, NodeId leader, std::vector<Command> repairs) {
@@ -759,7 +760,8 @@ class WhyNotAnalyzer {
     // Whether `id` keeps raising its term for elections that it cannot win.
     [[nodiscard]] bool CampaignsInVain(NodeId id) const {
         return IsRunning(id) && NodeOf(id).election_timer_runs() && !HeardLeader(id) &&
-               options_.node.prevote == PreVote::kOff && !CanWinNow(id);
+               !cluster_.server(id).timer_held() && options_.node.prevote == PreVote::kOff &&
+               !CanWinNow(id);
     }
 
     // Names the servers whose outdated configurations make them compete with `id`, which the voters
@@ -809,11 +811,21 @@ class WhyNotAnalyzer {
             return ReportFollowing(id, *leader, {TransferLeadershipCommand{id}});
         if (!IsRunning(id)) return;
         const Server& server = cluster_.server(id);
+        if (server.timer_held()) return CheckHeldTimer(id);
         const Micros now = cluster_.now();
         const Micros due_at =  // A manual clock has only its local time.
             server.TimerDue(now).value_or(now + server.TimeUntilTimer(now).value_or(0));
         AddObstacle({kTime, id}, _("{a}'s election timer expires in {time}, unless it is reset."),
                     {A(id), Time("time", due_at - now)}, {FireTimeout{id}});
+    }
+
+    // For a server that must time out or, as leader, send a heartbeat.
+    void CheckHeldTimer(NodeId id) {
+        if (!IsRunning(id) || !cluster_.server(id).timer_held()) return;
+        AddObstacle({kHeld, id},
+                    NodeOf(id).leading() != nullptr ? _("{a}'s heartbeat timer is held.")
+                                                    : _("{a}'s election timer is held."),
+                    {A(id)}, {ReleaseTimers{{.server = id}}});
     }
 
     // False unless this server acts as leader although it has been replaced.
@@ -880,6 +892,7 @@ class WhyNotAnalyzer {
                     _("Votes so far: {n}. In a new term, the servers {willing} could elect it."),
                     {{"n", votes == nullptr ? 0 : votes->granted_by.size()},
                      {"willing", PrintSet(willing_voters)}});
+        if (node.role() != Role::kFollower) CheckHeldTimer(id);
         CheckRivals(id, willing_voters);
         const std::uint32_t failed_elections =
             cluster_.simulation().stall_detector.failed_election_count();
@@ -1453,6 +1466,7 @@ class WhyNotAnalyzer {
             {A(id)}, kNeedsLeader);
         if (!NodeOf(sender).configuration().IsMember(id)) ReportNonVoter(id, sender);
         CheckLink(sender, id);
+        if (leader) CheckHeldTimer(sender);
         if (WaitsForDisk(id)) CheckDisk(id);
         Diverged(id, sender);
         const bool must_catch_up = leader && AreConnected(sender, id) && MustCatchUp(id, sender);

@@ -24,7 +24,7 @@ struct Obstacle {
         kDown,
         kPaused,
         kCut,   // The link from `server` to `other_server` is cut.
-        kHeld,  // Messages between `server` and `other_server` are held.
+        kHeld,  // Messages between `server` and `other_server`, or `server`'s timer, are held.
         kLossy,
         kSlow,
         kSlowDisk,      // A write of `server` takes longer than an election timeout.

@@ -13,6 +13,7 @@
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/message_commands.h"
 
 namespace raft::sim {
 
@@ -45,10 +46,6 @@ std::vector<std::string> WritesCommittedOnlyIn(const Cluster& run, const Cluster
         if (unmatched.extract(write).empty()) exclusive_writes.push_back(write);
     }
     return exclusive_writes;
-}
-
-bool NobodyTimesOut(const Cluster& cluster) {
-    return cluster.options().node.election_timeout_min >= 100 * kSecond;
 }
 
 WhatIfRun::WhatIfRun(const History& history)
@@ -114,10 +111,17 @@ Status WhatIfRun::Fork() {
     for (const BranchId ancestor : original_.PathTo(fork_cursor_.branch)) {
         const Position end = original_.EndPositionOn(ancestor, fork_cursor_.branch);
         for (const HistoryAction& action : original_.branches()[ancestor].actions) {
-            if (action.position >= fork_cursor_.position && action.position_after <= end)
+            if (action.position >= fork_cursor_.position && action.position_after <= end &&
+                !action.command.Is<HoldTimers>())
                 future_actions_.push_back(action);
         }
     }
+    // Unless both runs have running timers, they differ for another reason than the user's action.
+    if (!alternative_.cluster().has_held_timers()) return Status::Ok();
+    static_cast<void>(alternative_.Do(ReleaseTimers{}));  // Only a full history refuses it.
+    original_.Go({fork_cursor_.branch, original_.branches()[fork_cursor_.branch].end_position});
+    if (original_.cluster().has_held_timers()) static_cast<void>(original_.Do(ReleaseTimers{}));
+    original_.Go(fork_cursor_);
     return Status::Ok();
 }
 
@@ -196,8 +200,7 @@ void WhatIfRun::PlayOrPause() {
 // Plays up to the source's time, and at least long enough for an election and a retry.
 void WhatIfRun::PlanPlayback() {
     const Cluster& cluster = alternative_cluster();
-    const Micros min_duration =
-        NobodyTimesOut(cluster) ? kSecond / 2 : 3 * cluster.options().node.election_timeout_max;
+    const Micros min_duration = 3 * cluster.options().node.election_timeout_max;
     play_duration_ = std::max(min_duration, source_cursor_.position.at - cluster.now());
     comparison_time_ = cluster.now() + play_duration_;
 }

@@ -19,7 +19,8 @@ namespace raft::sim {
 
 class WhatIfRun {
   public:
-    // Both runs start at the cursor of `history`, and are the same until the first `Do`.
+    // Both runs start at the cursor of `history`, and are the same until the first `Do`. That
+    // releases held timers: at once in the alternative, and in the original after its last action.
     explicit WhatIfRun(const History& history);
     // Plays two existing branches from the point where they diverge. Past its end, a branch
     // continues without further actions.
@@ -142,8 +143,5 @@ class WhatIfRun {
 // A write that a session has retried counts once.
 [[nodiscard]] std::vector<std::string> WritesCommittedOnlyIn(const Cluster& run,
                                                              const Cluster& other);
-
-// Returns whether election timers are disabled, as in lessons where the student starts elections.
-[[nodiscard]] bool NobodyTimesOut(const Cluster& cluster);
 
 }  // namespace raft::sim

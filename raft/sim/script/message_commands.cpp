@@ -2,6 +2,7 @@
 
 #include "raft/sim/script/message_commands.h"
 
+#include <array>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -20,8 +21,11 @@ constexpr MsgId kMessageDetails = _(
     "MSG is an id like #17, or a filter: TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or "
     "nothing.\nIf several messages match, the oldest is used, unless \"last\" or \"all\" follows.");
 
-constexpr MsgId kFilterDetails =
-    _("FILTER is TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing for every message.");
+constexpr MsgId kFilterDetails = _(
+    "FILTER is TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing for every message.\nA held "
+    "timer stands still, but is reset as usual; \"timeout\" and \"heartbeat\" still work.\nLeader "
+    "timers are the heartbeat timer and a leader's deadlines, such as that of CheckQuorum.\nThe "
+    "window releases a script's timers when the user takes over the cluster.");
 
 // Both may be empty, and then match every message.
 constexpr ArgumentType<MessageSelector> kSelectorArg{
@@ -40,6 +44,27 @@ Arguments SelectorArgument(Struct& command) {
 template <class Struct>
 Arguments FilterArgument(Struct& command) {
     return {Required(command.filter, kFilterArg)};
+}
+
+template <class Struct, TimerFilter::Kind kKind>
+Arguments TimerFilterArguments(Struct& command) {
+    using Kind = TimerFilter::Kind;
+    Arguments arguments{Fixed<kKind>(command.filter.kind)};
+    if (kKind != Kind::kAll)
+        arguments.push_back(Keyword(kKind == Kind::kElection ? "election" : "leader"));
+    arguments.push_back(Keyword("timers"));
+    arguments.push_back(Optional(command.filter.server, kServerArg));
+    return arguments;
+}
+
+// The forms of `hold` or `release`.
+template <class ForMessages, class ForTimers>
+constexpr std::array<CommandForm, 5> MessageAndTimerForms() {
+    using Kind = TimerFilter::Kind;
+    return {Form<FilterArgument<ForMessages>>(),
+            Form<TimerFilterArguments<ForTimers, Kind::kAll>>(),
+            Form<TimerFilterArguments<ForTimers, Kind::kElection>>(),
+            Form<TimerFilterArguments<ForTimers, Kind::kLeader>>()};
 }
 
 Status SelectMessages(const Simulation& sim, const MessageSelector& selector,
@@ -219,10 +244,10 @@ constexpr CommandSpec kHoldCommand{
     .keyword = "hold",
     .category = CommandCategory::kMessages,
     .effect = CommandEffect::kFault,
-    .summary = _("Holds current and future messages that match a filter."),
+    .summary = _("Holds current and future messages that match a filter, or holds timers."),
     .example = "hold AppendEntries S1 -> S3",
     .details = kFilterDetails,
-    .forms = {Form<FilterArgument<Hold>>()},
+    .forms = MessageAndTimerForms<Hold, HoldTimers>(),
 };
 
 Status Hold::Do(Simulation& sim) const {
@@ -232,15 +257,21 @@ Status Hold::Do(Simulation& sim) const {
     return Status::Ok();
 }
 
+Status HoldTimers::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(filter.server));
+    sim.servers.SetTimersHeld(sim, filter, true);
+    return Status::Ok();
+}
+
 // ---- release ----
 
 constexpr CommandSpec kReleaseCommand{
     .keyword = "release",
     .category = CommandCategory::kMessages,
-    .summary = _("Releases every hold that the filter covers."),
+    .summary = _("Releases every hold on messages that the filter covers, or releases timers."),
     .example = "release S1 -> S3",
     .details = kFilterDetails,
-    .forms = {Form<FilterArgument<Release>>()},
+    .forms = MessageAndTimerForms<Release, ReleaseTimers>(),
 };
 
 Status Release::Do(Simulation& sim) const {
@@ -255,6 +286,12 @@ Status Release::Do(Simulation& sim) const {
         sim.EmitMessageEvent(MessageFate::kReleased, sim.network.at(slot), sim.command_event);
         ScheduleMessage(sim, slot);
     }
+    return Status::Ok();
+}
+
+Status ReleaseTimers::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(filter.server));
+    sim.servers.SetTimersHeld(sim, filter, false);
     return Status::Ok();
 }
 

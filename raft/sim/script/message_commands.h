@@ -1,11 +1,12 @@
-// Script commands that manipulate messages in flight. A command with a `MessageSelector` fails if
-// nothing matches, unless it selects "all".
+// Script commands that manipulate messages in flight, and the forms of `hold` and `release` for
+// timers. A command with a `MessageSelector` fails if nothing matches, unless it selects "all".
 #pragma once
 
 #include <cstdint>
 
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/command_args.h"
+#include "raft/sim/cluster/server.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim {
@@ -74,6 +75,24 @@ struct Release {
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
     bool operator==(const Release&) const = default;
+};
+
+// `hold election timers [S2]`: makes the matching timers stand still until they are released.
+struct HoldTimers {
+    TimerFilter filter{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    Status Do(Simulation& sim) const;
+    bool operator==(const HoldTimers&) const = default;
+};
+
+// `release timers`: lets the matching timers run on. Those that are not held are unaffected.
+struct ReleaseTimers {
+    TimerFilter filter{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    Status Do(Simulation& sim) const;
+    bool operator==(const ReleaseTimers&) const = default;
 };
 
 }  // namespace raft::sim

@@ -86,7 +86,7 @@ bool IsFaultFree(const sim::Cluster& cluster) {
     if (options.latency.high > kRecoveryLatencyMax ||
         options.fsync_duration.high > kRecoveryFsyncMax)
         return false;
-    if (HasFaultyTimeouts(cluster)) return false;
+    if (HasFaultyTimeouts(cluster) || cluster.has_held_timers()) return false;
     const sim::Network& network = cluster.network();
     if (!network.cut_links().empty() || !network.hold_filters().empty()) return false;
     for (const sim::LinkSettings& link : network.link_settings()) {

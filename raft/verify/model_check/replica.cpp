@@ -172,7 +172,7 @@ ClientId Workload::ReaderAt(std::uint32_t number) const {
 }
 
 Replica::Replica(const sim::Server& server, const sim::Cluster& cluster, const Workload& workload)
-    : node_(server.node()),
+    : node_(server.NodeAt(cluster.now())),
       disk_(server.disk()),
       state_machine_(server.state_machine()),
       up_(server.up()),
@@ -180,8 +180,6 @@ Replica::Replica(const sim::Server& server, const sim::Cluster& cluster, const W
       fails_at_step_down_(cluster.options().fail_requests_on_step_down),
       sessions_max_(cluster.options().max_sessions),
       apply_until_index_(server.apply_limit_index()) {
-    if (up_ && server.TimeSinceLastTick(cluster.now()) > 0)
-        node_.Tick(server.TimeSinceLastTick(cluster.now()));
     for (const sim::UnansweredRequest& pending : server.pending_requests()) {
         if (const auto position = workload.BlockingPositionOf(pending.request_id))
             blocking_entries_.push_back({pending.entry_id, *position});

@@ -190,6 +190,7 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const sim::Cluster
     prepare(bounds.max_retries > 0 && !options.clients_use_sessions, "set client-sessions on",
             "set client-sessions off");
     prepare(!cluster.network().cut_links().empty(), "heal");
+    prepare(cluster.has_held_timers(), "release timers");
     prepare(cluster.simulation().stepping_by_stages, "run 0ms");
     for (const sim::Server& server : prepared.cluster.servers()) {
         const std::string name = PrintServer(server.id());

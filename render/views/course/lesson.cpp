@@ -241,9 +241,9 @@ class NarrationStrip {
             Add(texts, _("Select all that apply."), theme_.text_muted, kMinorFontScale,
                 FontKind::kRegular);
         if (narration_.state == State::kTaskDone) Add(texts, _("Task complete."), theme_.success);
-        if (view_.shows_controls && TimersDisabled()) {
+        if (view_.shows_controls && TimersHeld()) {
             Add(texts,
-                _("Election timers are disabled in this task. Use a server's menu to time it out."),
+                _("Election timers are held in this task. Use a server's menu to time it out."),
                 theme_.text_muted, kMinorFontScale, FontKind::kRegular);
             texts.back().eviction_priority = 2;
         }
@@ -265,12 +265,12 @@ class NarrationStrip {
         }
     }
 
-    // Returns whether to explain that election timers are disabled. In such tasks the student
-    // decides who is elected and when, and would otherwise wait forever.
-    [[nodiscard]] bool TimersDisabled() const {
-        constexpr raft::Micros kDisabledTimeoutMin = 100 * raft::sim::kSecond;
+    // Returns whether to explain that election timers are held. In such tasks the student decides
+    // who is elected and when, and would otherwise wait forever.
+    [[nodiscard]] bool TimersHeld() const {
+        const auto is_held = [](const auto& server) { return server.held_timers().election; };
         if (narration_.state != State::kTask ||
-            view_.cluster.options().node.election_timeout_min < kDisabledTimeoutMin) {
+            !std::ranges::all_of(view_.cluster.servers(), is_held)) {
             return false;
         }
         return !view_.cluster.leader() ||

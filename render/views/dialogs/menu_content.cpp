@@ -434,6 +434,7 @@ void AddMoreRows(const sim::Cluster& cluster, MenuBuilder& menu) {
     menu.Separate().Add(has_load ? _("Stop the continuous writes") : _("Send 20 writes per second"),
                         sim::Load{has_load ? 0U : 20U});
     if (!cluster.network().hold_filters().empty()) menu.Add(kReleaseHeld, sim::Release{});
+    if (cluster.has_held_timers()) menu.Add(_("Release all held timers"), sim::ReleaseTimers{});
 }
 
 void AddClusterPage(const View& view, const MenuPlace& place, MenuBuilder& menu) {

@@ -348,13 +348,8 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
     if (runs.diverged()) {
         if (runs.awaits_prediction())
             return view.Say(_("Predict: how will the two runs differ? Then press → to find out."));
-        if (runs.finished()) {
-            const bool stuck = NobodyTimesOut(view.cluster) && !view.cluster.leader();
-            return (stuck ? view.Say(_(
-                                "Election timers are off here. Click a server to force a timeout."))
-                          : WhatIfVerdict(view, runs.original_history().cluster())) +
-                   *page.write_differences;
-        }
+        if (runs.finished())
+            return WhatIfVerdict(view, runs.original_history().cluster()) + *page.write_differences;
         if (!runs.playing()) return StepCaption(view, runs);
         // A step is too brief for the note below to be read.
         if (runs.stepping()) return {};

@@ -131,7 +131,7 @@ std::string LeaderlessSummary(const View& view) {
     if (!requests.empty() && requests.back().awaits_leader)
         return AwaitsLeaderSentence(view, requests.back());
     const auto runs_election_timer = [](const raft::sim::Server& server) {
-        return server.up() && !server.paused() &&
+        return server.up() && !server.paused() && !server.timer_held() &&
                server.node().configuration().IsVoter(server.id());
     };
     if (view.cluster.options().clock_mode == raft::sim::DriveMode::kManual ||

@@ -241,14 +241,16 @@ std::string TimerText(const View& view, const Server& server) {
         const auto time_left = server.TimeUntilTimer(now);
         const auto next_timer = node.NextTimer();
         if (!time_left || !next_timer) return view.translator.Say(_("not running"));
+        if (server.timer_held()) return view.translator.Say(_("held", "a timer"));
         return view.translator.Say(WordsOf(next_timer->timer),
                                    {{"length", DurationText(*time_left)}});
     }
     if (!node.election_timer_runs()) return view.translator.Say(_("not running"));
     const sim::Micros timeout = node.election_timeout();
-    return view.translator.Say(_("{left} left of {all}"),
-                               {{"left", DurationText(timeout - server.ElectionElapsed(now))},
-                                {"all", DurationText(timeout)}});
+    return view.translator.Say(
+        server.timer_held() ? _("held at {left} of {all}") : _("{left} left of {all}"),
+        {{"left", DurationText(timeout - server.ElectionElapsed(now))},
+         {"all", DurationText(timeout)}});
 }
 
 std::string ValuesText(const Server& server, const Translator& translator) {

@@ -634,6 +634,8 @@ class InsideServer {
 
     [[nodiscard]] std::string TimerLine() const {
         const raft::sim::Micros now = view_.cluster.now();
+        if (server_.up() && server_.timer_held() && StepEventOf<raft::TimerRestarted>() == nullptr)
+            return Say(_("timers are held"));
         if (node_.leading() != nullptr) {
             const auto time_left = server_.TimeUntilTimer(now);
             return time_left ? Say(_("next timer in {left}"), {{"left", DurationText(*time_left)}})
