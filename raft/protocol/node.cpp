@@ -121,6 +121,9 @@ void Node::ForceState(const GivenState& given) {
     if (given.role == Role::kLeader) {
         leader_ = id_;
         InitLeaderState();
+        for (Progress& progress : leader_state().progress) {
+            if (given.next_index != 0) progress.next_index = given.next_index;
+        }
     }
     Emit(RoleChanged{Role::kFollower, given.role, current_term_, RoleReason::kGiven});
     if (leader_.has_value()) Emit(LeaderChanged{leader_, current_term_});

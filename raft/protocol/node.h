@@ -54,6 +54,7 @@ struct GivenState {
     DiskState disk{};
     Index commit_index = 0;
     Role role = Role::kFollower;
+    Index next_index = 0;  // A leader's nextIndex for every follower; 0 for last log index + 1.
 };
 
 struct ProposeResult {

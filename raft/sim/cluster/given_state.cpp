@@ -47,6 +47,7 @@ using MaybeBroken = std::optional<BrokenRule>;
 
 constexpr MsgId kTermRule = _("Terms (§5.1)");
 constexpr MsgId kVoteRule = _("Elections (§5.2)");
+constexpr MsgId kRestrictionRule = _("Elections (§5.2, §5.4.1)");
 constexpr MsgId kCommitRule = _("Commitment (§5.3)");
 constexpr MsgId kLogMatchingRule = _("Log Matching (§5.3)");
 constexpr MsgId kCompletenessRule = _("Leader Completeness (§5.4)");
@@ -94,7 +95,7 @@ MaybeBroken FindDecreasingTerm(const GivenServer& given) {
 
 MaybeBroken FindEntryOfLaterTerm(const GivenServer& given) {
     const EntryId last = given.last();
-    if (last.term <= given.term) return std::nullopt;
+    if (last.term <= given.term_or_last()) return std::nullopt;
     return BrokenRule{
         kTermRule,
         FormatText(
@@ -114,7 +115,7 @@ MaybeBroken FindCommitBeyondLog(const GivenServer& given) {
 }
 
 MaybeBroken FindRoleInTermZero(const GivenServer& given) {
-    if (given.term > 0 || given.role == Role::kFollower) return std::nullopt;
+    if (given.term_or_last() > 0 || given.role == Role::kFollower) return std::nullopt;
     return BrokenRule{kVoteRule,
                       FormatText(_("{server} is in term 0, which has no leader or candidate."),
                                  {ServerArg("server", given)}),
@@ -169,32 +170,6 @@ MaybeBroken FindCandidateWithOwnTerm(const GivenServer& one, const GivenServer& 
                                    "that term. Receiving it would have made it a follower."),
                                  {ServerArg("server", one), {"term", one.term}}),
                       {{one.server, GivenField::kRole}, EntryPlace(one, one.last().index)}};
-}
-
-MaybeBroken FindLogMismatch(const GivenServer& one, const GivenServer& other) {
-    Index mismatch_index = 0;
-    for (Index index = one.first_index; index <= one.last_index(); ++index) {
-        const Entry* const entry = one.At(index);
-        const Entry* const other_entry = other.At(index);
-        if (entry == nullptr || other_entry == nullptr) continue;
-        if (*entry != *other_entry) mismatch_index = index;
-        if (entry->term != other_entry->term || mismatch_index == 0) continue;
-        const MsgId text =
-            mismatch_index == index
-                ? _("{server} and {other} have different commands of term {term} at index "
-                    "{index}. A leader creates only one entry for each index.")
-                : _("{server} and {other} both have term {term} at index {index}, so all "
-                    "earlier entries must be identical. They differ at index {earlier}.");
-        return BrokenRule{kLogMatchingRule,
-                          FormatText(text, {ServerArg("server", one),
-                                            ServerArg("other", other),
-                                            {"term", entry->term},
-                                            {"index", index},
-                                            {"earlier", mismatch_index}}),
-                          {EntryPlace(one, index), EntryPlace(other, index),
-                           EntryPlace(one, mismatch_index), EntryPlace(other, mismatch_index)}};
-    }
-    return std::nullopt;
 }
 
 // Up to an entry of some term, a log is a prefix of the log of that term's leader.
@@ -314,7 +289,7 @@ MaybeBroken FindUnelectableLeader(const GivenServer& leader, GivenServers server
     });
     if (possible_votes > servers.size() / 2) return std::nullopt;
     return BrokenRule{
-        _("Elections (§5.2, §5.4.1)"),
+        kRestrictionRule,
         FormatText(_("At most {n} of {all} servers can have voted for {leader} in term {term}. The "
                      "others are in an earlier term, voted for another server, or have a more "
                      "up-to-date log."),
@@ -323,6 +298,71 @@ MaybeBroken FindUnelectableLeader(const GivenServer& leader, GivenServers server
                     ServerArg("leader", leader),
                     {"term", leader.term}}),
         {{leader.server, GivenField::kRole}}};
+}
+
+// The last entry of `given` that is older than `term`. REQUIRES: the log has no holes.
+EntryId LastBefore(const GivenServer& given, Term term) {
+    Index index = given.last_index();
+    while (index >= given.first_index && given.At(index)->term >= term) --index;
+    return {index >= given.first_index ? given.At(index)->term : Term{index > 0}, index};
+}
+
+// Returns one place for each branch that is older than `term` and more up-to-date than `base`.
+std::vector<BrokenRule::Place> BranchesAhead(GivenServers servers, Term term, EntryId base) {
+    std::vector<BrokenRule::Place> places;
+    for (const GivenServer& given : servers) {
+        const EntryId tip = LastBefore(given, term);
+        const auto covers_tip = [&](const GivenServer& other) {
+            const EntryId other_tip = LastBefore(other, term);
+            return other_tip == tip ? other.server < given.server
+                                    : other_tip > tip && HoldsEntryOf(other, given, tip.index);
+        };
+        if (tip > base && std::ranges::none_of(servers, covers_tip))
+            places.push_back(EntryPlace(given, tip.index));
+    }
+    return places;
+}
+
+// An entry that is more up-to-date than a candidate's log survives its election only on a server
+// that does not vote for it. REQUIRES: the logs satisfy Log Matching.
+MaybeBroken FindElectionWithoutVoters(const GivenServer& given, GivenServers servers) {
+    for (Index index = given.first_index; index <= given.last_index(); ++index) {
+        const Term term = given.At(index)->term;
+        const EntryId base = LastBefore(given, term);
+        if (base.index + 1 != index) continue;
+        std::vector<BrokenRule::Place> places = BranchesAhead(servers, term, base);
+        const std::size_t branch_count = places.size();
+        if (servers.size() - branch_count > servers.size() / 2) continue;
+        LocalizedText entries;
+        for (const BrokenRule::Place& place : places) {
+            const LocalizedText entry =
+                FormatText(_("entry {index} of {server}"),
+                           {{"index", place.index}, {"server", PrintServer(place.server)}});
+            entries = entries.empty()
+                          ? entry
+                          : FormatText(_("{first}, {last}"), {{"first", entries}, {"last", entry}});
+        }
+        places.push_back(EntryPlace(given, index));
+        const LocalizedText log = base.index == 0
+                                      ? LocalizedText(_("an empty log"))
+                                      : FormatText(_("a log that ended in term {term} at index "
+                                                     "{index}"),
+                                                   {{"term", base.term}, {"index", base.index}});
+        return BrokenRule{
+            kRestrictionRule,
+            FormatText(_("The leader of term {term} was elected with {log}. Its voters therefore "
+                         "lacked these entries, and accepted nothing from earlier leaders "
+                         "afterwards: {entries}. Each was kept by a server that did not vote for "
+                         "it, and no log can hold two of them. That leaves at most {n} of {all} "
+                         "votes."),
+                       {{"term", term},
+                        {"log", log},
+                        {"entries", entries},
+                        {"n", servers.size() - branch_count},
+                        {"all", servers.size()}}),
+            places};
+    }
+    return std::nullopt;
 }
 
 MaybeBroken FindUnsafeCommit(const GivenServer& given, GivenServers servers) {
@@ -362,6 +402,32 @@ MaybeBroken FindUnsafeCommit(const GivenServer& given, GivenServers servers) {
 
 }  // namespace
 
+MaybeBroken FindLogMismatch(const GivenServer& one, const GivenServer& other) {
+    Index mismatch_index = 0;
+    for (Index index = one.first_index; index <= one.last_index(); ++index) {
+        const Entry* const entry = one.At(index);
+        const Entry* const other_entry = other.At(index);
+        if (entry == nullptr || other_entry == nullptr) continue;
+        if (*entry != *other_entry) mismatch_index = index;
+        if (entry->term != other_entry->term || mismatch_index == 0) continue;
+        const MsgId text =
+            mismatch_index == index
+                ? _("{server} and {other} have different commands of term {term} at index "
+                    "{index}. A leader creates only one entry for each index.")
+                : _("{server} and {other} both have term {term} at index {index}, so all "
+                    "earlier entries must be identical. They differ at index {earlier}.");
+        return BrokenRule{kLogMatchingRule,
+                          FormatText(text, {ServerArg("server", one),
+                                            ServerArg("other", other),
+                                            {"term", entry->term},
+                                            {"index", index},
+                                            {"earlier", mismatch_index}}),
+                          {EntryPlace(one, index), EntryPlace(other, index),
+                           EntryPlace(one, mismatch_index), EntryPlace(other, mismatch_index)}};
+    }
+    return std::nullopt;
+}
+
 std::vector<BrokenRule> BrokenRulesOfServer(const GivenServer& given) {
     std::vector<BrokenRule> broken_rules;
     for (const auto find : {FindHole, FindDecreasingTerm, FindEntryOfLaterTerm, FindCommitBeyondLog,
@@ -394,6 +460,10 @@ std::vector<BrokenRule> BrokenRules(std::span<const GivenServer> servers) {
         MaybeBroken found;
         for (std::size_t i = 0; i < server_count && !found; ++i) found = find(servers[i], servers);
         if (found) broken_rules.push_back(std::move(*found));
+    }
+    for (std::size_t i = 0; i < server_count && broken_rules.empty(); ++i) {
+        if (MaybeBroken found = FindElectionWithoutVoters(servers[i], servers))
+            broken_rules.push_back(std::move(*found));
     }
     return broken_rules;
 }

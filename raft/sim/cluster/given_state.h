@@ -36,7 +36,24 @@ struct GivenServer {
     Index snapshot = 0;  // Entries up to this index are committed and compacted; 0 for none.
     Role role = Role::kFollower;
     Index first_index = 1;  // The entries before this index count as committed no-ops of term 1.
+    // The fields that were written out although they have their default values. To `reconstruct`,
+    // only a field that is stated or has another value is a constraint.
+    struct StatedDefaults {
+        bool term = false;
+        bool vote = false;
+        bool commit = false;
+        bool role = false;
 
+        bool operator==(const StatedDefaults&) const = default;
+    };
+    StatedDefaults stated{};
+
+    [[nodiscard]] bool has_term() const { return term != 0 || stated.term; }
+    [[nodiscard]] bool has_vote() const { return vote.has_value() || stated.vote; }
+    [[nodiscard]] bool has_commit() const { return commit != 0 || stated.commit; }
+    [[nodiscard]] bool has_role() const { return role != Role::kFollower || stated.role; }
+    // The currentTerm that the server runs with: if omitted, the term of its last entry.
+    [[nodiscard]] Term term_or_last() const { return has_term() ? term : last().term; }
     [[nodiscard]] Index last_index() const { return first_index - 1 + log.size(); }
     // Returns null for a hole, and outside `log`.
     [[nodiscard]] const Entry* At(Index index) const;
@@ -70,13 +87,19 @@ struct BrokenRule {
 // Returns the rules that one server breaks, and without which it cannot run. Each appears once.
 [[nodiscard]] std::vector<BrokenRule> BrokenRulesOfServer(const GivenServer& given);
 
+// Returns the first violation of Log Matching by the two logs, or nullopt. Its places are the
+// shared entry in both logs, and then the last entry up to that index in which they differ.
+[[nodiscard]] std::optional<BrokenRule> FindLogMismatch(const GivenServer& one,
+                                                        const GivenServer& other);
+
 // Returns the rules that a whole cluster breaks: those of each server or, if there are none, one
 // example for each rule that relates several servers. `servers` holds all of them, S1 first, with
 // the same `first_index`. The rules about majorities assume that all are voters, and are skipped if
 // a log has a configuration entry.
 //
 // Each rule is an invariant of Figure 2 of the paper, so a state that breaks one is impossible. The
-// converse does not hold: a state that breaks none may still be unreachable.
+// converse does not hold: a state that breaks none may still be unreachable, which
+// raft/verify/reconstruct/reconstruction.h decides.
 [[nodiscard]] std::vector<BrokenRule> BrokenRules(std::span<const GivenServer> servers);
 
 }  // namespace raft::sim

@@ -146,7 +146,8 @@ std::shared_ptr<const Snapshot> SnapshotOf(
 void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
     Server& server = (*this)[given.server];
     GivenState state;
-    state.disk.hard_state = {given.term, given.vote};
+    const Term term = sim.is_draw_only ? given.term : given.term_or_last();
+    state.disk.hard_state = {term, given.vote};
     // A candidate or leader has voted for itself (§3.4).
     if (given.role != Role::kFollower && !given.vote.has_value())
         state.disk.hard_state.voted_for = server.id();
@@ -171,6 +172,10 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
         }
     }
     if (snapshot_index > omitted_count) log.CompactTo(snapshot_index);
+    // A leader set nextIndex at its election, before it appended the entries of its own term.
+    state.next_index = log.last_index() + 1;
+    while (state.next_index > log.first_index() && log.TermAt(state.next_index - 1) == term)
+        state.next_index -= 1;
     server.apply_limit_index_ = state.commit_index;
     server.disk_ = Disk(state.disk);
     server.node_.ForceState(state);

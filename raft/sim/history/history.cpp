@@ -78,6 +78,7 @@ bool Counts(const EventSummary& summary, StepUnit unit) {
 }
 
 bool SetsUp(const Command& command) {
+    if (EffectOf(command) == CommandEffect::kFigureStyle) return true;
     return CommandSpecOf(command).category == CommandCategory::kSetUp && !command.Is<Observation>();
 }
 

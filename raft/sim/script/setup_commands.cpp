@@ -379,6 +379,20 @@ Status UseProfile::Do(Simulation& sim) const {
 
 constexpr auto kRoleArg = EnumArg<Role>("ROLE");
 
+// The type of a field of `given` that tells its default value from an omitted one.
+template <auto kField, auto kIsStated, const auto& kType>
+constexpr ArgumentType<GivenServer> kStatedArg{
+    "N",
+    [](TokenReader& reader, GivenServer& given) {
+        kType.read(reader, given.*kField);
+        given.stated.*kIsStated = given.*kField == GivenServer().*kField;
+    },
+    [](const GivenServer& given) {
+        const bool is_omitted =
+            given.*kField == GivenServer().*kField && !(given.stated.*kIsStated);
+        return is_omitted ? std::string() : kType.print(given.*kField);
+    }};
+
 constexpr ArgumentType<std::vector<Entry>> kGivenLogArg{
     "[ENTRY ...]",
     [](TokenReader& reader, std::vector<Entry>& entries) {
@@ -386,16 +400,20 @@ constexpr ArgumentType<std::vector<Entry>> kGivenLogArg{
     },
     PrintEntries};
 
-static Arguments GivenArguments(SetInitialState& given) {
+static Arguments GivenArguments(SetInitialState& command) {
+    using Stated = GivenServer::StatedDefaults;
+    GivenServer& given = command;
     return {Required(given.server, kServerArg),
-            Optional("term", given.term, kTermArg).AlwaysPrinted(),
-            Optional("vote", given.vote, kVoteArg).AlwaysPrinted(),
+            Optional("term", given, kStatedArg<&GivenServer::term, &Stated::term, kTermArg>),
+            Optional("vote", given, kStatedArg<&GivenServer::vote, &Stated::vote, kVoteArg>)
+                .Named("SERVER|none"),
             Optional("first", given.first_index, kIndexArg).Named("N"),
             Optional("log", given.log, kGivenLogArg).AlwaysPrinted(),
-            Optional("commit", given.commit, kIndexArg).Named("N").AlwaysPrinted(),
+            Optional("commit", given, kStatedArg<&GivenServer::commit, &Stated::commit, kIndexArg>),
             Optional("snapshot", given.snapshot, kIndexArg).Named("N"),
-            Optional("role", given.role, kRoleArg),
-            OptionalFlag("draw-only", given.draw_only)};
+            Optional("role", given, kStatedArg<&GivenServer::role, &Stated::role, kRoleArg>)
+                .Named("ROLE"),
+            OptionalFlag("draw-only", command.draw_only)};
 }
 
 constexpr CommandSpec kGivenCommand{
@@ -407,7 +425,10 @@ constexpr CommandSpec kGivenCommand{
     .details = _(
         "Fields, in any order: term N, vote S1|none, log [ENTRY ...], commit N, snapshot N (the "
         "first N\nentries are committed and compacted), role "
-        "follower|precandidate|candidate|leader.\nOmitted fields are 0, none or empty.\nENTRY: "
+        "follower|precandidate|candidate|leader.\nAn omitted term is that of the last entry; other "
+        "omitted "
+        "fields are 0, none or empty.\nA leader's nextIndex is what it was at its election: the "
+        "first index of its own term.\nENTRY: "
         "1:x=1 (term 1, put x 1), 2:n+=5 (increment), 2:-x (delete), 3:noop or just "
         "3,\n4:config{S1 S2}, with learners 4:config{S1 S2}+{S3}, joint (old to new)\n4:config{S1 "
         "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7.\n"

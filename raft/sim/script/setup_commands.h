@@ -79,4 +79,11 @@ struct SetInitialState : GivenServer {
     bool operator==(const SetInitialState&) const = default;
 };
 
+// `reconstruct`: asks how the state could have arisen. It has no effect on the cluster; the caller
+// computes the answer with raft/verify/reconstruct/reconstruction.h.
+struct AskReconstruct {
+    static constexpr CommandKind kKind = CommandKind::kQuestion;
+    bool operator==(const AskReconstruct&) const = default;
+};
+
 }  // namespace raft::sim

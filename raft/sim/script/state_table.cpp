@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <span>
 #include <utility>
 
 #include "raft/base/text.h"
@@ -304,19 +305,27 @@ ParsedTable ParseTable(const StateTable& table) {
         given.commit = number(TableColumn::kCommit, first_log_index - 1,
                               given.last_index() + kCommitBeyondLogMax)
                            .value_or(first_log_index - 1);
+        const auto is_typed = [&](TableColumn column) { return !Trim(cells[column]).empty(); };
+        parsed.entered.push_back(given);
+        GivenServer& entered = parsed.entered.back();
+        if (!is_typed(TableColumn::kCommit)) entered.commit = 0;
+        // The role cannot be left blank, so "follower" counts only along with a term.
+        entered.stated = {term.has_value(), is_typed(TableColumn::kVote),
+                          is_typed(TableColumn::kCommit), term.has_value()};
         if (term || given.vote || given.role != Role::kFollower) parsed.has_only_terms = false;
     }
     FillInCommands(table, parsed);
     FillInTerms(parsed.servers, servers_without_term);
     for (std::size_t row = 0; row < table.rows.size(); ++row) {
-        if (Trim(table.rows[row][TableColumn::kVote]).empty())
+        parsed.entered[row].log = parsed.servers[row].log;
+        if (!parsed.entered[row].has_vote())
             parsed.servers[row].vote = ImpliedVote(parsed.servers[row], parsed.servers);
     }
     if (parsed.errors.empty()) parsed.broken_rules = BrokenRules(parsed.servers);
     return parsed;
 }
 
-std::string ScriptOfTable(const ParsedTable& parsed) {
+std::string ScriptOfTable(const ParsedTable& parsed, bool optimized) {
     constexpr MsgId kTitle = _("Custom state");
     std::string script = std::string("# title: ") + kTitle.english() + "\n";
     for (std::size_t i = 1; i < Languages().size(); ++i) {
@@ -325,6 +334,7 @@ std::string ScriptOfTable(const ParsedTable& parsed) {
     }
     const auto add = [&](const Command& command) { script += Print(command) + "\n"; };
     add(MakeCluster{{.voter_count = static_cast<std::uint32_t>(parsed.servers.size())}, true});
+    if (!optimized && parsed.broken_rules.empty()) script += "set noop off\nset backoff naive\n";
     for (const GivenServer& given : parsed.servers) {
         const std::string& name = parsed.names[Number(given.server) - 1];
         if (name != PrintServer(given.server)) add(NameServer{given.server, LocalizedText(name)});
@@ -341,15 +351,15 @@ std::string ScriptOfTable(const ParsedTable& parsed) {
             given.vote.reset();
             timeout_lines += "timeout " + PrintServer(given.server) + "\n";
         }
+        given.stated = {.term = true, .vote = true, .commit = true};
         add(SetInitialState{given, !parsed.broken_rules.empty()});
     }
     return script + timeout_lines;
 }
 
-std::string LogCellText(const Log& log) {
+static std::string EntriesText(std::span<const Entry> entries) {
     std::string text;
-    for (Index index = log.first_index(); index <= log.last_index(); ++index) {
-        const Entry& entry = log.At(index);
+    for (const Entry& entry : entries) {
         const bool is_term_only = entry.is_noop() && !IsHole(entry);
         text += text.empty() ? "" : " ";
         text += is_term_only ? std::to_string(entry.term) : PrintEntryWithClient(entry);
@@ -357,30 +367,61 @@ std::string LogCellText(const Log& log) {
     return text;
 }
 
+static std::vector<Entry> StoredEntries(const Log& log) {
+    const Entries entries = log.Slice(log.first_index(), log.last_index() - log.base().index);
+    return {entries.begin(), entries.end()};
+}
+
+std::string LogCellText(const Log& log) {
+    return EntriesText(StoredEntries(log));
+}
+
+std::vector<GivenServer> StatesOf(const Cluster& cluster) {
+    const std::vector<GivenServer>& given_servers = cluster.simulation().given_servers;
+    std::vector<GivenServer> states;
+    for (const Server& server : cluster.servers()) {
+        const Node& node = server.node();
+        const Index base_index = node.log().base().index;
+        if (!given_servers.empty()) {
+            const auto given = std::ranges::find(given_servers, server.id(), &GivenServer::server);
+            states.push_back(given == given_servers.end() ? GivenServer{server.id()} : *given);
+            continue;
+        }
+        states.push_back({.server = server.id(),
+                          .term = node.current_term(),
+                          .vote = node.voted_for(),
+                          .log = StoredEntries(node.log()),
+                          .commit = node.commit_index(),
+                          .snapshot = base_index > cluster.omitted_entry_count() ? base_index : 0,
+                          .role = node.role(),
+                          .first_index = base_index + 1,
+                          .stated = {true, true, true, true}});
+    }
+    return states;
+}
+
 std::optional<StateTable> TableOf(const Cluster& cluster, const std::vector<std::string>& names) {
     if (cluster.imported_trace() ||
         cluster.servers().size() != cluster.initial_membership().voter_count)
         return std::nullopt;
-    StateTable table{
-        cluster.omitted_entry_count() == 0 ? "" : std::to_string(cluster.omitted_entry_count() + 1),
-        {}};
-    for (const Server& server : cluster.servers()) {
-        const Node& node = server.node();
-        const Log& log = node.log();
-        if (log.base().index != cluster.omitted_entry_count() ||
-            log.last_index() - log.base().index > kTableEntriesMax)
+    const Index first_index = cluster.omitted_entry_count() + 1;
+    StateTable table{first_index == 1 ? "" : std::to_string(first_index), {}};
+    for (const GivenServer& given : StatesOf(cluster)) {
+        if (given.first_index != first_index || given.snapshot >= first_index ||
+            given.log.size() > kTableEntriesMax)
             return std::nullopt;
         // The editor gives a bare term an empty label.
-        std::string entries = LogCellText(log) + " ";
+        std::string entries = EntriesText(given.log) + " ";
         for (std::size_t at = 0; (at = entries.find(":\"\" ", at)) != std::string::npos;)
             entries.erase(at, 3);
         entries.pop_back();
-        const auto vote = node.voted_for();
-        const bool has_vote = vote && Number(*vote) <= names.size();
+        const bool names_vote = given.vote && Number(*given.vote) <= names.size();
+        const std::string vote = names_vote ? names[Number(*given.vote) - 1] : "-";
         table.rows.push_back(
-            {{names[Number(server.id()) - 1], entries, std::to_string(node.current_term()),
-              has_vote ? names[Number(*vote) - 1] : "-", std::to_string(node.commit_index())},
-             node.role() == Role::kPreCandidate ? Role::kFollower : node.role()});
+            {{names[Number(given.server) - 1], entries,
+              given.has_term() ? std::to_string(given.term) : "", given.has_vote() ? vote : "",
+              given.has_commit() ? std::to_string(std::max(given.commit, first_index - 1)) : ""},
+             given.role == Role::kPreCandidate ? Role::kFollower : given.role});
     }
     return table;
 }

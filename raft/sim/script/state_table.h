@@ -60,6 +60,7 @@ struct TableError {
 // - An entry that is only a term gets the command of another entry with its index and term.
 struct ParsedTable {
     std::vector<GivenServer> servers{};  // One for each row. An unreadable entry is a hole.
+    std::vector<GivenServer> entered{};  // Likewise, but blank cells remain omitted.
     std::vector<std::string> names{};    // Likewise.
     std::vector<TableError> errors{};
     std::vector<BrokenRule> broken_rules{};  // Empty while there are errors.
@@ -70,8 +71,9 @@ struct ParsedTable {
 [[nodiscard]] ParsedTable ParseTable(const StateTable& table);
 
 // Returns the script that sets up the state: a drawing if it breaks a rule. In a script that can
-// run, each candidate has just begun its election. REQUIRES: `parsed` has no errors.
-[[nodiscard]] std::string ScriptOfTable(const ParsedTable& parsed);
+// run, each candidate has just begun its election. The servers follow Figure 2 of the paper, or
+// with `optimized` also use no-op entries and fast backoff. REQUIRES: `parsed` has no errors.
+[[nodiscard]] std::string ScriptOfTable(const ParsedTable& parsed, bool optimized = false);
 
 // Returns the text of a log cell: "1 1:mov 2:x=1".
 [[nodiscard]] std::string LogCellText(const Log& log);
@@ -79,8 +81,13 @@ struct ParsedTable {
 [[nodiscard]] std::vector<Entry> ParseLogCell(const StateTable& table, std::size_t row,
                                               std::vector<TableError>& errors);
 
-// Returns the table of the servers' current state, or nullopt if a table cannot hold it: there are
-// snapshots, non-voters or too many entries. `names` has one element for each server.
+// Returns one state for each server: the `given` one if the run has not begun and there is any, or
+// else its current state, with every field stated.
+[[nodiscard]] std::vector<GivenServer> StatesOf(const Cluster& cluster);
+
+// Returns the table of `StatesOf(cluster)`, in which omitted fields are blank, or nullopt if a
+// table cannot hold it: there are snapshots, non-voters or too many entries. `names` has one
+// element for each server.
 [[nodiscard]] std::optional<StateTable> TableOf(const Cluster& cluster,
                                                 const std::vector<std::string>& names);
 

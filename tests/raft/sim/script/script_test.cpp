@@ -27,22 +27,17 @@ constexpr Row kRows[] = {
     {"given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1", nullptr},
     {"given S1 role leader commit 1 log [1:x=1] vote S1 term 4",
      "given S1 term 4 vote S1 log [1:x=1] commit 1 role leader"},
-    {"given S2", "given S2 term 0 vote none log [] commit 0"},
-    {"given S2 vote none", "given S2 term 0 vote none log [] commit 0"},
-    {"given S1 log [1:x=1 2:n+=5 2:n+=-5 2:-x 3:noop 4:config{S1 S2 S3}]",
-     "given S1 term 0 vote none log [1:x=1 2:n+=5 2:n+=-5 2:-x 3:noop 4:config{S1 S2 S3}] commit "
-     "0"},
+    {"given S2", "given S2 log []"},
+    {"given S2 term 0 vote none log [] commit 0 role follower", nullptr},
+    {"given S1 log [1:x=1 2:n+=5 2:n+=-5 2:-x 3:noop 4:config{S1 S2 S3}]", nullptr},
     {"given S1 log [4:config{S2 S1}+{S3} 4:config{S1 S2}->{S3 S2}]",
-     "given S1 term 0 vote none log [4:config{S1 S2}+{S3} 4:config{S1 S2}->{S2 S3}] commit 0"},
+     "given S1 log [4:config{S1 S2}+{S3} 4:config{S1 S2}->{S2 S3}]"},
     {"given S1 log [4:config{S1}->{S2}+{S3 S4}, 5:session@C1 5:x=1@C1/7 5:-x@C2]",
-     "given S1 term 0 vote none log [4:config{S1}->{S2}+{S3 S4} 5:session@C1 5:x=1@C1/7 5:-x@C2] "
-     "commit 0"},
-    {"given S1 log [1:noop=1 1:config=2 1:\"a b\"=\"c d\" 1:\"-k\"=1 1:--k 1:-\"\"]",
-     "given S1 term 0 vote none log [1:noop=1 1:config=2 1:\"a b\"=\"c d\" 1:\"-k\"=1 1:--k "
-     "1:-\"\"] commit 0"},
+     "given S1 log [4:config{S1}->{S2}+{S3 S4} 5:session@C1 5:x=1@C1/7 5:-x@C2]"},
+    {"given S1 log [1:noop=1 1:config=2 1:\"a b\"=\"c d\" 1:\"-k\"=1 1:--k 1:-\"\"]", nullptr},
     {"given S1 snapshot 2 log [1:x=1 2:x=2] role leader",
-     "given S1 term 0 vote none log [1:x=1 2:x=2] commit 0 snapshot 2 role leader"},
-    {"given S1 role precandidate", "given S1 term 0 vote none log [] commit 0 role precandidate"},
+     "given S1 log [1:x=1 2:x=2] snapshot 2 role leader"},
+    {"given S1 role precandidate", "given S1 log [] role precandidate"},
 
     // Options.
     {"set election-timeout 150ms..300ms", nullptr},
