@@ -56,6 +56,12 @@ std::optional<std::uint64_t> Cluster::next_scheduled_command_id() const {
     return command_is_next ? std::optional(sim_.event_queue.next().argument) : std::nullopt;
 }
 
+std::span<const ScheduledCommand> Cluster::waiting_changes() const {
+    const auto is_timed = [](const ScheduledCommand& one) { return !one.waiting_change; };
+    return {sim_.scheduled_commands.begin(),
+            std::ranges::find_if(sim_.scheduled_commands, is_timed)};
+}
+
 void Cluster::ClearEvents() {
     // Release the memory that one long command may have needed.
     constexpr std::size_t kMaxRetainedCapacity = 100'000;

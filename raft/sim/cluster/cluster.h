@@ -129,6 +129,8 @@ class Cluster {
     [[nodiscard]] const std::vector<Client>& clients() const { return sim_.clients.all(); }
     // All pending requests and the most recently finished ones, sorted by id.
     [[nodiscard]] const std::vector<Request>& requests() const { return sim_.clients.requests(); }
+    // The membership changes that wait until the leader can start them, oldest first.
+    [[nodiscard]] std::span<const ScheduledCommand> waiting_changes() const;
     [[nodiscard]] const LoadState& load() const { return sim_.clients.load(); }
     [[nodiscard]] const std::vector<Violation>& violations() const {
         return sim_.safety_monitor.violations();

@@ -178,7 +178,25 @@ bool Simulation::IsStale(const QueueItem& item) const {
     }
 }
 
+bool Simulation::LeaderCanStartChange() const {
+    const auto leader = servers.leader();
+    if (!leader || servers[*leader].paused()) return false;
+    const ChangeVerdict verdict = servers[*leader].node().JudgeChange({});
+    return verdict != ChangeVerdict::kTransferring && verdict != ChangeVerdict::kInProgress &&
+           verdict != ChangeVerdict::kNoOwnCommit;
+}
+
+bool Simulation::ChangeWouldWait() const {
+    return !LeaderCanStartChange() ||
+           (!scheduled_commands.empty() && scheduled_commands.front().waiting_change);
+}
+
 void Simulation::Settle() {
+    if (!scheduled_commands.empty() && !scheduled_commands.front().is_in_event_queue &&
+        LeaderCanStartChange()) {
+        scheduled_commands.front().is_in_event_queue = true;
+        event_queue.Add(now, QueueItem::Kind::kCommand, 0, scheduled_commands.front().id);
+    }
     while (is_draw_only && !event_queue.empty()) event_queue.Pop();
     while (!event_queue.empty()) {
         const QueueItem& item = event_queue.next();
@@ -356,6 +374,11 @@ Status Simulation::Do(const Command& command) {
 void Simulation::DoScheduled(std::uint64_t command_id) {
     const auto found = std::find_if(scheduled_commands.begin(), scheduled_commands.end(),
                                     [&](const ScheduledCommand& s) { return s.id == command_id; });
+    // Another item of the same instant may have come first.
+    if (found->waiting_change && !LeaderCanStartChange()) {
+        found->is_in_event_queue = false;
+        return;
+    }
     const ScheduledCommand due_command = *found;
     scheduled_commands.erase(found);
     Status status = Do(due_command.command);

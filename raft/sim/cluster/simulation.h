@@ -28,11 +28,14 @@
 
 namespace raft::sim {
 
-// A command scheduled with `at`.
+// A command scheduled with `at`, or a membership change that waits because of `when-ready`.
 struct ScheduledCommand {
     std::uint64_t id = 0;
     Command at_command{};  // "at 250ms crash S3"
     Command command{};     // "crash S3"
+    // Set if `command` is this change, and waits for `LeaderCanStartChange` instead of a time.
+    std::optional<MembershipChange> waiting_change{};
+    bool is_in_event_queue = true;  // False while it waits.
 };
 
 // Metadata of a cluster that shows an imported trace instead of running the protocol.
@@ -93,8 +96,11 @@ struct Simulation {
     // Ends the setup phase. Idempotent.
     void Begin();
     void SetNow(Micros t);
-    // Discards stale items at the head of the event queue.
+    // Queues the first waiting membership change if it can start now, and discards stale items at
+    // the head of the event queue.
     void Settle();
+    // Whether a membership change with `when-ready` would have to wait.
+    [[nodiscard]] bool ChangeWouldWait() const;
     // Emits an event and returns its id. `body` may be a function that builds the payload; it is
     // called only if events are recorded.
     template <class Body>
@@ -145,7 +151,7 @@ struct Simulation {
     // The servers' snapshots when the run began. They are assumed to be right.
     std::vector<std::shared_ptr<const Snapshot>> given_snapshots{};
 
-    // Commands scheduled with `at`.
+    // The waiting membership changes, oldest first, and then the commands scheduled with `at`.
     std::vector<ScheduledCommand> scheduled_commands{};
     std::uint64_t last_scheduled_id = 0;
     Status scheduled_error{};             // The first unreported error of a scheduled command,
@@ -170,6 +176,8 @@ struct Simulation {
     void TakeNext(Stepping stepping);
     // Handles up to `max_steps` queue items that are due by `until`, including all their stages.
     void RunSteps(Micros until, std::uint64_t max_steps);
+    // Whether the leader is running, and would accept any change that fits its configuration.
+    [[nodiscard]] bool LeaderCanStartChange() const;
     [[nodiscard]] bool IsStale(const QueueItem& item) const;
     void DoScheduled(std::uint64_t command_id);  // Removes and executes it; see `scheduled_error`.
 };

@@ -216,6 +216,7 @@ constexpr CommandSpec kUndoCommand{
     .effect = CommandEffect::kJump,
     .summary = _("Undoes the last action by going to the position just before it."),
     .example = "undo",
+    .details = _("From an earlier position, it undoes the action without moving."),
     .forms = {Form<NoArguments<Undo>>()},
 };
 

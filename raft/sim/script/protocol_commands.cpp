@@ -209,8 +209,9 @@ constexpr ArgumentType<ChangeKind> kAddKindArg{
             kind = ChangeKind::kAddLearner;
         } else if (reader.TakeWord("now")) {
             kind = ChangeKind::kAddNow;
-        } else if (!reader.AtEnd() && !reader.NextIsWord("via")) {
-            reader.FailExpected(_("learner, now, via SERVER or the end of the line"));
+        } else if (!reader.AtEnd() && !reader.NextIsWord("via") &&
+                   !reader.NextIsWord("when-ready")) {
+            reader.FailExpected(_("learner, now, via SERVER, when-ready or the end of the line"));
         }
     },
     [](const ChangeKind& kind) {
@@ -228,20 +229,25 @@ constexpr ArgumentType<std::vector<NodeId>> kNewVotersArg{
 static Arguments AddArguments(ChangeMembers& command) {
     return {Required(command.change.server, kJoiningServerArg),
             Required(command.change.kind, kAddKindArg),
-            Optional("via", command.via_server, kServerArg)};
+            Optional("via", command.via_server, kServerArg),
+            OptionalFlag("when-ready", command.when_ready)};
 }
 
 template <ChangeKind kChange>
 static Arguments ChangeOneMemberArguments(ChangeMembers& command) {
     return {Fixed<kChange>(command.change.kind), Required(command.change.server, kServerArg),
-            Optional("via", command.via_server, kServerArg)};
+            Optional("via", command.via_server, kServerArg),
+            OptionalFlag("when-ready", command.when_ready)};
 }
 
 static Arguments ChangeArguments(ChangeMembers& command) {
     return {Fixed<ChangeKind::kReplace>(command.change.kind),
             Required(command.change.voters, kNewVotersArg),
-            Optional("via", command.via_server, kServerArg)};
+            Optional("via", command.via_server, kServerArg),
+            OptionalFlag("when-ready", command.when_ready)};
 }
+
+constexpr MsgId kChangeDetails = _("\"via\" and \"when-ready\" work as they do for \"add\".");
 
 constexpr CommandSpec kAddCommand{
     .keyword = "add",
@@ -252,7 +258,9 @@ constexpr CommandSpec kAddCommand{
     .details = _("With \"learner\" it stays a learner. With \"now\" it becomes a voter without "
                  "catching up.\nA new leader does not continue the promotion; request it "
                  "again.\n\"via S1\" sends the request to that server. The default is the "
-                 "leader with the highest term."),
+                 "leader with the highest term.\nWith \"when-ready\", a change that no leader can "
+                 "start yet waits instead of failing. Waiting changes start in order, and "
+                 "\"cancel\" removes one."),
     .forms = {Form<AddArguments>()},
 };
 
@@ -262,7 +270,7 @@ constexpr CommandSpec kPromoteCommand{
     .effect = CommandEffect::kRequest,
     .summary = _("Promotes a learner to a voter once it has caught up."),
     .example = "promote S6",
-    .details = kViaDetails,
+    .details = kChangeDetails,
     .forms = {Form<ChangeOneMemberArguments<ChangeKind::kPromote>>()},
 };
 
@@ -272,7 +280,7 @@ constexpr CommandSpec kDemoteCommand{
     .effect = CommandEffect::kRequest,
     .summary = _("Demotes a voter to a learner."),
     .example = "demote S6 via S1",
-    .details = kViaDetails,
+    .details = kChangeDetails,
     .forms = {Form<ChangeOneMemberArguments<ChangeKind::kDemote>>()},
 };
 
@@ -282,7 +290,7 @@ constexpr CommandSpec kRemoveCommand{
     .effect = CommandEffect::kRequest,
     .summary = _("Removes a server from the configuration."),
     .example = "remove S2",
-    .details = kViaDetails,
+    .details = kChangeDetails,
     .forms = {Form<ChangeOneMemberArguments<ChangeKind::kRemove>>()},
 };
 
@@ -292,11 +300,30 @@ constexpr CommandSpec kChangeCommand{
     .effect = CommandEffect::kRequest,
     .summary = _("Changes the voters to the given set by joint consensus."),
     .example = "change {S1 S4 S5}",
-    .details = kViaDetails,
+    .details = kChangeDetails,
     .forms = {Form<ChangeArguments>()},
 };
 
+// Schedules `command` behind the changes that are already waiting.
+static Status Postpone(Simulation& sim, const ChangeMembers& command) {
+    constexpr std::ptrdiff_t kWaitingMax = 100;
+    std::vector<ScheduledCommand>& scheduled = sim.scheduled_commands;
+    const auto end = std::ranges::find_if(
+        scheduled, [](const ScheduledCommand& one) { return !one.waiting_change; });
+    if (end - scheduled.begin() >= kWaitingMax) {
+        return Refused(FormatText(_("{most} commands are already scheduled; let some run first"),
+                                  {{"most", kWaitingMax}}));
+    }
+    scheduled.insert(end, {.id = ++sim.last_scheduled_id,
+                           .at_command = command,
+                           .command = ChangeMembers{command.change},
+                           .waiting_change = command.change,
+                           .is_in_event_queue = false});
+    return Status::Ok();
+}
+
 Status ChangeMembers::Do(Simulation& sim) const {
+    if (when_ready && via_server) return Refused(_("when-ready cannot be combined with via"));
     // A joining server may be new, provided that it takes the next unused id.
     const bool may_add_servers =
         change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kAddLearner ||
@@ -315,6 +342,12 @@ Status ChangeMembers::Do(Simulation& sim) const {
     }
     for (const NodeId voter : change.voters) {
         RAFT_RETURN_IF_ERROR(check_server(voter));
+    }
+    if (when_ready && sim.ChangeWouldWait()) {
+        RAFT_RETURN_IF_ERROR(Postpone(sim, *this));
+        sim.Begin();
+        sim.servers.MakeServersUpTo(sim, last);
+        return Status::Ok();
     }
     NodeId leader_id{};
     RAFT_RETURN_IF_ERROR(ResolveLeader(sim, via_server, leader_id));

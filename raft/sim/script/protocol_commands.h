@@ -52,9 +52,13 @@ struct TakeSnapshot {
 // `add`, `promote`, `demote`, `remove` or `change`: starts a membership change (dissertation §4),
 // creating new servers as needed. The request goes to `via_server`, by default the leader with the
 // highest term. Fails if that server would reject the change.
+//
+// With `when-ready`, which excludes `via`, a change that no leader can start yet waits instead,
+// behind those that already do. It is then a scheduled command, which `cancel` removes.
 struct ChangeMembers {
     MembershipChange change{};
     std::optional<NodeId> via_server{};
+    bool when_ready = false;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;

@@ -215,7 +215,7 @@ constexpr CommandSpec kCancelCommand{
     .keyword = "cancel",
     .category = CommandCategory::kTime,
     .is_unrestricted = true,
-    .summary = _("Cancels the Nth command that was scheduled with \"at\"."),
+    .summary = _("Cancels the Nth command that was scheduled with \"at\" or \"when-ready\"."),
     .example = "cancel 1",
     .forms = {Form<CancelArguments>()},
 };

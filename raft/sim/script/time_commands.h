@@ -59,7 +59,8 @@ struct At {
     return command.Is<At>() ? command.As<At>()->command : command;
 }
 
-// `cancel N`: cancels the N-th command scheduled with `at`, counting from 1.
+// `cancel N`: cancels the N-th scheduled command, counting from 1. Both `at` and a membership
+// change that has to wait schedule one.
 struct Cancel {
     std::uint64_t command_id = 0;
 

@@ -103,7 +103,8 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
     const sim::ClusterOptions& options = cluster.options();
     const StateSpace::UnmodeledBehavior& observed = space.unmodeled_behavior();
     const std::pair<bool, Omission> candidates[] = {
-        {HasScheduledAction(cluster), {"scheduled", _("the commands scheduled with \"at\"")}},
+        {HasScheduledAction(cluster),
+         {"scheduled", _("the commands scheduled with \"at\" or \"when-ready\"")}},
         {HasRunningLoad(cluster), {"load", _("the commands of the running workload")}},
         {space.workload().truncated(), {"requests", _("all but eight of the waiting requests")}},
         {std::ranges::any_of(start.requests(), &sim::Request::awaits_leader),

@@ -229,7 +229,7 @@ constexpr Row kSentences[] = {
     {"transfer S3 to S1", 13, "expected via SERVER or the end of the line, found \"to\""},
     {"transfer S3 via", 16, "expected a server (S1 to S5), found the end of the line"},
     {"add S3 voter", 8,
-     "expected learner, now, via SERVER or the end of the line, found \"voter\""},
+     "expected learner, now, via SERVER, when-ready or the end of the line, found \"voter\""},
     {"add S3 now now", 12, "expected via SERVER or the end of the line, found \"now\""},
     {"promote S3 S4", 12, "expected via SERVER or the end of the line, found \"S4\""},
     {"expect read C1 x", 17,

@@ -61,7 +61,8 @@ Command AnyFault(ValueGenerator& draw) {
 
 Command AnyOfProtocol(ValueGenerator& draw) {
     ChangeMembers change{{draw.OneOf(ChangeKind::kReplace), {}, {}},
-                         draw.MaybeValue(draw.Server())};
+                         draw.MaybeValue(draw.Server()),
+                         draw.In(0, 1) == 1};
     switch (draw.In(0, 6)) {
         case 0:
             return FireTimeout{draw.Server()};
