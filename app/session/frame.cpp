@@ -524,6 +524,12 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
         ImGui::GetForegroundDrawList()->AddCallback(capture, const_cast<Platform*>(&platform));
     }
     views::DrawRecordingIndicator({theme, fonts}, ui);
+    // The commands of one frame come from one gesture, such as a drag across several links. A long
+    // command defers the rest to later frames.
+    UndoStack& undo_stack = session.visible_session().document().undo_stack();
+    if (session.visible_session().busy_session() == nullptr) undo_stack.EndGesture();
+    if (std::ranges::count_if(intents, &views::Intent::Is<raft::sim::Command>) > 1)
+        undo_stack.BeginGesture();
     // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const views::AnyIntent& intent : intents)
         std::visit(Dispatcher{session, ui, platform}, intent);

@@ -265,12 +265,17 @@ raft::sim::Status LessonPlayer::Do(const Command& command) {
 }
 
 void LessonPlayer::DiscardUndoneFuture() {
-    if (!document_.undo_stack().WouldReplayUndone(document_.history())) return;
+    raft::sim::History& history = document_.history();
+    const auto undone = document_.undo_stack().NextUndone(history);
+    if (!undone) return;
     narrator_.BeforeAct(narrator_context());
-    const auto branch = document_.runner().BranchAtScript(document_.history());
-    document_.undo_stack().DiscardUndoneFuture(document_.history());
-    document_.runner().Follow(document_.history(), branch);
-    document_.runner().IgnoreFailures(document_.history().branch());
+    const raft::sim::Position position = history.position();
+    if (undone->position != position) history.Go(*undone);
+    const auto branch = document_.runner().BranchAtScript(history);
+    document_.undo_stack().DiscardUndoneFuture(history);
+    document_.runner().Follow(history, branch);
+    document_.runner().IgnoreFailures(history.branch());
+    if (undone->position != position) history.Go({history.branch(), position});
     narrator_.AfterAct(narrator_context());
     document_.Sync();
 }

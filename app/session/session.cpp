@@ -125,12 +125,20 @@ void Session::Act(const Command& command) {
     if (auto error = lesson_->RejectionReason(command); !error.empty())
         return document_->ReportError(std::move(error));
     if (command.Is<raft::sim::MakeCluster>()) return static_cast<void>(StartCluster(command));
-    // An action replaces the undone future by itself.
-    if (!undo_or_redo && !IsAction(command) && KindOf(command) != raft::sim::CommandKind::kQuestion)
+    const raft::sim::Position position = history().position();
+    const auto undone = document_->undo_stack().NextUndone(history());
+    const bool replaces_undone = IsAction(command) && undone && undone->position == position;
+    if (!undo_or_redo && !replaces_undone && KindOf(command) != raft::sim::CommandKind::kQuestion)
         lesson_->DiscardUndoneFuture();
-    const std::uint64_t old_action_count = history().position().action_count;
+    const std::string step_text = undo_or_redo ? UndoOrRedoText(is_redo) : "";
     jobs_->Do(command);
-    if (IsAction(command) && history().position().action_count > old_action_count) {
+    // The picture does not show what happened to an action that lies ahead, or to a bookmark.
+    if (!step_text.empty() && history().position() == position &&
+        document_->notice().text.empty()) {
+        document_->SetNotice({raft::FormatText(
+            is_redo ? _("Redone: {command}") : _("Undone: {command}"), {{"command", step_text}})});
+    }
+    if (IsAction(command) && history().position().action_count > position.action_count) {
         RetireLaterRuns(UndoLabelForOpening(script()));
         // A task depends on its held timers.
         if (!lesson_->InLesson()) document_->ReleaseScriptTimers(true);

@@ -57,8 +57,8 @@ Status UndoStack::Do(History& history, const Command& command) {
     // A script may have replaced the cluster meanwhile.
     if (cluster_generation_ != history.restart_count()) Clear();
     cluster_generation_ = history.restart_count();
-    if (command.As<raft::sim::Undo>() != nullptr) return Undo(history);
-    if (command.As<raft::sim::Redo>() != nullptr) return Redo(history);
+    if (command.Is<raft::sim::Undo, raft::sim::Redo>())
+        return UndoOrRedo(history, command.Is<raft::sim::Redo>());
     std::optional<UndoStep> prepared = Prepare(history, command);
     const BranchId branch = history.branch();
     const std::uint32_t truncation_count = history.branches()[branch].overwrite_count;
@@ -77,6 +77,7 @@ Status UndoStack::Do(History& history, const Command& command) {
     if (step.kind == UndoStep::Kind::kBookmark)
         step.new_bookmark = FindBookmarkCursor(history, step.new_name);
     step.cursor_after = history.cursor();
+    step.gesture = gesture_;
     redo_steps_.clear();
     if (undo_steps_.size() == kUndoStepsMax) undo_steps_.erase(undo_steps_.begin());
     undo_steps_.push_back(std::move(step));
@@ -99,12 +100,14 @@ void UndoStack::DropCutSteps(const History& history, BranchId branch,
     });
 }
 
-bool UndoStack::WouldReplayUndone(const History& history) const {
-    if (history.at_end() || cluster_generation_ != history.restart_count()) return false;
-    return std::ranges::any_of(redo_steps_, [&](const UndoStep& step) {
+std::optional<HistoryCursor> UndoStack::NextUndone(const History& history) const {
+    if (history.at_end() || cluster_generation_ != history.restart_count()) return std::nullopt;
+    const auto next = std::find_if(redo_steps_.rbegin(), redo_steps_.rend(), [&](const auto& step) {
         return step.kind == UndoStep::Kind::kAction && !step.is_removed_from_history &&
-               SameCursor(step.cursor_before, history.cursor());
+               step.cursor_before.branch == history.branch() &&
+               step.cursor_before.position >= history.position();
     });
+    return next == redo_steps_.rend() ? std::nullopt : std::optional(next->cursor_before);
 }
 
 void UndoStack::DiscardUndoneFuture(History& history) {
@@ -147,21 +150,44 @@ std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
     return step;
 }
 
+std::string UndoStack::TextOfLast(const std::vector<UndoStep>& steps) {
+    if (steps.empty()) return {};
+    const UndoStep& last = steps.back();
+    const bool has_more =
+        last.gesture != 0 && steps.size() > 1 && steps[steps.size() - 2].gesture == last.gesture;
+    return last.text + (has_more ? ", …" : "");
+}
+
+Status UndoStack::UndoOrRedo(History& history, bool redo) {
+    const std::vector<UndoStep>& steps = redo ? redo_steps_ : undo_steps_;
+    if (steps.empty())
+        return Refused(redo ? _("there is nothing to redo") : _("there is nothing to undo"));
+    const std::uint64_t gesture = steps.back().gesture;
+    do {
+        RAFT_RETURN_IF_ERROR(redo ? Redo(history) : Undo(history));
+    } while (gesture != 0 && !steps.empty() && steps.back().gesture == gesture);
+    return Status::Ok();
+}
+
 Status UndoStack::Undo(History& history) {
-    if (undo_steps_.empty()) return Refused(_("there is nothing to undo"));
     UndoStep& step = undo_steps_.back();
     // Let redo also restore the time that has passed since the command.
     const HistoryCursor current_cursor = history.cursor();
-    if (current_cursor.branch == step.cursor_after.branch &&
-        current_cursor.position > step.cursor_after.position)
-        step.cursor_after = current_cursor;
+    HistoryCursor destination = step.cursor_before;
+    if (current_cursor.branch == step.cursor_after.branch) {
+        // After going back in time, neither undo nor redo moves the clock forward.
+        const bool is_earlier = current_cursor.position < step.cursor_before.position;
+        if (is_earlier) destination.position = current_cursor.position;
+        if (is_earlier || current_cursor.position > step.cursor_after.position)
+            step.cursor_after = current_cursor;
+    }
     Status status;
     switch (step.kind) {
         case UndoStep::Kind::kAction:
-            history.Go(step.cursor_before);
+            history.Go(destination);
             break;
         case UndoStep::Kind::kBranch: {
-            history.Go(step.cursor_before);
+            history.Go(destination);
             const std::string name = history.branches()[step.branch].name;
             if (!HasDependents(history, step.branch)) {
                 status = history.Do(raft::sim::PruneBranch{name});
@@ -186,7 +212,6 @@ Status UndoStack::Undo(History& history) {
 }
 
 Status UndoStack::Redo(History& history) {
-    if (redo_steps_.empty()) return Refused(_("there is nothing to redo"));
     UndoStep& step = redo_steps_.back();
     if (step.is_removed_from_history) return RedoDiscarded(history);
     Status status;
@@ -221,7 +246,9 @@ Status UndoStack::Redo(History& history) {
 Status UndoStack::RedoDiscarded(History& history) {
     // `Do` clears the steps that can be redone.
     std::vector<UndoStep> redo_steps = std::exchange(redo_steps_, {});
+    gesture_ = redo_steps.back().gesture;
     Status status = Do(history, redo_steps.back().command);
+    gesture_ = 0;
     if (status.ok()) redo_steps.pop_back();
     redo_steps_ = std::move(redo_steps);
     return status;

@@ -1,9 +1,9 @@
 // Undo and redo for user actions, branch names, bookmarks and branches.
 //
-// Undoing an action seeks to just before it. Its consequences stay in the history while redo is
-// possible, and redo seeks back to them. The next action or `DiscardUndoneFuture` removes them. A
-// branch that an undone action had started is pruned, unless it has a bookmark or a child branch.
-// Running the clock and seeking are not undoable steps.
+// Undoing an action seeks to just before it, unless the cursor is already earlier. Its consequences
+// stay in the history while redo is possible, and redo seeks back to them. The next action or
+// `DiscardUndoneFuture` removes them. A branch that an undone action had started is pruned, unless
+// it has a bookmark or a child branch. Running the clock and seeking are not undoable steps.
 #pragma once
 
 #include <cstdint>
@@ -25,19 +25,21 @@ class UndoStack {
     // REQUIRES: `can_undo()`.
     raft::sim::Status DoInLastStep(raft::sim::History& history, const raft::sim::Command& command);
 
+    // The commands between these two calls are one gesture, which is undone and redone as a whole.
+    void BeginGesture() { gesture_ = ++gesture_count_; }
+    void EndGesture() { gesture_ = 0; }
+
     [[nodiscard]] bool can_undo() const { return !undo_steps_.empty(); }
     [[nodiscard]] bool can_redo() const { return !redo_steps_.empty(); }
-    // The command that would be undone or redone, such as "crash S3"; empty if there is none.
-    [[nodiscard]] std::string undo_text() const {
-        return can_undo() ? undo_steps_.back().text : "";
-    }
-    [[nodiscard]] std::string redo_text() const {
-        return can_redo() ? redo_steps_.back().text : "";
-    }
-    // Whether the cursor is just before an undone action, which advancing would replay.
-    [[nodiscard]] bool WouldReplayUndone(const raft::sim::History& history) const;
+    // The command that would be undone or redone, such as "crash S3", or "cut S1 S2, …" for a
+    // gesture; empty if there is none.
+    [[nodiscard]] std::string undo_text() const { return TextOfLast(undo_steps_); }
+    [[nodiscard]] std::string redo_text() const { return TextOfLast(redo_steps_); }
+    // Returns the position just before the first undone action that advancing would replay.
+    [[nodiscard]] std::optional<raft::sim::HistoryCursor> NextUndone(
+        const raft::sim::History& history) const;
     // Removes the undone actions from the cursor's future. Redo then executes them again, at the
-    // position that is current by then. REQUIRES: `WouldReplayUndone(history)`.
+    // position that is current by then. REQUIRES: the cursor is at `NextUndone(history)`.
     void DiscardUndoneFuture(raft::sim::History& history);
     void Clear() { *this = UndoStack(); }
 
@@ -52,6 +54,7 @@ class UndoStack {
         std::string text{};
         raft::sim::Command command{};
         Kind kind = Kind::kAction;
+        std::uint64_t gesture = 0;  // Equal for the steps of one gesture; 0 for a single command.
         // It is no longer in the history, so its positions are invalid.
         bool is_removed_from_history = false;
         raft::sim::HistoryCursor cursor_before{};  // The position before the command.
@@ -63,6 +66,9 @@ class UndoStack {
         std::optional<raft::sim::HistoryCursor> new_bookmark{};
     };
 
+    [[nodiscard]] static std::string TextOfLast(const std::vector<UndoStep>& steps);
+    // Undoes or redoes one command, or all of a gesture.
+    raft::sim::Status UndoOrRedo(History& history, bool redo);
     // Captures what is needed to undo `command`, before it runs; nullopt if it is not undoable.
     [[nodiscard]] static std::optional<UndoStep> Prepare(const History& history,
                                                          const raft::sim::Command& command);
@@ -83,6 +89,8 @@ class UndoStack {
 
     std::vector<UndoStep> undo_steps_{};
     std::vector<UndoStep> redo_steps_{};
+    std::uint64_t gesture_ = 0;  // The open gesture, or 0.
+    std::uint64_t gesture_count_ = 0;
     std::uint64_t cluster_generation_ = 0;  // `History::restart_count()` for the recorded steps.
 };
 
