@@ -53,6 +53,7 @@ enum class Action : std::uint8_t {
     kHeal,
     kSnapshot,
     kAddServer,
+    kRemoveServer,
     kMore,
     kUndo,
     kRedo,

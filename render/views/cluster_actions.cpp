@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <iterator>
 #include <string>
+#include <tuple>
 #include <variant>
 
 #include "raft/sim/script/fault_commands.h"
@@ -99,20 +100,34 @@ std::optional<NodeId> RestartTarget(const View& view) {
     return removed_server;
 }
 
+// Returns the selected server if it satisfies `predicate`, or else the first one that does.
+template <class Predicate>
+std::optional<NodeId> SelectedOrFirst(const View& view, Predicate predicate) {
+    const sim::Server* const selected = SelectedServer(view);
+    if (selected != nullptr && predicate(*selected)) return selected->id();
+    const auto first = std::ranges::find_if(view.cluster.servers(), predicate);
+    return first == view.cluster.servers().end() ? std::nullopt : std::optional(first->id());
+}
+
 // Prefers a running server that is not a member to creating a new one.
-NodeId AddTarget(const View& view) {
+raft::MembershipChange AddChange(const View& view) {
+    const raft::Configuration planned = PlannedConfiguration(view.cluster);
+    const auto spare = SelectedOrFirst(view, [&](const sim::Server& server) {
+        return server.up() && !planned.IsMember(server.id());
+    });
+    return {raft::ChangeKind::kAdd, spare.value_or(NodeAt(view.cluster.servers().size())), {}};
+}
+
+// Without a selection, prefers a crashed member, and then the last one that is not the leader.
+raft::MembershipChange RemoveChange(const View& view) {
     const sim::Cluster& cluster = view.cluster;
-    if (const auto leader = cluster.leader()) {
-        const raft::Configuration& configuration = cluster.server(*leader).node().configuration();
-        const auto is_running_non_member = [&](const sim::Server& server) {
-            return server.up() && !configuration.IsMember(server.id());
-        };
-        const sim::Server* const selected = SelectedServer(view);
-        if (selected != nullptr && is_running_non_member(*selected)) return selected->id();
-        const auto first = std::ranges::find_if(cluster.servers(), is_running_non_member);
-        if (first != cluster.servers().end()) return first->id();
-    }
-    return NodeAt(cluster.servers().size());
+    const raft::Configuration planned = PlannedConfiguration(cluster);
+    const auto preference = [&](const sim::Server& server) {
+        return std::tuple(planned.IsMember(server.id()), &server == SelectedServer(view),
+                          !server.up(), server.id() != cluster.leader(), server.id());
+    };
+    const NodeId id = std::ranges::max_element(cluster.servers(), {}, preference)->id();
+    return {raft::ChangeKind::kRemove, id, {}};
 }
 
 // Returns the first client that is not waiting, as the `as` of a command: nullopt stands for C1.
@@ -138,9 +153,9 @@ MsgId WhyRejected(raft::ChangeVerdict verdict) {
         case raft::ChangeVerdict::kTransferring:
             return kTransferInProgress;
         case raft::ChangeVerdict::kInProgress:
-            return _("Wait until the current membership change has finished.");
+            return _("Another membership change is in progress.");
         case raft::ChangeVerdict::kNoOwnCommit:
-            return _("Wait until the new leader has committed an entry of its term.");
+            return _("The leader has not yet committed an entry of its term.");
         case raft::ChangeVerdict::kLastVoter:
             return _("At least one voter must remain.");
         case raft::ChangeVerdict::kAlreadyVoter:
@@ -160,7 +175,12 @@ MsgId WhyNoRunningLeader(const sim::Cluster& cluster) {
         return server.up() && server.node().role() != raft::Role::kFollower;
     };
     if (std::ranges::none_of(cluster.servers(), is_campaigning)) return kNoLeader;
-    return _("An election is under way. Wait until there is a leader.");
+    return _("An election is under way.");
+}
+
+// Whether the screen has the panels, and with them `DrawWaitingChanges`.
+bool ShowsWaitingChanges(const View& view) {
+    return !view.InLesson() && !view.ui.slide && view.ui.page != Page::kWhatIf;
 }
 
 MsgId WhyNoCrash(const View& view) {
@@ -211,10 +231,6 @@ std::vector<ActionSpec> CrashRows() {
     };
 }
 
-raft::MembershipChange AddChange(const View& view) {
-    return {raft::ChangeKind::kAdd, AddTarget(view), {}};
-}
-
 raft::MembershipChange AddOrPromoteChange(const View& view) {
     const auto learner = LearnerToPromote(view);
     return learner ? raft::MembershipChange{raft::ChangeKind::kPromote, *learner, {}}
@@ -223,15 +239,15 @@ raft::MembershipChange AddOrPromoteChange(const View& view) {
 
 ActionSpec ChangeAction(MsgId title, MsgId description,
                         raft::MembershipChange (*make_change)(const View&), Action id = {}) {
-    return {.title = title,
-            .description = description,
-            .handler =
-                [=](const View& view) {
-                    DoClusterCommand(view, sim::ChangeMembers{make_change(view)});
-                },
-            .disabled_reason =
-                [=](const View& view) { return WhyNoChange(view.cluster, make_change(view)); },
-            .id = id};
+    return {
+        .title = title,
+        .description = description,
+        .handler =
+            [=](const View& view) {
+                DoClusterCommand(view, sim::ChangeMembers{make_change(view)});
+            },
+        .disabled_reason = [=](const View& view) { return WhyNoChange(view, make_change(view)); },
+        .id = id};
 }
 
 std::vector<ActionSpec> ActionBarRows() {
@@ -287,8 +303,12 @@ std::vector<ActionSpec> ActionBarRows() {
         ChangeAction(_("Add a server or promote a learner"),
                      _("The server catches up as a learner, and then the leader makes it a voter."),
                      AddOrPromoteChange, Action::kAddServer),
+        ChangeAction(_("Remove a server"),
+                     _("The leader starts a membership change that removes one server. Click a "
+                       "server to choose it."),
+                     RemoveChange, Action::kRemoveServer),
         {.title = _("More cluster actions…"),
-         .description = _("Membership changes, cluster size, options and bug injection."),
+         .description = _("Joint consensus, cluster size, options and bug injection."),
          .handler = [](const View& view) { OpenClusterMenu(view, MenuPage::kMain); },
          .id = Action::kMore,
          .scope = ActionScope::kSandbox},
@@ -356,9 +376,7 @@ std::vector<ActionSpec> SelectionRows() {
 }  // namespace
 
 std::span<const MorePage> MorePages() {
-    static constexpr std::array<MorePage, 6> kPages{{
-        {MenuPage::kRemove, _("Remove a server…"),
-         _("The leader starts a membership change that removes one server.")},
+    static constexpr std::array<MorePage, 5> kPages{{
         {MenuPage::kVoters, _("Joint consensus: change voters…"),
          _("Add and remove several servers in one membership change.")},
         {MenuPage::kSize, _("Cluster size…"), _("Start a new cluster of 3, 5, 7 or 9 servers.")},
@@ -390,6 +408,7 @@ std::optional<NodeId> TargetOf(const View& view, Action action) {
         return RequestTarget(view, action == Action::kRead);
     if (action == Action::kRestartServer) return RestartTarget(view);
     if (action == Action::kAddServer) return AddOrPromoteChange(view).server;
+    if (action == Action::kRemoveServer) return RemoveChange(view).server;
     if (action != Action::kCrash && action != Action::kSnapshot) return std::nullopt;
     return SelectedOrLeader(view);
 }
@@ -417,33 +436,50 @@ std::optional<NodeId> DisruptiveServer(const sim::Cluster& cluster) {
     return std::nullopt;
 }
 
-std::optional<NodeId> LearnerToPromote(const View& view) {
-    const sim::Cluster& cluster = view.cluster;
-    if (!cluster.leader()) return std::nullopt;
-    const raft::Node& leader = cluster.server(*cluster.leader()).node();
-    if (leader.leading() == nullptr || leader.leading()->pending_change) return std::nullopt;
-    // With config-when-applied, its promotion may already be in the log.
-    if (leader.latest_configuration_index() > leader.configuration_index()) return std::nullopt;
-    const raft::Configuration& configuration = leader.configuration();
-    const auto is_running_learner = [&](const sim::Server& server) {
-        return server.up() && configuration.IsLearner(server.id());
+raft::Configuration PlannedConfiguration(const sim::Cluster& cluster) {
+    const auto authority = [leader = cluster.leader()](const sim::Server& server) {
+        const raft::EntryId last = server.node().log().last();
+        return std::tuple(server.id() == leader, last.term, last.index);
     };
-    if (const sim::Server* const selected = SelectedServer(view)) {
-        if (is_running_learner(*selected)) return selected->id();
-        if (selected->up() && !configuration.IsMember(selected->id())) return std::nullopt;
+    const raft::Node& node = std::ranges::max_element(cluster.servers(), {}, authority)->node();
+    raft::Configuration planned = node.configuration();
+    // With config-when-applied, the log may have a later one.
+    if (node.latest_configuration_index() > node.configuration_index())
+        planned = *node.log().At(node.latest_configuration_index()).configuration();
+    if (node.leading() != nullptr && node.leading()->pending_change)
+        planned = node.leading()->pending_change->target_configuration();
+    planned.outgoing_voters.clear();
+    for (const sim::ScheduledCommand& waiting : cluster.waiting_changes()) {
+        const raft::MembershipChange& change = *waiting.waiting_change;
+        if (JudgeApplicable(change, planned) == raft::ChangeVerdict::kAccepted)
+            planned = PlanChange(change, planned, raft::Membership::kJoint).target_configuration;
     }
-    const auto first = std::ranges::find_if(cluster.servers(), is_running_learner);
-    return first == cluster.servers().end() ? std::nullopt : std::optional(first->id());
+    return planned;
 }
 
-void DoClusterCommand(const View& view, const sim::Command& command) {
+std::optional<NodeId> LearnerToPromote(const View& view) {
+    const raft::Configuration planned = PlannedConfiguration(view.cluster);
+    const sim::Server* const selected = SelectedServer(view);
+    if (selected != nullptr && selected->up() && !planned.IsMember(selected->id()))
+        return std::nullopt;
+    return SelectedOrFirst(view, [&](const sim::Server& server) {
+        return server.up() && planned.IsLearner(server.id());
+    });
+}
+
+void DoClusterCommand(const View& view, sim::Command command) {
+    const auto* const change_members = command.As<sim::ChangeMembers>();
+    const bool waits = change_members != nullptr && ShowsWaitingChanges(view) &&
+                       view.cluster.simulation().ChangeWouldWait();
+    if (waits) command = sim::ChangeMembers{.change = change_members->change, .when_ready = true};
     view.Do(command);
     const bool needs_time = EffectOf(command) == sim::CommandEffect::kRequest;
     // Lessons and the what-if page resume by themselves.
     if (!needs_time || view.app_state.playing || view.InLesson() || view.ui.page == Page::kWhatIf)
         return;
-    view.ui.toast_text = view.Say(view.cluster.leader() ? _("Sent. Press Play or Step to continue.")
-                                                        : _("Press Play or Step to continue."));
+    view.ui.toast_text =
+        view.Say(view.cluster.leader() && !waits ? _("Sent. Press Play or Step to continue.")
+                                                 : _("Press Play or Step to continue."));
 }
 
 sim::ClientCommand NextPut(const sim::Cluster& cluster, std::optional<NodeId> to) {
@@ -501,12 +537,23 @@ MsgId WhyNoTransfer(const sim::Cluster& cluster, const sim::Server& to) {
     return verdict == raft::TransferReason::kStarted ? WhyNotRunning(to) : kTransferInProgress;
 }
 
-MsgId WhyNoChange(const sim::Cluster& cluster, const raft::MembershipChange& change) {
+MsgId WhyChangeWaits(const sim::Cluster& cluster) {
+    if (const MsgId reason = WhyNoRunningLeader(cluster); !reason.empty()) return reason;
+    // Adding a server that does not exist fits every configuration.
+    return WhyRejected(
+        cluster.server(*cluster.leader())
+            .node()
+            .JudgeChange({raft::ChangeKind::kAdd, NodeAt(cluster.servers().size())}));
+}
+
+MsgId WhyNoChange(const View& view, const raft::MembershipChange& change) {
+    const sim::Cluster& cluster = view.cluster;
     if (raft::Number(change.server) > sim::kServersMax)
         return _("The cluster has reached its maximum size.");
-    if (const MsgId reason = WhyNoRunningLeader(cluster); !reason.empty()) return reason;
+    if (!ShowsWaitingChanges(view) && !WhyChangeWaits(cluster).empty())
+        return WhyChangeWaits(cluster);
     const MsgId rejection_reason =
-        WhyRejected(cluster.server(*cluster.leader()).node().JudgeChange(change));
+        WhyRejected(JudgeApplicable(change, PlannedConfiguration(cluster)));
     // A future voter must be running in order to catch up.
     const bool adds_voter =
         change.kind == raft::ChangeKind::kAdd || change.kind == raft::ChangeKind::kPromote;

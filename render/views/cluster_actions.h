@@ -21,7 +21,11 @@ namespace render::views {
 // target, as when a client finds the leader by retrying, or waits until there is one.
 [[nodiscard]] std::optional<raft::NodeId> TargetOf(const View& view, Action action);
 
-// Returns a running learner that the leader is not already promoting, preferably the selected one.
+// Returns the configuration that results once the change in progress and all waiting ones have
+// finished. Without a leader, it starts from the most up-to-date log. It is never joint.
+[[nodiscard]] raft::Configuration PlannedConfiguration(const raft::sim::Cluster& cluster);
+
+// Returns a running learner of the planned configuration, preferably the selected one.
 // Action `kAddServer` then promotes it instead of adding a server.
 [[nodiscard]] std::optional<raft::NodeId> LearnerToPromote(const View& view);
 
@@ -29,8 +33,9 @@ namespace render::views {
 // cluster and depose its leaders (dissertation §4.2.3).
 [[nodiscard]] std::optional<raft::NodeId> DisruptiveServer(const raft::sim::Cluster& cluster);
 
-// Posts `command`. If it has no effect until time passes, and playback is paused, says so.
-void DoClusterCommand(const View& view, const raft::sim::Command& command);
+// Posts `command`; a membership change that cannot start yet, with `when-ready`. If it has no
+// effect until time passes, and playback is paused, says so.
+void DoClusterCommand(const View& view, raft::sim::Command command);
 
 // Return the next write and read of x, from a client that is not waiting for a reply if there is
 // one. The value written exceeds all earlier ones.
@@ -50,8 +55,10 @@ inline constexpr MsgId kNoLeader{_("There is no leader.")};
 [[nodiscard]] MsgId WhyNoSnapshot(const raft::sim::Server& server);
 [[nodiscard]] MsgId WhyNoHeal(const raft::sim::Cluster& cluster);
 [[nodiscard]] MsgId WhyNoTransfer(const raft::sim::Cluster& cluster, const raft::sim::Server& to);
-[[nodiscard]] MsgId WhyNoChange(const raft::sim::Cluster& cluster,
-                                const raft::MembershipChange& change);
+// Why the leader cannot start any membership change now.
+[[nodiscard]] MsgId WhyChangeWaits(const raft::sim::Cluster& cluster);
+// Includes that reason only where `DrawWaitingChanges` is not on screen, as in a lesson.
+[[nodiscard]] MsgId WhyNoChange(const View& view, const raft::MembershipChange& change);
 
 // ---- Menu pages ----
 
@@ -61,7 +68,6 @@ enum class MenuPage : std::uint8_t {
     kMain,
     kAll,
     kPartition,
-    kRemove,
     kVoters,
     kSize,
     kOptions,

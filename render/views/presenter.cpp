@@ -9,7 +9,7 @@
 
 namespace render::views {
 
-void DrawToast(const View& view, const Rect& stage) {
+void DrawToast(const View& view, const Rect& area) {
     std::string& toast = view.ui.toast_text;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) toast.clear();
     // The caption shows the results of requests, unless it is hidden or narration takes its place.
@@ -27,12 +27,13 @@ void DrawToast(const View& view, const Rect& stage) {
                           Align::kCenter};
     const std::string text = toast.empty() ? view.translator.Say(notice.text) : toast;
     const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, text,
-                                 stage.width() - 4 * theme.spacing.large);
+                                 area.width() - 4 * theme.spacing.large);
     Vec2 half_size{0, style.size * static_cast<float>(lines.size() + 1) / 2};
     for (const std::string_view line : lines)
         half_size.x =
             std::max(half_size.x, canvas.MeasureText(line, style).x / 2 + theme.spacing.medium);
-    Vec2 at{stage.center().x, stage.max.y - theme.spacing.huge * 2 + style.size - half_size.y};
+    // The card of the message in focus is at the bottom.
+    Vec2 at{area.center().x, area.min.y + theme.spacing.tight + half_size.y};
     canvas.FillRect({at - half_size, at + half_size}, theme.corner_radius, theme.tooltip_fill);
     at.y -= half_size.y - style.size;
     for (const std::string_view line : lines) {

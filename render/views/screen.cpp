@@ -262,6 +262,7 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
     DrawStagePanel(view, layout.main_view);
     DrawPhenomenonNote(view, layout.main_view);
+    DrawWaitingChanges(view, layout.main_view);
     if (IsShown(layout.caption)) {
         (NarrationHeight(view) > 0 ? DrawNarration : DrawCaption)(view, layout.caption);
     }

@@ -243,8 +243,10 @@ struct TextColumn {
     }
 };
 
-// Draws `UiState::toast_text` at the bottom of `stage` until the next click or action.
-void DrawToast(const View& view, const Rect& stage);
+// Draws `UiState::toast_text` at the top of `area` until the next click or action.
+void DrawToast(const View& view, const Rect& area);
+// Lists the waiting membership changes in a corner of `stage`, each with a button that cancels it.
+void DrawWaitingChanges(const View& view, const Rect& stage);
 // Draws the caption, as large as fits `panel` without being cut off.
 void DrawCaption(const View& view, const Rect& panel);
 // Returns its text: a recent notice, the event in focus, or else a summary of the cluster's state.

@@ -283,6 +283,11 @@ bool InvisibleButtonAt(const char* id, const Rect& rect) {
     return PointerAreaAt(id, rect) || enter_pressed;
 }
 
+bool IsRepeatedClick() {
+    return ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
+           ImGui::GetIO().MouseClickedLastCount[ImGuiMouseButton_Left] > 1;
+}
+
 bool PointerAreaAt(const char* id, const Rect& rect) {
     ImGui::SetCursorScreenPos(ToImgui(rect.min));
     return ImGui::InvisibleButton(id,

@@ -90,6 +90,9 @@ void TooltipForLastItem(const UiContext& ui_context, const char* text);
 [[nodiscard]] bool InvisibleButtonAt(const char* id, const Rect& rect);
 // The same without a tab stop, for an area in which the pointer's position matters.
 bool PointerAreaAt(const char* id, const Rect& rect);
+// Returns whether this frame ends the second or a later click of a double click. Ignore it where
+// the first click has changed what is under the pointer, or what a button applies to.
+[[nodiscard]] bool IsRepeatedClick();
 
 struct ButtonStyle {
     bool primary = false;     // Filled with the accent color.

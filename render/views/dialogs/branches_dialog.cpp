@@ -391,7 +391,8 @@ void DrawBranch(const View& view, const BranchPlace& place, float width) {
     if (row.DrawIconButton(
             "###prune", Icon::kBin,
             why_not_deletable != nullptr ? why_not_deletable : view.Say(_("Delete this branch")),
-            why_not_deletable == nullptr)) {
+            why_not_deletable == nullptr) &&
+        !IsRepeatedClick()) {
         view.Do(raft::sim::PruneBranch{branch.name});
     }
     if (is_current) {
@@ -425,7 +426,8 @@ void DrawBookmark(const View& view, const BookmarkPlace& place, float width) {
         view.Do(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kBookmark, .bookmark = text});
         view.ui.Close(Dialog::kBranches);
     }
-    if (row.DrawIconButton("###unmark", Icon::kCross, view.Say(_("Remove this bookmark")))) {
+    if (row.DrawIconButton("###unmark", Icon::kCross, view.Say(_("Remove this bookmark"))) &&
+        !IsRepeatedClick()) {
         view.Do(raft::sim::RemoveBookmark{text});
     }
     row.DrawLeadingIcon(Icon::kStar, theme.accent);

@@ -86,9 +86,8 @@ float MenuHintHeight(const View& view, const Menu& menu, float width) {
                                                width - 2 * theme.spacing.small);
 }
 
-// Returns the size of the content. The width is `fixed_width`, or else what the rows need within
-// the screen.
-Vec2 MenuSize(const View& view, const Menu& menu, std::optional<float> fixed_width = {}) {
+// Returns the size of the content. The width is what the rows need, within the screen.
+Vec2 MenuSize(const View& view, const Menu& menu) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const bool is_wide =
@@ -96,14 +95,15 @@ Vec2 MenuSize(const View& view, const Menu& menu, std::optional<float> fixed_wid
         std::ranges::any_of(menu.rows, [](auto& row) { return !row.note.empty(); });
     float width = (is_wide ? 430 : 180) * theme.scale;
     for (const MenuRow& row : menu.rows) {
+        // The rows around a picker change with the choice and the cluster, but the menu must not.
+        if (menu.picker_server_count > 0) break;
         const float label_width = canvas.MeasureText(row.label, MenuLabelStyle(theme, row)).x;
         const float reason_width =
             canvas.MeasureText(view.Say(row.disabled_reason), {{}, theme.font_size.tiny}).x;
         width = std::max(width,
                          MenuIndent(theme, row) + label_width + theme.spacing.huge + reason_width);
     }
-    width = fixed_width.value_or(
-        std::min(width, ImGui::GetIO().DisplaySize.x - 3 * theme.spacing.large));
+    width = std::min(width, ImGui::GetIO().DisplaySize.x - 3 * theme.spacing.large);
     float height = MenuTitleHeight(theme) + PickerHeight(theme, menu, width) +
                    MenuHintHeight(view, menu, width);
     if (menu.has_network_sliders) height += 2 * kMenuRowHeight * theme.scale;
@@ -114,60 +114,20 @@ Vec2 MenuSize(const View& view, const Menu& menu, std::optional<float> fixed_wid
 }
 
 // Returns the window for content of `size`, as close to `at` as the screen allows. In a lesson it
-// stays on the illustration, so that the task remains visible.
+// stays on the illustration, so that the task remains visible. The action bar's menus stay off
+// the logs.
 Rect MenuBox(const View& view, Vec2 size, Vec2 at) {
     const float margin = view.theme.spacing.tight;
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize) - Vec2{margin, margin};
-    const Vec2 limit =
-        view.InLesson() ? view.ViewState<LessonLayout>().illustration_area.max : screen;
+    Vec2 limit = view.InLesson() ? view.ViewState<LessonLayout>().illustration_area.max : screen;
+    if (!view.InLesson() && view.ui.menu_target.kind == TargetKind::kRing)
+        limit.x = view.ui.layout.main_view.max.x - margin;
     size = size + FromImgui(ImGui::GetStyle().WindowPadding) * 2 + Vec2{1, 2};
     if (size.y > screen.y - margin)
         size = {size.x + ImGui::GetStyle().ScrollbarSize, screen.y - margin};
     at = {std::max(std::min(at.x, limit.x - size.x), margin),
           std::max(std::min(at.y, limit.y - size.y), margin)};
     return {at, at + size};
-}
-
-// Returns the part of the screen to the right of the cluster or, on a phone, below it. Returns
-// nullopt if neither has room for a menu, or if a page has replaced the usual layout.
-std::optional<Rect> RoomBesideCluster(const View& view) {
-    constexpr Vec2 kMinSize{230, 150};
-    if (view.InLesson() || view.ui.page == Page::kWhatIf) return std::nullopt;
-    const Rect& stage = view.ui.layout.main_view;
-    const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
-    for (const Vec2 corner :
-         {Vec2{stage.max.x, view.ui.layout.top_bar.max.y}, Vec2{0, stage.max.y}}) {
-        const Rect bounds = Rect{corner, screen}.Inset(view.theme.spacing.tight);
-        if (bounds.width() >= kMinSize.x * view.theme.scale &&
-            bounds.height() >= kMinSize.y * view.theme.scale)
-            return bounds;
-    }
-    return std::nullopt;
-}
-
-// The window of a menu, and the width of its content.
-struct MenuFrame {
-    Rect box{};
-    float width = 0;
-};
-
-MenuFrame PlaceMenu(const View& view, const Menu& menu, MenuPage page) {
-    constexpr float kWidthMax = 520;
-    // The user chooses a partition by looking at the cluster.
-    const auto available_area =
-        page == MenuPage::kPartition ? RoomBesideCluster(view) : std::nullopt;
-    if (!available_area) {
-        const Vec2 size = MenuSize(view, menu);
-        return {MenuBox(view, size, view.ui.menu_position), size.x};
-    }
-    const Vec2 padding = FromImgui(ImGui::GetStyle().WindowPadding) * 2 + Vec2{1, 2};
-    const float outer_width = std::min(available_area->width(), kWidthMax * view.theme.scale);
-    const Vec2 size = MenuSize(view, menu, outer_width - padding.x);
-    const bool scrolls = size.y + padding.y > available_area->height();
-    return {{available_area->min,
-             available_area->min +
-                 Vec2{outer_width, scrolls ? available_area->height() : size.y + padding.y}},
-            size.x - (scrolls ? ImGui::GetStyle().ScrollbarSize : 0)};
 }
 
 // Returns the next `height` pixels of the menu, and moves ImGui's cursor below them.
@@ -427,7 +387,8 @@ void DrawMenuContent(const View& view, const Menu& menu, MenuState& state, float
                         view.Say(menu.hint), FontKind::kRegular, theme.font_size.small,
                         theme.text_muted, width - 2 * theme.spacing.small);
     }
-    if (activated_row != nullptr) ActivateMenuRow(view, state, *activated_row);
+    if (activated_row != nullptr && !IsRepeatedClick())
+        ActivateMenuRow(view, state, *activated_row);
 }
 
 // ---- In a lesson ----
@@ -564,7 +525,8 @@ void DrawMenu(const View& view) {
     const bool is_lesson_menu = view.InLesson() && state.place.page == MenuPage::kMain;
     const Menu menu = is_lesson_menu ? LessonMenuOf(view, ui.menu_target)
                                      : MenuOf(view, ui.menu_target, state.place);
-    const auto [box, width] = PlaceMenu(view, menu, state.place.page);
+    const Vec2 size = MenuSize(view, menu);
+    const Rect box = MenuBox(view, size, ui.menu_position);
     ImGui::SetNextWindowPos(ToImgui(box.min));
     ImGui::SetNextWindowSize({box.width(), box.height()});
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
@@ -573,7 +535,7 @@ void DrawMenu(const View& view) {
             !view.InLesson() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, box);
         if (user_left_menu && ui.menu_target.kind == TargetKind::kRing)
             request.page_closed_by_current_click = state.initial_page;
-        if (!menu.rows.empty()) DrawMenuContent(view, menu, state, width);
+        if (!menu.rows.empty()) DrawMenuContent(view, menu, state, size.x);
         // The target can vanish, and a lesson's task can end, while the menu is open.
         const bool is_obsolete =
             menu.rows.empty() || (view.InLesson() && !view.StudentHasControl());

@@ -95,15 +95,15 @@ MsgId WhyNoIsolation(const sim::Cluster& cluster, NodeId id) {
     return Unless(connected, _("The server is already isolated."));
 }
 
-void AddMembershipRows(const sim::Cluster& cluster, const sim::Server& server, MenuBuilder& menu) {
+void AddMembershipRows(const View& view, const sim::Server& server, MenuBuilder& menu) {
+    const sim::Cluster& cluster = view.cluster;
     using Kind = raft::ChangeKind;
     const NodeId id = server.id();
     const auto add = [&](Kind kind, const MsgId& label) -> MenuRow& {
         const raft::MembershipChange change{kind, id, {}};
-        return menu.Add(label, sim::ChangeMembers{change}, WhyNoChange(cluster, change));
+        return menu.Add(label, sim::ChangeMembers{change}, WhyNoChange(view, change));
     };
-    const auto& configuration =
-        cluster.server(cluster.leader().value_or(id)).node().configuration();
+    const raft::Configuration configuration = PlannedConfiguration(cluster);
     menu.Separate();
     if (!configuration.IsMember(id)) {
         add(Kind::kAdd, _("Add to the cluster")).on_main_page = true;
@@ -115,7 +115,7 @@ void AddMembershipRows(const sim::Cluster& cluster, const sim::Server& server, M
     }
     configuration.IsVoter(id) ? add(Kind::kDemote, _("Demote to learner"))
                               : add(Kind::kPromote, _("Promote to voter"));
-    add(Kind::kRemove, _("Remove from the cluster"));
+    add(Kind::kRemove, _("Remove from the cluster")).on_main_page = true;
 }
 
 // Adds the rows for disk and clock faults, and those for manually driven stages.
@@ -175,7 +175,7 @@ void AddServerRows(const View& view, const sim::Server& server, MenuBuilder& men
         menu.Add(_("Restart", "action bar"), sim::Restart{id}).on_main_page = true;
         menu.Add(_("Erase the disk"), sim::Wipe{id});
         menu.Add(menu.Say(kEditLabel), edit_intent);
-        return AddMembershipRows(cluster, server, menu);
+        return AddMembershipRows(view, server, menu);
     }
     const bool is_leader = server.node().leading() != nullptr;
     menu.Add(_("Crash", "action bar"), sim::Crash{id}).on_main_page = true;
@@ -197,7 +197,7 @@ void AddServerRows(const View& view, const sim::Server& server, MenuBuilder& men
     }
     AddRequestRows(view, server, menu);
     menu.Add(_("Take a snapshot"), sim::TakeSnapshot{id}, WhyNoSnapshot(server));
-    AddMembershipRows(cluster, server, menu);
+    AddMembershipRows(view, server, menu);
     AddFaultRows(cluster, server, menu);
 }
 
@@ -266,22 +266,40 @@ sim::Partition SplitOff(const sim::Cluster& cluster, const std::vector<NodeId>& 
     return partition;
 }
 
-// Returns the leader and the voters after it, `size` in all, sorted.
-std::vector<NodeId> LeaderGroup(std::vector<NodeId> voters, NodeId leader, std::size_t size) {
-    std::rotate(voters.begin(), std::ranges::find(voters, leader), voters.end());
-    voters.resize(size);
-    std::ranges::sort(voters);
-    return voters;
-}
+// The leader's side in the two preset partitions, sorted.
+struct LeaderSides {
+    std::vector<NodeId> minority{};  // As large as still leaves a majority to the other side.
+    std::vector<NodeId> majority{};  // As small as possible.
+    std::size_t voter_count = 0;
+};
 
-// Returns why the voters cannot be split into a majority and a minority around the leader.
-MsgId WhyNoSplit(const sim::Cluster& cluster) {
-    const auto leader = cluster.leader();
-    if (!leader) return kNoLeader;
-    const raft::Configuration& configuration = cluster.server(*leader).node().configuration();
-    if (configuration.joint() || !configuration.IsVoter(*leader))
-        return _("The voters are changing.");
-    return Unless(configuration.voters.size() > 2, _("This needs three voters."));
+// During a membership change, a majority is one of both the old and the new voters (§6).
+LeaderSides SidesOf(const raft::Node& leader) {
+    raft::Configuration quorums{leader.configuration().voters,
+                                leader.configuration().outgoing_voters};
+    if (const auto& change = leader.leading()->pending_change)
+        quorums.outgoing_voters = change->target_configuration().voters;
+    const auto has_majority = [&](const std::vector<NodeId>& side, bool is_inside) {
+        return QuorumValue(quorums, [&](NodeId id) {
+                   return int{(std::ranges::count(side, id) > 0) == is_inside};
+               }) > 0;
+    };
+    // The voters that follow the leader on the ring join it first.
+    std::vector<NodeId> others = quorums.Members();
+    std::erase(others, leader.id());
+    std::rotate(others.begin(), std::ranges::upper_bound(others, leader.id()), others.end());
+    LeaderSides sides{{leader.id()}, others, others.size() + 1};
+    sides.majority.push_back(leader.id());
+    for (std::size_t i = 0; i < others.size(); ++i) {
+        sides.minority.push_back(others[i]);
+        if (!has_majority(sides.minority, false)) sides.minority.pop_back();
+        const NodeId farthest = others[others.size() - 1 - i];
+        std::erase(sides.majority, farthest);
+        if (!has_majority(sides.majority, true)) sides.majority.push_back(farthest);
+    }
+    std::ranges::sort(sides.minority);
+    std::ranges::sort(sides.majority);
+    return sides;
 }
 
 // The rows are the same in every state, so that none moves while the cluster runs.
@@ -309,16 +327,18 @@ void AddPartitionRows(const View& view, const std::vector<NodeId>& picked_server
     } else {
         menu.Add(_("Isolate the selected server"), sim::Isolate{}, _("Select a server first."));
     }
-    if (const MsgId disabled_reason = WhyNoSplit(cluster); disabled_reason.empty()) {
-        const auto& voters = cluster.server(*leader).node().configuration().voters;
-        const std::size_t majority = raft::MajorityOf(voters.size());
-        add_split(_("Leader in the minority: {group} | {rest}"),
-                  LeaderGroup(voters, *leader, voters.size() - majority));
-        add_split(_("Leader in the majority: {group} | {rest}"),
-                  LeaderGroup(voters, *leader, majority));
+    const LeaderSides sides = leader ? SidesOf(cluster.server(*leader).node()) : LeaderSides();
+    if (sides.voter_count > 2) {
+        add_split(_("Leader in the minority: {group} | {rest}"), sides.minority);
     } else {
-        menu.Add(_("Leader in the minority"), sim::Partition{}, disabled_reason);
-        menu.Add(_("Leader in the majority"), sim::Partition{}, disabled_reason);
+        menu.Add(_("Leader in the minority"), sim::Partition{},
+                 leader ? _("This needs three voters.") : kNoLeader);
+    }
+    if (sides.majority.size() < sides.voter_count) {
+        add_split(_("Leader in the majority: {group} | {rest}"), sides.majority);
+    } else {
+        menu.Add(_("Leader in the majority"), sim::Partition{},
+                 leader ? _("A majority needs every voter.") : kNoLeader);
     }
     menu.AddPicker(_("Or choose the servers on one side:"), cluster.servers().size());
     if (!picked_servers.empty() && picked_servers.size() < cluster.servers().size())
@@ -326,20 +346,9 @@ void AddPartitionRows(const View& view, const std::vector<NodeId>& picked_server
     menu.Add(_("Apply partition"), sim::Partition{}, _("Each side needs a server."));
 }
 
-void AddRemovalRows(const sim::Cluster& cluster, MenuBuilder& menu) {
-    for (const sim::Server& server : cluster.servers()) {
-        const raft::MembershipChange change{raft::ChangeKind::kRemove, server.id(), {}};
-        const MsgId label = cluster.leader() == server.id() ? _("Remove {server}, the leader")
-                                                            : _("Remove {server}");
-        menu.Add(menu.Say(label, {{"server", menu.Names({server.id()})}}),
-                 sim::Command(sim::ChangeMembers{change}), WhyNoChange(cluster, change));
-    }
-}
-
-void AddVoterRows(const sim::Cluster& cluster, const std::vector<NodeId>& picked_servers,
-                  MenuBuilder& menu) {
+void AddVoterRows(const View& view, const std::vector<NodeId>& picked_servers, MenuBuilder& menu) {
     constexpr std::size_t kNewServers = 2;
-    const std::size_t server_count = cluster.servers().size();
+    const std::size_t server_count = view.cluster.servers().size();
     menu.AddPicker(_("Choose the voters of the new configuration:"),
                    std::min<std::size_t>(server_count + kNewServers, sim::kServersMax));
     const raft::MembershipChange change{raft::ChangeKind::kReplace, {}, picked_servers};
@@ -347,7 +356,7 @@ void AddVoterRows(const sim::Cluster& cluster, const std::vector<NodeId>& picked
                                      std::ranges::count(picked_servers, NodeAt(server_count));
     menu.Add(_("Start the change"), sim::ChangeMembers{change},
              skips_server_number ? _("Add new servers in numerical order.")
-                                 : WhyNoChange(cluster, change))
+                                 : WhyNoChange(view, change))
         .note =
         _("During joint consensus, every decision needs a majority of the old voters and a "
           "majority of the new voters.");
@@ -445,11 +454,8 @@ void AddClusterPage(const View& view, const MenuPlace& place, MenuBuilder& menu)
             return AddMoreRows(cluster, menu);
         case MenuPage::kPartition:
             return AddPartitionRows(view, place.picked_servers, menu);
-        case MenuPage::kRemove:
-            AddRemovalRows(cluster, menu);
-            break;
         case MenuPage::kVoters:
-            AddVoterRows(cluster, place.picked_servers, menu);
+            AddVoterRows(view, place.picked_servers, menu);
             break;
         case MenuPage::kSize:
             AddSizeRows(menu);
@@ -524,7 +530,7 @@ Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
 
 std::vector<NodeId> InitialPicks(const sim::Cluster& cluster, MenuPage page) {
     if (page != MenuPage::kVoters) return {};
-    return cluster.server(cluster.leader().value_or(NodeAt(0))).node().configuration().voters;
+    return PlannedConfiguration(cluster).voters;
 }
 
 std::string ProposeLabel(const View& view, const sim::ClientCommand& put) {

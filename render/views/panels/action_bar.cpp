@@ -1,4 +1,5 @@
 // The action bar: one button for each main cluster action, labeled with the server it applies to.
+// Below it, the list of membership changes that are waiting.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -6,8 +7,10 @@
 #include <span>
 #include <string>
 
+#include "raft/sim/script/time_commands.h"
 #include "render/views/actions.h"
 #include "render/views/cluster_actions.h"
+#include "render/views/shapes.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -27,33 +30,37 @@ struct ActionButton {
     float weight = 1;  // Its share of its row. It is fixed, so that buttons never move.
 };
 
-constexpr std::array<ActionButton, 9> kActionButtons{{
-    {Action::kPropose, "###propose", _("Propose", "action bar"), 1.1F},
-    {Action::kRead, "###read", _("Read", "action bar"), 0.95F},
-    {Action::kCrash, "###crash", _("Crash", "action bar"), 0.85F},
+constexpr std::array<ActionButton, 10> kActionButtons{{
+    {Action::kPropose, "###propose", _("Propose", "action bar"), 1.2F},
+    {Action::kRead, "###read", _("Read", "action bar"), 1.2F},
+    {Action::kCrash, "###crash", _("Crash", "action bar"), 0.8F},
     {Action::kRestartServer, "###restart-server", _("Restart", "action bar"), 0.95F},
-    {Action::kPartition, "###partition", _("Partition…", "action bar"), 1.15F},
-    {Action::kHeal, "###heal", _("Heal", "action bar"), 0.75F},
-    {Action::kSnapshot, "###snapshot", _("Snapshot", "action bar"), 1.1F},
-    {Action::kAddServer, "###add-server", _("Add server", "action bar"), 1.25F},
-    {Action::kMore, "###more-actions", _("More…", "action bar"), 0.85F},
+    {Action::kSnapshot, "###snapshot", _("Snapshot", "action bar"), 1.15F},
+    {Action::kPartition, "###partition", _("Partition…", "action bar"), 1.2F},
+    {Action::kHeal, "###heal", _("Heal", "action bar"), 0.7F},
+    {Action::kAddServer, "###add-server", _("Add", "action bar"), 1},
+    {Action::kRemoveServer, "###remove-server", _("Remove", "action bar"), 1},
+    {Action::kMore, "###more-actions", _("More…", "action bar"), 0.9F},
 }};
-constexpr std::size_t kUpperRowButtons = 4;  // If there are two rows.
+constexpr std::size_t kUpperRowButtons = 5;  // If there are two rows.
 
 std::size_t ActionBarRowCount(const Theme& theme, float width) {
     return width < kOneRowWidth * theme.scale ? 2 : 1;
 }
 
+bool IsClientRequest(Action action) {
+    return action == Action::kPropose || action == Action::kRead;
+}
+
 // Returns the button's second line, such as "to S1"; empty if it has none.
 std::string TargetText(const View& view, Action action, std::optional<raft::NodeId> target) {
-    const bool is_client_request = action == Action::kPropose || action == Action::kRead;
     if (!target) {
-        if (!is_client_request) return {};
+        if (!IsClientRequest(action)) return {};
         return view.Say(view.cluster.options().clients_retry ? _("with retries")
-                                                             : _("next leader"));
+                                                             : _("after election"));
     }
     std::string server = view.translator.Server(*target);
-    if (!is_client_request) return server;
+    if (!IsClientRequest(action)) return server;
     return view.translator.Say(
         action == Action::kRead ? _("from {server}", "action bar") : _("to {server}", "action bar"),
         {{"server", server}});
@@ -129,7 +136,19 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     const auto page = AnchorMenu(view, button.action, box);
     const bool closes_menu =
         page && page == view.ViewState<ClusterMenuRequest>().page_closed_by_current_click;
-    if (clicked && !closes_menu) Perform(view, spec);
+    // A double click on Crash must not crash the next server too. Requests can be repeated.
+    const bool is_slip = IsRepeatedClick() && !IsClientRequest(button.action);
+    if (clicked && !closes_menu && !is_slip) Perform(view, spec);
+}
+
+std::string WaitingText(const View& view, const raft::MembershipChange& change) {
+    using enum raft::ChangeKind;
+    if (change.kind == kReplace) return view.Say(_("Waiting to change voters"));
+    return view.translator.Say(change.kind == kRemove    ? _("Waiting to remove {server}")
+                               : change.kind == kPromote ? _("Waiting to promote {server}")
+                               : change.kind == kDemote  ? _("Waiting to demote {server}")
+                                                         : _("Waiting to add {server}"),
+                               {{"server", view.translator.Server(change.server)}});
 }
 
 }  // namespace
@@ -167,6 +186,51 @@ void DrawActionBar(const View& view, const Rect& rect) {
     EndPanel();
     if (!ImGui::IsMouseDown(ImGuiMouseButton_Left))
         view.ViewState<ClusterMenuRequest>().page_closed_by_current_click.reset();
+}
+
+void DrawWaitingChanges(const View& view, const Rect& stage) {
+    constexpr std::size_t kRowsMax = 4;
+    const auto changes = view.cluster.waiting_changes();
+    if (changes.empty()) return;
+    const Theme& theme = view.theme;
+    const float pad = theme.spacing.small;
+    const float row_height = 28 * theme.scale;
+    const TextStyle style{theme.text, theme.font_size.small, FontKind::kSemiBold};
+    const auto shown = changes.first(std::min(changes.size(), kRowsMax));
+    // On a phone the list must fit beside the top server, so only the caption gives the reason.
+    const bool is_phone = IsPhoneWidth(stage.width(), theme.scale);
+    std::string note = is_phone ? "" : view.Say(WhyChangeWaits(view.cluster));
+    if (changes.size() > shown.size()) {
+        note = view.translator.Say(_("and {n} more", "rules"),
+                                   {{"n", std::to_string(changes.size() - shown.size())}});
+    }
+    float width = is_phone ? 0 : 190 * theme.scale;
+    for (const raft::sim::ScheduledCommand& waiting : shown) {
+        const std::string text = WaitingText(view, *waiting.waiting_change);
+        width = std::max(width, WindowCanvas(view).MeasureText(text, style).x + row_height);
+    }
+    const float note_height =
+        note.empty() ? 0 : WrappedHeight(view, note, FontKind::kRegular, style.size, width) + pad;
+    Vec2 at = stage.min + Vec2{2 * pad, theme.spacing.tight};
+    const Rect box{at - Vec2{pad, 0},
+                   at + Vec2{width, row_height * static_cast<float>(shown.size()) + note_height}};
+    BeginPanel("###waiting-changes", box, Color{0, 0, 0, 0});
+    ImguiCanvas canvas = WindowCanvas(view);
+    FramedRect(canvas, box.Inset(theme.thin_stroke), theme.corner_radius, theme.panel_fill,
+               {theme.accent, theme.thin_stroke});
+    for (const raft::sim::ScheduledCommand& waiting : shown) {
+        canvas.Text(at + Vec2{0, row_height / 2}, WaitingText(view, *waiting.waiting_change),
+                    style);
+        const Rect button{{box.max.x - row_height, at.y}, {box.max.x, at.y + row_height}};
+        const std::string id = "###cancel-" + std::to_string(waiting.id);
+        if (IconButton(view, id.c_str(), Icon::kCross, button, {.borderless = true}) &&
+            !IsRepeatedClick())
+            view.Do(raft::sim::Cancel{waiting.id});
+        TooltipForLastItem(view, view.Say(_("Cancel this change")));
+        at.y += row_height;
+    }
+    DrawWrappedText(view, at, note, FontKind::kRegular, style.size, theme.text_muted, width);
+    EndPanel();
 }
 
 }  // namespace render::views

@@ -17,6 +17,7 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 #include "render/views/cluster_actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/definitions.h"
@@ -28,7 +29,8 @@ namespace render::views {
 
 namespace {
 
-// Returns the latest membership change among the last few actions before the cursor, or null.
+// Returns the latest membership change among the last few actions before the cursor. Returns null
+// if there is none, or if it may have been canceled.
 const raft::MembershipChange* LastRequestedChange(const raft::sim::History& history) {
     int budget = 64;  // Bounds the work per frame.
     raft::sim::Position latest_position = history.position();
@@ -40,6 +42,7 @@ const raft::MembershipChange* LastRequestedChange(const raft::sim::History& hist
         });
         while (action != branch.actions.begin() && budget-- > 0) {
             --action;
+            if (action->command.Is<raft::sim::Cancel>()) return nullptr;
             if (const auto* change_members = action->command.As<raft::sim::ChangeMembers>())
                 return &change_members->change;
         }
@@ -73,6 +76,14 @@ std::string AwaitsLeaderSentence(const View& view, const raft::sim::Request& req
         {{"client", raft::PrintClient(request.client)}, {"command", request.command()}});
 }
 
+// Says why the latest waiting membership change cannot start; empty if none waits, or if it can.
+std::string WaitingChangeSentence(const View& view) {
+    if (view.cluster.waiting_changes().empty() || WhyChangeWaits(view.cluster).empty()) return {};
+    return view.translator.Say(_("{reason} \"{command}\" will start as soon as it can."),
+                               {{"reason", view.Say(WhyChangeWaits(view.cluster))},
+                                {"command", Print(view.cluster.waiting_changes().back().command)}});
+}
+
 // Describes a command that has no more notable event than itself.
 std::string CommandSentence(const View& view, const std::string& text) {
     namespace sim = raft::sim;
@@ -86,6 +97,8 @@ std::string CommandSentence(const View& view, const std::string& text) {
     if (command->Is<sim::ClientCommand, sim::GetValue>() && !view.cluster.requests().empty() &&
         view.cluster.requests().back().awaits_leader)
         return AwaitsLeaderSentence(view, view.cluster.requests().back());
+    if (command->Is<sim::ChangeMembers>() && !WaitingChangeSentence(view).empty())
+        return WaitingChangeSentence(view);
     if (const auto* const set_bug = command->As<sim::SetBug>()) {
         return translator.Say(
             set_bug->enabled ? _("The bug {name} was injected. {description}")
