@@ -58,6 +58,9 @@ FigureSettings FigureSettingsOf(const raft::sim::Script& script, raft::Language 
         const raft::sim::Command& command = line.command;
         if (const auto* cluster = command.As<raft::sim::MakeCluster>()) {
             server_count = cluster->initial_membership.server_count();
+            settings.given_log_length = 0;
+        } else if (const auto* given = command.As<raft::sim::SetInitialState>()) {
+            settings.given_log_length = std::max(settings.given_log_length, given->log.size());
         } else if (const auto* trace = command.As<raft::sim::BeginTrace>()) {
             server_count.reset();
             settings.server_names = trace->server_names;
@@ -163,6 +166,8 @@ std::vector<std::string> RpcFieldTexts(const raft::Message& message,
         set_number(kLastIncludedTerm, chunk->last_included.term);
         set_number(kOffset, chunk->offset);
         set_flag(kDone, chunk->done);
+    } else if (const auto* receipt = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
+        set_flag(kDone, receipt->done);
     }
     std::vector<std::string> texts;
     for (const raft::sim::RpcField field : settings.message_fields) {

@@ -25,6 +25,9 @@ struct FigureSettings {
     bool has_explicit_fields = false;                   // Whether the script has chosen them.
     std::vector<raft::sim::Footnote> footnotes{};       // Sorted by time.
     std::optional<Micros> wall_clock_start{};           // See `BeginTrace::wall_clock_start`.
+    // The length of the longest log that the latest cluster starts with. A layout that depends on
+    // this, and not on the current logs, stays the same throughout an example.
+    std::size_t given_log_length = 0;
 };
 
 // Collects the settings from the first `line_count` lines of `script`. Where lines disagree, the

@@ -292,7 +292,7 @@ EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     return {.term = entry.term,
             .label = Label(entry, view.translator) + SerialSuffix(view, serial),
             .short_label = KindLabel(entry, view.translator),
-            .committed = view.cluster.IsCommitted(node.log(), index),
+            .is_known_committed = index <= node.commit_index(),
             .is_durable = index <= node.saved_index(),
             .was_skipped = view.cluster.server(node.id()).WhySkipped(index).has_value()};
 }

@@ -19,9 +19,9 @@ struct EntryCell {
     raft::Term term = 0;
     std::string label{};        // "x=1", or for a configuration its members: "{1–3,5}"
     std::string short_label{};  // One word for a cell too narrow for `label`; empty for a command.
-    bool committed = false;     // In the cluster, even if this server does not know it yet.
-    bool is_durable = true;     // False until the entry is durable on this server's disk.
-    bool was_skipped = false;   // This server's state machine did not execute its command.
+    bool is_known_committed = false;  // This server's commitIndex has reached it.
+    bool is_durable = true;           // False until the entry is durable on this server's disk.
+    bool was_skipped = false;         // This server's state machine did not execute its command.
 };
 
 // Returns the hue index for `Theme::Term`: `term` - 1, or `kNoTermHue` for term 0.

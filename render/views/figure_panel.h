@@ -36,11 +36,13 @@ struct LogColumns {
     bool has_entries = false;
     bool has_commit_mark = false;
     bool has_progress_marks = false;
-    bool has_uncommitted_entries = false;
+    bool has_outlines = false;
+    bool has_small_commands = false;  // Otherwise the commands are large, and the terms small.
     bool has_skipped_entries = false;
     bool has_truncated_commands = false;  // A command is shortened or omitted for lack of space.
     // Space for annotations: right of the logs, and below each server's log (S1 first).
     float margin_right = 0;
+    bool has_notes = false;  // Texts that go wherever there is room.
     std::vector<float> margin_below{};
 };
 

@@ -85,9 +85,10 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     if (wide_actions)
         out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
     if (options.shows_side_panels && !is_phone) {
-        const float preferred_width = options.side_panel_width > 0
-                                          ? options.side_panel_width * scale
-                                          : size.x * kSideWidthFraction;
+        const float preferred_width =
+            options.side_panel_width > 0
+                ? options.side_panel_width * scale
+                : size.x * (options.has_long_logs ? 0.5F : kSideWidthFraction);
         PlaceSide(out,
                   CutRight(remaining_area, Clamp(preferred_width, 240 * scale, size.x * 0.55F)),
                   options);
@@ -159,9 +160,10 @@ ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOpt
                                             : options.shows_caption      ? size.y * 0.15F
                                                                          : 0);
     if (options.shows_side_panels) {
+        const float logs_fraction = options.has_long_logs ? kLongLogsFraction : 0.44F;
         out.logs = size.x < size.y ? CutBottom(remaining_area,
                                                remaining_area.height() * (1 - kPhoneStageFraction))
-                                   : CutRight(remaining_area, size.x * 0.44F);
+                                   : CutRight(remaining_area, size.x * logs_fraction);
     }
     out.main_view = remaining_area;
     return out;

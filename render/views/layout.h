@@ -12,6 +12,9 @@ namespace render::views {
 // The smallest window that the layout is designed for, in logical pixels.
 inline constexpr Vec2 kMinWindowSize{1024, 768};
 
+// The fraction of the width that long logs get beside the cluster in lessons, slides and videos.
+inline constexpr float kLongLogsFraction = 0.66F;
+
 // Returns a `UiState::scale` in [1, 4] for this window size. It grows half as fast as the window,
 // so a larger window gets both larger text and more space.
 [[nodiscard]] float SuggestedScale(Vec2 window);
@@ -36,6 +39,7 @@ struct LayoutOptions {
     bool shows_timeline = false;    // The detailed timeline below the playback bar.
     bool shows_side_panels = true;  // The logs and the tabbed panel.
     bool has_tall_dock = false;     // The tabbed panel gets all the height that the logs can spare.
+    bool has_long_logs = false;     // The cluster yields some of its width to the logs.
     bool shows_caption = true;
     // Height in pixels of the narration strip, which replaces the caption.
     float narration_height = 0;
@@ -71,7 +75,7 @@ struct ScreenLayout {
 
 // Lays out present mode and videos: a heading `heading_height` pixels high, the stage beside the
 // logs, and a caption across the whole width. Uses only `scale`, `shows_side_panels`,
-// `shows_caption` and `narration_height`.
+// `has_long_logs`, `shows_caption` and `narration_height`.
 [[nodiscard]] ScreenLayout LayOutPresentation(Vec2 size, float heading_height,
                                               const LayoutOptions& options);
 

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
+#include <utility>
 
 #include "render/views/view.h"
 
@@ -19,7 +21,8 @@ struct LogRowLayout {
     float command_font_size = 0;
     // If not 0, the font size of a command that is too long for `command_font_size`.
     float min_command_font_size = 0;
-    float min_term_font_size = 0;  // The least font size of the terms, as far as they fit.
+    float min_term_font_size = 0;     // The least font size of the terms, as far as they fit.
+    bool has_large_commands = false;  // The term is then small; see `PrefersLargeCommands`.
     // While commitIndex is animated: its old value, and the progress in [0, 1].
     raft::Index previous_commit_index = 0;
     float commit_animation_progress = 1;
@@ -28,18 +31,51 @@ struct LogRowLayout {
     float arrival_progress = 1;
 };
 
-// Draws `node`'s log. An entry shows its term as a large number, above its command. It is dashed
-// until it is committed in the cluster, and pale until it is on this server's disk. A configuration
-// entry has cut corners, a snapshot is one gray block, and a bar follows this server's
-// commitIndex. Returns how many commands were shortened or omitted for lack of space.
+// One server's row among the logs.
+struct PlacedLog {
+    const raft::sim::Server* server = nullptr;
+    LogRowLayout row_layout{};
+};
+
+// Draws what `node` knows of its log. An entry shows its term and its command. It is dashed until
+// this server's commitIndex, a bar, reaches it, and pale until it is on this server's disk. A
+// configuration entry has cut corners, and a snapshot is one gray block. Returns how many commands
+// were shortened or omitted for lack of space.
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout);
 
+// Summarizes the entries of `node` before index `end` in `box`, as at most `max_blocks` blocks such
+// as "term 2 ×6". The first block combines the terms for which there is no room.
+// REQUIRES: the terms of the log do not decrease.
+void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node, raft::Index end,
+                       std::size_t max_blocks, const Rect& box, float font_size);
+// Draws the indexes of `row` up to `last` in `strip`, with the top of the band of committed
+// columns. `fold_xs` are the left and right edges of the folded entries, or twice the x at which
+// the columns begin. The band is named left of them if `strip` has room.
+void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, raft::Index last,
+                   const Rect& strip, std::pair<float, float> fold_xs, float font_size);
+// Draws the rest of that band behind `logs`, from the top left `corner`. It leaves out the entries
+// of a log that differ from the committed ones.
+void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedLog> logs,
+                       Vec2 corner);
+// Draws the header, the band and the logs of all servers, the first of them at `row`. The space for
+// their names begins at x = `left`.
+void DrawAllLogs(const View& view, Canvas& canvas, LogRowLayout row, float left, float font_size);
+
+// Returns the color of the band of committed columns.
+[[nodiscard]] Color CommittedBandColor(const Theme& theme);
+// Returns whether the commands tell more than the terms in the columns `first` to `last`: all
+// entries there have one term, or a lesson shows a configuration there.
+[[nodiscard]] bool PrefersLargeCommands(const View& view, raft::Index first, raft::Index last);
+// Returns whether a lesson or a slide has a configuration entry in the columns `first` to `last`.
+[[nodiscard]] bool TeachesConfigurations(const View& view, raft::Index first, raft::Index last);
+// Returns whether the example starts with logs that need more width than the cluster picture.
+[[nodiscard]] bool HasLongLogs(const View& view);
 // Returns whether entries are drawn without an outline, so that they do not say what is committed.
 // A question may ask exactly that, and a figure may omit it.
 [[nodiscard]] bool HidesCommitment(const View& view);
-// Returns whether `log` has an entry at `index` that is drawn with a dashed outline.
-[[nodiscard]] bool IsDashed(const View& view, const raft::Log& log, raft::Index index);
+// Returns whether `node` has an entry at `index` that is drawn with a dashed outline.
+[[nodiscard]] bool IsDashed(const View& view, const raft::Node& node, raft::Index index);
 // Sets the column pitch and the font size so that the columns fill the width `available_width`, up
 // to a limit.
 void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme);

@@ -11,6 +11,7 @@
 #include "render/views/actions.h"
 #include "render/views/annotations.h"
 #include "render/views/course/definitions.h"
+#include "render/views/log_row.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 
@@ -248,6 +249,7 @@ ScreenLayout LayOutFor(const View& view, Vec2 size) {
         .shows_timeline = ui.timeline_open,
         .shows_side_panels = ui.side_panels_open,
         .has_tall_dock = ui.why_not_goal || ui.why_event_id,
+        .has_long_logs = HasLongLogs(view) && UpperSideView(ui) == ViewById("logs"),
         .shows_caption = ui.caption_open,
         .narration_height = NarrationHeight(view),
         .action_bar_height = [&](float width) { return ActionBarHeight(view, width); }};
@@ -282,9 +284,12 @@ void DrawSlide(const View& view, Vec2 size) {
         !ui.slide->main_view_only && ui.side_panels_open && ui.dock_view != ui.stage_view;
     // The caption is at the top, because a video player's controls cover the bottom.
     const float title_height = title.empty() ? 0 : std::round(size.y * 0.11F);
-    ScreenLayout layout = LayOutPresentation(
-        size, title_height + (ui.caption_open ? size.y * 0.15F : 0),
-        {.scale = theme.scale, .shows_side_panels = shows_side_panel, .shows_caption = false});
+    ScreenLayout layout =
+        LayOutPresentation(size, title_height + (ui.caption_open ? size.y * 0.15F : 0),
+                           {.scale = theme.scale,
+                            .shows_side_panels = shows_side_panel,
+                            .has_long_logs = HasLongLogs(view) && ui.dock_view == ViewById("logs"),
+                            .shows_caption = false});
     if (ui.caption_open) layout.caption = {{0, title_height}, layout.top_bar.max};
     layout.top_bar.max.y = title_height;
     ImguiCanvas canvas = WindowCanvas(view);

@@ -1,7 +1,7 @@
 // Draws servers and messages, so that they look the same in every view.
 //
 // Each symbol has one meaning: a hue is a term, a solid fill is a leader, a ring is a timer, a
-// dashed outline is an uncommitted entry, and corner brackets are a selection.
+// dashed outline is an entry not known to be committed, and corner brackets are a selection.
 #pragma once
 
 #include <cstddef>

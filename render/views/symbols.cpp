@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 
+#include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/log_row.h"
 #include "render/views/shapes.h"
@@ -86,7 +87,8 @@ Theme FadedTheme(Theme theme, float fade_fraction) {
 // Draws the entries of an AppendEntries side by side, and returns their bounds.
 Rect DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol, Vec2 center,
                       float size) {
-    const Vec2 cell_size{symbol.cells.back().term < 10 ? size : 1.25F * size, size};
+    const Vec2 cell_size{size * RelativeWidthOf(symbol) / static_cast<float>(symbol.cells.size()),
+                         size};
     const Vec2 half{cell_size.x * static_cast<float>(symbol.cells.size()) / 2, size / 2};
     const Rect bounds{center - half, center + half};
     // Further entries are a stack behind the last cell.
@@ -99,7 +101,8 @@ Rect DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& s
     }
     Vec2 corner = bounds.min;
     for (const MessageSymbol::Cell& cell : symbol.cells) {
-        DrawTermCell(canvas, theme, cell.term, cell.committed, {corner, corner + cell_size});
+        DrawTermCell(canvas, theme, cell.term, cell.committed, {corner, corner + cell_size},
+                     cell.command);
         corner.x += cell_size.x;
     }
     return bounds;
@@ -184,7 +187,49 @@ void DrawTallyRow(Canvas& canvas, const Theme& theme, const QuorumTally& tally,
                 {theme.text, std::max(mark_size * 0.11F, theme.thin_stroke)});
 }
 
+// Labels the cells of `symbol` with their commands if the logs of the sender and the receiver have
+// had one term for a while, and the commands are short. `first` is the index of the first cell.
+void AddCommands(const View& view, const raft::Message& message, raft::Index first,
+                 MessageSymbol& symbol) {
+    constexpr raft::Index kRecentCount = 6;
+    constexpr std::size_t kCommandBytesMax = 7;
+    constexpr std::size_t kCellsMax = 2;
+    if (symbol.cells.empty() || SettingsOf(view).hides_commands ||
+        !view.cluster.Has(message.from) || !view.cluster.Has(message.to))
+        return;
+    const raft::Node& sender = view.cluster.server(message.from).node();
+    const raft::Term term = symbol.cells.front().term;
+    for (const raft::Log* log : {&sender.log(), &view.cluster.server(message.to).node().log()}) {
+        const raft::Index recent =
+            std::max(first - std::min(first, kRecentCount), log->first_index());
+        if (recent <= log->last_index() &&
+            (log->At(recent).term != term || log->last().term != term))
+            return;
+    }
+    const std::size_t count = std::min(symbol.cells.size(), kCellsMax);
+    std::vector<MessageSymbol::Cell> cells = symbol.cells;
+    cells.resize(count);
+    if (first < sender.log().first_index() ||
+        !sender.log().Matches({.term = term, .index = first + count - 1}))
+        return;
+    for (std::size_t i = 0; i < count; ++i) {
+        const EntryCell cell = CellOf(view, sender, first + i);
+        cells[i].command = cell.label.size() <= kCommandBytesMax ? cell.label : cell.short_label;
+        if (cells[i].command.empty()) return;
+    }
+    symbol.has_more_entries |= count < symbol.cells.size();
+    symbol.cells = std::move(cells);
+}
+
 }  // namespace
+
+float RelativeWidthOf(const MessageSymbol& symbol) {
+    if (symbol.cells.empty()) return 1;
+    const MessageSymbol::Cell& last = symbol.cells.back();
+    return static_cast<float>(symbol.cells.size()) * (!last.command.empty() ? 1.9F
+                                                      : last.term < 10      ? 1
+                                                                            : 1.25F);
+}
 
 void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::VoteResponse answer,
                 Vec2 center, float size) {
@@ -205,19 +250,19 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::VoteR
 }
 
 void DrawTermCell(Canvas& canvas, const Theme& theme, raft::Term term,
-                  std::optional<bool> committed, const Rect& box) {
+                  std::optional<bool> committed, const Rect& box, const std::string& command) {
     const TermHue& hue = theme.Term(HueOf(term));
     const float side = std::min(box.width(), box.height());
     const float width = Clamp(side * 0.05F, theme.thin_stroke, theme.normal_stroke * 1.3F);
     const float dash = committed == true ? 0 : width * 2.6F;
     canvas.FillRect(box, side * 0.12F, hue.fill);
     if (committed) canvas.StrokeRect(box, side * 0.12F, {hue.outline, width, dash, dash * 0.75F});
-    const std::string term_text = std::to_string(term);
+    const std::string text = command.empty() ? std::to_string(term) : command;
     TextStyle style{theme.text_on_term, std::round(box.height() * 0.85F), FontKind::kSemiBold,
                     Align::kCenter};
-    const float width_ratio = canvas.MeasureText(term_text, style).x / (box.width() * 0.86F);
+    const float width_ratio = canvas.MeasureText(text, style).x / (box.width() * 0.86F);
     if (width_ratio > 1) style.size = std::max(std::floor(style.size / width_ratio), 1.0F);
-    canvas.Text(box.center(), term_text, style);
+    canvas.Text(box.center(), text, style);
 }
 
 MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size_t max_cells) {
@@ -231,23 +276,17 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
                    std::get_if<raft::InstallSnapshotReply>(&message.body)) {
         symbol.is_success = snapshot_reply->success;
     } else if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
-        const raft::Log* const log = view.cluster.Has(message.from)
-                                         ? &view.cluster.server(message.from).node().log()
-                                         : nullptr;
         const bool hides_commitment =
             HidesCommitment(view) || !view.cluster.Knows(Knowledge::kMessageFields);
         // The cells show terms.
         if (!view.Shows(raft::sim::ScreenPart::kTerms)) return symbol;
         symbol.has_more_entries = append->entries.size() > max_cells;
         for (std::size_t i = 0; i < std::min(append->entries.size(), max_cells); ++i) {
-            const raft::EntryId id{.term = append->entries[i].term,
-                                   .index = append->prev_log.index + 1 + i};
-            const bool committed =
-                id.index <= append->leader_commit ||
-                (log != nullptr && log->Matches(id) && view.cluster.IsCommitted(*log, id.index));
-            symbol.cells.push_back(
-                {id.term, hides_commitment ? std::nullopt : std::optional(committed)});
+            const bool committed = append->prev_log.index + 1 + i <= append->leader_commit;
+            symbol.cells.push_back({append->entries[i].term,
+                                    hides_commitment ? std::nullopt : std::optional(committed)});
         }
+        AddCommands(view, message, append->prev_log.index + 1, symbol);
     }
     return symbol;
 }
@@ -258,7 +297,8 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
     const bool is_reply = raft::IsReply(symbol.type);
     const float size = placement.size * (!symbol.is_routine ? 1 : is_reply ? 0.58F : 0.45F);
     const Vec2 at = placement.center;
-    if (const float length = Distance({}, placement.trail_offset); length > size / 2) {
+    if (const float length = Distance({}, placement.trail_offset);
+        length > size / 2 && !placement.held) {
         const Color color = !is_reply           ? theme.Term(HueOf(symbol.term)).outline
                             : symbol.is_success ? theme.text
                                                 : theme.alarm;
@@ -286,8 +326,8 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
     }
     if (placement.held) {
         const Vec2 corner{box.max.x, box.min.y};
-        canvas.Disc(corner, placement.size * 0.3F, theme.panel_fill);
-        DrawIcon(canvas, Icon::kPause, corner, placement.size * 0.36F, unfaded_theme.text_muted);
+        canvas.Disc(corner, placement.size * 0.36F, unfaded_theme.text);
+        DrawIcon(canvas, Icon::kPause, corner, placement.size * 0.42F, unfaded_theme.panel_fill);
     }
     return box;
 }

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "raft/protocol/configuration.h"
@@ -28,16 +29,17 @@ enum class MarkShape : std::uint8_t {
 void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::VoteResponse answer,
                 Vec2 center, float size);
 
-// Draws an entry that shows only its term, as one large digit. It is dashed unless `committed`,
-// and has no outline if that is nullopt.
+// Draws an entry that shows only its term, or else `command`. It is dashed unless `committed`, and
+// has no outline if that is nullopt.
 void DrawTermCell(Canvas& canvas, const Theme& theme, raft::Term term,
-                  std::optional<bool> committed, const Rect& box);
+                  std::optional<bool> committed, const Rect& box, const std::string& command = {});
 
 // What the symbol of a message shows.
 struct MessageSymbol {
     struct Cell {
         raft::Term term = 0;
-        std::optional<bool> committed{};  // See `DrawTermCell`.
+        std::optional<bool> committed{};  // By its leaderCommit; see `DrawTermCell`.
+        std::string command{};  // Replaces the term if that tells nothing; otherwise empty.
     };
 
     raft::MessageType type = raft::MessageType::kAppendEntries;
@@ -52,13 +54,16 @@ struct MessageSymbol {
 [[nodiscard]] MessageSymbol SymbolOf(const View& view, const raft::Message& message,
                                      std::size_t max_cells = 3);
 
+// Returns the width of `symbol`, as a multiple of `MessagePlacement::size`.
+[[nodiscard]] float RelativeWidthOf(const MessageSymbol& symbol);
+
 // Where a message's symbol is drawn, and in which state.
 struct MessagePlacement {
     Vec2 center{};
     float size = 24;          // The side of a square symbol.
     Vec2 trail_offset{};      // From `center` to the end of its trail.
     float fade_fraction = 0;  // From 0, fully visible, to 1, invisible.
-    bool held = false;        // Held on its link.
+    bool held = false;        // Waits on its link, and so has no trail.
     bool lost = false;        // Struck through.
 };
 
@@ -93,7 +98,7 @@ void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 
                float mark_size);
 
 // Outlines what the event in focus or the lesson is about. The user's own selection looks
-// different; see `DrawSelection`. Around an uncommitted entry it is `dashed`, like the outline
+// different; see `DrawSelection`. Around a dashed entry it is `dashed`, like the outline
 // that it covers.
 void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius,
                    bool dashed = false);

@@ -1107,14 +1107,16 @@ void DrawPicture(const View& view, Rect area, float usual_bottom) {
         // The marks for nextIndex and matchIndex need a line below each log, and the key.
         const bool shows_progress =
             view.app_state.narration.visible_parts && view.Shows(Part::kProgress);
-        const float line_count = shows_progress ? rows * 3.3F + 3.8F : rows * 1.4F + 2.4F;
+        const float line_count = shows_progress ? rows * 4.2F + 3.8F : rows * 1.4F + 2.4F;
         const float logs_height_min =
             plays_server ? area.height() / 2 : line_count * view.theme.font_size.small;
         ring_area.max.y = side_area.min.y =
             area.min.y + Clamp(area.height() - logs_height_min, area.height() * 0.35F,
                                std::max(default_height * 0.54F, area.height() * 0.35F));
     } else if (shows_ring && shows_logs) {
-        ring_area.max.x = side_area.min.x = area.min.x + area.width() * 0.52F;
+        ring_area.max.x = side_area.min.x =
+            area.max.x -
+            area.width() * (HasLongLogs(view) && !plays_server ? kLongLogsFraction : 0.48F);
     }
     if (shows_ring) DrawRing(view, ring_area);
     if (plays_server) {

@@ -11,6 +11,7 @@
 #include "raft/base/text.h"
 #include "render/views/actions.h"
 #include "render/views/course/lesson.h"
+#include "render/views/log_row.h"
 #include "render/views/screen.h"
 #include "render/views/views.h"
 
@@ -118,7 +119,8 @@ void DrawSlidePicture(const View& view, Rect area) {
     const bool shows_logs = view.Shows(raft::sim::ScreenPart::kLogs);
     if (shows_ring != shows_logs) return (shows_ring ? DrawRing : DrawLogs)(view, area);
     const bool is_stacked = area.height() > area.width();
-    const Vec2 middle = area.center();
+    Vec2 middle = area.center();
+    if (HasLongLogs(view)) middle.x = area.max.x - area.width() * kLongLogsFraction;
     DrawRing(view,
              {area.min, is_stacked ? Vec2{area.max.x, middle.y} : Vec2{middle.x, area.max.y}});
     DrawLogs(view,

@@ -155,19 +155,13 @@ void DrawClashingLogs(TextColumn& column) {
     column.cursor.y += theme.spacing.tight;
     const float top = column.cursor.y;
     row_layout.top_left = {column.cursor.x + name_width, top + theme.font_size.small * 1.5F};
-    for (Index i = first; i < first + columns; ++i) {
-        canvas.Text({ColumnLeftX(row_layout, i) + row_layout.column_pitch / 2,
-                     top + theme.font_size.small / 2},
-                    std::to_string(i),
-                    {theme.text_muted, theme.font_size.small, FontKind::kSemiBold, Align::kCenter});
-    }
+    DrawAllLogs(view, canvas, row_layout, column.cursor.x, theme.font_size.small);
     for (const auto& server : view.cluster.servers()) {
         DrawEllipsized(canvas,
                        {column.cursor.x, row_layout.top_left.y + row_layout.cell_height / 2},
                        view.translator.Server(server.id()),
                        {theme.text, theme.font_size.small, FontKind::kSemiBold},
                        name_width - theme.spacing.small);
-        DrawLog(view, canvas, server.node(), row_layout);
         row_layout.top_left.y += row_layout.row_pitch;
     }
     column.cursor.y = row_layout.top_left.y;

@@ -145,18 +145,12 @@ void DrawLogEnds(const View& view, const Rect& area) {
     row_layout.first_index = last_index - row_layout.column_count + 1;
     FitColumns(row_layout, area.width() - names_width, theme);
     row_layout.top_left = {area.min.x + names_width,
-                           area.center().y - row_layout.row_pitch * rows / 2};
-    for (raft::Index index = row_layout.first_index; index <= last_index; ++index) {
-        canvas.Text({(ColumnLeftX(row_layout, index) + ColumnLeftX(row_layout, index + 1)) / 2,
-                     row_layout.top_left.y + row_layout.row_pitch * 0.6F},
-                    std::to_string(index),
-                    {theme.text_muted, name_style.size * 0.8F, FontKind::kRegular, Align::kCenter});
-    }
+                           area.center().y - row_layout.row_pitch * (rows / 2 - 1)};
+    DrawAllLogs(view, canvas, row_layout, area.min.x, name_style.size * 0.8F);
     for (const raft::sim::Server& server : servers) {
-        row_layout.top_left.y += row_layout.row_pitch;
         canvas.Text({area.min.x, row_layout.top_left.y + row_layout.cell_height / 2},
                     view.translator.Server(server.id()), name_style);
-        DrawLog(view, canvas, server.node(), row_layout);
+        row_layout.top_left.y += row_layout.row_pitch;
     }
 }
 

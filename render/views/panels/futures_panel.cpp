@@ -50,7 +50,7 @@ void DrawFuture(const View& view, Canvas& canvas, const char* title, const Rect&
     const float title_size = 1.2F * theme.font_size.title;
     canvas.Text({area.center().x, area.min.y + title_size / 2}, title,
                 {theme.text_muted, title_size, FontKind::kSemiBold, Align::kCenter});
-    const float top = area.min.y + 1.8F * title_size;
+    const float top = area.min.y + 1.3F * title_size + 1.5F * theme.font_size.body;
     Index last_index = 1;
     for (const Server& server : cluster.servers()) {
         last_index = std::max(last_index, server.node().log().last_index());
@@ -64,13 +64,13 @@ void DrawFuture(const View& view, Canvas& canvas, const char* title, const Rect&
     const float left = area.center().x -
                        (names_width + row_layout.column_pitch * static_cast<float>(last_index)) / 2;
     row_layout.top_left = {left + names_width, top};
+    DrawAllLogs(view, canvas, row_layout, left, theme.font_size.body);
     for (const Server& server : cluster.servers()) {
         const float y = row_layout.top_left.y + row_layout.cell_height / 2;
         canvas.Text({left, y}, view.translator.Server(server.id()),
                     {server.up() ? theme.text : theme.text_muted, theme.font_size.title,
                      FontKind::kSemiBold});
         DrawCompareSign(canvas, theme, &server, {left + names_width - 30 * theme.scale, y});
-        DrawLog(view, canvas, server.node(), row_layout);
         row_layout.top_left.y += row_layout.row_pitch;
     }
 }

@@ -373,8 +373,7 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
                         theme.normal_stroke * 1.5F};
     const float radius = std::min(to->width(), to->height()) * 0.15F;
     const auto outline = [&](const Rect& box, const PlacedLog& log, Index index) {
-        const float dash =
-            IsDashed(view, log.server->node().log(), index) ? theme.normal_stroke * 4 : 0;
+        const float dash = IsDashed(view, log.server->node(), index) ? theme.normal_stroke * 4 : 0;
         canvas.StrokeRect(box, radius, {stroke.color, stroke.width, dash, dash * 0.75F});
     };
     const bool points_down = !from || from->min.y < to->min.y;

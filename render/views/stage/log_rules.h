@@ -15,12 +15,6 @@
 
 namespace render::views {
 
-// One server's row in the logs view.
-struct PlacedLog {
-    const raft::sim::Server* server = nullptr;
-    LogRowLayout row_layout{};
-};
-
 // A comparison between an entry that a request names and the receiver's log. Index 0 is the start
 // of a log.
 struct LogComparison {

@@ -36,6 +36,8 @@ constexpr float kNormalCellHeight = 2.5F;      // Enough for a term above a comm
 constexpr float kCellHeightMin = 1.2F;         // The least at which a term is readable.
 constexpr float kCommandPitchMin = 3.2F;       // Enough for "no-op".
 constexpr float kNameGap = 0.8F;               // Between a server's name and its first entry.
+constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
+constexpr float kLabeledStripHeight = 1.7F;    // For a progress mark above its label.
 // As multiples of the height of a cell.
 constexpr float kRowGapMin = 0.14F;
 constexpr float kRowGapMax = 0.32F;
@@ -50,9 +52,13 @@ struct LogsLayout {
     float right = 0;                  // The right edge of the notes.
     float progress_strip_height = 0;  // Extra height below each row for matchIndex and nextIndex.
     float partition_gap = 0;
-    bool shows_progress = false;  // Whether those two are drawn.
-    bool shows_notes = true;      // Whether tallies and votes follow the logs.
-    bool is_paper_style = false;  // Only names and entries, as in the figures of the Raft paper.
+    // The summary of the entries before the first column; 0 and 0 if there is none.
+    float fold_width = 0;
+    std::size_t fold_block_count = 0;
+    bool shows_progress = false;     // Whether matchIndex and nextIndex are drawn.
+    bool is_about_progress = false;  // Whether they are the subject, and so are large.
+    bool shows_notes = true;         // Whether tallies and votes follow the logs.
+    bool is_paper_style = false;     // Only names and entries, as in the figures of the Raft paper.
     Color background{};
     std::vector<PlacedLog> logs{};           // From top to bottom.
     std::vector<float> partition_line_ys{};  // The y of each line between two sides of a partition.
@@ -61,11 +67,23 @@ struct LogsLayout {
     [[nodiscard]] float gap() const {
         return row.row_pitch - row.cell_height - progress_strip_height;
     }
+    // The x at which the entries begin, folded or not.
+    [[nodiscard]] float entries_left() const { return row.top_left.x - fold_width; }
+    // Whether each progress mark has its name and value below it.
+    [[nodiscard]] bool labels_progress() const {
+        return progress_strip_height >= font_size * kLabeledStripHeight;
+    }
 };
 
 // Returns whether the script asks for entries that show only their terms.
 bool HidesCommands(const View& view) {
     return SettingsOf(view).hides_commands;
+}
+
+// Returns whether the script's page asks for matchIndex and nextIndex.
+bool AsksForProgress(const View& view) {
+    const auto& parts = view.app_state.narration.visible_parts;
+    return parts && std::ranges::count(*parts, Part::kProgress) > 0 && view.Shows(Part::kProgress);
 }
 
 // Returns the first column that `log` needs. Its compacted entries share one, unless the script has
@@ -81,13 +99,18 @@ std::size_t ShownLogCount(const View& view) {
 }
 
 // Divides `height` among `rows` rows, with cells from `min_height` to `max_height` high. The
-// progress strip grows only by what cells of height `preferred_height` leave.
+// progress strip grows only by what cells of height `preferred_height` leave, unless it is the
+// subject.
 void FitRows(LogsLayout& layout, float height, float rows, float min_height, float preferred_height,
              float max_height) {
     const float height_in_cells = rows * (1 + kRowGapMin) + kSidesGap;
-    if (layout.shows_progress) {
-        const float marks_height = std::max(layout.font_size * 0.6F - preferred_height * kRowGapMin,
-                                            layout.progress_strip_height);
+    if (layout.is_about_progress) {
+        layout.progress_strip_height =
+            Clamp(height / rows * 0.42F, layout.font_size, layout.font_size * 3.8F);
+        if (!layout.labels_progress()) layout.progress_strip_height = layout.font_size;
+    } else if (layout.shows_progress) {
+        const float marks_height =
+            std::max(layout.font_size * 0.6F - preferred_height * kRowGapMin, 0.0F);
         layout.progress_strip_height = Clamp((height - preferred_height * height_in_cells) / rows,
                                              marks_height, layout.font_size * 1.1F);
     }
@@ -195,7 +218,7 @@ void MarkTarget(const View& view, Canvas& canvas, const Target& target, const Re
         DrawHighlight(
             canvas, theme, box.Inset(-theme.normal_stroke),
             std::min(box.width(), box.height()) * 0.15F,
-            IsDashed(view, view.cluster.servers()[target.id].node().log(), target.secondary_id));
+            IsDashed(view, view.cluster.servers()[target.id].node(), target.secondary_id));
     }
 }
 
@@ -216,7 +239,7 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
                        2;
     const Rect box{
         {layout.left, y - half},
-        {layout.row.top_left.x - layout.font_size * (layout.is_paper_style ? 0 : kNameGap),
+        {layout.entries_left() - layout.font_size * (layout.is_paper_style ? 0 : kNameGap),
          y + half}};
     Color icon_color = theme.Term(HueOf(current_term)).outline;
     if (!layout.is_paper_style && RoleOf(server) == DisplayRole::kLeader) {
@@ -239,17 +262,93 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
 
 // ---- Rows ----
 
-// Draws the matchIndex marker, a dot.
-void DrawMatch(Canvas& canvas, const Theme& theme, Vec2 at) {
-    canvas.Disc(at, 3.6F * theme.scale, theme.success);
+// Draws the matchIndex marker, a dot, about `size` pixels high.
+void DrawMatch(Canvas& canvas, const Theme& theme, Vec2 at, float size) {
+    canvas.Disc(at, size * 0.45F, theme.success);
 }
 
-// Draws the nextIndex marker, a triangle.
-void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at) {
-    const float h = 4.2F * theme.scale;
+// Draws the nextIndex marker, a triangle, about `size` pixels high.
+void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at, float size) {
+    const float h = size * 0.53F;
     const std::array<Vec2, 3> triangle{at + Vec2{0, -h}, at + Vec2{h * 1.2F, h * 0.8F},
                                        at + Vec2{-h * 1.2F, h * 0.8F}};
     canvas.Polygon(triangle, theme.accent);
+}
+
+// Returns nextIndex, followed by the values from which rejections have lowered it, latest first.
+std::vector<Index> NextIndexTrail(const View& view, raft::NodeId leader,
+                                  const raft::Progress& progress) {
+    constexpr std::size_t kEventsMax = 600;  // Bounds the search in a busy cluster.
+    std::vector<Index> trail{progress.next_index};
+    if (progress.state != raft::ProgressState::kProbe ||
+        &view.cluster != &view.app_state.history.cluster())
+        return trail;
+    const auto& events = view.app_state.story.major_events();
+    for (std::size_t age = 1; age <= std::min(events.size(), kEventsMax); ++age) {
+        const raft::sim::Event& event = events[events.size() - age];
+        if (event.server != leader) continue;
+        if (RaftEventAs<raft::RoleChanged>(event) != nullptr) break;
+        const auto* const change = RaftEventAs<raft::ProgressJudged>(event);
+        if (change == nullptr || change->follower != progress.id) continue;
+        if (change->next_index != trail.back()) break;
+        if (change->reason == raft::ProgressReason::kBackedOff)
+            trail.push_back(change->rejected_index + 1);
+    }
+    return trail;
+}
+
+// Draws an arc, `depth` pixels deep, below the line at `y` for each step of `trail`.
+void DrawTrail(Canvas& canvas, const Theme& theme, const LogRowLayout& row,
+               std::span<const Index> trail, float y, float depth) {
+    const Index last_column = row.first_index + row.column_count - 1;
+    for (std::size_t i = 1; i < trail.size(); ++i) {
+        if (trail[i - 1] < row.first_index || trail[i - 1] > last_column) continue;
+        const float to = ColumnLeftX(row, trail[i - 1]) + row.column_pitch / 2 + depth;
+        const float from = std::min(ColumnLeftX(row, trail[i]) + row.column_pitch / 2,
+                                    ColumnLeftX(row, last_column + 1));
+        std::array<Vec2, 11> arc{};
+        for (std::size_t k = 0; k < arc.size(); ++k) {
+            const float t = static_cast<float>(k) / static_cast<float>(arc.size() - 1);
+            arc.at(k) = {std::lerp(to, from, t), y + depth * 4 * t * (1 - t)};
+        }
+        canvas.Polyline(arc, {theme.accent, theme.normal_stroke});
+        DrawArrowHead(canvas, arc[2], arc[0], depth * 0.9F, 0.45F, theme.accent);
+    }
+}
+
+// Draws both marks as large as the strip allows, each above its name and value, and the steps by
+// which nextIndex has moved back.
+void DrawLabeledProgress(const View& view, Canvas& canvas, const LogsLayout& layout,
+                         const LogRowLayout& row, const raft::Progress& progress) {
+    const Theme& theme = view.theme;
+    const float size = std::floor(std::min(layout.progress_strip_height / kLabeledStripHeight,
+                                           (layout.right - layout.left) / 14));
+    const float mark_y = row.top_left.y + row.cell_height + size * 0.5F;
+    const auto x_of = [&](Index index) {
+        return Clamp(ColumnLeftX(row, index) + row.column_pitch / 2,
+                     row.top_left.x - layout.font_size * kNameGap / 2, layout.right);
+    };
+    const float match_x = x_of(progress.match_index);
+    const float next_x = x_of(progress.next_index);
+    DrawTrail(canvas, theme, row, NextIndexTrail(view, *view.cluster.leader(), progress),
+              mark_y - size * 0.1F, size * 0.4F);
+    DrawMatch(canvas, theme, {match_x, mark_y}, size * 0.5F);
+    DrawNext(canvas, theme, {next_x, mark_y}, size * 0.7F);
+    const std::string match = "matchIndex = " + std::to_string(progress.match_index);
+    const std::string next = "nextIndex = " + std::to_string(progress.next_index);
+    const TextStyle match_style{theme.success, std::max(std::round(size * 0.8F), layout.font_size),
+                                FontKind::kSemiBold};
+    const TextStyle next_style{theme.accent, size, FontKind::kSemiBold};
+    const float match_width = canvas.MeasureText(match, match_style).x + size * 0.6F;
+    const float next_width = canvas.MeasureText(next, next_style).x;
+    // The labels are centered on their marks, and move apart equally if they would overlap.
+    const float overlap = std::max((match_width + next_width) / 2 - (next_x - match_x), 0.0F);
+    const float next_left = Clamp(next_x + (overlap - next_width) / 2, layout.left + match_width,
+                                  layout.right - next_width);
+    const float match_left =
+        Clamp(match_x - match_width / 2 + size * 0.3F, layout.left, next_left - match_width);
+    canvas.Text({match_left, mark_y + size * 0.85F}, match, match_style);
+    canvas.Text({next_left, mark_y + size * 0.85F}, next, next_style);
 }
 
 // Draws the leader's matchIndex and nextIndex for a server below its log. A figure also outlines
@@ -264,6 +363,7 @@ void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, co
     const raft::Progress* const progress =
         leader_state != nullptr ? leader_state->ProgressOf(log.server->id()) : nullptr;
     if (progress == nullptr) return;
+    if (layout.labels_progress()) return DrawLabeledProgress(view, canvas, layout, row, *progress);
     const float y = row.top_left.y + row.cell_height +
                     std::max(layout.progress_strip_height / 2, 4 * theme.scale);
     const auto mark = [&](Index index, const char* name, const char* short_name, Color color,
@@ -272,14 +372,15 @@ void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, co
         const float left = ColumnLeftX(row, index);
         const TextStyle style{color, layout.font_size, FontKind::kSemiBold};
         const float icon = 12 * theme.scale;
-        if (index == crossed_index) return draw(canvas, theme, Vec2{left + icon / 2, y});
+        if (index == crossed_index)
+            return draw(canvas, theme, Vec2{left + icon / 2, y}, 8 * theme.scale);
         for (const char* const text : {name, short_name, ""}) {
             const float width = icon + canvas.MeasureText(text, style).x;
             if (*text != 0 && (width > row.column_pitch ||
                                layout.progress_strip_height < layout.font_size * 0.9F))
                 continue;
             const float x = left + (row.column_pitch - width) / 2;
-            draw(canvas, theme, Vec2{x + icon / 2, y});
+            draw(canvas, theme, Vec2{x + icon / 2, y}, 8 * theme.scale);
             return canvas.Text({x + icon, y}, text, style);
         }
     };
@@ -299,26 +400,11 @@ void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, co
         const float available = ColumnLeftX(row, next_index) - layout.left - icon_width;
         const char* const text =
             canvas.MeasureText("matchIndex 0", style).x <= available ? "matchIndex 0" : "0";
-        DrawMatch(canvas, theme, {layout.left + icon_width / 2, y});
+        DrawMatch(canvas, theme, {layout.left + icon_width / 2, y}, 8 * theme.scale);
         canvas.Text({layout.left + icon_width, y}, text, style);
     }
     mark(progress->match_index, "matchIndex", "match", theme.success, DrawMatch);
     mark(progress->next_index, "nextIndex", "next", theme.accent, DrawNext);
-}
-
-// Draws the numbers of the columns up to `last`, centered on `y`.
-void DrawIndexes(const View& view, Canvas& canvas, const LogsLayout& layout, Index last, float y) {
-    const LogRowLayout& row = layout.row;
-    const TextStyle style{view.theme.text_muted, layout.font_size, FontKind::kRegular,
-                          Align::kCenter};
-    const Index end = std::min(row.first_index + row.column_count, last + 1);
-    const bool labels_every_index =
-        canvas.MeasureText(std::to_string(end), style).x + 2 < row.column_pitch;
-    for (Index index = row.first_index; index < end; ++index) {
-        if (!labels_every_index && index != 1 && index % 5 != 0) continue;
-        canvas.Text({ColumnLeftX(row, index) + row.column_pitch / 2, y}, std::to_string(index),
-                    style);
-    }
 }
 
 // Anchors a server at its row, and the slots of that row that hold no entry.
@@ -342,14 +428,13 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
     const raft::Node& node = placed_log.server->node();
     const Index end = row.first_index + row.column_count;
     const Index after_log = Clamp(node.log().last_index() + 1, row.first_index, end);
-    Rect line{{layout.left, row.top_left.y},
-              {ColumnLeftX(row, after_log), row.top_left.y + row.cell_height}};
-    if (layout.shows_progress && layout.progress_strip_height > layout.font_size / 2) {
-        // One band behind the log and its marks shows which server they belong to.
-        line = {line.min - Vec2{theme.spacing.hairline, theme.spacing.hairline},
-                {layout.right, line.max.y + layout.progress_strip_height}};
-        canvas.FillRect(line, theme.corner_radius_small, theme.track_fill.WithAlpha(0.6F));
-        if (view.figure_panel != nullptr) view.figure_panel->background_rects.push_back(line);
+    const Rect line{{layout.left, row.top_left.y},
+                    {ColumnLeftX(row, after_log), row.top_left.y + row.cell_height}};
+    if (layout.fold_width > 0) {
+        DrawFoldedEntries(view, canvas, node, layout.row.first_index, layout.fold_block_count,
+                          {{layout.entries_left(), line.min.y},
+                           {layout.row.top_left.x - theme.spacing.tight, line.max.y}},
+                          layout.font_size);
     }
     DrawRowHead(view, canvas, layout, placed_log);
     AnchorRow(view, placed_log, line);
@@ -445,27 +530,37 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     const auto write_progress_marks = [&] {
         if (const auto mark =
                 write(used_marks.has_progress_marks, "matchIndex", theme.spacing.small))
-            DrawMatch(canvas, theme, *mark);
+            DrawMatch(canvas, theme, *mark, 8 * theme.scale);
         if (const auto mark =
                 write(used_marks.has_progress_marks, "nextIndex", theme.spacing.small))
-            DrawNext(canvas, theme, *mark);
+            DrawNext(canvas, theme, *mark, 8 * theme.scale);
     };
     if (view.export_canvas == nullptr) write_progress_marks();
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
     write(used_marks.has_entries && view.Shows(Part::kTerms),
-          view.translator.Say(_("number in entry: term")), 0);
+          view.translator.Say(used_marks.has_small_commands ? _("number in entry: term")
+                                                            : _("small number: term")),
+          0);
     write(used_marks.has_truncated_commands,
           view.translator.Say(_("commands shortened or omitted")), 0);
-    write(used_marks.has_uncommitted_entries, view.translator.Say(_("dashed: not committed")), 0);
+    write(used_marks.has_outlines,
+          view.translator.Say(_("solid: this server knows it is committed")), 0);
     if (const auto mark = write(used_marks.has_commit_mark, "commitIndex", theme.spacing.small)) {
         const Vec2 half{0, 7 * theme.scale};
         canvas.FillRect({*mark - half, *mark + half + Vec2{theme.thick_stroke, 0}}, 0, theme.text);
+    }
+    if (const auto mark = write(used_marks.has_commit_mark && used_marks.has_outlines,
+                                view.Say(_("committed")), size * 1.2F)) {
+        canvas.FillRect({*mark - Vec2{0, size * 0.45F}, *mark + Vec2{size * 0.9F, size * 0.45F}}, 0,
+                        CommittedBandColor(theme));
     }
     if (view.export_canvas != nullptr) write_progress_marks();
 }
 
 // ---- In a figure: all entries, or an error if they do not fit ----
+
+constexpr float kPrintedCellHeight = 34;  // Enough for a term above a command.
 
 // Returns whether a figure is in the compact style of the Raft paper.
 bool IsBareFigure(const View& view) {
@@ -508,16 +603,19 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
             log_columns.label_width =
                 std::max(log_columns.label_width, canvas.MeasureText(cell.label, label_style).x);
             log_columns.has_entries = view.Shows(Part::kTerms);
-            log_columns.has_uncommitted_entries |= shows_commit && !cell.committed;
+            log_columns.has_outlines |= shows_commit;
             log_columns.has_skipped_entries |= cell.was_skipped;
         }
     }
+    log_columns.has_small_commands |= !PrefersLargeCommands(view, 1, kMeasuredMax);
     log_columns.row_count = std::max(log_columns.row_count, ShownLogCount(view));
     // Annotations may refer to empty slots beyond all logs.
     for (const raft::sim::Annotation* annotation : view.figure_panel->annotations) {
         if (annotation->kind == raft::sim::Annotation::Kind::kArrow &&
             annotation->arrow_targets.empty())
             log_columns.margin_right = std::max(log_columns.margin_right, kMessageArrowWidth);
+        log_columns.has_notes |=
+            annotation->kind != raft::sim::Annotation::Kind::kBrace && !annotation->text.empty();
         for (const auto* targets : {&annotation->targets, &annotation->arrow_targets}) {
             for (const auto& entry : targets->entries) {
                 log_columns.last_index = std::max(log_columns.last_index, entry.index);
@@ -531,26 +629,30 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
 
 // Returns the distance between `count` columns of a figure in width `available`. Commands come
 // first, then the notes after the logs; annotations get their space unless that would crowd the
-// terms.
+// terms. In print, the columns then fill the width.
 float FigurePitch(const View& view, const LogsLayout& layout, float available, float count) {
     constexpr float kCommandPitchMax = 130;  // Longer commands are shortened.
     constexpr float kTermPitchPreferred = 17;
-    constexpr float kTermPitchMax = 20;
+    constexpr float kNoteWidth = 90;
+    constexpr float kPitchMax = 190;  // Wider cells would no longer look like entries.
     FigurePanel& panel = *view.figure_panel;
     const LogColumns& log_columns = panel.log_columns;
     const float height = layout.row.cell_height;
     const float spare_width = available - kTermPitchPreferred * count;
     panel.is_crowded = spare_width < log_columns.margin_right;
     const float annotation_width = Clamp(spare_width, 0.0F, log_columns.margin_right);
-    if (layout.is_paper_style)
-        return std::min((available - annotation_width) / count, kTermPitchMax);
-    const float full_pitch = Clamp(log_columns.label_width + 10, height * 1.1F, kCommandPitchMax);
+    const float full_pitch =
+        layout.is_paper_style
+            ? kTermPitchPreferred
+            : Clamp(log_columns.label_width + 10, kPrintedCellHeight * 1.1F, kCommandPitchMax);
     const float reserved_width =
         std::max(annotation_width, Clamp(spare_width, 0.0F, log_columns.note_width));
     if (log_columns.slide_size.x == 0) {
         panel.is_crowded |= full_pitch * count > available - reserved_width;
+        const float wanted_width = std::max(reserved_width, log_columns.has_notes ? kNoteWidth : 0);
+        const float filling_pitch = std::min((available - wanted_width) / count, kPitchMax);
         return full_pitch * count <= available - annotation_width
-                   ? full_pitch
+                   ? std::max(full_pitch, filling_pitch)
                    : (available - reserved_width) / count;
     }
     // A slide leaves the rest of `available` to the cluster, unless the terms would have to shrink.
@@ -573,6 +675,7 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
         .font_size = font_size,
         .left = area.min.x + (log_columns.has_progress_marks ? theme.spacing.hairline : 0),
         .shows_progress = log_columns.has_progress_marks,
+        .is_about_progress = log_columns.has_progress_marks && log_columns.slide_size.x > 0,
         .shows_notes = ShowsRulesInFigure(view),
         .is_paper_style = IsBareFigure(view),
         .background = theme.panel_fill};
@@ -590,7 +693,11 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
         layout.progress_strip_height = !log_columns.has_progress_marks ? 0
                                        : layout.is_paper_style         ? 9
                                                                        : font_size + 1;
-        row.cell_height = layout.is_paper_style ? 18 : 34;
+        // Few columns are wide, and so their cells are also higher.
+        const float min_height = layout.is_paper_style ? 18 : kPrintedCellHeight;
+        row.cell_height =
+            Clamp(std::round(0.6F * area.width() / static_cast<float>(row.column_count + 4)),
+                  min_height, min_height + 16);
         row.row_pitch = row.cell_height + layout.progress_strip_height +
                         (layout.is_paper_style && !log_columns.has_progress_marks ? 4 : 7);
         layout.partition_gap = theme.spacing.small;
@@ -603,6 +710,7 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
         area.min.y + font_size * (layout.is_paper_style ? 1.3F : kIndexRowHeight)};
     const float available = area.max.x - row.top_left.x - theme.spacing.hairline;
     row.column_pitch = FigurePitch(view, layout, available, static_cast<float>(row.column_count));
+    row.has_large_commands = !log_columns.has_small_commands;
     layout.right = std::min(ColumnLeftX(row, log_columns.last_index + 1) + log_columns.note_width +
                                 theme.spacing.hairline,
                             area.max.x);
@@ -658,8 +766,10 @@ void DrawLogsInFigure(const View& view, const Rect& area) {
     forget_anchors();
     MakeRoomForBraces(view, canvas, *layout, area.width());
     forget_anchors();
-    DrawIndexes(view, canvas, *layout, panel.log_columns.last_index,
-                area.min.y + layout->font_size / 2);
+    const Vec2 corner{layout->row.top_left.x, std::round(area.min.y + layout->font_size)};
+    DrawLogHeader(view, canvas, layout->row, panel.log_columns.last_index, {area.min, corner},
+                  {corner.x, corner.x}, layout->font_size);
+    DrawCommittedBand(view, canvas, layout->logs, corner);
     const std::size_t truncated_count =
         DrawLogRows(view, canvas, *layout, panel.log_columns.last_index, comparison);
     if (!HidesCommands(view)) panel.omitted_label_count = truncated_count;
@@ -701,6 +811,7 @@ struct LogsState {
     float row_pitch = 0;
     float column_pitch = 0;
     float head_width = 0;
+    float left_margin = 0;
     Index shown_first_index = 1;
     // Columns by which the view is still to the right of `shown_first_index`.
     float scroll_offset = 0;
@@ -716,10 +827,10 @@ class LogsWindow {
           state_(view.SessionViewState<LogsState>()),
           area_(area),
           comparison_(ComparisonInFocus(view)) {
-        const auto& parts = view.app_state.narration.visible_parts;
-        layout_.shows_progress = view.Shows(Part::kProgress) &&
-                                 ((view_.ui.logs_show_progress && !view.InLesson()) ||
-                                  (parts && std::ranges::count(*parts, Part::kProgress) > 0));
+        layout_.is_about_progress = AsksForProgress(view);
+        layout_.shows_progress =
+            layout_.is_about_progress ||
+            (view.Shows(Part::kProgress) && view.ui.logs_show_progress && !view.InLesson());
         // The outline of a group would run through the notes.
         layout_.shows_notes = std::ranges::none_of(view.app_state.annotations, [](const auto* one) {
             return one->kind == raft::sim::Annotation::Kind::kGroup;
@@ -744,26 +855,37 @@ class LogsWindow {
         LayOutRows();
         LayOutColumns(canvas);
         Scroll();
+        LogRowLayout& row = layout_.row;
+        // A command that is no larger than the term would not be worth the change.
+        row.has_large_commands =
+            row.column_pitch >= row.min_command_font_size * 2.8F &&
+            (row.cell_height >= row.min_command_font_size * 2 ||
+             row.column_pitch >= row.min_command_font_size * 3.6F) &&
+            PrefersLargeCommands(view, row.first_index, row.first_index + row.column_count - 1);
     }
 
     void Draw() {
         ImguiCanvas canvas = WindowCanvas(view_);
-        LogsLayout header = layout_;
-        header.row = ScrolledRow(layout_.row);
-        canvas.PushClip({{layout_.row.top_left.x, area_.min.y}, area_.max});
-        DrawIndexes(view_, canvas, header, LastColumn(), body_.min.y - layout_.font_size * 0.5F);
-        canvas.PopClip();
+        const LogRowLayout scrolled_row = ScrolledRow(layout_.row);
+        DrawLogHeader(view_, canvas, scrolled_row, LastColumn(),
+                      {{area_.min.x, body_.min.y - layout_.font_size * 1.15F}, body_.min},
+                      {layout_.entries_left(), layout_.row.top_left.x}, layout_.font_size);
         DrawRows();
         if (footer_height_ == 0) return;
-        const Vec2 start{layout_.left, body_.max.y + footer_height_ / 2};
-        const float right = DrawTools(canvas, {layout_.right, start.y});
+        const float y = body_.max.y + footer_height_ / 2;
+        const float right = DrawTools(canvas, {area_.max.x - theme_.spacing.medium, y});
+        // The line begins below the names, unless it needs the margin of centered logs.
+        const Vec2 start{Clamp(right - 42 * layout_.font_size, area_.min.x + theme_.spacing.medium,
+                               layout_.left),
+                         y};
         if (comparison_)
             return DrawComparisonText(view_, canvas, *comparison_, start, right, layout_.font_size);
         DrawLogsKey(view_, canvas, start, right, layout_.font_size,
                     {.has_entries = last_index_ > 0 && view_.Shows(Part::kTerms),
                      .has_commit_mark = last_index_ > 0 && view_.Shows(Part::kCommit),
-                     .has_progress_marks = layout_.shows_progress,
-                     .has_uncommitted_entries = last_index_ > 0 && !HidesCommitment(view_),
+                     .has_progress_marks = layout_.shows_progress && !layout_.labels_progress(),
+                     .has_outlines = last_index_ > 0 && !HidesCommitment(view_),
+                     .has_small_commands = !layout_.row.has_large_commands,
                      .has_skipped_entries = ShowsSkippedEntry()});
     }
 
@@ -832,9 +954,6 @@ class LogsWindow {
         const float min_height = font_size * kCellHeightMin * (view_.shows_controls ? 1 : 0.7F);
         const float max_height =
             Clamp(area_.width() / 6.5F, font_size * kProjectedCellHeight, font_size * 7);
-        // A lesson's text names the marks, so it always has room for their labels.
-        if (layout_.shows_progress && view_.InLesson() && !is_projected)
-            layout_.progress_strip_height = font_size;
         FitRows(layout_, height, rows, min_height,
                 font_size * (is_projected ? kProjectedCellHeight : kNormalCellHeight), max_height);
         LogRowLayout& row = layout_.row;
@@ -845,15 +964,43 @@ class LogsWindow {
         const float vertical_margin =
             is_projected || view_.InLesson() ? std::max(height - rows_height_, 0.0F) / 2 : 0;
         body_ = {
-            {area_.min.x,
-             area_.min.y + vertical_margin + layout_.font_size * (kIndexRowHeight - 0.25F)},
+            {area_.min.x, std::round(area_.min.y + vertical_margin +
+                                     layout_.font_size * (kIndexRowHeight - 0.25F))},
             {area_.max.x - theme_.spacing.tight, area_.max.y - vertical_margin - footer_height_}};
         layout_.left = area_.min.x + theme_.spacing.medium;
         layout_.right = area_.max.x - theme_.spacing.medium;
     }
 
-    // Widens the columns until they fill the width or are much wider than high. Lessons and videos
-    // refer to entries that nobody would scroll to, so they give up commands and notes instead.
+    // Returns whether all `count` columns should be shown even at the cost of their commands.
+    // Lessons and videos refer to entries that nobody would scroll to, and in a short log the terms
+    // tell the story unless they are all equal.
+    [[nodiscard]] bool PrefersAllColumns(float count) const {
+        constexpr float kShortCountMax = 13;  // Figure 7, and a column for nextIndex.
+        if (view_.InLesson()) return true;
+        if (!view_.shows_controls) return count <= 2 * kShortCountMax;
+        return count <= kShortCountMax && !PrefersLargeCommands(view_, oldest_index_, last_index_);
+    }
+
+    // Moves the logs to the middle. The columns that an example is likely to add are counted in
+    // advance, so that a new entry rarely moves the others.
+    void Center(float columns, float note_width) {
+        LogRowLayout& row = layout_.row;
+        const std::size_t given_length = SettingsOf(view_).given_log_length;
+        const std::size_t expected_length = given_length > 0   ? given_length + 1
+                                            : view_.InLesson() ? 3U
+                                                               : 12U;
+        const float spare_width = layout_.right - row.top_left.x - columns * row.column_pitch;
+        const float unused_width =
+            std::max(static_cast<float>(expected_length) - columns, 0.0F) * row.column_pitch;
+        const float margin =
+            std::max(std::min((spare_width - unused_width) / 2, spare_width - note_width), 0.0F);
+        const float shift = std::round(EaseToward(state_.left_margin, margin, 0.3F));
+        layout_.left += shift;
+        row.top_left.x += shift;
+    }
+
+    // Widens the columns until they fill the width or are much wider than high. If they do not fit,
+    // the oldest are folded.
     void LayOutColumns(Canvas& canvas) {
         LogRowLayout& row = layout_.row;
         const float font_size = EntryFontSize();
@@ -861,22 +1008,36 @@ class LogsWindow {
                          EaseToward(state_.head_width, RowHeadWidth(view_, canvas, layout_), 0.3F);
         const auto count =
             static_cast<float>(std::max(LastColumn(), oldest_index_) - oldest_index_ + 1);
-        const bool shows_all = view_.InLesson() || !view_.shows_controls;
         const float legible_pitch =
             std::max(font_size * kCommandPitchMin, PitchForTerms(view_, canvas, row));
-        const float min_pitch = shows_all ? 22 * theme_.scale : legible_pitch;
         float available = std::max(layout_.right - row.top_left.x, 1.0F);
-        const float needed_width =
-            shows_all && count * min_pitch <= available ? count * min_pitch : 3 * min_pitch;
-        if (view_.Shows(Part::kCommit) || view_.Shows(Part::kVotes))
-            available -=
-                Clamp(available - needed_width, 0.0F,
-                      LogNoteWidth(view_, canvas, layout_.font_size) + layout_.font_size / 3);
-        const float columns = Clamp(std::floor(available / min_pitch + 0.01F), 1.0F, count);
-        const float max_pitch = std::max({row.cell_height * 1.5F, font_size * 6, legible_pitch});
+        const bool shows_all = count * 15 * theme_.scale <= available && PrefersAllColumns(count);
+        const float needed_width = shows_all ? count * 22 * theme_.scale : 5 * legible_pitch;
+        const float note_width =
+            view_.Shows(Part::kCommit) || view_.Shows(Part::kVotes)
+                ? Clamp(available - needed_width, 0.0F,
+                        LogNoteWidth(view_, canvas, layout_.font_size) + layout_.font_size / 3)
+                : 0;
+        available -= note_width;
+        // A drawing may have any terms, and so has no runs of them to summarize.
+        if (!shows_all && count * legible_pitch > available && !view_.cluster.is_draw_only()) {
+            const float block_width = layout_.font_size * kFoldedBlockWidth;
+            const float block_count = Clamp(std::floor(available / block_width / 4), 1.0F, 3.0F);
+            layout_.fold_block_count = static_cast<std::size_t>(block_count);
+            layout_.fold_width = block_count * block_width + layout_.font_size;
+            row.top_left.x += layout_.fold_width;
+            available = std::max(available - layout_.fold_width, 1.0F);
+        }
+        const float columns =
+            shows_all ? count : Clamp(std::floor(available / legible_pitch + 0.01F), 1.0F, count);
+        const bool has_wide_labels =
+            shows_all && TeachesConfigurations(view_, oldest_index_, last_index_);
+        const float max_pitch = std::max(
+            {row.cell_height * (has_wide_labels ? 3.4F : 1.5F), font_size * 6, legible_pitch});
         row.column_pitch =
             EaseToward(state_.column_pitch, std::min(available / columns, max_pitch), 0.1F);
         row.column_count = static_cast<Index>(columns);
+        Center(columns, note_width);
         row.cell_height = std::min(
             row.cell_height, std::max(row.column_pitch * 1.6F, font_size * kProjectedCellHeight));
         const float preferred_font_size =
@@ -910,6 +1071,12 @@ class LogsWindow {
         row.first_index = Clamp(state_.scrolled_first_index.value_or(
                                     state_.comparison_first_index.value_or(newest_first_index)),
                                 oldest_index_, newest_first_index);
+        if (row.first_index == oldest_index_ && layout_.fold_width > 0) {
+            row.column_count = std::min(
+                row.column_count + static_cast<Index>(layout_.fold_width / row.column_pitch),
+                LastColumn() + 1 - oldest_index_);
+            row.top_left.x -= std::exchange(layout_.fold_width, 0.0F);
+        }
         const double index_delta =
             static_cast<double>(state_.shown_first_index) - static_cast<double>(row.first_index);
         state_.scroll_offset += static_cast<float>(index_delta);
@@ -969,6 +1136,7 @@ class LogsWindow {
                    log.row_layout.top_left.y > body_.max.y;
         });
         ImguiCanvas canvas = WindowCanvas(view_);
+        DrawCommittedBand(view_, canvas, layout_.logs, {layout_.entries_left(), body_.min.y});
         DrawLogRows(view_, canvas, layout_, last_index_, comparison_);
         EndPanel();
     }
@@ -991,7 +1159,7 @@ class LogsWindow {
             const Slot slot = SlotOf(view_.cluster, placed_log.server->id());
             const std::string number = std::to_string(slot + 1);
             const Rect row_header{{layout_.left, row.top_left.y},
-                                  row.top_left + Vec2{0, row.cell_height}};
+                                  {layout_.entries_left(), row.top_left.y + row.cell_height}};
             if (picks_servers && !view_.Shows(Part::kRing) &&
                 AddTabStop(("###server-" + number).c_str(), row_header).activated)
                 ActivateRowHead(slot, row_header.max);
@@ -1062,7 +1230,13 @@ class LogsWindow {
         const Slot slot = SlotOf(view_.cluster, id);
         const bool clicked = ImGui::IsItemClicked();
         const float column = (p.x - layout_.row.top_left.x) / layout_.row.column_pitch;
-        if (column < 0 && clicked) ActivateRowHead(slot, p);
+        if (p.x < layout_.entries_left() && clicked) ActivateRowHead(slot, p);
+        // A click on the folded entries shows the latest of them.
+        if (p.x >= layout_.entries_left() && column < 0 && clicked) {
+            state_.scrolled_first_index =
+                layout_.row.first_index -
+                std::min(layout_.row.first_index, layout_.row.column_count);
+        }
         if (column < 0 || column >= static_cast<float>(layout_.row.column_count)) return;
         const Index index = layout_.row.first_index + static_cast<Index>(column);
         const raft::Log& log = placed_log->server->node().log();
@@ -1140,8 +1314,7 @@ void DrawLogsLegend(const View& view, const Rect& area) {
     const Vec2 start = area.min + Vec2{view.theme.spacing.small, view.theme.font_size.tiny};
     LogColumns used_marks = view.figure_panel->log_columns;
     // Other slides of the same cluster may have marks that this one omits.
-    used_marks.has_uncommitted_entries =
-        used_marks.has_uncommitted_entries && !HidesCommitment(view);
+    used_marks.has_outlines = used_marks.has_outlines && !HidesCommitment(view);
     used_marks.has_commit_mark = used_marks.has_commit_mark && view.Shows(Part::kCommit);
     DrawLogsKey(view, *view.export_canvas, start, area.max.x, view.theme.font_size.tiny,
                 used_marks);

@@ -96,10 +96,11 @@ const raft::sim::Event* FocusedMessageEvent(const View& view) {
 
 // Returns the messages to draw, from back to front. `focus` is the result of `FocusedMessageEvent`.
 std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Event* focus) {
-    // Held messages queue up along the link, so that they do not cover a server.
-    constexpr float kHeldFractionMin = 0.3F;
+    // Held messages queue up in the sender's half of the link, the oldest in front, so that none
+    // looks delivered.
+    constexpr float kHeldFractionMin = 0.1F;
     constexpr float kHeldFractionStep = 0.12F;
-    constexpr float kHeldFractionMax = 0.78F;
+    constexpr float kHeldFractionMax = 0.4F;
     // How long a lost message stays visible, in real milliseconds of playback.
     constexpr Micros kFadeMs = 900;
     // More would be unreadable and too slow to draw, so only a sample is shown.
@@ -114,14 +115,14 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
         ShownMessage shown_message{.message = &in_flight_message->message,
                                    .id = in_flight_message->id};
         shown_message.raw_fields = view.cluster.RawFieldsOf(shown_message.id);
-        shown_message.held = in_flight_message->held;
+        shown_message.held = in_flight_message->held || in_flight_message->awaits_manual_delivery;
         shown_message.link_is_cut = view.cluster.network().IsCut(in_flight_message->link_index);
-        if (in_flight_message->held || in_flight_message->awaits_manual_delivery) {
+        if (shown_message.held) {
             const int queue_position =
                 held_counts[{in_flight_message->message.from, in_flight_message->message.to}]++;
             shown_message.progress =
-                std::min(kHeldFractionMin + kHeldFractionStep * static_cast<float>(queue_position),
-                         kHeldFractionMax);
+                std::max(kHeldFractionMax - kHeldFractionStep * static_cast<float>(queue_position),
+                         kHeldFractionMin);
         } else {
             shown_message.progress =
                 ProgressOf(in_flight_message->sent_at, in_flight_message->due_at, now);
@@ -136,7 +137,7 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
          ++loss) {
         const auto& event = loss->message;
         const float loss_fraction =
-            event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldFractionMin;
+            event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldFractionMax;
         const bool link_is_cut = event.loss_reason == raft::sim::LossReason::kCut;
         // Stop short of the receiver, where the cross could be mistaken for the server's own.
         messages.push_back(
@@ -382,9 +383,8 @@ class Ring {
         const float hit_radius = std::max(MessageSize() * 0.6F + 3, touch_radius);
         for (auto shown_message = shown_messages_.rbegin(); shown_message != shown_messages_.rend();
              ++shown_message) {
-            const std::size_t cell_count = SymbolOf(view_, *shown_message->message).cells.size();
-            const Vec2 half{MessageSize() * std::max(static_cast<float>(cell_count) - 1, 0.0F) / 2,
-                            0};
+            const float width = RelativeWidthOf(SymbolOf(view_, *shown_message->message));
+            const Vec2 half{MessageSize() * (width - 1) / 2, 0};
             const Vec2 at = PlaceOf(*shown_message).center;
             if (!shown_message->has_ended &&
                 DistanceToSegment(p, at - half, at + half) <= hit_radius) {
@@ -571,12 +571,36 @@ class Ring {
             card.max.x -= canvas_.MeasureText(text, style).x + theme_.spacing.tight;
         }
         if (focused == nullptr) return;
+        // The card moves up to the cluster, from the side or from below.
+        const Rect cluster = ClusterBounds().Inset(-theme_.spacing.small);
+        if (card.max.x <= areas_.cluster_area.min.x) {
+            const float shift = std::max(cluster.min.x - card.max.x, 0.0F);
+            card = {{card.min.x + shift, areas_.cluster_area.min.y}, card.max + Vec2{shift, 0}};
+        } else {
+            card.min.y = std::min(card.min.y, cluster.max.y);
+        }
         using enum raft::sim::MessageFate;
         DrawMessageCard(view_, canvas_, *focused->message, focused->raw_fields,
                         focused->loss_fade_progress ? kLost
                         : focused->has_ended        ? kDelivered
+                        : focused->held             ? kHeld
                                                     : kSent,
-                        areas_.min_font_size, card);
+                        areas_.min_font_size, card, cluster.center());
+    }
+
+    // Returns the bounds of the servers, their labels and the sides of a partition.
+    [[nodiscard]] Rect ClusterBounds() const {
+        const Vec2 first = base_layout_.node_centers.front();
+        Rect bounds{first, first};
+        for (const Vec2 center : base_layout_.node_centers)
+            bounds = Union(bounds, Rect{center, center}.Inset(-base_layout_.node_radius * 1.3F));
+        for (const std::optional<Rect>& box : ring_layout_.label_boxes) {
+            if (box) bounds = Union(bounds, *box);
+        }
+        for (const ServerGroup& group : base_layout_.groups) {
+            if (group.heading_box.height() > 0) bounds = Union(bounds, group.box);
+        }
+        return bounds;
     }
 
     // ---- Groups and links ----
@@ -680,7 +704,9 @@ class Ring {
 
     [[nodiscard]] std::vector<ShownLink> ShownLinks() const {
         if (!view_.Shows(raft::sim::ScreenPart::kLinks)) return {};
-        const bool is_large_cluster = ring_layout_.detail_level == DetailLevel::kSmall;
+        const bool is_large_cluster = ring_layout_.detail_level == DetailLevel::kSmall ||
+                                      (servers_.size() > 5 && !ui_.cut_drag);
+        bool has_faulty_link = false;
         std::vector<ShownLink> links;
         for (Slot a = 0; a < servers_.size(); ++a) {
             for (Slot b = a + 1; b < servers_.size(); ++b) {
@@ -690,6 +716,7 @@ class Ring {
                                   IsHeld(network_, NodeAt(b), NodeAt(a));
                 std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
                 const bool is_healthy = !cut && !held && note.empty();
+                has_faulty_link |= !is_healthy;
                 const bool touches_non_member =
                     partition_sides_.empty() &&
                     std::ranges::count(outsiders_, a) + std::ranges::count(outsiders_, b) > 0;
@@ -700,6 +727,10 @@ class Ring {
                 links.push_back({a, b, held, std::move(note)});
             }
         }
+        // On a page about logs, links matter only if one is faulty or the student can act on them.
+        if (view_.InLesson() && view_.Shows(raft::sim::ScreenPart::kLogs) && !has_faulty_link &&
+            !view_.StudentHasControl() && !view_.AsksFor(TargetKind::kLink))
+            return {};
         return links;
     }
 

@@ -458,6 +458,18 @@ void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> 
     }
 }
 
+// Returns whether `request` succeeded a while ago, and no text or figure may refer to it.
+bool IsOldNews(const View& view, const raft::sim::Request& request) {
+    constexpr Micros kShownDuration = 500 * raft::sim::kMillisecond;
+    if (request.status != raft::sim::RequestStatus::kDone || request.is_stale ||
+        request.violates_linearizability || view.figure_panel != nullptr ||
+        view.app_state.narration.state != Narration::State::kInactive)
+        return false;
+    const raft::sim::Event* const reply = view.app_state.story.Find(request.cause);
+    return view.cluster.now() - (reply != nullptr ? reply->at : request.created_at) >
+           kShownDuration;
+}
+
 // Adds the most recently active clients, and says on the last one how many others there are.
 void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
     // Under load there can be a thousand requests; older results would not be shown anyway.
@@ -503,17 +515,85 @@ std::string CardTitle(const View& view, const raft::Message& message, raft::sim:
     return view.translator.Say(
         fate == raft::sim::MessageFate::kLost        ? _("{name}: {from} to {to}, lost")
         : fate == raft::sim::MessageFate::kDelivered ? _("{name}: {from} to {to}, delivered")
-                                                     : _("{name}: {from} to {to}"),
+        : fate == raft::sim::MessageFate::kHeld ? _("{name}: {from} to {to}, not delivered yet")
+                                                : _("{name}: {from} to {to}"),
         {{"name", name},
          {"from", view.translator.Server(message.from)},
          {"to", view.translator.Server(message.to)}});
 }
 
-// Returns the first command, and how many others there are: "x=1, +2".
+// Returns the first commands, and how many others there are: "x=1, y=2, +2".
 std::string CommandsText(const raft::Entries& entries) {
-    if (entries.empty()) return {};
-    const std::string first = Abbreviated(raft::sim::PrintEntryContent(entries[0]));
-    return entries.size() == 1 ? first : first + ", +" + std::to_string(entries.size() - 1);
+    constexpr std::size_t kListedMax = 2;
+    std::string text;
+    for (std::size_t i = 0; i < std::min(entries.size(), kListedMax); ++i)
+        text += (i > 0 ? ", " : "") + Abbreviated(raft::sim::PrintEntryContent(entries[i]));
+    if (entries.size() > kListedMax) text += ", +" + std::to_string(entries.size() - kListedMax);
+    return text;
+}
+
+// Adds the fields that a script cannot select, as far as the receiver acts on them.
+void AddExtensionFields(const View& view, const raft::Message& message,
+                        std::vector<std::string>& fields) {
+    const auto add = [&](const char* name, std::uint64_t value) {
+        fields.push_back(name + ("=" + std::to_string(value)));
+    };
+    // Only reads and leases depend on the round that a reply echoes.
+    const auto add_round = [&](raft::NodeId leader, std::uint64_t round) {
+        if (!view.cluster.Has(leader) || view.InLesson()) return;
+        const raft::Node& node = view.cluster.server(leader).node();
+        if (node.options().HasLeases() ||
+            (node.leading() != nullptr && !node.leading()->pending_reads.empty()))
+            add("round", round);
+    };
+    if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
+        add_round(message.from, append->round);
+        if (append->lease_duration > 0)
+            fields.push_back("lease=" + DurationText(append->lease_duration));
+    } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
+        // It tells the leader which request was rejected.
+        if (!reply->success && reply->prev_log_index > 0 &&
+            !LessonOmits(view, raft::sim::RpcField::kPrevLogIndex))
+            add("prevLogIndex", reply->prev_log_index);
+        add_round(message.to, reply->round);
+    } else if (const auto* receipt = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
+        add("lastIncludedIndex", receipt->last_included_index);
+        if (!receipt->done) add("bytesStored", receipt->bytes_stored);
+    } else if (const auto* read = std::get_if<raft::ReadIndexReply>(&message.body)) {
+        add("readIndex", read->read_index);
+    } else if (const auto* request = std::get_if<raft::RequestVote>(&message.body)) {
+        if (request->is_transfer) fields.emplace_back("transfer=true");
+    } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
+        if (vote->has_empty_log) fields.emplace_back("emptyLog=true");
+    }
+}
+
+// Returns the fields that the script has selected, or else all that the receiver acts on.
+std::vector<std::string> CardFields(const View& view, const raft::Message& message) {
+    using enum raft::sim::RpcField;
+    const FigureSettings& script = SettingsOf(view);
+    FigureSettings settings{.hides_commands = script.hides_commands,
+                            .message_fields = script.message_fields};
+    std::vector<raft::sim::RpcField>& selected = settings.message_fields;
+    const bool is_complete = !script.has_explicit_fields;
+    const bool uses_hint =
+        view.cluster.Has(message.to) &&
+        view.cluster.server(message.to).node().options().backoff == raft::Backoff::kFast;
+    if (is_complete) selected.insert(selected.end(), {kOffset, kDone});
+    // Figure 2 does not have this field, but it says what a reply acknowledges.
+    if (std::ranges::count(selected, kSuccess) > 0 &&
+        std::ranges::count(selected, kMatchIndex) == 0 && !LessonOmits(view, kMatchIndex))
+        selected.push_back(kMatchIndex);
+    if (is_complete && uses_hint) selected.insert(selected.end(), {kConflictTerm, kConflictIndex});
+    std::vector<std::string> fields = RpcFieldTexts(message, settings);
+    // The symbol has the terms. Beside prevLogIndex, they would be read as indexes.
+    const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
+    for (std::string& field : fields) {
+        if (append != nullptr && field.starts_with("entries=") && !settings.hides_commands)
+            field = "entries=[" + CommandsText(append->entries) + "]";
+    }
+    if (!selected.empty()) AddExtensionFields(view, message, fields);
+    return fields;
 }
 
 // Joins `fields` into lines of at most `width` pixels. A longer field gets a line of its own.
@@ -563,6 +643,9 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
             label.lines.empty() || (label.spec.is_optional && label.lines.size() == 1);
         label.spec.size_in_ems = {std::max(std::ceil(size.x) / 2, min_size.x),
                                   std::max(std::ceil(size.y) / 2, min_size.y)};
+        // The place stays reserved, so that no server moves when the card disappears.
+        if (label.latest_request != nullptr && IsOldNews(view, *label.latest_request))
+            label = {label.spec};
     }
     return labels;
 }
@@ -675,33 +758,15 @@ SideHeading HeadingOf(const View& view, const ServerGroup& side) {
 
 void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
                      const std::string* raw_fields, raft::sim::MessageFate fate, float font_size,
-                     const Rect& box) {
+                     const Rect& box, Vec2 cluster) {
     const Theme& theme = view.theme;
     std::vector<std::string> fields;
     if (raw_fields != nullptr) {
         for (const std::string_view field : raft::SplitWords(*raw_fields))
             fields.emplace_back(field);
     } else if (view.cluster.Knows(Knowledge::kMessageFields)) {
-        FigureSettings settings{.hides_commands = SettingsOf(view).hides_commands,
-                                .message_fields = SettingsOf(view).message_fields};
-        // Figure 2 does not have this field, but it says what a reply acknowledges.
-        if (std::ranges::count(settings.message_fields, raft::sim::RpcField::kSuccess) > 0 &&
-            std::ranges::count(settings.message_fields, raft::sim::RpcField::kMatchIndex) == 0 &&
-            !LessonOmits(view, raft::sim::RpcField::kMatchIndex))
-            settings.message_fields.push_back(raft::sim::RpcField::kMatchIndex);
-        fields = RpcFieldTexts(message, settings);
-        // The symbol has the terms. Beside prevLogIndex, they would be read as indexes.
-        const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
-        for (std::string& field : fields) {
-            if (append != nullptr && field.starts_with("entries=") && !settings.hides_commands)
-                field = "entries=[" + CommandsText(append->entries) + "]";
-        }
+        fields = CardFields(view, message);
     }
-    if (const auto* reply = std::get_if<raft::ReadIndexReply>(&message.body))
-        fields.push_back("readIndex=" + std::to_string(reply->read_index));
-    if (const auto* request = std::get_if<raft::RequestVote>(&message.body);
-        request != nullptr && request->is_transfer)
-        fields.emplace_back("transfer=true");
     const Vec2 padding = kCardPadding * font_size;
     const float width = box.width() - 2 * padding.x;
     const float icon_width = 1.9F * font_size;
@@ -720,19 +785,20 @@ void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& mess
         field_style.size -= 1;
         lines = FlowFields(canvas, fields, field_style, width);
     }
-    for (; height() > available_height && lines.size() > 1; lines.pop_back())
-        lines[lines.size() - 2] += "   " + lines.back();
 
     float content_width = icon_width + canvas.MeasureText(title, title_style).x;
     for (const std::string& line : lines)
         content_width = std::max(content_width, canvas.MeasureText(line, field_style).x);
-    const Vec2 corner = box.min + padding;
-    FramedRect(
-        canvas,
-        {box.min, corner + Vec2{std::min(content_width, width), title_height + height()} + padding},
-        theme.corner_radius, theme.panel_fill, {theme.text, theme.normal_stroke});
+    const Vec2 half =
+        Vec2{std::min(content_width, width), title_height + height()} * 0.5F + padding;
+    const Vec2 center = NearestIn({box.min + half, box.max - half}, cluster);
+    const Vec2 corner = center - half + padding;
+    FramedRect(canvas, {center - half, center + half}, theme.corner_radius, theme.panel_fill,
+               {theme.text, theme.normal_stroke});
+    MessageSymbol symbol = SymbolOf(view, message, 1);
+    for (MessageSymbol::Cell& cell : symbol.cells) cell.command.clear();  // It is among the fields.
     DrawMessage(
-        canvas, theme, SymbolOf(view, message, 1),
+        canvas, theme, symbol,
         {.center = corner + Vec2{0.6F * font_size, title_height / 2}, .size = 1.2F * font_size});
     DrawEllipsized(canvas, corner + Vec2{icon_width, title_height / 2}, title, title_style,
                    width - icon_width + 1);

@@ -65,10 +65,11 @@ struct SideHeading {
 // in that server's configuration.
 [[nodiscard]] SideHeading HeadingOf(const View& view, const ServerGroup& side);
 
-// Draws the symbol, name and fields of a message into `box`. `raw_fields`, if not null, is its
-// fields as an imported trace prints them.
+// Draws the symbol, name and fields of a message in the part of `box` that is closest to `cluster`.
+// The card grows beyond the top of `box` rather than omit a field. `raw_fields`, if not null, is
+// the fields as an imported trace prints them.
 void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
                      const std::string* raw_fields, raft::sim::MessageFate fate, float font_size,
-                     const Rect& box);
+                     const Rect& box, Vec2 cluster);
 
 }  // namespace render::views
