@@ -26,6 +26,7 @@ namespace app::exports {
 
 namespace {
 
+using raft::course::ClusterCountAt;
 using raft::sim::ScreenPart;
 using render::Rect;
 using render::Vec2;
@@ -52,18 +53,12 @@ struct SlideStep {
     // The last event of the previous step, if that is in this step's past.
     std::optional<raft::sim::EventId> previous_event{};
     std::string text{};
+    raft::course::Example example{};  // Counted within the deck, which may skip and mix steps.
 };
 
 Error ErrorIn(const session::LoadedScript& script, const raft::LocalizedText& sentence) {
     return Error{raft::FormatText(_("{file}: {sentence}"),
                                   {{"file", script.path_or_id}, {"sentence", sentence}})};
-}
-
-// Returns the number of the cluster that exists before line index `end`.
-std::ptrdiff_t ClusterNumberAt(const raft::sim::Script& script, std::size_t end) {
-    return std::ranges::count_if(std::span(script.lines).first(end), [](const auto& line) {
-        return line.command.template Is<raft::sim::MakeCluster>();
-    });
 }
 
 bool IsBuiltinScenario(const session::LoadedScript& script) {
@@ -149,7 +144,7 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
         step.text = session.narration().text.In(language);
         const raft::sim::Script& lines = session.script().script;
         if (step_number > 1 && branch == session.history().branch() &&
-            ClusterNumberAt(lines, step.first_line) == ClusterNumberAt(lines, step.end_line))
+            ClusterCountAt(lines, step.first_line) == ClusterCountAt(lines, step.end_line))
             step.previous_event = event;
     } else {
         session.document().FinishScript();
@@ -645,6 +640,18 @@ Slide SlideTextsOf(const SlideStep& step, const SlideText& slide_text, raft::Lan
     return slide;
 }
 
+// Returns `figure` below a strip of `height` pixels with the label of its example.
+Figure BelowExampleLabel(const Figure& figure, const raft::course::Example& example, float height,
+                         raft::Language language, SlideText& slide_text) {
+    const Vec2 size = figure.drawing->area().max;
+    Figure labeled = slide_text.Blank(size + Vec2{0, height});
+    figure.drawing->DrawOn(*labeled.drawing, {0, height});
+    views::DrawExampleLabel(slide_text.theme(), *labeled.drawing, example, language,
+                            {{}, {size.x, height - 2}});
+    labeled.alt_text = figure.alt_text;
+    return labeled;
+}
+
 // Appends the slides of steps that have the same layout.
 Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
                         const DeckOptions& options, SlideText& slide_text, Deck& deck) {
@@ -671,11 +678,15 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
                                     options.language, figures[i].drawing->area());
         }
     } else if (has_figure) {
-        const SectionLayout layout{.figure_size = box.max - box.min,
+        const float label_height = steps.front().example.is_numbered ? 32 : 0;
+        const SectionLayout layout{.figure_size = box.max - box.min - Vec2{0, label_height},
                                    .has_slide_title = has_slide_title};
         auto drawn_steps = DrawSection(steps, part, options, layout, slide_text, deck);
         if (!drawn_steps.ok()) return Error{drawn_steps.error()};
         figures = std::move(drawn_steps.value());
+        for (std::size_t i = 0; i < steps.size() && label_height > 0; ++i)
+            figures[i] = BelowExampleLabel(figures[i], steps[i].example, label_height,
+                                           options.language, slide_text);
     }
     const std::size_t section =
         deck.slides.empty() ? 0 : deck.slides.back().cluster_section_index + 1;
@@ -726,15 +737,23 @@ Result<PartPlan> PlanPart(DeckPart part, raft::Language language) {
     return PartPlan{std::move(part), list.value(), numbers.value()};
 }
 
+// `example` is that of the deck's last picture, and is updated.
 Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size_t slide_count,
-                     SlideText& slide_text, Deck& deck) {
+                     raft::course::Example& example, SlideText& slide_text, Deck& deck) {
     std::vector<SlideStep> section;
+    example.cluster_id = UINT64_MAX;  // No cluster is shared with the previous part.
     for (const std::size_t number : plan.step_numbers) {
         if (options.on_progress)
             options.on_progress(deck.slides.size() + section.size() + 1, slide_count);
         auto step = GoToStep(plan.part.script, plan.step_list, number, plan.step_numbers.size(),
                              options.language);
         if (!step.ok()) return Error{step.error()};
+        const session::Session& session = *step.value().session;
+        if (!plan.step_list.has_pages || session.narration().example.number > 0) {
+            example = example.Next(ClusterCountAt(session.script().script, step.value().end_line),
+                                   session.history(), session.history().cursor());
+        }
+        step.value().example = example;
         if (!section.empty() && !InSameSection(section.back(), step.value(), plan.part)) {
             if (auto added = AddSection(section, plan.part, options, slide_text, deck); !added.ok())
                 return added;
@@ -838,8 +857,11 @@ Result<Deck> DrawDeck(const std::vector<DeckPart>& parts, const DeckOptions& opt
         session::IsLecture(first_part.script))
         deck.title = first_part.script.title.In(options.language);
     SlideText slide_text;
+    raft::course::Example example{
+        .is_numbered = parts.size() > 1 || !std::ranges::is_sorted(plans.front().step_numbers) ||
+                       raft::course::HasSeveralExamples(first_part.script.script)};
     for (const PartPlan& plan : plans) {
-        const auto added = AddPart(plan, options, slide_count, slide_text, deck);
+        const auto added = AddPart(plan, options, slide_count, example, slide_text, deck);
         if (!added.ok()) return Error{added.error()};
     }
     return deck;

@@ -177,6 +177,7 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
     }
     session::Document& document = session_->document();
     document.PlayThrough();
+    example_.is_numbered = raft::course::HasSeveralExamples(session_->script().script);
     Clip& clip = clip_.emplace(Clip());
     if (!video.speed && document.uses_auto_pacing()) {
         // The limit only keeps `PlayingTimeAt` from overflowing.
@@ -223,6 +224,7 @@ std::size_t VideoTimeline::Next(views::UiState& ui) {
     // The notice holds the script's latest text, which may no longer be true. An error stays.
     session::Document& document = session_->visible_session().document();
     if (!document.script_problem()) document.MarkNoticeOutdated();
+    if (!narrated_) UpdateExample();
     if (!ui.slide) return frames;
     if (narrated_) {
         const bool is_moving =
@@ -234,6 +236,20 @@ std::size_t VideoTimeline::Next(views::UiState& ui) {
     // The views then draw the event as they do after a step. `NextOfClip` resumes.
     document.Pause();
     return std::max(frames, static_cast<std::size_t>(FramesIn(TimeToRead(*ui.slide->caption))));
+}
+
+void VideoTimeline::UpdateExample() {
+    using Change = raft::course::Example::Change;
+    constexpr Micros kMarkDuration = 3 * kSecond;
+    const raft::sim::History& history = session_->history();
+    const Change marked_change = example_.change;
+    example_ = example_.Next(history.restart_count(), history, history.cursor());
+    if (example_.change != Change::kNone) {
+        mark_frames_left_ = FramesIn(kMarkDuration);
+    } else if (--mark_frames_left_ > 0) {
+        example_.change = marked_change;
+    }
+    session_->lesson().SetExample(example_);
 }
 
 bool VideoTimeline::UpdateCaption(views::UiState& ui) {

@@ -83,6 +83,8 @@ class VideoTimeline {
     [[nodiscard]] Result<Done> GoToFirstPage(const VideoOptions& video);
     [[nodiscard]] Result<Done> PlanClip(const VideoOptions& video);
     [[nodiscard]] std::size_t NextOfClip(views::UiState& ui);
+    // Marks a new cluster or a jump back in time in the clip, for long enough to be seen.
+    void UpdateExample();
     // Sets the caption of the clip's current image. Returns whether it has changed.
     bool UpdateCaption(views::UiState& ui);
     // Returns the most important main event since the last call, if there is one.
@@ -105,6 +107,8 @@ class VideoTimeline {
     raft::sim::EventId last_event_ = 0;  // Of the previous image.
     // `History::jump_count` at the previous image.
     std::optional<std::uint64_t> last_jump_count_{};
+    raft::course::Example example_{};         // Of the clip's previous image.
+    raft::sim::Micros mark_frames_left_ = 0;  // For how long its change stays marked.
 
     bool narrated_ = false;
     std::size_t last_page_ = std::numeric_limits<std::size_t>::max();

@@ -75,9 +75,10 @@ void LessonPlayer::HandleRequest(const views::NarratorRequest& request) {
                                  request.kind == Navigation::kLeave;
         if (!scene_ended || scene.scene_) scene.HandleRequest(request);
         // Close the scene after its last page.
-        if (scene_ended || (request.kind == Navigation::kNext && scene.narrator_.ended()))
-            CloseScene();
-        return;
+        if (!scene_ended && (request.kind != Navigation::kNext || !scene.narrator_.ended())) return;
+        if (scene_->cluster().last_event() != document_.cluster().last_event())
+            narrator_.MarkReturn();
+        return CloseScene();
     }
     WithNarrator([&] {
         switch (request.kind) {
@@ -177,6 +178,11 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.is_review = script.starts_with_review && !is_scene_ && narrator_.on_first_cluster();
     narration.next_lesson_teaser = script.next_lesson_teaser;
     narration.is_scene = is_scene_;
+    if (example_) {
+        const auto own_change = narration.example.change;
+        narration.example = *example_;
+        if (is_scene_ && narration.page > 1) narration.example.change = own_change;
+    }
     // Above an early step of a multi-step answer, "Incorrect." would seem to refer to that step.
     const bool hide_verdict = verdict_on_last_page_ && narration.page < narration.page_count;
     if (is_scene_ && !hide_verdict &&
@@ -319,6 +325,12 @@ void LessonPlayer::BeginScene(const views::WatchRun& watch) {
 }
 
 void LessonPlayer::PlayScene(raft::sim::Script scene) {
+    // A scene continues the page's example, unless it brings a cluster of its own.
+    raft::course::Example example = narration().example;
+    example.change = raft::course::Example::Change::kNone;
+    if (raft::course::ClusterCountAt(scene, scene.lines.size()) > 0)
+        example = {.is_numbered = example.is_numbered,
+                   .change = raft::course::Example::Change::kNewCluster};
     LoadedScript script = document_.script();
     script.homework = {};
     // Keep the names, the fields and what is visible, until the scene changes them.
@@ -333,6 +345,7 @@ void LessonPlayer::PlayScene(raft::sim::Script scene) {
         script.script.lines.insert(script.script.lines.begin(), {0, raft::sim::Print(show), show});
     }
     BeginScene(std::move(script), std::make_shared<raft::sim::Cluster>(document_.cluster()));
+    scene_->lesson().SetExample(example);
     scene_->lesson().judged_answer_ = narrator_.judged_answer();
     scene_->lesson().verdict_on_last_page_ = narrator_.CurrentNarration().build_command.has_value();
 }

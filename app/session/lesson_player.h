@@ -55,6 +55,8 @@ class LessonPlayer {
     void CancelLookAhead();
     // The current page, for display.
     [[nodiscard]] raft::course::Narration narration() const;
+    // Sets the example of a run that has no pages of its own: a video's clip, or a scene.
+    void SetExample(const raft::course::Example& example) { example_ = example; }
     // Whether a lesson is being narrated. The user may then change the cluster only in tasks.
     [[nodiscard]] bool InLesson() const;
     // The student's progress in this lesson. Its `lesson_text` is empty if this is not a lesson.
@@ -111,6 +113,7 @@ class LessonPlayer {
     Document& document_;
     raft::course::Narrator narrator_{};
     raft::course::Referee referee_{};
+    std::optional<raft::course::Example> example_{};
     bool narrates_ = false;
     std::unique_ptr<Session> scene_;
     std::vector<Document> closed_scenes_{};

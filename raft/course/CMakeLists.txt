@@ -3,6 +3,7 @@ raftarium_library(raft_course
     advice.cpp
     built_answer.cpp
     exam.cpp
+    example.cpp
     exercise_scheduler.cpp
     faq.cpp
     glossary.cpp

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
+#include "raft/course/example.h"
 #include "raft/course/scenario.h"
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/command.h"
@@ -89,6 +90,7 @@ struct Narration {
 
     State state = State::kInactive;
     Slide slide{};
+    Example example{};  // Of the picture; empty on a slide that shows no cluster.
     // Whether the page is an open question, which outside lessons includes a text that ends with
     // one, and whether it is about commitment. Views then omit the marks that would answer it.
     bool is_open_question = false;

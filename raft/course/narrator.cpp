@@ -251,6 +251,7 @@ void Narrator::RunAhead(Run run) {
         if (!target_page && look_ahead_->slice_count >= kSlicesPerCall) return;
     }
     const auto look_ahead = std::exchange(look_ahead_, nullptr);
+    NumberExamples(history, *target_page, look_ahead->start_cursor);
     const sim::HistoryCursor& destination_cursor = pages_[*target_page].cursor;
     if (look_ahead->skips_animation ||
         destination_cursor.branch != look_ahead->start_cursor.branch ||
@@ -378,19 +379,6 @@ void Narrator::RestorePage(Run run, const Page& page) {
     run.history.Go(page.cursor);
 }
 
-namespace {
-
-// Returns whether the path to `to` passes through the other position.
-bool GoesThrough(const sim::History& history, const sim::HistoryCursor& to,
-                 const sim::HistoryCursor& cursor) {
-    const auto path = history.PathTo(to.branch);
-    const auto owner = history.OwnerOf(cursor);
-    return std::find(path.begin(), path.end(), owner) != path.end() &&
-           cursor.position <= std::min(history.EndPositionOn(owner, to.branch), to.position);
-}
-
-}  // namespace
-
 void Narrator::MoveTo(Run run, std::size_t page) {
     sim::History& history = run.history;
     if (pages_[page].cluster_index != cluster_index_ || pages_[page].skips_animation ||
@@ -411,7 +399,7 @@ void Narrator::Arrive(Run run) {
     real_time_on_page_ = 0;
     feedback_ = unmet_goal_text_ = {};
     selected_targets_.clear();
-    task_running_ = false;
+    task_running_ = has_returned_ = false;
     Page& page = current_page();
     selected_choices_.assign(page.choices.size(), false);
     ended_ = page.kind == Page::Kind::kEnd;
@@ -885,6 +873,46 @@ std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line) {
     return std::nullopt;
 }
 
+void Narrator::NumberExamples(const sim::History& history, std::size_t first,
+                              const sim::HistoryCursor& seen) {
+    using View = sim::SlideTitle::View;
+    Example example =
+        first > 0 ? pages_[first - 1].example : Example{.is_numbered = HasSeveralExamples(script_)};
+    // A task has gone on beyond its page.
+    if (first > 0 && pages_[first - 1].kind == Page::Kind::kTask) example.cursor = seen;
+    for (Page& page : std::span(pages_).subspan(first)) {
+        const Narration::Slide slide =
+            page.kind == Page::Kind::kEnd ? Narration::Slide() : SlideAt(script_, page.end_line);
+        page.shows_cluster = slide.bullet_points.empty() &&
+                             slide.view_id != NameOf(View::kArchitecture) &&
+                             slide.view_id != NameOf(View::kJointConsensus);
+        if (page.shows_cluster)
+            example = example.Next(ClusterCountAt(script_, page.end_line), history, page.cursor);
+        page.example = example;
+    }
+}
+
+Example Narrator::CurrentExample() const {
+    const Page& page = pages_[animation_ ? animation_->target_page : DisplayedPageIndex()];
+    if (!page.shows_cluster) return {};
+    Example example = page.example;
+    const bool has_moved_on = animation_ || in_sandbox_ || !solution_steps_.empty() ||
+                              !feedback_.empty() ||
+                              (page.kind == Page::Kind::kTask && page.is_finished);
+    if (has_moved_on) example.change = Example::Change::kNone;
+    if (DisplayedPageIndex() != page_index_) {
+        // The closing page repeats an earlier picture, unless that is still the current one.
+        const Example& last = pages_[page_index_ - 1].example;
+        const bool is_same = last.number == example.number &&
+                             last.cursor.branch == example.cursor.branch &&
+                             last.cursor.position == example.cursor.position;
+        example.change = is_same ? Example::Change::kNone : Example::Change::kBackInTime;
+    }
+    if (has_returned_ && !animation_ && solution_steps_.empty())
+        example.change = Example::Change::kBackInTime;
+    return example;
+}
+
 Narration::JudgedAnswer Narrator::JudgedAt(const Page& page) {
     Narration::JudgedAnswer judged{.verdict = page.verdict,
                                    .is_multi_select = page.is_multi_select};
@@ -993,6 +1021,7 @@ Narration Narrator::CurrentNarration() const {
                                         : pages_[DisplayedPageIndex()].end_line;
     narration.visible_parts = PartsAt(script_, line);
     narration.departs_from_raft = DepartsFromRaft();
+    narration.example = CurrentExample();
     if (!ended_) narration.slide = SlideAt(script_, line);
     narration.page = std::min(page_index_ + 1, page_count_);
     narration.can_go_back = page_index_ > 0 || animation_ || !feedback_.empty();
@@ -1073,6 +1102,7 @@ void Narrator::RestartTask(Run run) {
     auto& [history, runner] = run;
     pages_.resize(page_index_ + 1);
     Page& page = current_page();
+    const bool goes_back = history.position() != page.cursor.position;
     RestorePage(run, page);
     if (!history.at_end()) {
         runner.Follow(history, std::nullopt);
@@ -1083,6 +1113,7 @@ void Narrator::RestartTask(Run run) {
     }
     page.is_finished = false;
     Arrive(run);
+    has_returned_ = goes_back;
 }
 
 void Narrator::ShowSolution(Run run) {
@@ -1198,6 +1229,7 @@ void Narrator::BeforeAct(Run run) {
 }
 
 void Narrator::AfterAct(Run run) {
+    has_returned_ = false;
     if (in_sandbox_) {
         auto& [history, runner] = run;
         // Undo can return to the lesson's own branch, whose script is still needed.

@@ -124,6 +124,8 @@ class Narrator {
     // Simulates one event during a task.
     void Step(Run run);
 
+    // Marks the current page as a jump back in time, after a scene has shown what came next.
+    void MarkReturn() { has_returned_ = true; }
     // Returns whether the cluster has been replaced by another since the last call.
     [[nodiscard]] bool TakeClusterChanged() { return std::exchange(cluster_changed_, false); }
     // Returns and clears the scene that the last answer triggered, if any.
@@ -157,6 +159,8 @@ class Narrator {
         std::size_t cluster_index = 0;  // Index into `clusters_`.
         bool skips_animation = false;   // Reached from the previous page without animation.
         sim::HistoryCursor cursor{};
+        bool shows_cluster = true;  // False for a slide with only text or a schematic diagram.
+        Example example{};          // Of the last page up to this one that shows a cluster.
         Kind kind = Kind::kText;
         std::size_t end_line = 0;  // Index of the script line after the page.
         LocalizedText text{};
@@ -225,6 +229,10 @@ class Narrator {
     [[nodiscard]] Narration::Result ResultSoFar() const;
     // Simulates towards the next page, over several calls if needed, then starts moving to it.
     void RunAhead(Run run);
+    // Sets the examples of the new pages from index `first` on. The student has last seen `seen`.
+    void NumberExamples(const sim::History& history, std::size_t first,
+                        const sim::HistoryCursor& seen);
+    [[nodiscard]] Example CurrentExample() const;
     // Runs one slice of the look-ahead. Returns the index of the page, if one was reached.
     std::optional<std::size_t> LookAhead(Run run);
     // Returns the page for the line just executed, or nullopt if that line does not wait.
@@ -297,6 +305,7 @@ class Narrator {
     std::vector<SavedCluster> clusters_{};  // The element at `cluster_index_` is stale.
     std::size_t cluster_index_ = 0;
     bool cluster_changed_ = false;
+    bool has_returned_ = false;  // The page's state is back, after a scene or an attempt at a task.
     std::vector<Page> pages_{};
     std::size_t page_index_ = 0;  // Index of the current page.
     std::shared_ptr<LookAheadState> look_ahead_{};

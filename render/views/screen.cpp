@@ -155,9 +155,10 @@ void DrawDockPanel(const View& view, const Rect& area) {
 }
 
 // Draws the main view. Any view but the cluster gets a heading with a button to close it.
-void DrawStagePanel(const View& view, const Rect& area) {
+void DrawStagePanel(const View& view, Rect area) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
+    DrawExampleStrip(view, area);
     if (!view.app_state.narration.slide.bullet_points.empty() && DrawSlideContent(view, area))
         return;
     if (ui.stage_view == ViewById("ring")) return DrawRing(view, area);
@@ -303,6 +304,7 @@ void DrawSlide(const View& view, Vec2 size) {
     if (IsShown(layout.caption)) DrawCaption(view, layout.caption);
     if (shows_side_panel) RowOf(ui.dock_view).draw(view, layout.logs);
     Rect stage = layout.main_view;
+    DrawExampleStrip(view, stage);
     if (ui.stage_view != ViewById("ring") && !view.cluster.options().node.bugs.List().empty()) {
         // The cluster view draws its own bug banner.
         const Rect head{stage.min, {stage.max.x, stage.min.y + kDockHeaderHeight * theme.scale}};

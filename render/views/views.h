@@ -135,6 +135,12 @@ inline constexpr int kNoDigit = -1;
 // Returns the digit key for each choice, in increasing order: the number that it names (as in "3"
 // or "S3") if that order allows it, and else its position. Choices beyond 9 get `kNoDigit`.
 [[nodiscard]] std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices);
+// Draws the label of `example` at the left end of `strip`. A change stands out, and is ruled off.
+void DrawExampleLabel(const Theme& theme, Canvas& canvas, const raft::course::Example& example,
+                      Language language, const Rect& strip);
+// Draws the label of the page's example, if it has one, at the top of `area`, and removes it from
+// `area`.
+void DrawExampleStrip(const View& view, Rect& area);
 // ---- Slides ----
 // Draws the whole screen while `View::OnSlide` holds: the title, the picture and the text.
 void DrawSlidePage(const View& view, Vec2 screen);

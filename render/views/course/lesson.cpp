@@ -1074,6 +1074,7 @@ void DrawLessonBanners(const View& view, Rect& area) {
         DrawLessonBanner(view, "###bug", view.translator.Say(warning), theme.alarm_soft,
                          theme.bug_banner, area);
     }
+    DrawExampleStrip(view, area);
 }
 
 // `usual_bottom` is where `area` ends on most pages.

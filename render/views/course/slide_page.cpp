@@ -104,6 +104,7 @@ void DrawSlideTitleBar(const View& view, const Rect& bar) {
 }
 
 void DrawSlidePicture(const View& view, Rect area) {
+    DrawExampleStrip(view, area);
     BeginPanel("###slide-stage", area, view.theme.stage_fill);
     const bool shows_bug_banner = !view.cluster.options().node.bugs.List().empty() &&
                                   view.app_state.narration.slide.bullet_points.empty();
@@ -144,6 +145,40 @@ void DrawSlideQuestion(const View& view, const Rect& area) {
 }
 
 }  // namespace
+
+void DrawExampleLabel(const Theme& theme, Canvas& canvas, const raft::course::Example& example,
+                      Language language, const Rect& strip) {
+    using Change = raft::course::Example::Change;
+    const std::string label = example.Label().In(language);
+    const float height = strip.height();
+    const float y = strip.center().y;
+    TextStyle style{theme.text_muted, height * 0.72F, FontKind::kSemiBold};
+    if (example.change == Change::kNone) return canvas.Text({strip.min.x, y}, label, style);
+    const bool is_new = example.change == Change::kNewCluster;
+    const Color color = is_new ? theme.accent : theme.text;
+    style.color = theme.panel_fill;
+    const float right = strip.min.x + canvas.MeasureText(label, style).x + 1.7F * height;
+    canvas.Line({right, y}, {strip.max.x, y},
+                {color, height / 8, is_new ? 0 : height / 2, height / 3});
+    canvas.FillRect({strip.min, {right, strip.max.y}}, height / 2, color);
+    DrawIcon(canvas, is_new ? Icon::kPlus : Icon::kUndo, {strip.min.x + 0.65F * height, y},
+             0.6F * height, style.color);
+    canvas.Text({strip.min.x + 1.2F * height, y}, label, style);
+}
+
+void DrawExampleStrip(const View& view, Rect& area) {
+    const Theme& theme = view.theme;
+    const raft::course::Example& example = view.app_state.narration.example;
+    if (!example.is_numbered && example.change == raft::course::Example::Change::kNone) return;
+    const Rect strip{area.min, {area.max.x, std::round(area.min.y + 26 * theme.scale)}};
+    BeginPanel("###example", strip, theme.stage_fill);
+    ImguiCanvas canvas = WindowCanvas(view);
+    DrawExampleLabel(theme, canvas, example, view.ui.language,
+                     {strip.min + Vec2{theme.spacing.medium, theme.spacing.tight},
+                      strip.max - Vec2{theme.spacing.medium, 0}});
+    EndPanel();
+    area.min.y = strip.max.y;
+}
 
 std::pair<std::string_view, std::string_view> SplitPoint(std::string_view point) {
     constexpr std::size_t kHeadingBytesMax = 28;
