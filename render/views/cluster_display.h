@@ -42,6 +42,11 @@ struct EntryCell {
 // Returns each slot's side of a network partition, as the lowest slot that it is connected to,
 // directly or not. Returns an empty vector if there is only one side.
 [[nodiscard]] std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster);
+// Whether the servers of a side, taken from S1 on, have a server of another side between them.
+// Lines between rows then cannot show the sides. `sides` is the result of `PartitionSidesOf`.
+[[nodiscard]] bool SidesInterleave(const std::vector<std::size_t>& sides);
+// Returns the name of the side of server `slot`: "A" for that of S1, then "B" and so on.
+[[nodiscard]] std::string SideLetter(const std::vector<std::size_t>& sides, Slot slot);
 // Whether server `to` is running, and its link with `from` works in both directions.
 [[nodiscard]] bool Reaches(const raft::sim::Cluster& cluster, raft::NodeId from, raft::NodeId to);
 // Whether `leader` can exchange messages with a majority of its configuration.

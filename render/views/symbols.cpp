@@ -369,19 +369,31 @@ void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float c
                       {theme.text, theme.normal_stroke * 1.5F, dash, dash * 0.75F});
 }
 
-void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to,
-                       float segment_length) {
+void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, float segment_length,
+                       float bend) {
     const float length = Distance(from, to);
     if (length < 1 || segment_length < 1) return;
-    const Vec2 zigzag_offset =
-        Vec2{from.y - to.y, to.x - from.x} * (segment_length * 0.22F / length);
+    const Vec2 right = Vec2{from.y - to.y, to.x - from.x} * (1 / length);
     const int segment_count = std::max(static_cast<int>(length / segment_length), 1);
     std::vector<Vec2> points;
     for (int i = 0; i <= segment_count; ++i) {
-        const Vec2 at = Lerp(from, to, static_cast<float>(i) / static_cast<float>(segment_count));
-        points.push_back(i % 2 == 0 ? at + zigzag_offset : at - zigzag_offset);
+        const float t = static_cast<float>(i) / static_cast<float>(segment_count);
+        const float zigzag = segment_length * (i % 2 == 0 ? 0.22F : -0.22F);
+        points.push_back(Lerp(from, to, t) + right * (4 * bend * t * (1 - t) + zigzag));
     }
     canvas.Polyline(points, {theme.alarm, theme.normal_stroke * 1.6F});
+}
+
+void DrawSideBadge(Canvas& canvas, const Theme& theme, std::string_view letter, Vec2 center,
+                   float size) {
+    // Every other side is inverted, so that two sides differ at a glance.
+    const bool is_solid = letter.front() % 2 == 0;
+    const Vec2 half{size * 0.42F, size / 2};
+    FramedRect(canvas, {center - half, center + half}, size / 5,
+               is_solid ? theme.alarm : theme.panel_fill, {theme.alarm, theme.thin_stroke});
+    canvas.Text(
+        center, letter,
+        {is_solid ? theme.panel_fill : theme.alarm, size, FontKind::kSemiBold, Align::kCenter});
 }
 
 }  // namespace render::views

@@ -10,6 +10,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/protocol/configuration.h"
@@ -104,8 +105,11 @@ void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float c
                    bool dashed = false);
 
 // Draws the zigzag line between two sides of a partition. `segment_length` is the length of one
-// segment.
-void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to,
-                       float segment_length);
+// segment. `bend` moves its middle that far to the right of the direction of travel.
+void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, float segment_length,
+                       float bend = 0);
+// Draws the letter of a partition's side in a badge that is `size` pixels high.
+void DrawSideBadge(Canvas& canvas, const Theme& theme, std::string_view letter, Vec2 center,
+                   float size);
 
 }  // namespace render::views

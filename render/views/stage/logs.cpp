@@ -18,6 +18,7 @@
 #include "render/views/panels/why_not_card.h"
 #include "render/views/shapes.h"
 #include "render/views/stage/log_rules.h"
+#include "render/views/symbols.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -41,7 +42,6 @@ constexpr float kLabeledStripHeight = 1.7F;    // For a progress mark above its 
 // As multiples of the height of a cell.
 constexpr float kRowGapMin = 0.14F;
 constexpr float kRowGapMax = 0.32F;
-constexpr float kSidesGap = 0.14F;  // The extra space that the lines of a partition share.
 
 // Where the parts of the logs are drawn. Lengths are in pixels.
 struct LogsLayout {
@@ -51,7 +51,6 @@ struct LogsLayout {
     float left = 0;                   // The left edge of the servers' names.
     float right = 0;                  // The right edge of the notes.
     float progress_strip_height = 0;  // Extra height below each row for matchIndex and nextIndex.
-    float partition_gap = 0;
     // The summary of the entries before the first column; 0 and 0 if there is none.
     float fold_width = 0;
     std::size_t fold_block_count = 0;
@@ -60,8 +59,7 @@ struct LogsLayout {
     bool shows_notes = true;         // Whether tallies and votes follow the logs.
     bool is_paper_style = false;     // Only names and entries, as in the figures of the Raft paper.
     Color background{};
-    std::vector<PlacedLog> logs{};           // From top to bottom.
-    std::vector<float> partition_line_ys{};  // The y of each line between two sides of a partition.
+    std::vector<PlacedLog> logs{};  // From top to bottom.
 
     // The free height between two rows.
     [[nodiscard]] float gap() const {
@@ -103,7 +101,7 @@ std::size_t ShownLogCount(const View& view) {
 // subject.
 void FitRows(LogsLayout& layout, float height, float rows, float min_height, float preferred_height,
              float max_height) {
-    const float height_in_cells = rows * (1 + kRowGapMin) + kSidesGap;
+    const float height_in_cells = rows * (1 + kRowGapMin);
     if (layout.is_about_progress) {
         layout.progress_strip_height =
             Clamp(height / rows * 0.42F, layout.font_size, layout.font_size * 3.8F);
@@ -117,10 +115,9 @@ void FitRows(LogsLayout& layout, float height, float rows, float min_height, flo
     LogRowLayout& row = layout.row;
     row.cell_height = Clamp((height - layout.progress_strip_height * rows) / height_in_cells,
                             min_height, max_height);
-    layout.partition_gap = row.cell_height * kSidesGap;
-    row.row_pitch = Clamp((height - layout.partition_gap) / rows,
-                          row.cell_height * (1 + kRowGapMin) + layout.progress_strip_height,
-                          row.cell_height * (1 + kRowGapMax) + layout.progress_strip_height);
+    row.row_pitch =
+        Clamp(height / rows, row.cell_height * (1 + kRowGapMin) + layout.progress_strip_height,
+              row.cell_height * (1 + kRowGapMax) + layout.progress_strip_height);
 }
 
 // Returns the pitch at which the highest term has the font size `row.min_term_font_size`.
@@ -132,33 +129,13 @@ float PitchForTerms(const View& view, Canvas& canvas, const LogRowLayout& row) {
     return canvas.MeasureText(widest, style).x / kShareOfPitch;
 }
 
-// Stacks the rows of the servers that are shown, grouped by their side of a partition.
+// Stacks the rows of the servers that are shown, always in the order of their numbers.
 void PlaceLogs(const View& view, LogsLayout& layout) {
-    const std::vector<std::size_t> partition_sides =
-        layout.is_paper_style ? std::vector<std::size_t>() : PartitionSidesOf(view.cluster);
-    const auto side = [&](const PlacedLog& log) {
-        return partition_sides.empty() ? 0
-                                       : partition_sides[SlotOf(view.cluster, log.server->id())];
-    };
-    std::vector<PlacedLog>& logs = layout.logs;
+    LogRowLayout row = layout.row;
     for (const Server& server : view.cluster.servers()) {
-        if (!IsHidden(view, server.id())) logs.push_back({&server, layout.row});
-    }
-    std::ranges::stable_sort(logs, {}, side);
-    const auto starts_side = [&](std::size_t i) {
-        return i > 0 && side(logs[i]) != side(logs[i - 1]);
-    };
-    float cut_count = 0;
-    for (std::size_t i = 0; i < logs.size(); ++i) cut_count += starts_side(i) ? 1.0F : 0.0F;
-    float y = layout.row.top_left.y;
-    for (std::size_t i = 0; i < logs.size(); ++i) {
-        if (starts_side(i)) {
-            layout.partition_line_ys.push_back(
-                y + (layout.partition_gap / cut_count - layout.gap()) / 2);
-            y += layout.partition_gap / cut_count;
-        }
-        logs[i].row_layout.top_left.y = y;
-        y += layout.row.row_pitch;
+        if (IsHidden(view, server.id())) continue;
+        layout.logs.push_back({&server, row});
+        row.top_left.y += row.row_pitch;
     }
 }
 
@@ -474,32 +451,38 @@ void DrawNoteOfRow(const View& view, Canvas& canvas, const LogsLayout& layout,
                 layout.font_size);
 }
 
+// Draws a line between neighboring rows that are on different sides of a partition. If that leaves
+// a side in several parts, each row also gets the letter of its side.
+void DrawSidesOfRows(const View& view, Canvas& canvas, const LogsLayout& layout) {
+    const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
+    if (sides.empty() || layout.is_paper_style) return;
+    const auto slot = [&](std::size_t i) {
+        return SlotOf(view.cluster, layout.logs[i].server->id());
+    };
+    for (std::size_t i = 0; i < layout.logs.size(); ++i) {
+        const float top = layout.logs[i].row_layout.top_left.y;
+        const float y = top - layout.gap() / 2;
+        if (i > 0 && sides[slot(i)] != sides[slot(i - 1)])
+            DrawPartitionLine(canvas, view.theme, {layout.left, y}, {layout.right, y},
+                              Clamp(layout.gap(), layout.font_size / 2, layout.font_size * 1.1F));
+        if (!SidesInterleave(sides)) continue;
+        const Vec2 center{layout.row.top_left.x - layout.font_size * kNameGap * 0.6F,
+                          top + layout.row.cell_height / 2};
+        DrawSideBadge(canvas, view.theme, SideLetter(sides, slot(i)), center, layout.font_size);
+    }
+}
+
 // Draws all rows, the lines of a partition and `comparison`. `last` is the last column in use.
 // Returns how many commands were shortened or omitted.
 std::size_t DrawLogRows(const View& view, Canvas& canvas, const LogsLayout& layout, Index last,
                         const std::optional<LogComparison>& comparison) {
-    for (const float y : layout.partition_line_ys) {
-        const float available =
-            layout.gap() +
-            layout.partition_gap / static_cast<float>(layout.partition_line_ys.size());
-        DrawPartitionLine(canvas, view.theme, {layout.left, y}, {layout.right, y},
-                          std::min(available, layout.font_size * 1.1F));
-    }
     std::size_t truncated_count = 0;
-    for (std::size_t i = 0; i < layout.logs.size(); ++i) {
-        const PlacedLog& log = layout.logs[i];
-        const float top = log.row_layout.top_left.y;
-        const auto passes = [&](const PlacedLog& other) {
-            return std::abs(other.row_layout.top_left.y - top) < log.row_layout.cell_height;
-        };
-        // A row that glides to another side of a partition covers the rows that it passes.
-        if (std::ranges::any_of(std::span(layout.logs).first(i), passes))
-            canvas.FillRect({{layout.left, top}, {layout.right, top + log.row_layout.cell_height}},
-                            0, layout.background);
+    for (const PlacedLog& log : layout.logs) {
         truncated_count += DrawLogRow(view, canvas, layout, log,
                                       comparison ? comparison->sender_log_index : std::nullopt);
         DrawNoteOfRow(view, canvas, layout, log, last);
     }
+    DrawSidesOfRows(view, canvas, layout);
     if (comparison) {
         DrawComparison(view, canvas, *comparison, layout.logs, layout.gap(),
                        layout.font_size * kNameGap, layout.background);
@@ -700,7 +683,6 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
                   min_height, min_height + 16);
         row.row_pitch = row.cell_height + layout.progress_strip_height +
                         (layout.is_paper_style && !log_columns.has_progress_marks ? 4 : 7);
-        layout.partition_gap = theme.spacing.small;
     }
     log_columns.full_size_column_pitch =
         std::max(log_columns.full_size_column_pitch, PitchForTerms(view, canvas, row));
@@ -742,8 +724,6 @@ void MakeRoomForBraces(const View& view, Canvas& canvas, LogsLayout& layout, flo
         for (const Rect& brace : AreasOfBracesBelow(view, canvas, width))
             extra_margin =
                 std::max(extra_margin, brace.max.y + view.theme.spacing.tight - next_row_y);
-        for (float& cut : layout.partition_line_ys)
-            cut += cut > log.row_layout.top_left.y ? extra_margin : 0;
         shift += extra_margin;
     }
 }
@@ -788,7 +768,6 @@ void DrawLogsInFigure(const View& view, const Rect& area) {
 struct LogsState {
     // One server's row.
     struct Row {
-        std::optional<float> y{};    // In rows from the top.
         raft::EntryId last_entry{};  // The end of its log in the previous frame.
         Index first_arriving_index = 0;
         float arrival_progress = 1;
@@ -943,8 +922,7 @@ class LogsWindow {
         const float footer_height =
             std::max(layout_.font_size * 1.5F, view_.shows_controls ? 26 * theme_.scale : 0);
         const float spare_height =
-            area_.height() - header_height -
-            (rows * (1 + kRowGapMin) + kSidesGap) * font_size * kCellHeightMin;
+            area_.height() - header_height - rows * (1 + kRowGapMin) * font_size * kCellHeightMin;
         footer_height_ =
             spare_height >= 0 && spare_height < footer_height && !view_.ui.logs_show_progress
                 ? 0
@@ -960,7 +938,7 @@ class LogsWindow {
         row.min_term_font_size = is_projected ? font_size * kProjectedDigitSize : 0;
         row.cell_height = EaseToward(state_.cell_height, row.cell_height, 0.3F);
         row.row_pitch = EaseToward(state_.row_pitch, row.row_pitch, 0.1F);
-        rows_height_ = row.row_pitch * rows + layout_.partition_gap;
+        rows_height_ = row.row_pitch * rows;
         const float vertical_margin =
             is_projected || view_.InLesson() ? std::max(height - rows_height_, 0.0F) / 2 : 0;
         body_ = {
@@ -1110,8 +1088,7 @@ class LogsWindow {
 
     void DrawRows() {
         BeginPanel("###log-rows", body_, layout_.background, true);
-        const float top = layout_.row.top_left.y =
-            ImGui::GetCursorScreenPos().y + layout_.font_size / 2;
+        layout_.row.top_left.y = ImGui::GetCursorScreenPos().y + layout_.font_size / 2;
         // Without the last gap, so that rounding does not add a scrollbar.
         const float height = layout_.font_size / 2 + rows_height_ - 2;
         ImGui::InvisibleButton("###log-cells", {body_.width(), std::max(height, 1.0F)});
@@ -1120,12 +1097,6 @@ class LogsWindow {
         state_.rows.resize(view_.cluster.servers().size());
         for (PlacedLog& log : layout_.logs) {
             LogsState::Row& state = state_.rows[SlotOf(view_.cluster, log.server->id())];
-            const float target_row = (log.row_layout.top_left.y - top) / log.row_layout.row_pitch;
-            if (!state.y) state.y = target_row;
-            log.row_layout.top_left.y =
-                top + EaseToward(*state.y, target_row, 0.005F) * log.row_layout.row_pitch;
-            // The lines of a partition wait until the rows have made room for them.
-            if (std::abs(*state.y - target_row) > 0.08F) layout_.partition_line_ys.clear();
             log.row_layout = ScrolledRow(log.row_layout);
             AnimateArrival(log, state);
             AnimateCommit(log, state);

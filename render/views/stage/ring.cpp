@@ -204,7 +204,7 @@ class Ring {
           areas_(StageAreasOf(view, area)),
           outsiders_(OutsidersOf(view)),
           labels_(RingLabelsOf(view, canvas, outsiders_)),
-          motion_(AdvanceLayout(view, areas_, outsiders_, labels_)),
+          motion_(AdvanceLayout(view, areas_, labels_)),
           partition_sides_(motion_.spec.partition_sides),
           base_layout_(motion_.shown_layout),
           ring_layout_(base_layout_) {}
@@ -282,8 +282,8 @@ class Ring {
             MoveServer(ring_layout_, *drag_.server_slot, drag_.pointer);
         const std::vector<ShownLink> links = ShownLinks();
         const ShownMessage* const focused = MessageInFocus();
-        DrawGroups();
         DrawFocusedServer();
+        DrawCuts();
         for (const ShownLink& link : links) DrawLink(link);
         if (focused != nullptr) DrawPath(*focused);
         for (const ShownLink& link : links) DrawLinkSign(link);
@@ -295,6 +295,7 @@ class Ring {
         }
         DrawLabels();
         DrawServers();
+        DrawSideBadges();
         for (const ShownLink& link : links) DrawLinkNote(link);
         DrawMessages(focused);
         DrawHeaderAndCard(focused);
@@ -449,13 +450,11 @@ class Ring {
     // Returns the partition that the dragged server would join on release; nullopt if unchanged.
     [[nodiscard]] std::optional<std::size_t> NewPartitionSide() const {
         if (!drag_.server_slot || *drag_.server_slot >= partition_sides_.size()) return {};
-        for (const ServerGroup& side : base_layout_.groups) {
-            const std::size_t partition_side = partition_sides_[side.slots.front()];
-            if (side.box.Contains(drag_.pointer) &&
-                partition_side != partition_sides_[*drag_.server_slot])
-                return partition_side;
-        }
-        return {};
+        const std::vector<Vec2>& centers = base_layout_.node_centers;
+        const auto nearest = std::ranges::min_element(
+            centers, {}, [&](Vec2 center) { return Distance(center, drag_.pointer); });
+        const std::size_t side = partition_sides_[static_cast<Slot>(nearest - centers.begin())];
+        return side != partition_sides_[*drag_.server_slot] ? std::optional(side) : std::nullopt;
     }
 
     // Moves a server to partition `partition_side` by cutting and healing only its own links.
@@ -588,7 +587,7 @@ class Ring {
                         areas_.min_font_size, card, cluster.center());
     }
 
-    // Returns the bounds of the servers, their labels and the sides of a partition.
+    // Returns the bounds of the servers and their labels.
     [[nodiscard]] Rect ClusterBounds() const {
         const Vec2 first = base_layout_.node_centers.front();
         Rect bounds{first, first};
@@ -597,64 +596,29 @@ class Ring {
         for (const std::optional<Rect>& box : ring_layout_.label_boxes) {
             if (box) bounds = Union(bounds, *box);
         }
-        for (const ServerGroup& group : base_layout_.groups) {
-            if (group.heading_box.height() > 0) bounds = Union(bounds, group.box);
-        }
         return bounds;
     }
 
-    // ---- Groups and links ----
+    // ---- Partitions and links ----
 
-    // Draws the backgrounds of sides and sites, and the borders between groups.
-    void DrawGroups() {
-        Theme theme = theme_;
-        for (Color* color :
-             {&theme.text, &theme.text_muted, &theme.panel_fill, &theme.border, &theme.alarm})
-            *color = color->WithAlpha(ring_layout_.group_opacity);
-        for (const ServerGroup& group : ring_layout_.groups) {
-            if (group.heading_box.height() > 0) DrawSide(theme, group);
-            if (group.kind != ServerGroup::Kind::kOutsiders) continue;
-            const Rect box = group.box.Inset(-theme.spacing.tight);
-            const bool is_side_by_side = group.box.min.y == ring_layout_.groups.front().box.min.y;
-            canvas_.Line(box.min,
-                         is_side_by_side ? Vec2{box.min.x, box.max.y} : Vec2{box.max.x, box.min.y},
-                         {theme.text_muted, theme.normal_stroke, theme.spacing.hairline,
-                          theme.spacing.small});
-        }
-        for (const auto& [from, to] : ring_layout_.partition_lines)
-            DrawPartitionLine(canvas_, theme, from, to, 16 * motion_.spec.scale);
+    void DrawCuts() {
+        const float segment_length =
+            Clamp(ring_layout_.node_radius * 0.32F, 6.0F, 16 * motion_.spec.scale);
+        for (const Lane& cut : ring_layout_.cuts)
+            DrawPartitionLine(canvas_, theme_, cut.from, cut.to, segment_length,
+                              cut.midpoint_offset);
     }
 
-    void DrawSide(const Theme& theme, const ServerGroup& group) {
-        SideHeading heading{false, {""}};
-        if (view_.app_state.narration.state != Narration::State::kQuestion &&
-            !view_.app_state.narration.is_open_question &&
-            !view_.app_state.script_path_or_id.starts_with(kPracticePrefix) &&
-            view_.cluster.Knows(Knowledge::kMembers) &&
-            (view_.Shows(raft::sim::ScreenPart::kVotes) ||
-             view_.Shows(raft::sim::ScreenPart::kTerms))) {
-            // A question may ask which side can commit, and a lesson without votes or terms has not
-            // explained majorities yet.
-            heading = HeadingOf(view_, group);
+    void DrawSideBadges() {
+        if (!ring_layout_.needs_side_letters || ring_layout_.detail_level == DetailLevel::kSmall)
+            return;
+        const Vec2 offset = Vec2{-0.86F, -0.86F} * ring_layout_.node_radius;
+        for (Slot slot = 0; slot < servers_.size(); ++slot) {
+            if (IsHidden(view_, NodeAt(slot))) continue;
+            DrawSideBadge(canvas_, theme_, SideLetter(partition_sides_, slot),
+                          ring_layout_.node_centers[slot] + offset,
+                          ring_layout_.label_font_size * 1.1F);
         }
-        FramedRect(canvas_, group.box, theme.corner_radius_large, theme.panel_fill,
-                   heading.has_majority ? Stroke{theme.text, theme.normal_stroke}
-                                        : Stroke{theme.border, theme.thin_stroke});
-        if (view_.figure_panel != nullptr)
-            view_.figure_panel->background_rects.push_back(group.box);
-        TextStyle style{heading.has_majority ? theme.text : theme.text_muted,
-                        motion_.spec.min_font_size, FontKind::kSemiBold, Align::kCenter};
-        const float available = group.heading_box.width() - theme.spacing.small;
-        const auto width = [&](const std::string& text) {
-            return canvas_.MeasureText(text, style).x;
-        };
-        const std::string& text = *std::find_if(
-            heading.text_variants.begin(), heading.text_variants.end() - 1,
-            [&](const std::string& candidate) { return width(candidate) <= available; });
-        style.size =
-            std::floor(style.size * Clamp(available / std::max(width(text), 1.0F), 0.6F, 1.0F));
-        DrawEllipsized(canvas_, group.heading_box.center() + Vec2{0, theme.spacing.hairline}, text,
-                       style, available + 1);
     }
 
     // The border between two sides stands for all links across it.
@@ -706,7 +670,7 @@ class Ring {
         if (!view_.Shows(raft::sim::ScreenPart::kLinks)) return {};
         const bool is_large_cluster = ring_layout_.detail_level == DetailLevel::kSmall ||
                                       (servers_.size() > 5 && !ui_.cut_drag);
-        bool has_faulty_link = false;
+        bool has_faulty_link = !partition_sides_.empty();
         std::vector<ShownLink> links;
         for (Slot a = 0; a < servers_.size(); ++a) {
             for (Slot b = a + 1; b < servers_.size(); ++b) {
@@ -718,7 +682,6 @@ class Ring {
                 const bool is_healthy = !cut && !held && note.empty();
                 has_faulty_link |= !is_healthy;
                 const bool touches_non_member =
-                    partition_sides_.empty() &&
                     std::ranges::count(outsiders_, a) + std::ranges::count(outsiders_, b) > 0;
                 const bool is_minor = touches_non_member ||
                                       (is_large_cluster && !ShowsAllLinks(a) && !ShowsAllLinks(b));
@@ -746,11 +709,19 @@ class Ring {
         // A large cluster has over a thousand links, which must not merge into a solid area.
         if (small || (servers_.size() > 5 && ui_.theme == ThemeKind::kProjector))
             stroke.color = theme_.link_color.WithAlpha(0.5F);
+        const Lane lane = LinkOf(ring_layout_, link.a, link.b);
+        // A link that joins the parts of one side passes over the cuts, like a bridge.
+        if (!small && std::ranges::any_of(ring_layout_.cuts, [&](const Lane& cut) {
+                return Crosses(cut, lane.from, lane.to);
+            })) {
+            DrawLane(lane, {theme_.stage_fill, ring_layout_.node_radius * 0.3F});
+            stroke.color = theme_.text_muted;
+        }
         if (IsCut(link.a, link.b) || IsCut(link.b, link.a))
             stroke.color = theme_.alarm.WithAlpha(0.5F);
         if (IsSelectedOrHovered(target)) stroke.width += theme_.normal_stroke;
         if (view_.IsSelected(target) || target == keyboard_target_) stroke.color = theme_.accent;
-        DrawLane(LinkOf(ring_layout_, link.a, link.b), stroke);
+        DrawLane(lane, stroke);
     }
 
     // Draws a break at the middle of a cut link, or a pause icon if it holds messages.
@@ -861,31 +832,27 @@ class Ring {
                              SlotOf(view_.cluster, shown_message.message->to));
     }
 
-    // Returns the fraction of its lane at which a message meets a cut or the edge of its side.
+    // Returns the fraction of its lane at which a message stops: before the first cut of a
+    // partition that is in its way, or else before the middle.
     [[nodiscard]] float CutFraction(const ShownMessage& shown_message, const Lane& lane) const {
         const float length = std::max(Distance(lane.from, lane.to), 1.0F);
         const Slot from = SlotOf(view_.cluster, shown_message.message->from);
         const Slot to = SlotOf(view_.cluster, shown_message.message->to);
+        // The lane begins outside the sender's disc, and so may begin beyond the cut.
+        const Vec2 along = DirectionOn(lane, 0.5F) * ring_layout_.node_radius;
+        const auto meets_cut_before = [&](float fraction) {
+            return std::ranges::any_of(ring_layout_.cuts, [&](const Lane& cut) {
+                return Crosses(cut, lane.from - along, Lerp(lane.from, lane.to + along, fraction));
+            });
+        };
         if (std::max(from, to) >= partition_sides_.size() ||
-            partition_sides_[from] == partition_sides_[to])
+            partition_sides_[from] == partition_sides_[to] || !meets_cut_before(1))
             return std::max(0.5F - 0.8F * MessageSize() / length, 0.0F);
-        const Rect side =
-            ring_layout_.groups[GroupOf(ring_layout_, from)].box.Inset(MessageSize() / 2);
         float fraction = 0;
-        while (fraction < 1 && side.Contains(PointOn(lane, fraction + 0.01F))) fraction += 0.01F;
-        // It waits there for a while, so it must not cover a card.
-        while (fraction > 0 && TouchesCard(PointOn(lane, fraction))) fraction -= 0.01F;
-        return std::max(fraction, 0.0F);
-    }
-
-    // Returns whether a message at `at` touches the card of a client or of a server's state.
-    [[nodiscard]] bool TouchesCard(Vec2 at) const {
-        for (std::size_t i = 0; i < labels_.size(); ++i) {
-            const std::optional<Rect>& box = ring_layout_.label_boxes[i];
-            if (labels_[i].border.width > 0 && box && box->Inset(-MessageSize() / 3).Contains(at))
-                return true;
-        }
-        return false;
+        for (const float step : {0.5F, 0.25F, 0.125F, 0.06F, 0.03F})
+            fraction += meets_cut_before(fraction + step) ? 0 : step;
+        const float distance = fraction * (length + ring_layout_.node_radius);
+        return Clamp((distance - 0.6F * MessageSize()) / length, 0.0F, 1.0F);
     }
 
     // Returns how far along its lane a message is drawn, in [0, 1].

@@ -31,8 +31,6 @@ constexpr Vec2 kCardPadding{0.5F, 0.25F};
 constexpr float kLabelLineHeight = 1.08F;
 constexpr float kLabelGaugeHeight = 0.45F;
 constexpr float kColumnGap = 0.55F;
-// The place that every server keeps for its votes, so that an election moves nothing.
-constexpr Vec2 kCaptionReservedSize{6.5F, 1.5F};
 
 TextStyle LabelStyle(bool is_bold, float font_size, Color color = {}, Align align = Align::kLeft) {
     return {color, font_size, is_bold ? FontKind::kSemiBold : FontKind::kRegular, align};
@@ -502,6 +500,86 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
          view.theme.text_muted});
 }
 
+// ---- The sides of a partition ----
+
+// Says whether the servers `slots` can elect a leader and commit. Counts the running voters that
+// the best connected of them can exchange messages with, in that server's configuration. `letter`
+// names the side, and may be empty.
+RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots, const std::string& letter) {
+    const raft::sim::Cluster& cluster = view.cluster;
+    // Servers can disagree on the configuration. A leader or candidate counts in its own; without
+    // one, the server with the most up-to-date log is the most likely to be elected.
+    const Server* representative = &cluster.servers()[slots.front()];
+    for (const Slot slot : slots) {
+        const Server& server = cluster.servers()[slot];
+        const auto rank = [](const Server& candidate) {
+            return std::tuple(candidate.up(), RoleOf(candidate) == DisplayRole::kLeader,
+                              RoleOf(candidate) == DisplayRole::kCandidate,
+                              candidate.node().log().last().term,
+                              candidate.node().log().last_index());
+        };
+        if (rank(server) > rank(*representative)) representative = &server;
+    }
+    const raft::Configuration& configuration = representative->node().configuration();
+    bool has_majority = false;
+    QuorumTally best_tally;
+    std::size_t max_yes_count = 0;
+    for (const Slot slot : slots) {
+        const auto reached = [&](raft::NodeId id) {
+            const bool is_running = Reaches(cluster, NodeAt(slot), NodeAt(slot));
+            return is_running && Reaches(cluster, NodeAt(slot), id) ? raft::VoteResponse::kYes
+                                                                    : raft::VoteResponse::kNo;
+        };
+        QuorumTally tally = CountAnswers(MarkShape::kCircle, configuration, reached);
+        std::size_t yes_count = 0;
+        for (const QuorumTally::Row& row : tally.rows) yes_count += row.votes.granted_count;
+        has_majority =
+            !tally.rows.empty() && raft::TallyVotes(configuration, reached) == raft::Tally::kWon;
+        if (has_majority || yes_count >= max_yes_count) best_tally = std::move(tally);
+        max_yes_count = std::max(max_yes_count, yes_count);
+        if (has_majority) break;
+    }
+    const Color color = has_majority ? view.theme.text : view.theme.text_muted;
+    const std::string verdict = view.Say(has_majority ? _("Majority") : _("No majority"));
+    RingLabel label{{LabelSpec::Kind::kHeading, slots.front(), slots.front()},
+                    {{letter.empty() ? verdict : letter + " · " + verdict, color, true}}};
+    if (best_tally.rows.empty()) return label;
+    const std::string count = view.translator.Say(
+        configuration.joint() ? _("old {old_yes} of {old_all}, new {yes} of {all}")
+                              : _("{yes} of {all}"),
+        {{"old_yes", std::to_string(best_tally.rows.front().votes.granted_count)},
+         {"old_all", std::to_string(best_tally.rows.front().voter_count)},
+         {"yes", std::to_string(best_tally.rows.back().votes.granted_count)},
+         {"all", std::to_string(best_tally.rows.back().voter_count)}});
+    const bool lacks_leader = has_majority && std::ranges::none_of(slots, [&](Slot slot) {
+                                  return RoleOf(cluster.servers()[slot]) == DisplayRole::kLeader;
+                              });
+    label.lines.push_back(
+        {lacks_leader ? view.translator.Say(_("{majority}, no leader"), {{"majority", count}})
+                      : count,
+         color});
+    return label;
+}
+
+void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
+    constexpr std::size_t kSidesMax = 5;
+    const Narration& narration = view.app_state.narration;
+    // A question may ask which side can commit, and a lesson without votes or terms has not
+    // explained majorities yet.
+    if (narration.state == Narration::State::kQuestion || narration.is_open_question ||
+        view.app_state.script_path_or_id.starts_with(kPracticePrefix) ||
+        !view.cluster.Knows(Knowledge::kMembers) ||
+        !(view.Shows(ScreenPart::kVotes) || view.Shows(ScreenPart::kTerms)))
+        return;
+    const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
+    std::map<std::size_t, std::vector<Slot>> slots_by_side;
+    for (Slot slot = 0; slot < sides.size(); ++slot) slots_by_side[sides[slot]].push_back(slot);
+    if (slots_by_side.size() > kSidesMax) return;
+    for (const auto& [side, slots] : slots_by_side)
+        labels.push_back(
+            HeadingOf(view, slots, SidesInterleave(sides) ? SideLetter(sides, side) : ""));
+}
+
 // ---- The card of a message ----
 
 std::string CardTitle(const View& view, const raft::Message& message, raft::sim::MessageFate fate) {
@@ -634,6 +712,7 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
     }
     labels.insert(labels.end(), state_labels.begin(), state_labels.end());
     if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
+    AddSideHeadings(view, labels);
     const float font_size = view.theme.font_size.small;
     for (RingLabel& label : labels) {
         // Rounding up keeps most changes of text from changing the layout.
@@ -695,65 +774,6 @@ std::vector<Slot> OutsidersOf(const View& view) {
     }
     if (outsiders.size() == view.cluster.servers().size()) outsiders.clear();
     return outsiders;
-}
-
-SideHeading HeadingOf(const View& view, const ServerGroup& side) {
-    const raft::sim::Cluster& cluster = view.cluster;
-    // Servers can disagree on the configuration. A leader or candidate counts in its own; without
-    // one, the server with the most up-to-date log is the most likely to be elected.
-    const Server* representative = &cluster.servers()[side.slots.front()];
-    for (const Slot slot : side.slots) {
-        const Server& server = cluster.servers()[slot];
-        const auto rank = [](const Server& candidate) {
-            return std::tuple(candidate.up(), RoleOf(candidate) == DisplayRole::kLeader,
-                              RoleOf(candidate) == DisplayRole::kCandidate,
-                              candidate.node().log().last().term,
-                              candidate.node().log().last_index());
-        };
-        if (rank(server) > rank(*representative)) representative = &server;
-    }
-    const raft::Configuration& configuration = representative->node().configuration();
-    SideHeading heading;
-    QuorumTally best_tally;
-    std::size_t max_yes_count = 0;
-    for (const Slot slot : side.slots) {
-        const auto reached = [&](raft::NodeId id) {
-            const bool is_running = Reaches(cluster, NodeAt(slot), NodeAt(slot));
-            return is_running && Reaches(cluster, NodeAt(slot), id) ? raft::VoteResponse::kYes
-                                                                    : raft::VoteResponse::kNo;
-        };
-        QuorumTally tally = CountAnswers(MarkShape::kCircle, configuration, reached);
-        std::size_t yes_count = 0;
-        for (const QuorumTally::Row& row : tally.rows) yes_count += row.votes.granted_count;
-        heading.has_majority =
-            !tally.rows.empty() && raft::TallyVotes(configuration, reached) == raft::Tally::kWon;
-        if (heading.has_majority || yes_count >= max_yes_count) best_tally = std::move(tally);
-        max_yes_count = std::max(max_yes_count, yes_count);
-        if (heading.has_majority) break;
-    }
-    const std::string verdict =
-        view.translator.Say(heading.has_majority ? _("Majority") : _("No majority"));
-    if (best_tally.rows.empty()) return {false, {verdict}};
-    const std::string count = view.translator.Say(
-        configuration.joint() ? _("old {old_yes} of {old_all}, new {yes} of {all}")
-                              : _("{yes} of {all}"),
-        {{"old_yes", std::to_string(best_tally.rows.front().votes.granted_count)},
-         {"old_all", std::to_string(best_tally.rows.front().voter_count)},
-         {"yes", std::to_string(best_tally.rows.back().votes.granted_count)},
-         {"all", std::to_string(best_tally.rows.back().voter_count)}});
-    heading.text_variants = {
-        view.translator.Say(_("{verdict}: {count}"), {{"verdict", verdict}, {"count", count}}),
-        verdict};
-    const auto leads = [&](Slot slot) {
-        return RoleOf(cluster.servers()[slot]) == DisplayRole::kLeader;
-    };
-    if (heading.has_majority && std::ranges::none_of(side.slots, leads)) {
-        heading.text_variants.insert(
-            heading.text_variants.begin(),
-            view.translator.Say(_("{majority}, no leader"),
-                                {{"majority", heading.text_variants.front()}}));
-    }
-    return heading;
 }
 
 void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,

@@ -39,9 +39,9 @@ struct RingLabel {
     const raft::sim::Request* latest_request = nullptr;  // For a client: its latest request.
 };
 
-// Returns the labels of all visible servers and clients, with their sizes. `outsiders` are the
-// slots of non-members. In a large cluster, only leaders, candidates and the selected server get
-// labels.
+// Returns the labels of all visible servers, clients and sides, with their sizes. `outsiders` are
+// the slots of non-members. In a large cluster, only leaders, candidates and the selected server
+// get labels.
 [[nodiscard]] std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
                                                   const std::vector<Slot>& outsiders);
 // Draws `label` in the part of `place` that is closest to `server`, and returns that part.
@@ -55,15 +55,6 @@ Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
 
 // Returns the slots of the servers that are in neither the committed configuration nor a leader's.
 [[nodiscard]] std::vector<Slot> OutsidersOf(const View& view);
-
-// Whether one side of a partition can elect a leader and commit.
-struct SideHeading {
-    bool has_majority = false;
-    std::vector<std::string> text_variants{};  // From the longest to the shortest; never empty.
-};
-// Counts the running voters that the best connected server of `side` can exchange messages with,
-// in that server's configuration.
-[[nodiscard]] SideHeading HeadingOf(const View& view, const ServerGroup& side);
 
 // Draws the symbol, name and fields of a message in the part of `box` that is closest to `cluster`.
 // The card grows beyond the top of `box` rather than omit a field. `raw_fields`, if not null, is

@@ -1,10 +1,12 @@
-// Divides the area among groups of servers, positions the servers and their labels, and computes
-// the paths of links and messages.
+// Positions the servers, their labels and the cuts of a partition, and computes the paths of links
+// and messages.
 #include "render/views/stage/ring_layout.h"
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <map>
+#include <utility>
 
 namespace render::views {
 
@@ -22,79 +24,6 @@ DetailLevel DetailFor(float radius) {
     return radius >= kFullDetailRadiusMin      ? DetailLevel::kFull
            : radius >= kCompactDetailRadiusMin ? DetailLevel::kCompact
                                                : DetailLevel::kSmall;
-}
-
-// ---- Groups ----
-
-std::vector<ServerGroup> GroupsOf(const RingSpec& spec) {
-    using enum ServerGroup::Kind;
-    const bool is_custom = spec.arrangement == Arrangement::kCustom;
-    std::map<std::size_t, ServerGroup> groups;
-    for (Slot slot = 0; slot < spec.server_count; ++slot) {
-        std::pair<std::size_t, ServerGroup::Kind> group{0, kCluster};
-        if (!spec.partition_sides.empty()) {
-            group = {spec.partition_sides[slot], kSide};
-        } else if (!is_custom && std::ranges::count(spec.non_members, slot) > 0) {
-            group = {2, kOutsiders};
-        }
-        groups[group.first].kind = group.second;
-        groups[group.first].slots.push_back(slot);
-    }
-    std::vector<ServerGroup> ordered_groups;
-    for (auto& [key, group] : groups) ordered_groups.push_back(std::move(group));
-    return ordered_groups;
-}
-
-// Returns the group's share of the area, relative to the other groups. If `shrinks_lone_servers`, a
-// lone server gets no room for labels beside it.
-float WeightOf(const ServerGroup& group, bool shrinks_lone_servers) {
-    const auto server_count = static_cast<float>(group.slots.size());
-    if (shrinks_lone_servers && server_count == 1) return 1;
-    const float weight = server_count <= 2 ? 1.3F : 1.1F * std::sqrt(std::max(server_count, 4.0F));
-    return group.kind == ServerGroup::Kind::kOutsiders ? 0.8F * weight : weight;
-}
-
-// Gives each group a box, in `rows` rows, and draws up the borders between sides.
-void DivideArea(RingLayout& ring, std::size_t rows, const RingSpec& spec,
-                bool shrinks_lone_servers) {
-    const std::size_t count = ring.groups.size();
-    const auto weight = [&](std::size_t from, std::size_t to) {
-        float sum = 0;
-        for (std::size_t i = from; i < to; ++i)
-            sum += WeightOf(ring.groups[i], shrinks_lone_servers);
-        return sum;
-    };
-    const bool is_partitioned = !spec.partition_sides.empty();
-    const float half_gap = count == 1 ? 0 : (is_partitioned ? 11 : 5) * spec.scale;
-    const Rect bounds = ring.area.Inset(count == 1 ? 0 : 6 * spec.scale - half_gap);
-    ring.partition_lines.clear();
-    for (std::size_t row = 0; row < rows; ++row) {
-        const std::size_t first = row * count / rows;
-        const std::size_t end = (row + 1) * count / rows;
-        const auto y = [&](std::size_t i) {
-            return bounds.min.y + bounds.height() * weight(0, i) / weight(0, count);
-        };
-        const auto x = [&](std::size_t i) {
-            return bounds.min.x + bounds.width() * weight(first, i) / weight(first, end);
-        };
-        for (std::size_t i = first; i < end; ++i) {
-            ServerGroup& group = ring.groups[i];
-            const Rect box = group.box = Rect{{x(i), y(first)}, {x(i + 1), y(end)}}.Inset(half_gap);
-            group.heading_box = {
-                box.min, {box.max.x, box.min.y + (is_partitioned ? 1.7F * spec.min_font_size : 0)}};
-            if (is_partitioned && i > first)
-                ring.partition_lines.push_back({{x(i), box.min.y}, {x(i), box.max.y}});
-        }
-        if (is_partitioned && row > 0) {
-            ring.partition_lines.push_back(
-                {{bounds.min.x + half_gap, y(first)}, {bounds.max.x - half_gap, y(first)}});
-        }
-    }
-}
-
-// Returns the part of the group's box that is for servers and labels.
-Rect ContentAreaOf(const ServerGroup& group) {
-    return {{group.box.min.x, group.heading_box.max.y}, group.box.max};
 }
 
 // ---- Servers ----
@@ -161,11 +90,10 @@ float ReadableRadius(const RingSpec& spec) {
                     kRadiusForFont * spec.min_font_size);
 }
 
-// Positions the group's servers. They leave the fraction `squeeze` of the width and the height to
+// Positions the servers. They leave the fraction `squeeze` of the width and the height to
 // labels, and `shift`, from -1 to 1, moves them into that space. Returns false if they are too
 // close, or do not fit.
-bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& spec,
-                  Vec2 squeeze = {}, Vec2 shift = {}) {
+bool PlaceServers(RingLayout& ring, const RingSpec& spec, Vec2 squeeze = {}, Vec2 shift = {}) {
     constexpr float kStretchMax = 4;
     const float r = ring.node_radius;
     // Messages need room between the discs, but not at the cost of the text in them.
@@ -175,14 +103,14 @@ bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& sp
                             spec.is_projected ? 1.06F * kRadiusForFont * spec.min_font_size : 0)
                  ? 3.5F
                  : 2.9F);
-    const Rect bounds = ContentAreaOf(group);
+    const Rect& bounds = ring.area;
     const float margin =
         r * kTimerRadiusFactor +
         (ring.detail_level == DetailLevel::kSmall ? kOuterNameMargin : 6) * spec.scale;
     const Vec2 max_half_size{bounds.width() / 2 - margin, bounds.height() / 2 - margin};
     const Vec2 half{std::max(max_half_size.x * (1 - squeeze.x), 0.1F),
                     std::max(max_half_size.y * (1 - squeeze.y), 0.1F)};
-    const std::size_t server_count = group.slots.size();
+    const std::size_t server_count = spec.server_count;
     // A few servers stay close to a circle, unless the room is too low or too narrow for that.
     const float preferred_stretch =
         std::min(1.1F + 0.12F * static_cast<float>(server_count), kStretchMax);
@@ -196,9 +124,8 @@ bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& sp
     for (std::size_t i = 0; i < server_count; ++i) {
         const Vec2 p = points[i];
         const Vec2 outward = server_count == 1 ? Vec2{0, -1} : Vec2{p.x / extent.x, p.y / extent.y};
-        ring.node_centers[group.slots[i]] = center + p;
-        ring.outward_directions[group.slots[i]] =
-            outward * (1 / std::max(Distance({}, outward), 1e-3F));
+        ring.node_centers[i] = center + p;
+        ring.outward_directions[i] = outward * (1 / std::max(Distance({}, outward), 1e-3F));
     }
     return max_half_size.x >= 0 && max_half_size.y >= 0 && AreApart(points, spacing);
 }
@@ -210,7 +137,7 @@ void SetRadius(RingLayout& ring, float radius, const RingSpec& spec) {
         std::round(Clamp(0.36F * radius, spec.min_font_size, 1.45F * spec.min_font_size));
 }
 
-// Positions all servers, with the largest radius that their groups allow.
+// Positions all servers, with the largest radius that the area allows.
 void PlaceLargestServers(RingLayout& ring, const RingSpec& spec) {
     const float readable_radius = ReadableRadius(spec);
     const float side = std::min(ring.area.width(), ring.area.height());
@@ -218,9 +145,7 @@ void PlaceLargestServers(RingLayout& ring, const RingSpec& spec) {
                          2 * readable_radius);
     for (bool fits = false; !fits;) {
         SetRadius(ring, radius, spec);
-        fits = true;
-        for (const ServerGroup& group : ring.groups) fits = PlaceServers(ring, group, spec) && fits;
-        fits = fits || radius < 2;
+        fits = PlaceServers(ring, spec) || radius < 2;
         radius =
             radius > readable_radius ? std::max(radius * 0.95F, readable_radius) : radius * 0.95F;
     }
@@ -240,27 +165,152 @@ void PlaceByHand(RingLayout& ring, const RingSpec& spec) {
     }
 }
 
+// ---- Partitions ----
+
+// Returns a line across the middle of the link between two servers.
+Lane CutAcross(const RingLayout& ring, Slot a, Slot b) {
+    const Lane link{ring.node_centers[a], ring.node_centers[b]};
+    const Vec2 along = DirectionOn(link, 0) * (1.6F * ring.node_radius);
+    const Vec2 across{-along.y, along.x};
+    return {Clamped(ring, PointOn(link, 0.5F) - across, 2),
+            Clamped(ring, PointOn(link, 0.5F) + across, 2)};
+}
+
+// Neighbors on the ring, clockwise from `first`, that are on one side of a partition.
+struct Arc {
+    Slot first = 0;
+    std::size_t size = 0;
+};
+
+// Returns a line that parts `arc` from the rest of the ring. An end that borders on side
+// `open_side` reaches beyond the ring; any other meets the next cut.
+Lane CutAround(const RingLayout& ring, const RingSpec& spec, Arc arc, std::size_t open_side) {
+    const float r = ring.node_radius;
+    const std::size_t count = spec.server_count;
+    const auto at = [&](Slot slot) { return ring.node_centers[slot % count]; };
+    const Slot before = arc.first + count - 1;
+    const Slot after = arc.first + arc.size;
+    Lane cut{Lerp(at(before), at(arc.first), 0.5F), Lerp(at(after - 1), at(after), 0.5F)};
+    if (arc.size == 1) {
+        // The link between its neighbors, which may still work, is twice as far away.
+        const float distance = DistanceTo(cut, at(arc.first));
+        cut.midpoint_offset = std::max(std::min(2 * distance - 0.4F * r, 2 * r) - distance, 0.0F);
+    }
+    for (Slot slot = arc.first; slot < after; ++slot) {
+        while (DistanceTo(cut, at(slot)) < 1.4F * r && cut.midpoint_offset < 3 * r)
+            cut.midpoint_offset += 0.1F * r;
+    }
+    const auto extend = [&](float end, float direction, Slot neighbor) {
+        const Vec2 on_ring = PointOn(cut, end);
+        const float step = direction * 0.02F;
+        while (spec.partition_sides[neighbor % count] == open_side && std::abs(end) < 2 &&
+               Distance(on_ring, PointOn(cut, end)) < 1.6F * r &&
+               ring.area.Inset(4).Contains(PointOn(cut, end + step)))
+            end += step;
+        return end;
+    };
+    const float start = extend(0, -1, before);
+    const float end = extend(1, 1, after);
+    return {PointOn(cut, start), PointOn(cut, end),
+            cut.midpoint_offset * (end - start) * (end - start)};
+}
+
+// The straight pieces of a layout's cuts.
+using Segments = std::vector<std::pair<Vec2, Vec2>>;
+Segments SegmentsOfCuts(const RingLayout& ring) {
+    Segments segments;
+    for (const Lane& cut : ring.cuts) {
+        const LanePoints points = PointsOf(cut);
+        for (std::size_t i = 0; i + 4 < points.size(); i += 4)
+            segments.emplace_back(points.at(i), points.at(i + 4));
+    }
+    return segments;
+}
+
+// Returns whether one of `cuts` touches `box`, or parts it from the server at `node`.
+bool IsCutOff(const Segments& cuts, const Rect& box, Vec2 node) {
+    return std::ranges::any_of(cuts, [&](const auto& cut) {
+        return ClipSegment(cut.first, cut.second, box.Inset(-3)) ||
+               SegmentsCross(cut.first, cut.second, node, box.center());
+    });
+}
+
+bool LiesOnLink(const RingLayout& ring, const RingSpec& spec, const Rect& box) {
+    const std::vector<std::size_t>& sides = spec.partition_sides;
+    for (Slot a = 0; a < spec.server_count; ++a) {
+        for (Slot b = a + 1; b < spec.server_count; ++b) {
+            if ((sides.empty() || sides[a] == sides[b]) &&
+                ClipSegment(ring.node_centers[a], ring.node_centers[b], box))
+                return true;
+        }
+    }
+    return false;
+}
+
+// Places heading `index` on its side, as near to the upper end of the cuts as there is room. It
+// covers links, or takes the place of optional labels, only if it must.
+void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index) {
+    const Vec2 half = spec.labels[index].size_in_ems * (ring.label_font_size / 2);
+    const Segments cuts = SegmentsOfCuts(ring);
+    Vec2 top = ring.area.max;
+    for (const Lane& cut : ring.cuts) top = std::ranges::min({top, cut.from, cut.to}, {}, &Vec2::y);
+    RingLayout required = ring;
+    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
+        if (spec.labels[i].is_optional) required.label_boxes[i].reset();
+    }
+    float best_cost = std::numeric_limits<float>::max();
+    std::optional<Rect> best_box;
+    const auto consider = [&](const Rect& box) {
+        float cost = Distance(top, box.center());
+        if (cost >= best_cost || !IsFree(required, box)) return;
+        const auto nearest = std::ranges::min_element(
+            ring.node_centers, {}, [&](Vec2 node) { return Distance(node, box.center()); });
+        const auto slot = static_cast<Slot>(nearest - ring.node_centers.begin());
+        if (spec.partition_sides[slot] != spec.labels[index].server_slot) return;
+        if (IsCutOff(cuts, box, *nearest)) return;
+        if (!IsFree(ring, box)) cost += ring.area.height();
+        if (spec.server_count <= kCurvedLinkServersMax && LiesOnLink(ring, spec, box))
+            cost += 4 * ring.area.height();
+        if (cost >= best_cost) return;
+        best_cost = cost;
+        best_box = box;
+    };
+    constexpr int kSteps = 32;
+    const Rect centers = Rect{ring.area.min + half, ring.area.max - half}.Inset(3);
+    for (int row = 0; row <= kSteps; ++row) {
+        for (int column = 0; column <= kSteps; ++column) {
+            const Vec2 offset{centers.width() * static_cast<float>(column),
+                              centers.height() * static_cast<float>(row)};
+            const Vec2 center = centers.min + offset * (1.0F / kSteps);
+            consider({center - half, center + half});
+        }
+    }
+    for (std::optional<Rect>& other : ring.label_boxes) {
+        if (best_box && other && other->Overlaps(best_box->Inset(-2))) other.reset();
+    }
+    ring.label_boxes[index] = best_box;
+}
+
 // ---- Labels ----
 
-// Places the labels of one group, each in the free place that is closest to its server's outside.
+// Places captions and cards, each in the free place that is closest to its server's outside.
 class LabelPlacer {
   public:
-    LabelPlacer(RingLayout& ring, const ServerGroup& group, bool avoids_links)
+    LabelPlacer(RingLayout& ring, const RingSpec& spec, bool avoids_links)
         : ring_(ring),
-          group_(group),
-          bounds_(ContentAreaOf(group).Inset(3)),
-          avoids_links_(avoids_links) {}
+          spec_(spec),
+          bounds_(ring.area.Inset(3)),
+          avoids_links_(avoids_links),
+          cuts_(avoids_links ? SegmentsOfCuts(ring) : Segments()) {}
 
     // Returns whether all that are not spare found a place, and with `requires_optional` those as
     // well. Unless `allow_partial`, stops at the first that does not.
-    bool PlaceAll(const std::vector<LabelSpec>& labels, bool requires_optional,
-                  bool allow_partial = false) {
+    bool PlaceAll(bool requires_optional, bool allow_partial = false) {
+        const std::vector<LabelSpec>& labels = spec_.labels;
         const auto is_own = [&](std::size_t i) {
-            return std::ranges::count(group_.slots, labels[i].server_slot) > 0;
+            return labels[i].kind != LabelSpec::Kind::kHeading;
         };
-        for (std::size_t i = 0; i < labels.size(); ++i) {
-            if (is_own(i)) ring_.label_boxes[i].reset();
-        }
+        ring_.label_boxes.assign(labels.size(), std::nullopt);
         bool placed_all = true;
         for (std::size_t i = 0; i < labels.size() && (placed_all || allow_partial); ++i) {
             if (!is_own(i) || (labels[i].is_optional && !requires_optional)) continue;
@@ -317,19 +367,17 @@ class LabelPlacer {
         const Vec2 outward = ring_.outward_directions[slot];
         const bool faces_inward =
             offset.x * outward.x + offset.y * outward.y < -0.6F * Distance({}, offset);
-        if (avoids_links_ && faces_inward && group_.slots.size() > 2) return false;
-        for (const Slot a : group_.slots) {
+        if (avoids_links_ && faces_inward && spec_.server_count > 2) return false;
+        for (Slot a = 0; a < spec_.server_count; ++a) {
             const Vec2 other = ring_.node_centers[a];
             const bool is_ambiguous =
                 is_caption
                     ? Distance(other, NearestIn(box, other)) < 1.25F * Distance(node, end)
                     : DistanceToSegment(other, node, end) < ring_.node_radius * kTimerRadiusFactor;
             if (a != slot && is_ambiguous) return false;
-            for (const Slot b : group_.slots) {
-                if (avoids_links_ && a < b && ClipSegment(other, ring_.node_centers[b], box))
-                    return false;
-            }
         }
+        if (IsCutOff(cuts_, box, node) || (avoids_links_ && LiesOnLink(ring_, spec_, box)))
+            return false;
         const auto crosses = [&](const auto& line) {
             return ClipSegment(line.first, line.second, box).has_value();
         };
@@ -341,18 +389,18 @@ class LabelPlacer {
     }
 
     RingLayout& ring_;
-    const ServerGroup& group_;
+    const RingSpec& spec_;
     const Rect bounds_;
     const bool avoids_links_;
-    std::vector<std::pair<Vec2, Vec2>> lines_{};  // From servers to their cards.
+    const Segments cuts_;
+    Segments lines_{};  // From servers to their cards.
 };
 
-// Returns the direction in which the group's servers make the most room for its cards.
-Vec2 AwayFromCards(const RingLayout& ring, const ServerGroup& group, const RingSpec& spec) {
+// Returns the direction in which the servers make the most room for the cards.
+Vec2 AwayFromCards(const RingLayout& ring, const RingSpec& spec) {
     Vec2 sum{};
     for (const LabelSpec& label : spec.labels) {
-        if (label.kind != LabelSpec::Kind::kCaption &&
-            std::ranges::count(group.slots, label.server_slot) > 0)
+        if (label.kind == LabelSpec::Kind::kState || label.kind == LabelSpec::Kind::kClient)
             sum = sum - ring.outward_directions[label.server_slot];
     }
     return {Clamp(2 * sum.x, -1.0F, 1.0F), Clamp(2 * sum.y, -1.0F, 1.0F)};
@@ -366,9 +414,8 @@ struct Attempt {
     float font_factor = 1;           // The fraction of the usual font size.
 };
 
-// Moves the group's servers together until its labels fit. Returns false if they never do.
-bool SqueezeForLabels(RingLayout& ring, const ServerGroup& group, const RingSpec& spec,
-                      const Attempt& attempt) {
+// Moves the servers together until the labels fit. Returns false if they never do.
+bool SqueezeForLabels(RingLayout& ring, const RingSpec& spec, const Attempt& attempt) {
     constexpr auto kSqueezes = std::to_array<Vec2>({{0, 0},
                                                     {0.12F, 0},
                                                     {0, 0.14F},
@@ -383,18 +430,19 @@ bool SqueezeForLabels(RingLayout& ring, const ServerGroup& group, const RingSpec
                                                     {0, 0.5F},
                                                     {0.55F, 0.25F}});
     const auto fits = [&](Vec2 squeeze, Vec2 shift) {
-        return PlaceServers(ring, group, spec, squeeze, shift) &&
-               LabelPlacer(ring, group, attempt.avoids_links)
-                   .PlaceAll(spec.labels, attempt.requires_optional);
+        if (!PlaceServers(ring, spec, squeeze, shift)) return false;
+        PlaceCuts(ring, spec);
+        return LabelPlacer(ring, spec, attempt.avoids_links).PlaceAll(attempt.requires_optional);
     };
     return std::ranges::any_of(kSqueezes, [&](Vec2 squeeze) {
         if (fits(squeeze, {})) return true;
-        const Vec2 shift = AwayFromCards(ring, group, spec);
+        const Vec2 shift = AwayFromCards(ring, spec);
         return shift != Vec2{} && fits(squeeze, shift);
     });
 }
 
-RingLayout LayOutGroups(const RingSpec& spec, bool shrinks_lone_servers) {
+// Makes the servers as large, and as far apart, as the captions and cards of `spec` allow.
+RingLayout MakeRoomForLabels(const RingSpec& spec) {
     // In the order of preference.
     constexpr auto kAttempts = std::to_array<Attempt>({{true, true},
                                                        {true, true, 0.94F},
@@ -408,25 +456,15 @@ RingLayout LayOutGroups(const RingSpec& spec, bool shrinks_lone_servers) {
                                                        {false, false, 0.7F, 0.8F},
                                                        {false, false, 0.58F, 0.72F}});
 
-    RingLayout ring{.area = spec.area, .groups = GroupsOf(spec)};
+    RingLayout ring{.area = spec.area};
     ring.node_centers.resize(spec.server_count);
     ring.outward_directions.resize(spec.server_count);
-    ring.label_boxes.resize(spec.labels.size());
-    const bool is_placed_by_hand =
-        spec.partition_sides.empty() && spec.arrangement == Arrangement::kCustom;
-    ring.has_curved_links =
-        (is_placed_by_hand || ring.groups.size() > 1) && spec.server_count <= kCurvedLinkServersMax;
-    RingLayout largest_layout;
-    for (std::size_t rows = 1; rows <= std::min<std::size_t>(ring.groups.size(), 8); ++rows) {
-        DivideArea(ring, rows, spec, shrinks_lone_servers);
-        PlaceLargestServers(ring, spec);
-        if (ring.node_radius > largest_layout.node_radius * 1.1F) largest_layout = ring;
+    PlaceLargestServers(ring, spec);
+    if (spec.arrangement == Arrangement::kCustom) {
+        PlaceByHand(ring, spec);
+        return ring;
     }
-    if (is_placed_by_hand) {
-        PlaceByHand(largest_layout, spec);
-        return WithLabels(std::move(largest_layout), spec, true);
-    }
-    ring = largest_layout;
+    RingLayout largest_layout = ring;
     const auto succeeds = [&](const Attempt& attempt, float min_radius) {
         SetRadius(ring,
                   std::min(std::max(largest_layout.node_radius * attempt.radius_factor,
@@ -434,10 +472,7 @@ RingLayout LayOutGroups(const RingSpec& spec, bool shrinks_lone_servers) {
                            largest_layout.node_radius),
                   spec);
         ring.label_font_size = std::round(ring.label_font_size * attempt.font_factor);
-        std::ranges::fill(ring.label_boxes, std::nullopt);
-        return std::ranges::all_of(ring.groups, [&](const ServerGroup& group) {
-            return SqueezeForLabels(ring, group, spec, attempt);
-        });
+        return SqueezeForLabels(ring, spec, attempt);
     };
     for (Attempt attempt : kAttempts) {
         attempt.font_factor = 1;
@@ -455,20 +490,26 @@ RingLayout LayOutGroups(const RingSpec& spec, bool shrinks_lone_servers) {
             return ring;
     }
     largest_layout.label_font_size = ring.label_font_size;
-    return WithLabels(std::move(largest_layout), spec, true);
+    return largest_layout;
 }
 
 }  // namespace
 
 RingLayout LayOutRing(const RingSpec& spec) {
-    RingLayout ring = LayOutGroups(spec, false);
-    if (!spec.is_projected || ring.label_font_size >= spec.min_font_size || ring.groups.size() == 1)
-        return ring;
-    // On a projector, the size of the text matters more than even shares.
-    RingLayout narrow_layout = LayOutGroups(spec, true);
-    return narrow_layout.label_font_size > ring.label_font_size && HasAllLabels(narrow_layout, spec)
-               ? narrow_layout
-               : ring;
+    using enum LabelSpec::Kind;
+    RingSpec lasting = spec;
+    lasting.partition_sides.clear();
+    lasting.labels.clear();
+    const bool reserves_captions = std::cmp_equal(
+        std::ranges::count(spec.labels, kCaption, &LabelSpec::kind), spec.server_count);
+    for (const LabelSpec& label : spec.labels) {
+        if (label.kind == kState) lasting.labels.push_back(label);
+        if (label.kind == kCaption && reserves_captions)
+            lasting.labels.push_back(
+                {kCaption, label.id, label.server_slot, kCaptionReservedSize, true});
+    }
+    RingLayout ring = WithLabels(MakeRoomForLabels(lasting), spec, true);
+    return HasAllLabels(ring, spec) ? ring : WithLabels(MakeRoomForLabels(spec), spec, true);
 }
 
 RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others) {
@@ -489,26 +530,29 @@ RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others) {
 
 bool DifferOnlyInLabels(RingSpec a, const RingSpec& b) {
     a.labels = b.labels;
+    a.partition_sides = b.partition_sides;
     return a == b;
 }
 
 RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool allow_on_links) {
-    ring.label_boxes.assign(spec.labels.size(), std::nullopt);
-    for (const ServerGroup& group : ring.groups) {
-        const bool is_small_group = group.slots.size() <= kCurvedLinkServersMax;
-        const auto fit = [&](bool requires_optional) {
-            return LabelPlacer(ring, group, is_small_group)
-                .PlaceAll(spec.labels, requires_optional);
-        };
-        if (!fit(true) && !fit(false) && allow_on_links)
-            LabelPlacer(ring, group, false).PlaceAll(spec.labels, false, true);
+    PlaceCuts(ring, spec);
+    const auto fit = [&](bool requires_optional) {
+        return LabelPlacer(ring, spec, spec.server_count <= kCurvedLinkServersMax)
+            .PlaceAll(requires_optional);
+    };
+    if (!fit(true) && !fit(false) && allow_on_links)
+        LabelPlacer(ring, spec, false).PlaceAll(false, true);
+    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
+        if (spec.labels[i].kind == LabelSpec::Kind::kHeading) PlaceHeading(ring, spec, i);
     }
     return ring;
 }
 
 bool HasAllLabels(const RingLayout& ring, const RingSpec& spec) {
     for (std::size_t i = 0; i < spec.labels.size(); ++i) {
-        if (!ring.label_boxes[i] && !spec.labels[i].is_optional) return false;
+        const LabelSpec& label = spec.labels[i];
+        if (!ring.label_boxes[i] && !label.is_optional && label.kind != LabelSpec::Kind::kHeading)
+            return false;
     }
     return true;
 }
@@ -525,11 +569,40 @@ bool IsFree(const RingLayout& ring, const Rect& box) {
            std::ranges::none_of(ring.node_centers, covers_server);
 }
 
-std::size_t GroupOf(const RingLayout& ring, Slot slot) {
-    const auto found = std::ranges::find_if(ring.groups, [&](const ServerGroup& group) {
-        return std::ranges::count(group.slots, slot) > 0;
+void PlaceCuts(RingLayout& ring, const RingSpec& spec) {
+    const std::vector<std::size_t>& sides = spec.partition_sides;
+    const std::size_t count = sides.size();
+    std::map<std::size_t, std::vector<Arc>> arcs_by_side;
+    for (Slot slot = 0; slot < count; ++slot) {
+        if (sides[slot] == sides[(slot + count - 1) % count]) continue;
+        Arc& arc = arcs_by_side[sides[slot]].emplace_back(Arc{slot});
+        while (sides[(slot + arc.size) % count] == sides[slot]) arc.size += 1;
+    }
+    ring.cuts.clear();
+    ring.needs_side_letters = false;
+    if (arcs_by_side.empty()) return;
+    // Cutting the others off from this side takes the fewest and the shortest lines.
+    const auto open = std::ranges::max_element(arcs_by_side, {}, [&](const auto& side) {
+        return std::pair(side.second.size(), std::ranges::count(sides, side.first));
     });
-    return static_cast<std::size_t>(found - ring.groups.begin());
+    const bool is_placed_by_hand = spec.arrangement == Arrangement::kCustom;
+    ring.needs_side_letters = is_placed_by_hand || open->second.size() > 1;
+    for (const auto& [side, arcs] : arcs_by_side) {
+        if (side == open->first) continue;
+        if (count > 2 && !is_placed_by_hand) {
+            for (const Arc arc : arcs) ring.cuts.push_back(CutAround(ring, spec, arc, open->first));
+            continue;
+        }
+        // Without a ring, a side is cut off at its shortest link to another.
+        std::map<float, Lane> cuts_by_length;
+        for (Slot a = 0; a < count; ++a) {
+            for (Slot b = 0; b < count && sides[a] == side; ++b) {
+                const float length = Distance(ring.node_centers[a], ring.node_centers[b]);
+                if (sides[b] != side) cuts_by_length.emplace(length, CutAcross(ring, a, b));
+            }
+        }
+        ring.cuts.push_back(cuts_by_length.begin()->second);
+    }
 }
 
 void MoveServer(RingLayout& ring, Slot slot, Vec2 to) {

@@ -15,8 +15,9 @@ namespace render::views {
 
 // A label that needs a place beside a server.
 struct LabelSpec {
-    // A caption touches its server. A card is joined to it by a line, and may be further away.
-    enum class Kind : std::uint8_t { kCaption, kState, kClient };
+    // A caption touches its server. A card is joined to it by a line, and may be further away. A
+    // heading stands anywhere on its server's side of a partition.
+    enum class Kind : std::uint8_t { kCaption, kState, kClient, kHeading };
 
     Kind kind = Kind::kCaption;
     std::uint64_t id = 0;  // With `kind`, identifies the label from frame to frame.
@@ -28,6 +29,9 @@ struct LabelSpec {
     bool operator==(const LabelSpec&) const = default;
 };
 
+// The place, in ems, that every server keeps for its votes, so that an election moves nothing.
+inline constexpr Vec2 kCaptionReservedSize{6.5F, 1.5F};
+
 // Everything that decides a layout.
 struct RingSpec {
     Rect area{};
@@ -35,8 +39,7 @@ struct RingSpec {
     float scale = 1;
     Arrangement arrangement = Arrangement::kRing;
     std::vector<Vec2> custom_positions{};        // For `kCustom`: fractions of the area, by slot.
-    std::vector<std::size_t> partition_sides{};  // A partition overrides the arrangement.
-    std::vector<Slot> non_members{};             // The servers that are not members of the cluster.
+    std::vector<std::size_t> partition_sides{};  // See `PartitionSidesOf`.
     bool prefers_large_discs = false;            // Prefer larger discs, for a projector.
     float min_font_size = 14;         // The smallest font size, unless the labels would not fit.
     bool is_projected = false;        // Give up anything else before that font size.
@@ -45,14 +48,11 @@ struct RingSpec {
     bool operator==(const RingSpec&) const = default;
 };
 
-// Servers that stand together, apart from the others.
-struct ServerGroup {
-    enum class Kind : std::uint8_t { kCluster, kSide, kOutsiders };
-
-    Kind kind = Kind::kCluster;
-    std::vector<Slot> slots{};
-    Rect box{};
-    Rect heading_box{};  // The top of `box`, for a side; otherwise empty.
+// A straight or parabolic path between two points.
+struct Lane {
+    Vec2 from{};
+    Vec2 to{};
+    float midpoint_offset = 0;  // Offset of the midpoint, to the right of the direction of travel.
 };
 
 // A layout, in screen coordinates. Nothing in it overlaps, unless the user has placed the servers.
@@ -62,31 +62,30 @@ struct RingLayout {
     float label_font_size = 0;  // The font size of labels.
     DetailLevel detail_level = DetailLevel::kFull;
     std::vector<Vec2> node_centers{};  // Centers by slot. On a ring, clockwise from S1 at the top.
-    std::vector<Vec2> outward_directions{};  // By slot: a unit vector pointing away from its group.
+    std::vector<Vec2> outward_directions{};  // By slot: a unit vector pointing away from the ring.
     bool has_curved_links = false;           // Links curve around servers in their way.
-    std::vector<ServerGroup> groups{};
-    float group_opacity = 1;  // Less than 1 while the servers are on their way to their groups.
-    std::vector<std::pair<Vec2, Vec2>>
-        partition_lines{};                           // The lines between the sides of a partition.
+    std::vector<Lane> cuts{};                // The lines between the sides of a partition.
+    bool needs_side_letters = false;         // The cuts alone do not show who is on which side.
     std::vector<std::optional<Rect>> label_boxes{};  // As in the spec; nullopt if there is no room.
 };
 
-// Makes the servers as large, and as far apart, as the labels allow.
+// Makes the servers as large, and as far apart, as the lasting labels allow. Captions, clients and
+// partitions come and go, and move the servers only if a label would otherwise have no place.
 [[nodiscard]] RingLayout LayOutRing(const RingSpec& spec);
 // Like `LayOutRing`, but if possible with positions that also suit all of `others` that differ only
 // in their labels, so that no server moves from one slide to the next.
 [[nodiscard]] RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others);
-// Returns whether `a` and `b` are equal apart from their labels.
+// Returns whether `a` and `b` are equal apart from their labels and partitions.
 [[nodiscard]] bool DifferOnlyInLabels(RingSpec a, const RingSpec& b);
-// Places the labels of `spec` without moving the servers of `ring`. With `allow_on_links`, they may
-// lie on links if there is no other place.
+// Places the cuts and labels of `spec` without moving the servers of `ring`. With `allow_on_links`,
+// labels may lie on links and cuts if there is no other place.
 [[nodiscard]] RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool allow_on_links);
-// Returns whether `ring` has a place for every label of `spec` that is not spare.
+// Returns whether `ring` has a place for every caption and card of `spec` that is not optional.
 [[nodiscard]] bool HasAllLabels(const RingLayout& ring, const RingSpec& spec);
 // Returns whether `box` is inside the area and covers no server or label.
 [[nodiscard]] bool IsFree(const RingLayout& ring, const Rect& box);
-// Returns the index of the group that contains server `slot`. REQUIRES: the slot exists.
-[[nodiscard]] std::size_t GroupOf(const RingLayout& ring, Slot slot);
+// Sets the cuts of `ring` for the partition in `spec`.
+void PlaceCuts(RingLayout& ring, const RingSpec& spec);
 
 // Moves server `slot` to `to`, or as close to it as the area allows.
 void MoveServer(RingLayout& ring, Slot slot, Vec2 to);
@@ -97,13 +96,6 @@ void MoveServer(RingLayout& ring, Slot slot, Vec2 to);
 [[nodiscard]] const RingLayout& LastRingLayout(UiState& ui);
 
 // ---- Paths ----
-
-// A straight or parabolic path between two points.
-struct Lane {
-    Vec2 from{};
-    Vec2 to{};
-    float midpoint_offset = 0;  // Offset of the midpoint, to the right of the direction of travel.
-};
 
 // Returns the point at `fraction`, in [0, 1], of the lane.
 [[nodiscard]] Vec2 PointOn(const Lane& lane, float fraction);

@@ -77,12 +77,38 @@ RingLayout NextLayout(const View& view, const RingMotion& motion, const RingSpec
             slide_specs.push_back(spec);
         return LayOutAlike(spec, slide_specs);
     }
-    if (!DifferOnlyInLabels(motion.spec, spec) || spec.labels.size() < motion.spec.labels.size())
-        return LayOutRing(spec);
+    if (!DifferOnlyInLabels(motion.spec, spec)) return LayOutRing(spec);
     // If there was not room for all before, searching again in every frame would be in vain.
     const bool was_crowded = !HasAllLabels(motion.target_layout, motion.spec);
-    RingLayout ring = WithLabels(motion.target_layout, spec, was_crowded);
+    // From page to page, servers that have made room for a label do not move back.
+    const bool has_pages = view.app_state.narration.state != Narration::State::kInactive;
+    if (spec.labels.size() < motion.spec.labels.size() && (was_crowded || !has_pages))
+        return LayOutRing(spec);
+    RingLayout ring = WithLabels(motion.target_layout, spec, true);
     return was_crowded || HasAllLabels(ring, spec) ? ring : LayOutRing(spec);
+}
+
+// Returns where the servers of `to` start, if those of `from` are shown now. New servers start in
+// the gap before S1. If two servers would run into each other, all start at their destinations.
+std::vector<Vec2> StartingCenters(const RingLayout& from, const RingLayout& to) {
+    const std::size_t count = to.node_centers.size();
+    const std::size_t old_count = from.node_centers.size();
+    if (old_count == 0) return to.node_centers;
+    std::vector<Vec2> centers;
+    for (Slot slot = 0; slot < count; ++slot) {
+        const Vec2 center = slot < old_count
+                                ? from.node_centers[slot]
+                                : Lerp(from.node_centers.back(), from.node_centers.front(),
+                                       static_cast<float>(slot + 1 - old_count) /
+                                           static_cast<float>(count + 1 - old_count));
+        centers.push_back(NearestIn(to.area.Inset(from.node_radius), center));
+        for (Slot other = 0; other < slot; ++other) {
+            const float closest = DistanceToSegment({}, centers[slot] - centers[other],
+                                                    to.node_centers[slot] - to.node_centers[other]);
+            if (closest < 1.4F * to.node_radius) return to.node_centers;
+        }
+    }
+    return centers;
 }
 
 // Starts a motion from what is shown to the layout for `spec`. If only labels change while servers
@@ -92,6 +118,7 @@ void Retarget(const View& view, RingMotion& motion, RingSpec spec) {
     const bool continues_motion = motion.shown_layout.node_centers != target.node_centers &&
                                   motion.target_layout.node_centers == target.node_centers;
     RingLayout from = continues_motion ? motion.start_layout : motion.shown_layout;
+    from.node_centers = StartingCenters(from, target);
     const std::vector<std::optional<Rect>> old_label_boxes = std::exchange(from.label_boxes, {});
     for (const LabelSpec& label : spec.labels) {
         const auto& old_labels = motion.spec.labels;
@@ -115,12 +142,18 @@ void Retarget(const View& view, RingMotion& motion, RingSpec spec) {
 RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
     const RingLayout& from = motion.start_layout;
     RingLayout ring = motion.target_layout;
-    ring.node_radius = std::lerp(from.node_radius, ring.node_radius, fraction);
+    const bool servers_move = from.node_centers != ring.node_centers;
+    if (servers_move) ring.node_radius = std::lerp(from.node_radius, ring.node_radius, fraction);
     ring.has_curved_links = ring.has_curved_links && from.has_curved_links;
-    for (Slot slot = 0; slot < std::min(from.node_centers.size(), ring.node_centers.size()); ++slot)
-        ring.node_centers[slot] =
-            NearestIn(ring.area.Inset(ring.node_radius),
-                      Lerp(from.node_centers[slot], ring.node_centers[slot], fraction));
+    for (Slot slot = 0; servers_move && slot < ring.node_centers.size(); ++slot) {
+        ring.node_centers[slot] = Lerp(from.node_centers[slot], ring.node_centers[slot], fraction);
+        // The discs shrink while a new server squeezes in.
+        for (Slot other = 0; other < slot; ++other) {
+            const float distance = Distance(ring.node_centers[slot], ring.node_centers[other]);
+            ring.node_radius = std::min(ring.node_radius, distance / (2 * kTimerRadiusFactor));
+        }
+    }
+    PlaceCuts(ring, motion.spec);
     for (std::size_t i = 0; i < ring.label_boxes.size(); ++i) {
         if (!ring.label_boxes[i]) continue;
         // A new label moves with its server.
@@ -135,11 +168,6 @@ RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
                                 : to.center() + remaining_offset);
         ring.label_boxes[i] = Rect{center - half, center + half};
     }
-    // A side must not appear around the wrong servers.
-    const bool same_groups =
-        std::ranges::equal(from.groups, ring.groups, {}, &ServerGroup::slots, &ServerGroup::slots);
-    ring.group_opacity = same_groups ? std::lerp(from.group_opacity, 1.0F, fraction)
-                                     : std::max(4 * fraction - 3, 0.0F);
     return ring;
 }
 
@@ -187,7 +215,7 @@ void DrawStageHeader(const View& view, Canvas& canvas, const StageAreas& areas) 
                    {theme.text_muted, areas.min_font_size}, bounds.width());
 }
 
-RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector<Slot> outsiders,
+RingMotion& AdvanceLayout(const View& view, const StageAreas& areas,
                           const std::vector<RingLabel>& labels) {
     constexpr float kMotionSeconds = 0.5F;
     // A projector's larger scale would only cost detail, since the area stays the same.
@@ -198,7 +226,6 @@ RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector
                   .arrangement = view.InLesson() ? Arrangement::kRing : view.ui.server_arrangement,
                   .custom_positions = view.ui.custom_server_positions,
                   .partition_sides = PartitionSidesOf(view.cluster),
-                  .non_members = std::move(outsiders),
                   .prefers_large_discs = is_projector_theme,
                   .min_font_size = areas.min_font_size,
                   .is_projected = IsProjected(view)};
@@ -206,6 +233,9 @@ RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector
 
     RingMotions& motions = view.SessionViewState<RingMotions>();
     RingMotion& motion = motions.by_panel[motions.last_panel_id = ImGui::GetID("###ring")];
+    // Another cluster must not look like a continuation of this one.
+    if (const auto count = view.app_state.history.restart_count(); count != motion.restart_count)
+        motion = {.restart_count = count};
     const int frame = ImGui::GetFrameCount();
     const bool drawn_last_frame = std::exchange(motion.last_drawn_frame, frame) == frame - 1;
     if (spec != motion.spec) Retarget(view, motion, std::move(spec));

@@ -1,6 +1,7 @@
 // The stage of the cluster picture: its fixed areas, and the motion from one layout to the next.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -33,12 +34,13 @@ struct RingMotion {
     RingLayout start_layout{};      // Its labels correspond to those of `spec`.
     float transition_progress = 1;  // From `start_layout` to `target_layout`.
     Rect stage_area{};
-    int last_drawn_frame = -1;  // The ImGui frame in which it was last drawn.
+    std::uint64_t restart_count = 0;  // Of the history: another value means another cluster.
+    int last_drawn_frame = -1;        // The ImGui frame in which it was last drawn.
 };
 
 // Lays out the cluster, and advances the motion toward that layout by one frame. Returns the state
 // of the picture in the current ImGui window, which is valid until the session changes.
-RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector<Slot> outsiders,
+RingMotion& AdvanceLayout(const View& view, const StageAreas& areas,
                           const std::vector<RingLabel>& labels);
 
 }  // namespace render::views

@@ -206,26 +206,21 @@ TEST_CASE("logs: a tally has a majority line only for an entry of the leader's t
     CHECK(majority_lines(screen) == 2);
 }
 
-TEST_CASE("logs: in a partition, rows glide to their sides and keep their size") {
+TEST_CASE(
+    "logs: in a partition, rows stay in place, and get letters if lines cannot show the sides") {
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until commit 1\nrun 200ms\n");
-    const auto y_of = [&](const char* name) { return DrawnLogs(screen).BoxOf(name).min.y; };
-    const float height = DrawnLogs(screen).BoxOf("no-op").height();
-    const float second = y_of("S2");
-    const float fourth = y_of("S4");
-    screen.Play("partition {S2 S4} {S1 S3 S5}\n");
-    const float moving = y_of("S2");
-    CHECK((moving > second && moving < fourth));
-    for (int i = 0; i < 10; ++i) y_of("S2");
-    screen.ui.needs_another_frame = false;
+    const Rect second = DrawnLogs(screen).BoxOf("S2");
+    screen.Play("partition {S1 S2} {S3 S4 S5}\n");
     const DrawnLogs logs(screen);
-    CHECK_FALSE(screen.ui.needs_another_frame);
     const float line = logs.canvas.First(ShapeKind::kPolyline, kTheme.alarm).bounds.center().y;
-    CHECK((logs.BoxOf("S5").max.y < line && line < logs.BoxOf("S2").min.y));
-    CHECK(logs.BoxOf("no-op").height() == height);
-    screen.ui.reduced_motion = true;
-    screen.Play("heal\n");
-    CHECK(y_of("S2") == second);
+    CHECK((second.max.y < line && line < logs.BoxOf("S3").min.y));
+    CHECK_FALSE(logs.canvas.HasText("B"));
+    screen.Play("partition {S2 S4} {S1 S3 S5}\n");
+    const DrawnLogs mixed(screen);
+    CHECK(mixed.BoxOf("S2") == second);
+    CHECK(mixed.BoxOf("B").min.y > mixed.BoxOf("S1").max.y);
+    CHECK(mixed.BoxOf("B").max.y < mixed.BoxOf("S3").min.y);
 }
 
 TEST_CASE("logs: an entry grows into the follower's log, unless motion is reduced") {

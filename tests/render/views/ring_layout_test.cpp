@@ -207,22 +207,39 @@ TEST_CASE("lane: a lone server's clients are outside it, too") {
     CHECK(Distance(LaneOf(ring, kNonServerSlot, 0).from, ring.node_centers[0]) > ring.node_radius);
 }
 
-TEST_CASE("partition: each side has a box of its own, whichever servers it has") {
-    using Parts = std::vector<std::size_t>;
-    for (const Parts& parts : {Parts{0, 1, 0, 1, 1}, Parts{0, 1, 2, 1, 0}, Parts{0, 1, 2, 3, 4},
-                               Parts{0, 1, 1, 0, 4, 1, 4, 1, 0}}) {
+TEST_CASE(
+    "partition: no server moves, and a cut lies between any two sides but touches no server") {
+    using Sides = std::vector<std::size_t>;
+    for (const Sides& sides : {Sides{0, 1}, Sides{0, 0, 2}, Sides{0, 1, 1, 1, 1},
+                               Sides{0, 0, 2, 2, 2}, Sides{0, 1, 0, 1, 1}, Sides{0, 1, 2, 1, 0},
+                               Sides{0, 1, 2, 3, 4}, Sides{0, 1, 1, 0, 4, 1, 4, 1, 0}}) {
         for (const Rect& area : {kStage, Rect{{0, 0}, {390, 700}}}) {
             const RingLayout ring =
-                LayOutRing({.area = area, .server_count = parts.size(), .partition_sides = parts});
-            CHECK(ring.partition_lines.size() == ring.groups.size() - 1);
-            for (Slot a = 0; a < parts.size(); ++a) {
-                const Rect box = ring.groups[GroupOf(ring, a)].box;
-                CHECK(box.Inset(ring.node_radius).Contains(ring.node_centers[a]));
-                for (Slot b = 0; b < parts.size(); ++b)
-                    CHECK(box.Contains(ring.node_centers[b]) == (parts[a] == parts[b]));
+                LayOutRing({.area = area, .server_count = sides.size(), .partition_sides = sides});
+            const std::vector<Vec2>& centers = ring.node_centers;
+            CHECK(centers == Circle(area, sides.size()).node_centers);
+            for (Slot a = 0; a < sides.size(); ++a) {
+                for (const Lane& cut : ring.cuts)
+                    CHECK(DistanceTo(cut, centers[a]) > ring.node_radius * kTimerRadiusFactor);
+                for (Slot b = a + 2; b < sides.size() - (a == 0 ? 1 : 0); ++b) {
+                    const bool is_cut = std::ranges::any_of(ring.cuts, [&](const Lane& cut) {
+                        return Crosses(cut, centers[a], centers[b]);
+                    });
+                    CHECK((is_cut || sides[a] == sides[b]));
+                }
             }
         }
     }
+}
+
+TEST_CASE("partition: two sides of neighbors need one line, and any others need letters") {
+    const auto lay_out = [](std::vector<std::size_t> sides) {
+        return LayOutRing({.area = kStage, .server_count = 5, .partition_sides = std::move(sides)});
+    };
+    CHECK(lay_out({0, 1, 1, 0, 0}).cuts.size() == 1);
+    CHECK_FALSE(lay_out({0, 1, 1, 0, 0}).needs_side_letters);
+    CHECK(lay_out({0, 1, 0, 1, 1}).cuts.size() == 2);
+    CHECK(lay_out({0, 1, 0, 1, 1}).needs_side_letters);
 }
 
 }  // namespace render::views::ring_layout_test

@@ -277,10 +277,10 @@ TEST_CASE("ring: links are labeled with their faults") {
 TEST_CASE("ring: a side is marked if its running voters are a majority of its configuration") {
     HeadlessScreen screen;
     Show(screen, "cut S1 S2\ncut S3 -> S4\n");
-    CHECK(screen.Ring().groups.size() == 1);
+    CHECK(screen.Ring().cuts.empty());
     Show(screen, "heal\npartition {S1 S3} {S2 S4 S5}\n");
-    CHECK(screen.ShowsTextOnStage("No majority: 2 of 5"));
-    CHECK(screen.ShowsTextOnStage("Majority: 3 of 5"));
+    CHECK(screen.ShowsTextOnStage("No majority 2 of 5"));
+    CHECK(screen.ShowsTextOnStage("Majority 3 of 5"));
     Show(screen, "crash S5\n");
     CHECK_FALSE(screen.ShowsTextOnStage("Majority"));
     // S5 is on that side, but cannot be heard.
@@ -302,26 +302,29 @@ TEST_CASE("ring: a side with a candidate is counted in the candidate's configura
          "given S4 term 2 vote S2 log [1:config{S1 S2 S3 S4} 2] commit 2\n"
          "given S5 term 1 log [1:config{S1 S2 S3 S4} 1:config{S1 S2 S3 S4 S5}] commit 1\n"
          "partition {S1 S4 S5} {S2 S3}\ntimeout S1\nrun 1ms\nexpect S1 candidate\n");
-    CHECK(screen.ShowsTextOnStage("Majority: 3 of 5"));
+    CHECK(screen.ShowsTextOnStage("Majority 3 of 5"));
     CHECK_FALSE(screen.ShowsTextOnStage("Not a member"));
 }
 
-TEST_CASE("ring: servers glide to their sides, and then the window rests") {
-    HeadlessScreen screen;
-    Show(screen, kLed);
-    std::vector<Vec2> before = screen.Ring().node_centers;
-    screen.Play("partition {S1 S3} {S2 S4 S5}\n");
-    int frames = 0;
-    do {
-        screen.Frame();
-        const std::vector<Vec2> nodes = LastRingLayout(screen.ui).node_centers;
-        for (Slot slot = 0; slot < 5; ++slot)
-            CHECK(Distance(nodes[slot], before[slot]) < screen.Layout().main_view.width() / 10);
-        before = nodes;
-    } while (screen.ui.needs_another_frame && ++frames < 100);
-    CHECK(frames > 8);
-    CHECK(frames < 30);
-    CHECK(before == screen.Ring().node_centers);
+TEST_CASE("ring: servers glide apart for a new one without touching, and then the window rests") {
+    for (const std::string count : {"1", "3", "5", "8"}) {
+        CAPTURE(count);
+        HeadlessScreen screen;
+        Show(screen, "cluster " + count + "\n" + kLed);
+        screen.Play("add S" + std::to_string(std::stoi(count) + 1) + "\n");
+        int frames = 0;
+        do {
+            screen.Frame();
+            const RingLayout& ring = LastRingLayout(screen.ui);
+            for (Slot a = 0; a < ring.node_centers.size(); ++a) {
+                for (Slot b = 0; b < a; ++b)
+                    CHECK(Distance(ring.node_centers[a], ring.node_centers[b]) >
+                          2 * ring.node_radius);
+            }
+        } while (screen.ui.needs_another_frame && ++frames < 100);
+        CHECK((frames > 8 || count == "1"));
+        CHECK(frames < 30);
+    }
 }
 
 TEST_CASE("ring: an election moves no server") {
@@ -335,14 +338,13 @@ TEST_CASE("ring: an election moves no server") {
     }
 }
 
-TEST_CASE("ring: a removed server stands outside the cluster once its removal is committed") {
+TEST_CASE("ring: a removed server keeps its place, and is marked once its removal is committed") {
     HeadlessScreen screen;
     Show(screen, std::string(kLed) + "remove S3\nrun 1ms\n");
-    CHECK(screen.Ring().groups.size() == 1);
+    const std::vector<Vec2> centers = screen.Ring().node_centers;
+    CHECK_FALSE(screen.ShowsTextOnStage("Not a member"));
     Show(screen, "run 120ms\n");
-    const RingLayout ring = screen.Ring();
-    REQUIRE(ring.groups.size() == 2);
-    CHECK(ring.groups[1].slots == std::vector<Slot>{2});
+    CHECK(screen.Ring().node_centers == centers);
     CHECK(screen.ShowsTextOnStage("Not a member"));
 }
 
@@ -430,12 +432,13 @@ TEST_CASE("ring: a client that waits for one server and asks another stands besi
 TEST_CASE("ring: labels that change in every frame do not stall the servers") {
     HeadlessScreen screen;
     Show(screen, kLed);
-    screen.Play(kSplit);
+    screen.Play("add S6\n");
     for (int frame = 0; frame < 20; ++frame) {
         screen.Play(frame % 2 == 0 ? "clock S2 1.5\n" : "clock S2 1\n");
         screen.Frame();
     }
-    CHECK(LastRingLayout(screen.ui).group_opacity == 1);
+    const std::vector<Vec2> centers = LastRingLayout(screen.ui).node_centers;
+    CHECK(centers == screen.Ring().node_centers);
 }
 
 TEST_CASE("ring: the legend is one click away") {
@@ -468,7 +471,7 @@ TEST_CASE("ring: only the message that is hovered or in focus is named, outside 
     CHECK_FALSE(std::ranges::find_if(paper.shapes(), is_title)->bounds.Overlaps(ring.area));
 }
 
-TEST_CASE("ring: every message in flight is drawn, and stops before a cut or at its side's edge") {
+TEST_CASE("ring: every message in flight is drawn, and stops before a cut") {
     for (const char* fault : {"cut S1 S2\n", "isolate S2\n"}) {
         HeadlessScreen screen;
         screen.Play("cluster 3\nset latency 10ms\n" + std::string(fault) +
@@ -478,8 +481,8 @@ TEST_CASE("ring: every message in flight is drawn, and stops before a cut or at 
         Record(screen, paper, ring);
         CHECK(paper.Count(ShapeKind::kFill, kTheme.Term(0).outline) == 2);
         const Vec2 symbol = paper.First(ShapeKind::kFill, kTheme.Term(0).outline).bounds.center();
-        CHECK(ring.groups.front().box.Contains(symbol));
-        if (ring.groups.size() == 1)
+        for (const Lane& cut : ring.cuts) CHECK_FALSE(Crosses(cut, ring.node_centers[0], symbol));
+        if (ring.cuts.empty())
             CHECK(Distance(symbol, ring.node_centers[0]) < Distance(symbol, ring.node_centers[1]));
     }
 }
