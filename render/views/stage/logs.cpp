@@ -466,7 +466,7 @@ void DrawSidesOfRows(const View& view, Canvas& canvas, const LogsLayout& layout)
             DrawPartitionLine(canvas, view.theme, {layout.left, y}, {layout.right, y},
                               Clamp(layout.gap(), layout.font_size / 2, layout.font_size * 1.1F));
         if (!SidesInterleave(sides)) continue;
-        const Vec2 center{layout.row.top_left.x - layout.font_size * kNameGap * 0.6F,
+        const Vec2 center{layout.entries_left() - layout.font_size * kNameGap * 0.6F,
                           top + layout.row.cell_height / 2};
         DrawSideBadge(canvas, view.theme, SideLetter(sides, slot(i)), center, layout.font_size);
     }
