@@ -183,6 +183,12 @@ bool FollowsClosely(const FindEvent& find_event, EventId id, Wanted predicate) {
 bool IsRoutineReplication(const FindEvent& find_event, const Event& event) {
     if (const auto* const commit = BodyOf<CommitAdvanced>(event))
         return commit->reason == CommitReason::kLeaderCommit;
+    if (const auto* const change = BodyOf<ConfigurationChanged>(event)) {
+        return FollowsClosely<ConfigurationChanged>(
+            find_event, event.id, [this_change = *change](const ConfigurationChanged& other) {
+                return other.index == this_change.index && other.reason == this_change.reason;
+            });
+    }
     if (const auto* const progress = BodyOf<ProgressJudged>(event)) {
         const auto covers = [index = progress->match_index](const CommitAdvanced& commit) {
             return commit.to == index;
@@ -205,9 +211,12 @@ bool IsRoutineReplication(const FindEvent& find_event, const Event& event) {
 // Returns the rank of `event`, or 0 if `detail` leaves it out. May invalidate `event`.
 int RankIn(Detail detail, const FindEvent& find_event, const Event& event) {
     const int rank = IsNotable(event, detail == Detail::kUnderLoad) ? MomentRank(event) : 0;
-    return rank > 0 && detail == Detail::kPlayback && IsRoutineReplication(find_event, event)
-               ? 0
-               : rank;
+    if (rank == 0 || detail == Detail::kAll || detail == Detail::kUnderLoad) return rank;
+    const auto* const append = BodyOf<AppendJudged>(event);
+    const bool replicates_one_entry =
+        append != nullptr ? append->appended_count <= 1 : BodyOf<ProgressJudged>(event) != nullptr;
+    if (detail == Detail::kMembershipChange && replicates_one_entry) return 0;
+    return IsRoutineReplication(find_event, event) ? 0 : rank;
 }
 
 // Whether a coarse step stops at `moment`. May invalidate `moment`.
@@ -221,11 +230,6 @@ bool IsMilestone(const FindEvent& find_event, const Event& moment) {
                        other.is_pre_vote == this_vote.is_pre_vote &&
                        other.verdict == this_vote.verdict;
             });
-    }
-    if (const auto* const change = BodyOf<ConfigurationChanged>(moment)) {
-        return !FollowsClosely<ConfigurationChanged>(
-            find_event, moment.id,
-            [index = change->index](const auto& other) { return other.index == index; });
     }
     // A partition has no other event than its command.
     return std::holds_alternative<CommandEvent>(moment.body) ||
@@ -284,7 +288,17 @@ bool IsNotable(const Event& event, bool under_load) {
 }
 
 Detail PlaybackDetail(const Cluster& cluster) {
-    return IsUnderLoad(cluster) ? Detail::kUnderLoad : Detail::kPlayback;
+    if (IsUnderLoad(cluster)) return Detail::kUnderLoad;
+    const auto is_campaigning = [](const Server& server) {
+        return server.node().role() == Role::kCandidate;
+    };
+    // An election is shown in full, even while the old leader is stuck in a change.
+    if (!cluster.leader() || std::ranges::any_of(cluster.servers(), is_campaigning))
+        return Detail::kPlayback;
+    const Node& leader = cluster.server(*cluster.leader()).node();
+    return leader.configuration_pending() || leader.leading()->pending_change
+               ? Detail::kMembershipChange
+               : Detail::kPlayback;
 }
 
 EventId LastMoment(const FindEvent& find_event, EventId after_event, EventId last_event,

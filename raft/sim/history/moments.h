@@ -41,8 +41,12 @@ using FindEvent = std::function<const Event*(EventId)>;
 enum class Detail : std::uint8_t {
     kAll,
     // All but routine replication: a further follower appends the same entry or gets it twice, a
-    // follower acknowledges an entry that was just committed, or a follower learns of a commit.
+    // follower acknowledges an entry that was just committed, a follower learns of a commit, or a
+    // follower adopts the configuration that another server just has.
     kPlayback,
+    // Also none of the requests and replies that replicate a single entry, because a membership
+    // change takes up to three rounds of them.
+    kMembershipChange,
     kUnderLoad,  // None that serve requests.
 };
 

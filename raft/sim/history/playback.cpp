@@ -313,8 +313,11 @@ Pacer::ConstantSpeedSpan Pacer::Plan(const Cluster& cluster, std::optional<Micro
         }
     }
     const Micros duration = leg.end_time - now;
+    // Adding a server takes eight flights in a row.
+    const Micros flight = PlaybackDetail(cluster) == Detail::kMembershipChange ? kFollowedFlight / 2
+                                                                               : kFollowedFlight;
     leg.real_duration =
-        std::max(IdleTime(cluster, traffic, duration), MulDiv(duration, kFollowedFlight, latency));
+        std::max(IdleTime(cluster, traffic, duration), MulDiv(duration, flight, latency));
 
     // Spread the time that is owed evenly up to the next moment.
     leg.real_duration = std::max(leg.real_duration, leg.end_time >= next_moment_at

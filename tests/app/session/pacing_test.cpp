@@ -106,6 +106,30 @@ TEST_CASE("automatic speed: a write is short, and shows its append, acknowledgem
     }
 }
 
+TEST_CASE("automatic speed: a membership change is short, and shows each of its phases") {
+    for (const std::string servers : {"3", "5", "8"}) {
+        for (const std::string seed : {"1", "2", "3"}) {
+            INFO(servers, " servers, seed ", seed);
+            Session session = Idle("seed " + seed + "\ncluster " + servers + " simple\n");
+            std::string shown;
+            EventId last = 0;
+            const auto has_finished = [&] {
+                const EventId focus = FocusId(session);
+                if (std::exchange(last, focus) != focus && focus != 0)
+                    shown += FocusKind(session) + " ";
+                return !session.cluster().simulation().ChangeWouldWait();
+            };
+            const std::string newcomer = "S" + std::to_string(std::stoi(servers) + 1);
+            Type(session, "add " + newcomer);
+            CHECK(PlayUntil(session, has_finished) < 10 * kSecond);
+            CHECK(std::exchange(shown, "") == "change commit append configuration commit commit ");
+            Type(session, "remove " + newcomer);
+            CHECK(PlayUntil(session, has_finished) < 5 * kSecond);
+            CHECK(shown == "change commit commit ");
+        }
+    }
+}
+
 TEST_CASE("automatic speed: a follower that catches up is not skipped") {
     Session session = Idle("cluster 5 simple\n");
     for (const char* line : {"crash S2", "put x 1", "run 30ms", "restart S2"}) Type(session, line);
