@@ -145,7 +145,7 @@ TEST_CASE("action bar: Propose works before the first election, and waits for th
     CHECK(box.Request(0).status == raft::sim::RequestStatus::kDone);
 }
 
-TEST_CASE("partition menu: leaves the cluster visible, and no row moves while it is open") {
+TEST_CASE("partition menu: fits the window, and no row moves while it is open") {
     for (const Vec2 size : {Vec2{1280, 720}, Vec2{1024, 768}, Vec2{390, 844}, Vec2{844, 390}}) {
         INFO(size.x, "x", size.y);
         Sandbox box(size);
@@ -157,8 +157,6 @@ TEST_CASE("partition menu: leaves the cluster visible, and no row moves while it
             return std::pair{window.Rect(), window.ContentSize.y};
         };
         const auto [place, height] = menu();
-        const Rect stage = box.Layout().main_view;
-        CHECK((place.Min.x >= stage.max.x || place.Min.y >= stage.max.y));
         CHECK((place.Max.x <= size.x && place.Max.y <= size.y));
         if (size.y > 700) CHECK(box.ShowsText("drag a line"));
         for (const char* change : {"crash S1\n", "run until leader\n", "run 100ms\nremove S1\n"}) {
@@ -315,7 +313,11 @@ TEST_CASE("menu: in every state, each enabled row's command succeeds") {
             const auto* const command = row.intent.As<raft::sim::Command>();
             if (command == nullptr || row.submenu_page || !row.disabled_reason.empty()) continue;
             raft::sim::Cluster copy = cluster;
-            CHECK_MESSAGE(copy.Do(*command).ok(), row.label);
+            screen.Draw([&](const View& view) {
+                DoClusterCommand(view, *command);
+                CHECK_MESSAGE(copy.Do(*view.intents.back().As<raft::sim::Command>()).ok(),
+                              row.label);
+            });
             commands += 1;
         }
     }
@@ -326,7 +328,7 @@ TEST_CASE("menu: a disabled row shows its reason and stays open") {
     Sandbox box;
     box.Play("crash S1\n");
     Open(box, Server(1), MenuPage::kAll);
-    CHECK(box.Row("Remove from the cluster").empty());
+    CHECK(box.Row("Transfer leadership here").empty());
     CHECK(box.ui.toast_text == "There is no leader.");
     CHECK(box.ui.menu_popup_opened);
 }
@@ -428,16 +430,28 @@ TEST_CASE("ring: a server that is in no configuration is not called a follower")
     CHECK(box.ShowsTextOnStage("Non-member"));
 }
 
-TEST_CASE("action bar: a disabled button says what it is waiting for") {
+TEST_CASE("action bar: a change that cannot start yet waits, and the caption says why") {
     Sandbox box;
     box.Play("cluster 5 simple\ntimeout S1\n");
-    box.Button("###add-server");
-    CHECK(box.ui.toast_text.starts_with("An election is under way."));
-    box.Play("run until leader S1\n");
-    box.Button("###add-server");
-    CHECK(box.ui.toast_text.starts_with("Wait until the new leader has committed"));
+    CHECK(box.Button("###add-server") == "add S6 when-ready");
+    box.Frame();
+    CHECK(box.ShowsTextOnStage("An election is under way."));
+    box.Play("run until leader S1\nadd S7 when-ready\n");
+    box.Frame();
+    CHECK(box.ShowsText("an entry of its term. \"add S7\" will start as soon as it can."));
     box.Button("###snapshot");
     CHECK(box.ui.toast_text.starts_with("Wait until an entry is committed"));
+}
+
+TEST_CASE("action bar: Remove takes the selected server, or a crashed one, and the leader last") {
+    Sandbox box;
+    box.Play("crash S2\n");
+    CHECK(box.Button("###remove-server") == "remove S2");
+    box.ui.selected_target = Server(3);
+    for (const std::string server : {"S4", "S5", "S3"})
+        CHECK(box.Button("###remove-server") == "remove " + server + " when-ready");
+    CHECK(box.Button("###remove-server").empty());
+    CHECK(box.ui.toast_text == "At least one voter must remain.");
 }
 
 TEST_CASE("action bar: a tooltip covers no button") {

@@ -4,6 +4,7 @@
 
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::membership_test {
@@ -31,6 +32,29 @@ TEST_CASE("add: a spare server catches up, and votes") {
     Do(cluster, {"put x 1", "add S4", "run 2s", "expect members S1 {S1 S2 S3 S4}",
                  "expect members S4 {S1 S2 S3 S4}", "expect state S4 x=1"});
     CHECK(cluster.violations().empty());
+}
+
+TEST_CASE("when-ready: changes wait for a leader and for each other, and survive its crash") {
+    Cluster cluster({.voter_count = 3});
+    Do(cluster, {"set prevote on", "at 3s say \"later\"", "add S4 now when-ready",
+                 "add S5 when-ready", "remove S3 when-ready", "cancel 3", "timeout S1"});
+    CHECK(cluster.waiting_changes().size() == 2);
+    while (cluster.waiting_changes().size() == 2) cluster.StepEvent();
+    CHECK(cluster.server(kS1).node().commit_index() == 1);
+    CHECK(cluster.server(kS1).node().configuration().joint());
+    Do(cluster, {"run 20ms", "crash S1", "restart S1", "run 2s", "expect members S2 {S1 S2 S4}"});
+    CHECK(cluster.waiting_changes().empty());
+}
+
+TEST_CASE("when-ready: a change that no longer fits fails once, and the next one proceeds") {
+    Cluster cluster = Running(3, 0);
+    Do(cluster,
+       {"set prevote on", "remove S3 when-ready", "remove S3 when-ready", "add S4 when-ready"});
+    CHECK(cluster.waiting_changes().size() == 2);
+    CHECK(cluster.Do(RunFor{kSecond}).error().english().starts_with("\"remove S3 when-ready\": "));
+    Do(cluster, {"run 1s", "expect members S1 {S1 S2 S4}"});
+    CHECK(cluster.Do(ChangeMembers{{ChangeKind::kRemove, kS2}, kS1, true}).error().english() ==
+          "when-ready cannot be combined with via");
 }
 
 TEST_CASE("add: a new server is created, catches up, and votes") {

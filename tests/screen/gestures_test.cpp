@@ -1,0 +1,276 @@
+// Tests that the sandbox does what a gesture asks for, and that one Undo takes it back.
+#include <doctest/doctest.h>
+
+#include <string>
+#include <vector>
+
+#include "imgui_internal.h"
+#include "raft/base/random.h"
+#include "raft/sim/history/history_script.h"
+#include "render/views/stage/ring_layout.h"
+#include "render/views/views.h"
+#include "tests/app/helpers.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
+
+namespace app::gestures_test {
+
+namespace {
+
+using render::Rect;
+using render::Vec2;
+
+constexpr Vec2 kSizes[] = {{1280, 720}, {390, 844}};
+constexpr const char* kLed = "cluster 5 simple\ntimeout S1\nrun 100ms\n";
+
+// A paused sandbox.
+struct Sandbox {
+    session::Session session;
+    views::UiState ui{.reduced_motion = true};
+    InputDriver driver;
+
+    explicit Sandbox(const std::string& script = kLed, Vec2 size = kSizes[0])
+        : session(PlayedToEnd(script)), driver(session, ui, size) {
+        session.document().Pause();
+        Settle();
+    }
+    // Takes long enough that the next click does not complete a double click.
+    void Settle() {
+        for (int i = 0; i < 3; ++i) driver.DrawFrame(raft::sim::kSecond / 4);
+    }
+    void Type(const std::string& line) {
+        session.Apply(views::RunCommandText{line});
+        session.FinishWork();
+        REQUIRE(session.document().notice().tone != raft::sim::Tone::kBad);
+        Settle();
+    }
+    void Click(Vec2 at, int count = 1) {
+        for (int i = 0; i < count; ++i) driver.Click(at);
+        Settle();
+    }
+    // Returns where the first word that begins with `label` is in `area`.
+    static Vec2 Find(const Rect& area, const std::string& label) {
+        for (const DrawnWord& word : ReadFrameText().words) {
+            if (word.text.starts_with(label) && area.Contains(word.box.center()))
+                return word.box.center();
+        }
+        FAIL("not on screen: ", label);
+        return {};
+    }
+    void Button(const std::string& label, int count = 1) {
+        Click(Find(ui.layout.action_bar, label), count);
+    }
+    // `label` has no spaces.
+    void Row(const std::string& label, int count = 1) {
+        REQUIRE_MESSAGE(FindFrameText(label), label);
+        Click(*FindFrameText(label), count);
+    }
+    void Drag(Vec2 from, Vec2 to) {
+        driver.MoveTo(from);
+        driver.Button(0, true);
+        Settle();
+        driver.MoveTo(to);
+        Settle();
+        driver.Button(0, false);
+        Settle();
+    }
+    void Press(ImGuiKey key) {
+        driver.Press(key);
+        Settle();
+    }
+    void Ctrl(ImGuiKey key) {
+        driver.PressWith(ImGuiKey_LeftCtrl, key);
+        Settle();
+    }
+    [[nodiscard]] std::string State() const { return StateOf(session.cluster()); }
+    [[nodiscard]] bool IsUp(std::size_t slot) const {
+        return session.cluster().servers()[slot].up();
+    }
+};
+
+Rect BoxOf(const ImGuiWindow& window) {
+    return {{window.Pos.x, window.Pos.y},
+            {window.Pos.x + window.Size.x, window.Pos.y + window.Size.y}};
+}
+
+Rect MenuBox() {
+    REQUIRE(ImGui::GetCurrentContext()->OpenPopupStack.Size == 1);
+    return BoxOf(*ImGui::GetCurrentContext()->OpenPopupStack[0].Window);
+}
+
+void RandomGesture(Sandbox& box, raft::Rng& rng) {
+    const auto point_in = [&](const Rect& area) {
+        const auto fraction = [&] { return static_cast<float>(rng.Below(1000)) / 1000; };
+        return area.min + Vec2{area.width() * fraction(), area.height() * fraction()};
+    };
+    const std::vector<Vec2> servers = LastRingLayout(box.ui).node_centers;
+    const auto any_server = [&] { return servers[rng.Below(servers.size())]; };
+    const Rect stage = box.ui.layout.main_view;
+    const int click_count = rng.Percent(25) ? 2 : 1;
+    const auto kind = rng.Below(5);
+    if (kind == 0) box.Drag(Vec2{stage.min.x + 5, stage.center().y}, point_in(stage));
+    if (kind == 1) box.Drag(any_server(), any_server());
+    if (kind == 2) box.Click(any_server(), click_count);
+    if (kind > 2) box.Click(point_in(box.ui.layout.action_bar));
+    // One row is part of the gesture, unless it only leads to another page.
+    const auto position = box.session.history().position();
+    for (int i = 0; i < 3 && box.ui.menu_popup_opened; ++i) {
+        if (box.session.history().position() == position)
+            box.Click(point_in(MenuBox()), click_count);
+    }
+    if (box.ui.menu_popup_opened) box.Press(ImGuiKey_Escape);
+}
+
+}  // namespace
+
+TEST_CASE(
+    "gestures: one Undo restores the state before a random gesture, and one Redo repeats it") {
+    int gestures_of_several_commands = 0;
+    for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+        Sandbox box;
+        raft::Rng rng(seed);
+        for (int i = 0; i < 25; ++i) {
+            const std::string before = box.State();
+            const auto position = box.session.history().position();
+            RandomGesture(box, rng);
+            const auto action_count = box.session.history().position().action_count;
+            if (box.session.history().position() == position) continue;
+            INFO("seed ", seed, ", gesture ", i, ": ", box.session.undo_text());
+            gestures_of_several_commands += action_count > position.action_count + 1 ? 1 : 0;
+            const std::string after = box.State();
+            box.Ctrl(ImGuiKey_Z);
+            REQUIRE(box.State() == before);
+            REQUIRE(box.session.history().position() == position);
+            box.Ctrl(ImGuiKey_Y);
+            REQUIRE(box.State() == after);
+            box.session.Apply(views::RunCommandText{"run 15ms"});
+            box.Settle();
+        }
+    }
+    CHECK(gestures_of_several_commands >= 5);
+}
+
+TEST_CASE("gestures: a row with two commands is one step, also when Redo must execute it again") {
+    Sandbox box;
+    const auto is_on = [&] { return box.session.cluster().options().node.check_quorum; };
+    box.Button("More");
+    box.Row("Protocoland");
+    box.Row("Readmode:lease");
+    box.Press(ImGuiKey_Escape);
+    for (int i = 0; i < 2; ++i) {
+        REQUIRE(is_on());
+        box.Ctrl(ImGuiKey_Z);
+        CHECK_FALSE(is_on());
+        box.Press(ImGuiKey_RightArrow);
+        box.Ctrl(ImGuiKey_Y);
+        CHECK(box.session.cluster().options().default_read_mode == raft::sim::DefaultRead::kLease);
+    }
+}
+
+TEST_CASE("gestures: Undo after Back keeps the clock, and the undone action does not happen") {
+    for (const bool in_branch : {false, true}) {
+        for (const std::string next : {"run 1s", "crash S5", "redo"}) {
+            INFO(in_branch, " ", next);
+            Sandbox box;
+            if (in_branch) box.Type("goto 80ms");
+            box.Button("Crash");
+            for (int i = 0; i < 3; ++i) box.Press(ImGuiKey_LeftArrow);
+            const std::string state = box.State();
+            box.Ctrl(ImGuiKey_Z);
+            CHECK(box.State() == state);
+            CHECK(FindFrameText("Undone:crashS1"));
+            box.Type(next);
+            if (next == "redo") CHECK(box.State() == state);
+            if (next == "crash S5") box.Type("switch main");
+            box.Type("goto 2s");
+            CHECK(box.IsUp(0) == (next != "redo"));
+        }
+    }
+}
+
+TEST_CASE("gestures: a double click acts once, except on Propose") {
+    Sandbox box;
+    box.Button("Propose", 2);
+    CHECK(box.session.cluster().requests().size() == 2);
+    box.Button("Add", 2);
+    CHECK(box.session.cluster().servers().size() == 6);
+    box.Button("Crash", 2);
+    CHECK((!box.IsUp(0) && box.IsUp(1)));
+    box.Button("Crash");
+    box.Button("Restart", 2);
+    CHECK((box.IsUp(0) && !box.IsUp(1)));
+    box.Button("More");
+    box.Row("Clustersize", 2);
+    CHECK(FindFrameText("Newclusterof"));
+}
+
+TEST_CASE("gestures: changes that cannot start yet wait in order, and can be canceled") {
+    for (const Vec2 size : kSizes) {
+        Sandbox box("cluster 5 simple\n", size);
+        CHECK(FindFrameText("afterelection"));
+        for (const char* label : {"Add", "Remove", "Add"}) {
+            box.Press(ImGuiKey_3);
+            box.Button(label);
+        }
+        CHECK(FindFrameText("WaitingtoaddS6WaitingtoremoveS3WaitingtoaddS3"));
+        const Vec2 row = FindFrameText("WaitingtoremoveS3").value();
+        for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
+            if (std::string(window->Name).find("###waiting-changes") != std::string::npos)
+                box.Click({BoxOf(*window).max.x - 10, row.y + 28 * box.ui.scale}, 2);
+        }
+        CHECK(box.session.cluster().waiting_changes().size() == 2);
+        box.Type("set prevote on");
+        box.Type("run 2s");
+        box.Type("expect members S1 {S1 S2 S4 S5 S6}");
+        CHECK_FALSE(FindFrameText("Waitingto"));
+        raft::sim::History& history = box.session.history();
+        CHECK(StateOf(PlayedToEnd(Joined(ScriptTo(history, history.cursor()))).cluster()) ==
+              box.State());
+    }
+}
+
+TEST_CASE("gestures: Remove during an Add says why it waits") {
+    Sandbox box;
+    box.Button("Add");
+    box.Press(ImGuiKey_2);
+    box.Button("Remove");
+    CHECK(FindFrameText("WaitingtoremoveS2Anothermembershipchangeisinprogress."));
+    box.Type("run 200ms");
+    box.Type("expect members S1 {S1 S3 S4 S5 S6}");
+}
+
+TEST_CASE("gestures: the partition presets keep their promise in every phase of a change") {
+    for (const std::string change : {"add S6", "remove S1", "change {S1 S6 S7}"}) {
+        for (const std::string delay : {"1ms", "30ms", "55ms", "75ms"}) {
+            for (const bool in_majority : {false, true}) {
+                INFO(change, ", ", delay, ", ", in_majority);
+                Sandbox box(std::string(kLed) + "set prevote on\n" + change + "\nrun " + delay);
+                if (!box.session.cluster().leader()) continue;
+                box.Press(ImGuiKey_X);
+                box.Row(in_majority ? "Leaderinthemajority" : "Leaderintheminority");
+                REQUIRE(box.session.undo_text().starts_with("partition"));
+                box.Type("put x 1 to S1");
+                box.Type("run 1s");
+                const auto& cluster = box.session.cluster();
+                CHECK((cluster.requests()[0].status == raft::sim::RequestStatus::kDone) ==
+                      in_majority);
+                if (!in_majority) CHECK(cluster.leader() != raft::NodeId{1});
+            }
+        }
+    }
+}
+
+TEST_CASE("gestures: the action bar's menus open at their buttons, and stay off the logs") {
+    for (const Vec2 size : {kSizes[0], kSizes[1], Vec2{1920, 1080}}) {
+        for (const char* label : {"Partition", "More"}) {
+            INFO(size.x, " ", label);
+            Sandbox box(kLed, size);
+            const Vec2 button = Sandbox::Find(box.ui.layout.action_bar, label);
+            box.Click(button);
+            CHECK(MenuBox().Contains(button + Vec2{0, 40 * box.ui.scale}));
+            CHECK(MenuBox().max.x <= box.ui.layout.main_view.max.x);
+        }
+    }
+}
+
+}  // namespace app::gestures_test
