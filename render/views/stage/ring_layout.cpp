@@ -253,7 +253,10 @@ void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index) {
     const Vec2 half = spec.labels[index].size_in_ems * (ring.label_font_size / 2);
     const Segments cuts = SegmentsOfCuts(ring);
     Vec2 top = ring.area.max;
-    for (const Lane& cut : ring.cuts) top = std::ranges::min({top, cut.from, cut.to}, {}, &Vec2::y);
+    for (const Lane& cut : ring.cuts) {
+        const Vec2 end = cut.from.y < cut.to.y ? cut.from : cut.to;
+        if (end.y < top.y) top = end;
+    }
     RingLayout required = ring;
     for (std::size_t i = 0; i < spec.labels.size(); ++i) {
         if (spec.labels[i].is_optional) required.label_boxes[i].reset();
