@@ -189,8 +189,8 @@ void DrawTallyRow(Canvas& canvas, const Theme& theme, const QuorumTally& tally,
 
 // Labels the cells of `symbol` with their commands if the logs of the sender and the receiver have
 // had one term for a while, and the commands are short. `first` is the index of the first cell.
-void AddCommands(const View& view, const raft::Message& message, raft::Index first,
-                 MessageSymbol& symbol) {
+void LabelWithCommands(const View& view, const raft::Message& message, raft::Index first,
+                       MessageSymbol& symbol) {
     constexpr raft::Index kRecentCount = 6;
     constexpr std::size_t kCommandBytesMax = 7;
     constexpr std::size_t kCellsMax = 2;
@@ -286,7 +286,7 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
             symbol.cells.push_back({append->entries[i].term,
                                     hides_commitment ? std::nullopt : std::optional(committed)});
         }
-        AddCommands(view, message, append->prev_log.index + 1, symbol);
+        LabelWithCommands(view, message, append->prev_log.index + 1, symbol);
     }
     return symbol;
 }
