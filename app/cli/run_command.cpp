@@ -14,8 +14,10 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/why_not_command.h"
 #include "raft/verify/fuzz/fix_search.h"
+#include "raft/verify/reconstruct/reconstruction.h"
 
 namespace app::cli {
 
@@ -82,8 +84,14 @@ std::string AnswerWhyNot(raft::sim::History& history, const raft::sim::Goal& goa
     return "\n" + FormatWhyNotResult(explanation, search, language) + "\n";
 }
 
-bool AsksWhyNot(const raft::sim::Script::Line& line) {
-    return line.command.Is<raft::sim::AskWhyNot>();
+std::string AnswerReconstruct(const raft::sim::Cluster& cluster, Language language) {
+    raft::verify::Reconstruction reconstruction(cluster);
+    reconstruction.Finish();
+    return reconstruction.Report(language);
+}
+
+bool AsksQuestion(const raft::sim::Script::Line& line) {
+    return line.command.Is<raft::sim::AskWhyNot, raft::sim::AskReconstruct>();
 }
 
 // The separator that follows a jump to another time or branch.
@@ -102,10 +110,14 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
     raft::sim::ScriptRunner runner(script);
     auto stop_reason = Stop::kReachedLimit;
     bool has_jumped = false;
-    const bool has_why_not = !options.json && std::ranges::any_of(script.lines, AsksWhyNot);
+    const bool has_question = !options.json && std::ranges::any_of(script.lines, AsksQuestion);
+    const bool prints_story =
+        has_question && script.lines.back().command.Is<raft::sim::AskReconstruct>();
     while (stop_reason != Stop::kFinished && stop_reason != Stop::kProblem && FlushStdout()) {
         // Run in slices, so that a long run streams its output and buffers few events.
-        stop_reason = runner.RunSlice(history, has_why_not);
+        stop_reason = runner.RunSlice(history, has_question);
+        // The output for a table is then a script, without the events of its `given` commands.
+        if (prints_story && history.now() == 0) history.ClearEvents();
         emit(TakeEventsAsText(history, options));
         has_jumped |= stop_reason == Stop::kJumped;
         if (stop_reason == Stop::kJumped && !options.json)
@@ -114,11 +126,13 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         const auto& command = script.lines[runner.next_line_index(history) - 1].command;
         if (const auto* why_not = command.As<raft::sim::AskWhyNot>())
             emit(AnswerWhyNot(history, why_not->goal, options.language));
+        if (command.Is<raft::sim::AskReconstruct>())
+            emit(AnswerReconstruct(history.cluster(), options.language));
     }
     if (options.json) {  // The output holds only events.
         for (const auto& sentence : raft::sim::IncompleteChecks(history.cluster()))
             PrintError(sentence.In(options.language) + "\n");
-    } else {
+    } else if (!prints_story) {
         if (has_jumped) {
             emit(
                 _("--- verdicts for the run that leads to the final state\n").In(options.language));

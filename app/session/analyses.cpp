@@ -21,6 +21,13 @@ struct Analyses::IntentHandler {
     void operator()(views::CancelModelCheck /*intent*/) const {
         if (analyses.model_check_) analyses.model_check_->Cancel();
     }
+    void operator()(const views::StartReconstruction& start) const {
+        analyses.reconstruction_ =
+            std::make_unique<raft::verify::Reconstruction>(start.goal, start.names);
+    }
+    void operator()(views::CancelReconstruction /*intent*/) const {
+        if (analyses.reconstruction_) analyses.reconstruction_->Cancel();
+    }
     void operator()(const views::SearchForFixes& search) const {
         const raft::sim::Cluster& cluster = history.cluster();
         analyses.fix_search_ = std::make_unique<raft::verify::FixSearch>(
@@ -63,6 +70,8 @@ void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState
     // Fixes become outdated while the simulation runs.
     if (playing || !ui.why_not_goal) fix_search_.reset();
     if (fix_search_) step(*fix_search_);
+    if (ui.page != views::Page::kStateEditor) reconstruction_.reset();
+    if (reconstruction_) step(*reconstruction_);
     if (ui.page != views::Page::kExperiments) return;
     if (!experiment_ || ui.experiment_arguments != experiment_arguments_) RestartExperiment(ui);
     // The page covers the cluster, so the experiment may take most of the frame.
@@ -110,7 +119,8 @@ void Analyses::ForgetHistory() {
 }
 
 views::AnalysisJobs Analyses::jobs() const {
-    return {model_check_.get(), fix_search_.get(), experiment_, what_if_.get()};
+    return {model_check_.get(), fix_search_.get(), experiment_, what_if_.get(),
+            reconstruction_.get()};
 }
 
 }  // namespace app::session

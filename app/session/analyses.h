@@ -8,6 +8,7 @@
 #include "raft/verify/experiment/experiment_runner.h"
 #include "raft/verify/fuzz/fix_search.h"
 #include "raft/verify/model_check/model_check_job.h"
+#include "raft/verify/reconstruct/reconstruction.h"
 #include "render/views/app_state.h"
 #include "render/views/ui_state.h"
 
@@ -15,8 +16,9 @@ namespace app::session {
 
 namespace views = render::views;
 
-// Owns the jobs behind the model checker dialog, the "why not?" card, and the what-if and
-// experiments pages. They work on copies of the cluster, and run only while their view is open.
+// Owns the jobs behind the model checker dialog, the "why not?" card, the state editor, and the
+// what-if and experiments pages. They work on copies of the cluster, and run only while their view
+// is open.
 class Analyses {
   public:
     // Starts, steers or cancels a job for the current position of `history`.
@@ -44,6 +46,7 @@ class Analyses {
 
     std::unique_ptr<raft::verify::ModelCheckJob> model_check_{};
     std::unique_ptr<raft::verify::FixSearch> fix_search_{};
+    std::unique_ptr<raft::verify::Reconstruction> reconstruction_{};
     std::shared_ptr<raft::verify::ExperimentRunner> experiment_{};
     std::string experiment_arguments_{};  // The text that `experiment_` was built from.
     std::unique_ptr<raft::sim::WhatIfRun> what_if_{};

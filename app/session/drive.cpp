@@ -18,6 +18,7 @@
 #include "raft/verify/experiment/experiment_runner.h"
 #include "raft/verify/fuzz/fix_search.h"
 #include "raft/verify/model_check/model_check_job.h"
+#include "raft/verify/reconstruct/reconstruction.h"
 
 namespace app::session {
 
@@ -98,6 +99,19 @@ Json ExploreAnswer(TokenReader& reader, const raft::sim::Cluster& cluster) {
     check_job.Finish();
     if (check_job.answer() != ModelCheckJob::Answer::kRefused) return ModelCheckJson(check_job);
     return Failure("refused", check_job.Headline().english(), std::nullopt);
+}
+
+Json ReconstructAnswer(TokenReader& reader, const raft::sim::Cluster& cluster) {
+    reader.TakeEnd();
+    if (reader.failed()) return nullptr;
+    raft::verify::Reconstruction job(cluster);
+    job.Finish();
+    using enum raft::verify::Reconstruction::Answer;
+    return {{"ok", true},
+            {"answer", job.answer() == kReachable     ? "reachable"
+                       : job.answer() == kUnreachable ? "unreachable"
+                                                      : "unknown"},
+            {"script", job.Report(raft::Language::kEnglish)}};
 }
 
 EventFilter ParseEventFilter(TokenReader& reader) {
@@ -182,6 +196,7 @@ std::optional<Json> JsonDriver::AnswerQuery(TokenReader& reader) {
     if (word == "compare") return Compare(reader);
     if (word == "experiment") return ExperimentAnswer(reader);
     if (word == "explore") return ExploreAnswer(reader, history_->cluster());
+    if (word == "reconstruct") return ReconstructAnswer(reader, history_->cluster());
     if (word == "why") return Why(reader);
     if (word == "state") return State(reader);
     if (word == "events") return ChooseEvents(reader);

@@ -34,6 +34,7 @@
 #include "app/session/time_spec.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
+#include "raft/sim/script/setup_commands.h"
 #include "render/views/actions.h"
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
@@ -406,6 +407,7 @@ struct Dispatcher {
         if (!script.ok()) return session.document().ReportError(script.error());
         session.Open(OpenedScript(std::move(script.value())));
         session.FinishWork();
+        if (open.is_story) return;
         session.document().FinishScript();
         if (!open.starts_playback) session.Apply(views::Pause{});
     }
@@ -502,9 +504,16 @@ std::vector<std::uint8_t> ReadFramebuffer(int width, int height) {
 
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros elapsed) {
-    session.Advance(ui.page != views::Page::kSession || ui.is_screen_blank ? 0 : elapsed);
+    // Once time passes, the cluster forgets which fields its `given` commands have omitted.
+    const auto& lines = session.script().script.lines;
+    const bool opens_table = ui.preferences_session_id != session.document().id() &&
+                             !lines.empty() && lines.back().command.Is<raft::sim::AskReconstruct>();
+    const bool is_covered = ui.page != views::Page::kSession || ui.is_screen_blank;
+    session.Advance(is_covered || opens_table ? 0 : elapsed);
     if (platform.package_player != nullptr) platform.package_player->Update(session);
     FollowSession(session, ui);
+    if (opens_table && session.document().runner().finished(session.history()))
+        views::ApplyToUiState(ui, views::ReconstructCluster{});
     if (ui.page != views::Page::kWhatIf || ui.compare_right_branch) KeepWhatIfRun(session, ui);
     Analyses& analyses = session.analyses();
     analyses.Advance(session.visible_session().history(), session.visible_session().playing(), ui);

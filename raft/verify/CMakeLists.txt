@@ -1,4 +1,4 @@
-# The fuzzer, the model checker and experiments.
+# The fuzzer, the model checker, experiments, and the search for the history of a state.
 raftarium_library(raft_verify
     experiment/experiment_plan.cpp
     experiment/experiment_report.cpp
@@ -21,5 +21,8 @@ raftarium_library(raft_verify
     model_check/replica.cpp
     model_check/search_target.cpp
     model_check/state_space.cpp
-    model_check/witness.cpp)
+    model_check/witness.cpp
+    reconstruct/reconstruction.cpp
+    reconstruct/story_writer.cpp
+    reconstruct/term_search.cpp)
 target_link_libraries(raft_verify PUBLIC raft_sim)

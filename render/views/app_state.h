@@ -26,6 +26,7 @@ struct Annotation;
 namespace raft::verify {
 class FixSearch;
 class ModelCheckJob;
+class Reconstruction;
 }  // namespace raft::verify
 
 namespace render::views {
@@ -90,6 +91,7 @@ struct AnalysisJobs {
     std::shared_ptr<const raft::verify::ExperimentRunner> experiment{};
     // Not const for the reason given at `AppState::history`.
     raft::sim::WhatIfRun* what_if = nullptr;
+    const raft::verify::Reconstruction* reconstruction = nullptr;
 };
 
 // A rendered figure, or null and the reason why it cannot be rendered.

@@ -13,6 +13,7 @@
 #include "raft/course/narration.h"
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/given_state.h"
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/time.h"
 #include "render/widgets/theme.h"
@@ -260,7 +261,18 @@ struct SteerWhatIf {
     bool operator==(const SteerWhatIf&) const = default;
 };
 
-using AnalysisIntent = std::variant<StartModelCheck, CancelModelCheck, SearchForFixes, SteerWhatIf>;
+// Starts `AnalysisJobs::reconstruction`, which lasts until the state editor is closed. The fields
+// are the arguments of its constructor.
+struct StartReconstruction {
+    std::vector<raft::sim::GivenServer> goal{};
+    std::vector<std::string> names{};
+
+    bool operator==(const StartReconstruction&) const = default;
+};
+struct CancelReconstruction {};
+
+using AnalysisIntent = std::variant<StartModelCheck, CancelModelCheck, SearchForFixes, SteerWhatIf,
+                                    StartReconstruction, CancelReconstruction>;
 
 // ---- Intents that change only `UiState` (render/views/ui_state.cpp) ----
 
@@ -321,10 +333,14 @@ struct EditDisk {
     bool operator==(const EditDisk&) const = default;
 };
 
+// Opens the state editor on the state of the cluster, and searches for its history.
+struct ReconstructCluster {};
+
 struct ToggleTheme {};  // Cycles through light, dark and projector.
 
-using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, CompareBranches, Explain,
-                              OpenModelChecker, ShowExperiment, EditDisk, ToggleTheme>;
+using UiIntent =
+    std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, CompareBranches, Explain,
+                 OpenModelChecker, ShowExperiment, EditDisk, ReconstructCluster, ToggleTheme>;
 
 // ---- Intents for the app itself: exports and the start page (app/session/frame.cpp) ----
 
@@ -408,6 +424,7 @@ struct ExportPackage {
 struct OpenState {
     std::string script_text{};
     bool starts_playback = false;
+    bool is_story = false;  // It opens at its first caption instead of its end.
 
     bool operator==(const OpenState&) const = default;
 };

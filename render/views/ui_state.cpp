@@ -104,6 +104,10 @@ struct UiIntentHandler {
         ui.Open(Dialog::kModelChecker);
         ui.model_checker_query = open.query_text;
     }
+    void operator()(ReconstructCluster /*intent*/) const {
+        ui.Open(Page::kStateEditor);
+        ui.reconstructs_cluster = true;
+    }
     void operator()(const ShowExperiment& show) const {
         ui.experiment_arguments = show.arguments;
         ui.Open(Page::kExperiments);

@@ -259,6 +259,7 @@ struct UiState {
     bool show_disks = false;            // The same for its disk and memory.
     bool shows_minor_events = false;    // List minor events too.
     bool scroll_to_why_event = false;   // Requests a scroll to `why_event_id`.
+    bool reconstructs_cluster = false;  // Requests that the state editor do so.
     std::string model_checker_query{};  // The query that the model checker should run next.
 
     std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.

@@ -22,6 +22,18 @@ EntryId GivenServer::last() const {
     return first_index > 1 ? EntryId{1, first_index - 1} : EntryId{};
 }
 
+EntryId GivenServer::LastBefore(Term newer_term) const {
+    Index index = last_index();
+    while (index >= first_index && At(index)->term >= newer_term) --index;
+    return {index >= first_index ? At(index)->term : Term{index > 0}, index};
+}
+
+LocalizedText DescribeLogEnd(EntryId last) {
+    if (last.index == 0) return _("an empty log");
+    return FormatText(_("a log that ended in term {term} at index {index}"),
+                      {{"term", last.term}, {"index", last.index}});
+}
+
 LocalizedText WhyUnrepresentable(const GivenServer& given) {
     if (given.first_index < 1 || given.first_index > kFirstIndexMax) {
         return FormatText(_("the first index must be between 1 and {most}"),
@@ -115,7 +127,8 @@ MaybeBroken FindCommitBeyondLog(const GivenServer& given) {
 }
 
 MaybeBroken FindRoleInTermZero(const GivenServer& given) {
-    if (given.term_or_last() > 0 || given.role == Role::kFollower) return std::nullopt;
+    const bool has_campaigned = given.role == Role::kCandidate || given.role == Role::kLeader;
+    if (given.term_or_last() > 0 || !has_campaigned) return std::nullopt;
     return BrokenRule{kVoteRule,
                       FormatText(_("{server} is in term 0, which has no leader or candidate."),
                                  {ServerArg("server", given)}),
@@ -300,20 +313,13 @@ MaybeBroken FindUnelectableLeader(const GivenServer& leader, GivenServers server
         {{leader.server, GivenField::kRole}}};
 }
 
-// The last entry of `given` that is older than `term`. REQUIRES: the log has no holes.
-EntryId LastBefore(const GivenServer& given, Term term) {
-    Index index = given.last_index();
-    while (index >= given.first_index && given.At(index)->term >= term) --index;
-    return {index >= given.first_index ? given.At(index)->term : Term{index > 0}, index};
-}
-
 // Returns one place for each branch that is older than `term` and more up-to-date than `base`.
 std::vector<BrokenRule::Place> BranchesAhead(GivenServers servers, Term term, EntryId base) {
     std::vector<BrokenRule::Place> places;
     for (const GivenServer& given : servers) {
-        const EntryId tip = LastBefore(given, term);
+        const EntryId tip = given.LastBefore(term);
         const auto covers_tip = [&](const GivenServer& other) {
-            const EntryId other_tip = LastBefore(other, term);
+            const EntryId other_tip = other.LastBefore(term);
             return other_tip == tip ? other.server < given.server
                                     : other_tip > tip && HoldsEntryOf(other, given, tip.index);
         };
@@ -328,7 +334,7 @@ std::vector<BrokenRule::Place> BranchesAhead(GivenServers servers, Term term, En
 MaybeBroken FindElectionWithoutVoters(const GivenServer& given, GivenServers servers) {
     for (Index index = given.first_index; index <= given.last_index(); ++index) {
         const Term term = given.At(index)->term;
-        const EntryId base = LastBefore(given, term);
+        const EntryId base = given.LastBefore(term);
         if (base.index + 1 != index) continue;
         std::vector<BrokenRule::Place> places = BranchesAhead(servers, term, base);
         const std::size_t branch_count = places.size();
@@ -343,11 +349,6 @@ MaybeBroken FindElectionWithoutVoters(const GivenServer& given, GivenServers ser
                           : FormatText(_("{first}, {last}"), {{"first", entries}, {"last", entry}});
         }
         places.push_back(EntryPlace(given, index));
-        const LocalizedText log = base.index == 0
-                                      ? LocalizedText(_("an empty log"))
-                                      : FormatText(_("a log that ended in term {term} at index "
-                                                     "{index}"),
-                                                   {{"term", base.term}, {"index", base.index}});
         return BrokenRule{
             kRestrictionRule,
             FormatText(_("The leader of term {term} was elected with {log}. Its voters therefore "
@@ -356,7 +357,7 @@ MaybeBroken FindElectionWithoutVoters(const GivenServer& given, GivenServers ser
                          "it, and no log can hold two of them. That leaves at most {n} of {all} "
                          "votes."),
                        {{"term", term},
-                        {"log", log},
+                        {"log", DescribeLogEnd(base)},
                         {"entries", entries},
                         {"n", servers.size() - branch_count},
                         {"all", servers.size()}}),

@@ -59,9 +59,14 @@ struct GivenServer {
     [[nodiscard]] const Entry* At(Index index) const;
     // The last entry that is not a hole; {0, 0} if there has never been one.
     [[nodiscard]] EntryId last() const;
+    // Likewise, among the entries that are older than `newer_term`. REQUIRES: there is no hole.
+    [[nodiscard]] EntryId LastBefore(Term newer_term) const;
 
     bool operator==(const GivenServer&) const = default;
 };
+
+// Returns a noun phrase for a past log whose last entry was `last`, such as "an empty log".
+[[nodiscard]] LocalizedText DescribeLogEnd(EntryId last);
 
 // Returns why `given` cannot even be drawn, or an empty text if it can.
 [[nodiscard]] LocalizedText WhyUnrepresentable(const GivenServer& given);

@@ -149,7 +149,7 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
     const Term term = sim.is_draw_only ? given.term : given.term_or_last();
     state.disk.hard_state = {term, given.vote};
     // A candidate or leader has voted for itself (§3.4).
-    if (given.role != Role::kFollower && !given.vote.has_value())
+    if (given.role != Role::kFollower && term > 0 && !given.vote.has_value())
         state.disk.hard_state.voted_for = server.id();
     Log& log = state.disk.log;
     const Index omitted_count = given.first_index - 1;

@@ -8,6 +8,7 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/why_not_command.h"
 
 namespace raft::sim {
@@ -60,6 +61,20 @@ constexpr CommandSpec kWhyQuery{
     .query_usage = "why EVENT",
 };
 
+constexpr CommandSpec kReconstructQuery{
+    .keyword = "reconstruct",
+    .category = CommandCategory::kQuery,
+    .effect = CommandEffect::kNarration,
+    .summary = _("Finds a run of Raft that leads to this state, or shows that there is none."),
+    .example = "reconstruct",
+    .details =
+        _("Directly after \"given\" commands, the fields that they omit may be anything. The "
+          "answer is reachable,\nunreachable or unknown. raftarium run prints it, with a script "
+          "that leads from a new cluster to\nthe state. The window shows it in the state editor, "
+          "also for a script that ends with this command\nand takes no time."),
+    .forms = {Form<NoArguments<AskReconstruct>>()},
+};
+
 constexpr CommandSpec kExperimentQuery{
     .keyword = "experiment",
     .category = CommandCategory::kQuery,
@@ -109,7 +124,7 @@ constexpr CommandSpec kEventsQuery{
 };
 
 std::vector<CommandSpec> QuerySpecs() {
-    return {kBranchesQuery,   kCompareQuery, kExploreQuery, kWhyQuery,
+    return {kBranchesQuery,   kCompareQuery, kExploreQuery, kWhyQuery,   kReconstructQuery,
             kExperimentQuery, kHelpQuery,    kStateQuery,   kEventsQuery};
 }
 
@@ -190,7 +205,7 @@ static void OfferCommands(TokenReader& reader, bool scheduled) {
 // Whether the next word selects a form of the query `spec` that may appear in a script.
 static bool NextSelectsForm(TokenReader& reader, const CommandSpec& spec) {
     return std::ranges::any_of(FormsOf(spec), [&](const CommandForm& form) {
-        return reader.NextIsWord(LeadingKeyword(form));
+        return *LeadingKeyword(form) == '\0' || reader.NextIsWord(LeadingKeyword(form));
     });
 }
 

@@ -43,6 +43,12 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
                                branches[right_branch].name};
     }
     if (word == "experiment") return ShowExperiment{verify::ReadPlan(reader).Text()};
+    if (word == "reconstruct") {
+        if (view.InLesson())
+            reader.Fail(0, _("reconstruct is unavailable during a lesson; use it in the sandbox"));
+        reader.TakeEnd();
+        return ReconstructCluster{};
+    }
     if (word == "branches") {
         reader.TakeEnd();
         return ShowBranches{};

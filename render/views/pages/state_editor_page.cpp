@@ -14,6 +14,7 @@
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/state_table.h"
 #include "raft/sim/script/table_paste.h"
+#include "raft/verify/reconstruct/reconstruction.h"
 #include "render/views/cluster_display.h"
 #include "render/views/screen.h"
 #include "render/views/views.h"
@@ -23,6 +24,7 @@ namespace render::views {
 namespace {
 
 namespace sim = raft::sim;
+using raft::verify::Reconstruction;
 using sim::TableColumn;
 using RuleField = sim::BrokenRule::Place::Field;
 
@@ -39,6 +41,8 @@ enum class EditorItem : std::uint8_t {
     kLoad,
     kClear,
     kUndo,
+    kOptimize,
+    kReconstruct,
     kRun,
     kFigure,
     kLink,
@@ -74,6 +78,9 @@ struct EditorState {
     sim::StateTable on_disk_table{};  // What the disks hold.
     // The commands that turn that into `disk_draft.table`.
     std::vector<sim::Command> edit_commands{};
+
+    std::optional<sim::StateTable> reconstructed_table{};  // Of `AnalysisJobs::reconstruction`.
+    bool is_optimized = false;                             // See `sim::ScriptOfTable`.
 
     EditorFocus focus{};
     bool is_focus_pending = false;         // `focus` has yet to take the keyboard.
@@ -181,12 +188,15 @@ class StateEditorPage {
         if (accepts_keys_) HandleEditorKeys();
         state_.tab_order.clear();
         Parse();
+        FollowReconstruction();
 
         BeginPanel("###state-editor", {{}, screen}, theme_.panel_fill);
         Rect area =
             Rect{{}, screen}.Inset(is_narrow_ ? theme_.spacing.small : theme_.spacing.large);
         area.min.y = DrawTitle(area);
-        const float buttons_top = area.max.y - control_height_;
+        const float button_rows = is_narrow_ && !edits_disks_ ? 2 : 1;
+        const float buttons_top = area.max.y + theme_.spacing.small -
+                                  button_rows * (control_height_ + theme_.spacing.small);
         const std::vector<VerdictLine> verdict = WithPasteReport(Verdict());
         const float verdict_top = buttons_top - theme_.spacing.small - VerdictHeight(verdict, area);
         const Rect body{area.min,
@@ -197,7 +207,8 @@ class StateEditorPage {
         DrawButtons({{area.min.x, buttons_top}, area.max});
         EndPanel();
         if (!view_.ui.IsOpen(Dialog::kFigure)) DrawToast(view_, body);
-        if (draft_.last_parsed_table != table_) view_.ui.needs_another_frame = true;
+        if (draft_.last_parsed_table != table_ || is_searching())
+            view_.ui.needs_another_frame = true;
     }
 
   private:
@@ -232,6 +243,57 @@ class StateEditorPage {
         state_.is_focus_pending = !is_narrow_;
     }
 
+    void LoadCluster() {
+        pending_table_ = sim::TableOf(view_.cluster, DisplayNames(view_));
+        if (pending_table_) return;
+        view_.ui.toast_text =
+            view_.Say(_("The table cannot hold this cluster: it is imported, "
+                        "or has snapshots, non-voters or very long logs."));
+    }
+
+    void StartSearch() {
+        Parse();
+        if (!ready()) return;
+        state_.reconstructed_table = table_;
+        view_.PostIntent(StartReconstruction{parsed().entered, parsed().names});
+        view_.ui.needs_another_frame = true;
+    }
+
+    // Sets `reconstruction_`, and carries out the command `reconstruct`.
+    void FollowReconstruction() {
+        if (edits_disks_) return;
+        if (std::exchange(view_.ui.reconstructs_cluster, false)) {
+            LoadCluster();
+            if (!pending_table_) return;
+            Replace(*std::exchange(pending_table_, std::nullopt));
+            return StartSearch();
+        }
+        const Reconstruction* const job = view_.app_state.analyses.reconstruction;
+        if (state_.reconstructed_table == table_) {
+            reconstruction_ = job;
+        } else if (job != nullptr && !job->done()) {
+            state_.reconstructed_table.reset();
+            view_.PostIntent(CancelReconstruction{});
+        }
+    }
+
+    [[nodiscard]] bool is_searching() const {
+        return reconstruction_ != nullptr && !reconstruction_->done();
+    }
+
+    [[nodiscard]] bool HasAnswer(Reconstruction::Answer answer) const {
+        return reconstruction_ != nullptr && reconstruction_->answer() == answer;
+    }
+
+    // The rules whose cells are marked.
+    [[nodiscard]] const std::vector<sim::BrokenRule>& marked_rules() const {
+        return reconstruction_ != nullptr ? reconstruction_->reasons() : parsed().broken_rules;
+    }
+
+    [[nodiscard]] std::string TableScript() const {
+        return sim::ScriptOfTable(parsed(), state_.is_optimized);
+    }
+
     [[nodiscard]] bool ready() const {
         return parsed().errors.empty() && (!edits_disks_ || !state_.edit_commands.empty());
     }
@@ -247,7 +309,7 @@ class StateEditorPage {
         }
         const bool is_runnable = parsed().broken_rules.empty();
         PutOnStage(view_.ui, is_runnable ? ViewById("ring") : ViewById("logs"));
-        view_.PostIntent(OpenState{sim::ScriptOfTable(parsed()), is_runnable});
+        view_.PostIntent(OpenState{TableScript(), is_runnable});
     }
 
     void OpenFigure() const {
@@ -316,7 +378,7 @@ class StateEditorPage {
     // Adds `item` to the order of Tab. Returns whether it must take the keyboard now.
     bool TakesFocus(EditorFocus item) {
         state_.tab_order.push_back(item);
-        ImGui::PushID(static_cast<int>(item.row * 16) + static_cast<int>(item.item));
+        ImGui::PushID(static_cast<int>(item.row * 32) + static_cast<int>(item.item));
         return state_.focus == item && std::exchange(state_.is_focus_pending, false);
     }
 
@@ -411,14 +473,8 @@ class StateEditorPage {
         free_area.min.x = field.max.x + theme_.spacing.small;
         if (needs_two_rows)
             free_area = {{left, free_area.max.y}, free_area.max + Vec2{0, control_height_}};
-        if (NextButton(EditorItem::kLoad, free_area, _("Load cluster"), {.borderless = true})) {
-            pending_table_ = sim::TableOf(view_.cluster, DisplayNames(view_));
-            if (!pending_table_) {
-                view_.ui.toast_text =
-                    view_.Say(_("The table cannot hold this cluster: it is imported, "
-                                "or has snapshots, non-voters or very long logs."));
-            }
-        }
+        if (NextButton(EditorItem::kLoad, free_area, _("Load cluster"), {.borderless = true}))
+            LoadCluster();
         TooltipForLastItem(view_, view_.Say(_("Fill the table with the open cluster's state.")));
         if (NextButton(EditorItem::kClear, free_area, _("Clear", "a table"),
                        {.borderless = true, .enabled = table_ != sim::StateTable()}))
@@ -427,6 +483,7 @@ class StateEditorPage {
                        {.borderless = true, .enabled = draft_.undo_table.has_value()}))
             pending_table_ = draft_.undo_table;
         TooltipForLastItem(view_, view_.Say(_("Undo the last paste, removal, load or clearing.")));
+        if (!is_narrow_) DrawOptimizeButton(free_area);
         return free_area.max.y;
     }
 
@@ -477,9 +534,9 @@ class StateEditorPage {
                     std::min(first_shown_index_,
                              parsed().servers[*error.row].first_index + *error.entry_position);
         }
-        if (parsed().broken_rules.empty()) return;
-        for (const sim::BrokenRule::Place& place : parsed().broken_rules.front().places) {
-            if (place.field == RuleField::kEntry)
+        if (marked_rules().empty()) return;
+        for (const sim::BrokenRule::Place& place : marked_rules().front().places) {
+            if (place.field == RuleField::kEntry && place.index >= first)
                 first_shown_index_ = std::min(first_shown_index_, place.index);
         }
     }
@@ -491,7 +548,7 @@ class StateEditorPage {
 
     [[nodiscard]] bool BreaksRule(std::size_t row, RuleField field, raft::Index index = 0) const {
         const sim::BrokenRule::Place place{NodeAt(row), field, index};
-        return std::ranges::any_of(parsed().broken_rules, [&](const sim::BrokenRule& rule) {
+        return std::ranges::any_of(marked_rules(), [&](const sim::BrokenRule& rule) {
             return std::ranges::count(rule.places, place) > 0;
         });
     }
@@ -731,18 +788,23 @@ class StateEditorPage {
             if (edits.empty()) return {{view_.Say(_("No changes yet.")), {}, theme_.text_muted}};
             return {{edits, FontKind::kMono, theme_.text}};
         }
-        if (parsed().broken_rules.empty()) {
-            add_heading(_("This state breaks none of the rules that the editor checks."),
-                        theme_.text);
-            lines.push_back({view_.Say(_("That does not prove that a run of Raft can reach it.")),
-                             FontKind::kRegular, theme_.text_muted});
-            return lines;
+        const Color color = marked_rules().empty() ? theme_.text : theme_.alarm;
+        raft::LocalizedText remark;
+        if (reconstruction_ != nullptr) {
+            lines.push_back({reconstruction_->summary().In(language), FontKind::kSemiBold, color});
+            remark = reconstruction_->assumptions();
+        } else if (marked_rules().empty()) {
+            add_heading(_("This state breaks none of the rules that the editor checks."), color);
+            remark = _("Choose Reconstruct to find out whether a run of Raft can reach it.");
+        } else {
+            add_heading(_("This state is impossible. It can be drawn, but not run."), color);
         }
-        add_heading(_("This state is impossible. It can be drawn, but not run."), theme_.alarm);
         const Translator translator(language, false, &parsed().names);
-        for (const sim::BrokenRule& rule : parsed().broken_rules)
+        for (const sim::BrokenRule& rule : marked_rules())
             add(rule.rule_name,
                 raft::LocalizedText(translator.Relabel(rule.explanation.In(language))));
+        if (!remark.empty())
+            lines.push_back({remark.In(language), FontKind::kRegular, theme_.text_muted});
         return lines;
     }
 
@@ -794,24 +856,56 @@ class StateEditorPage {
         EndPanel();
     }
 
-    void DrawButtons(Rect free_area) {
+    void DrawReconstructButton(Rect& free_area) {
+        const bool has_story = HasAnswer(Reconstruction::Answer::kReachable);
+        const MsgId label = has_story        ? _("Play the history")
+                            : is_searching() ? _("Cancel")
+                                             : _("Reconstruct");
+        const bool pressed = NextButton(EditorItem::kReconstruct, free_area, label,
+                                        {.primary = has_story, .enabled = ready()});
+        TooltipForLastItem(view_, view_.Say(_("Find out how this state could have arisen.")));
+        if (!pressed) return;
+        if (is_searching()) return view_.PostIntent(CancelReconstruction{});
+        if (!has_story) return StartSearch();
+        Close();
+        PutOnStage(view_.ui, ViewById("logs"));
+        view_.PostIntent(OpenState{.script_text = reconstruction_->script(), .is_story = true});
+    }
+
+    void DrawOptimizeButton(Rect& free_area) {
+        if (NextButton(EditorItem::kOptimize, free_area, _("Optimizations"),
+                       {.is_on = state_.is_optimized, .borderless = true}))
+            state_.is_optimized = !state_.is_optimized;
+        TooltipForLastItem(view_,
+                           view_.Say(_("Run with no-op entries and fast backoff. If off, the "
+                                       "servers follow Figure 2 of the paper.")));
+    }
+
+    void DrawButtons(const Rect& area) {
+        Rect free_area{area.min, {area.max.x, area.min.y + control_height_}};
+        if (!edits_disks_) DrawReconstructButton(free_area);
+        if (!edits_disks_ && is_narrow_) {
+            DrawOptimizeButton(free_area);
+            free_area = {{area.min.x, area.max.y - control_height_}, area.max};
+        }
         const ButtonStyle style{.enabled = ready()};
         const MsgId run_label = edits_disks_                    ? _("Apply")
                                 : parsed().broken_rules.empty() ? _("Run", "a state")
                                                                 : _("Show", "a drawing");
         if (NextButton(EditorItem::kRun, free_area, run_label,
-                       {.primary = ready(), .enabled = ready()}))
+                       {.primary = ready() && !HasAnswer(Reconstruction::Answer::kReachable),
+                        .enabled = ready()}))
             Run();
         TooltipForLastItem(view_, "Ctrl Enter");
         if (!edits_disks_ &&
             NextButton(EditorItem::kFigure, free_area, _("Export a figure"), style)) {
-            view_.PostIntent(OpenState{sim::ScriptOfTable(parsed())});
+            view_.PostIntent(OpenState{TableScript()});
             state_.is_export_pending = view_.ui.needs_another_frame = true;
         }
         if (!edits_disks_ && NextButton(EditorItem::kLink, free_area, _("Copy link"), style)) {
             PutOnStage(view_.ui,
                        parsed().broken_rules.empty() ? ViewById("ring") : ViewById("logs"));
-            view_.PostIntent(OpenState{sim::ScriptOfTable(parsed())});
+            view_.PostIntent(OpenState{TableScript()});
             view_.PostIntent(CopyLink{});
         }
         // The cross in the title does the same.
@@ -831,6 +925,7 @@ class StateEditorPage {
     const float control_height_ = 32 * theme_.scale;  // The height of a field or button.
     bool is_narrow_ = false;     // A row takes three lines: fields, log and picture.
     bool accepts_keys_ = false;  // Cleared once a key has pressed a button.
+    const Reconstruction* reconstruction_ = nullptr;  // Null unless it is of the present table.
     std::optional<sim::StateTable> pending_table_{};  // Takes effect once the table is drawn.
 
     std::array<Rect, kItemsPerRow> item_rects_{};

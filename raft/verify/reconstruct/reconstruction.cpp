@@ -1,0 +1,285 @@
+// Checks the rules of given states, runs the search over terms, and words the answer.
+
+#include "raft/verify/reconstruct/reconstruction.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "raft/sim/script/state_table.h"
+#include "raft/verify/reconstruct/story_writer.h"
+#include "raft/verify/reconstruct/term_search.h"
+
+namespace raft::verify {
+
+namespace {
+
+using GoalPlace = sim::BrokenRule::Place;
+using GoalField = GoalPlace::Field;
+
+constexpr MsgId kElectionRules = _("Elections (§5.2, §5.4.1)");
+constexpr MsgId kUnsupportedState =
+    _("States with snapshots, non-voters or membership changes are not supported.");
+
+bool IsUnsupported(const sim::GivenServer& given) {
+    return given.snapshot > 0 || std::ranges::any_of(given.log, [](const Entry& entry) {
+               return entry.configuration() != nullptr;
+           });
+}
+
+// Returns the rules that `goal` breaks whatever its omitted fields are.
+std::vector<sim::BrokenRule> RulesBrokenByGoal(std::vector<sim::GivenServer> goal) {
+    for (sim::GivenServer& given : goal) {
+        if (given.has_term()) continue;
+        // The highest term allows the most. A vote or a role says nothing without its term.
+        given.term = kNumberMax;
+        given.vote.reset();
+        given.role = Role::kFollower;
+    }
+    return sim::BrokenRules(goal);
+}
+
+bool IsTooLargeToSearch(const std::vector<sim::GivenServer>& goal) {
+    std::set<EntryId> entries;
+    for (const sim::GivenServer& given : goal) {
+        if (given.term_or_last() > kReconstructedTermMax) return true;
+        for (Index index = 1; index <= given.last_index(); ++index)
+            entries.insert({given.At(index)->term, index});
+    }
+    return goal.size() > kReconstructedServersMax || entries.size() > kReconstructedEntriesMax;
+}
+
+sim::BrokenRule UnfoundedCommit(const sim::GivenServer& given) {
+    return {_("Commitment (§5.4.2)"),
+            FormatText(_("{server} has committed entry {index}. That takes a leader that it has "
+                         "followed or been, with an entry of that leader's own term, at or after "
+                         "this one, which is on a majority and in the log of every later leader. "
+                         "There is no such entry."),
+                       {{"server", PrintServer(given.server)}, {"index", given.commit}}),
+            {{given.server, GoalField::kCommit}, {given.server, GoalField::kEntry, given.commit}}};
+}
+
+// ---- Reasons for a search that found nothing ----
+
+std::vector<GoalPlace> EnteredFields(const std::vector<sim::GivenServer>& goal) {
+    std::vector<GoalPlace> places;
+    for (const sim::GivenServer& given : goal) {
+        if (given.has_term()) places.push_back({given.server, GoalField::kTerm});
+        if (given.has_vote()) places.push_back({given.server, GoalField::kVote});
+        if (given.has_commit()) places.push_back({given.server, GoalField::kCommit});
+        if (given.has_role()) places.push_back({given.server, GoalField::kRole});
+    }
+    return places;
+}
+
+std::vector<sim::GivenServer> WithoutField(std::vector<sim::GivenServer> goal, GoalPlace place) {
+    sim::GivenServer& given = goal[Number(place.server) - 1];
+    const auto omit = [&](GoalField field, auto& value, bool& is_stated) {
+        if (place.field != field) return;
+        value = {};
+        is_stated = false;
+    };
+    omit(GoalField::kTerm, given.term, given.stated.term);
+    omit(GoalField::kVote, given.vote, given.stated.vote);
+    omit(GoalField::kCommit, given.commit, given.stated.commit);
+    omit(GoalField::kRole, given.role, given.stated.role);
+    return goal;
+}
+
+// Explains why the election of `term`, whose winner had the log `base`, lacks voters, if it does.
+std::optional<sim::BrokenRule> ShortOfVoters(const std::vector<sim::GivenServer>& goal, Term term,
+                                             EntryId base) {
+    std::vector<GoalPlace> places;
+    for (const sim::GivenServer& voter : goal) {
+        const EntryId last = voter.LastBefore(term);
+        const bool abstains = voter.role == Role::kCandidate || (voter.has_vote() && !voter.vote);
+        if (voter.has_term() && (voter.term < term || (voter.term == term && abstains))) {
+            places.push_back({voter.server, GoalField::kTerm});
+        } else if (last > base) {
+            places.push_back({voter.server, GoalField::kEntry, last.index});
+        }
+    }
+    const std::size_t voter_count = goal.size() - places.size();
+    if (voter_count > goal.size() / 2) return std::nullopt;
+    return sim::BrokenRule{
+        kElectionRules,
+        FormatText(_("The leader of term {term} was elected with {log}. Only {n} of {all} servers "
+                     "are unmarked. The others have not voted for it, or hold a more up-to-date "
+                     "entry. A voter can get such an entry only afterwards, from a leader of a "
+                     "term after {term}, and no sequence of such leaders ends in this state."),
+                   {{"term", term},
+                    {"log", sim::DescribeLogEnd(base)},
+                    {"n", voter_count},
+                    {"all", goal.size()}}),
+        places};
+}
+
+// REQUIRES: no history leads to `core`, and its fields are those that the proof needs.
+sim::BrokenRule WhyNoHistory(const std::vector<sim::GivenServer>& core) {
+    for (const sim::GivenServer& given : core) {
+        std::set<Term> terms;
+        for (const Entry& entry : given.log) terms.insert(entry.term);
+        if (given.role == Role::kLeader && given.has_term()) terms.insert(given.term);
+        for (const Term term : terms) {
+            if (auto rule = ShortOfVoters(core, term, given.LastBefore(term))) return *rule;
+        }
+    }
+    std::vector<GoalPlace> places = EnteredFields(core);
+    for (const sim::GivenServer& given : core) {
+        const auto cannot_campaign = [&](const sim::GivenServer& other) {
+            return other.has_term() &&
+                   (other.term < given.term ||
+                    (other.term == given.term && other.has_vote() && other.vote != other.server));
+        };
+        if (given.term == 0 || !std::ranges::all_of(core, cannot_campaign)) continue;
+        return {kElectionRules,
+                FormatText(_("A term begins when a candidate votes for itself. No server has done "
+                             "so in term {term}, and none has reached a later term."),
+                           {{"term", given.term}}),
+                places};
+    }
+    const bool has_fields = !places.empty();
+    for (const sim::GivenServer& given : core) {
+        if (!has_fields && !given.log.empty())
+            places.push_back({given.server, GoalField::kEntry, given.last_index()});
+    }
+    return {kElectionRules,
+            has_fields ? _("With these logs, the marked values contradict each other. The search "
+                           "tried every leader, every majority of voters and every extent of "
+                           "replication, in each term.")
+                       : _("No history produces all of these logs. The search tried every leader, "
+                           "every majority of voters and every extent of replication, in each "
+                           "term."),
+            places};
+}
+
+}  // namespace
+
+Reconstruction::Reconstruction(std::vector<sim::GivenServer> goal, std::vector<std::string> names)
+    : goal_(std::move(goal)), names_(std::move(names)) {
+    if (goal_.empty() || std::ranges::any_of(goal_, IsUnsupported)) {
+        why_unknown_ = kUnsupportedState;
+        return;
+    }
+    const LocalizedText too_large = FormatText(
+        _("The search is limited to {servers} servers, {entries} different entries and {terms} "
+          "terms."),
+        {{"servers", kReconstructedServersMax},
+         {"entries", kReconstructedEntriesMax},
+         {"terms", kReconstructedTermMax}});
+    for (sim::GivenServer& given : goal_) {
+        if (given.first_index > kReconstructedEntriesMax) {
+            why_unknown_ = too_large;
+            return;
+        }
+        has_omitted_entries_ = has_omitted_entries_ || given.first_index > 1;
+        if (given.has_commit()) given.commit = std::max(given.commit, given.first_index - 1);
+        given.log.insert(given.log.begin(), std::exchange(given.first_index, 1) - 1, Entry{1});
+    }
+    reasons_ = RulesBrokenByGoal(goal_);
+    if (!reasons_.empty()) {
+        answer_ = Answer::kUnreachable;
+    } else if (IsTooLargeToSearch(goal_)) {
+        why_unknown_ = too_large;
+    } else {
+        search_ = std::make_unique<TermSearch>(goal_);
+    }
+}
+
+Reconstruction::Reconstruction(const sim::Cluster& cluster)
+    : Reconstruction(cluster.Knows(sim::Knowledge::kMembers) &&
+                             cluster.servers().size() == cluster.initial_membership().voter_count
+                         ? sim::StatesOf(cluster)
+                         : std::vector<sim::GivenServer>()) {}
+
+Reconstruction::~Reconstruction() = default;
+
+void Reconstruction::RunSlice(std::int64_t /*events*/) {
+    using enum TermSearch::Status;
+    constexpr float kProgressPerSlice = 0.001F;
+    const float slice_end = search_->progress() + kProgressPerSlice;
+    TermSearch::Status status = search_->Step();
+    while (status == kSearching && search_->progress() < slice_end) status = search_->Step();
+    if (status == kSearching) return;
+    if (const std::optional<std::size_t> server = search_->unfounded_commit()) {
+        reasons_ = {UnfoundedCommit(goal_[*server])};
+        answer_ = Answer::kUnreachable;
+    } else if (status == kExhausted || !suspects_.empty()) {
+        return NarrowDown(status == kExhausted);
+    } else if (status == kFound) {
+        script_ = WriteStory(goal_, names_, search_->history()).value_or("");
+        has_failed_replay_ = script_.empty();
+        if (has_failed_replay_) return;
+        answer_ = Answer::kReachable;
+    } else {
+        why_unknown_ = has_failed_replay_
+                           ? _("The search found histories that might lead here, but none did when "
+                               "it was replayed. Try again with fewer commit indexes, votes or "
+                               "roles.")
+                           : _("The search reached its limit. Try again with fewer servers or "
+                               "terms.");
+    }
+    search_.reset();
+}
+
+void Reconstruction::NarrowDown(bool is_unreachable) {
+    if (suspects_.empty()) {
+        suspects_ = EnteredFields(goal_);
+    } else {
+        if (is_unreachable) goal_ = WithoutField(goal_, suspects_.back());
+        suspects_.pop_back();
+    }
+    if (!suspects_.empty()) {
+        search_ = std::make_unique<TermSearch>(WithoutField(goal_, suspects_.back()),
+                                               TermSearch::Purpose::kRefute);
+        return;
+    }
+    reasons_ = {WhyNoHistory(goal_)};
+    answer_ = Answer::kUnreachable;
+    search_.reset();
+}
+
+std::optional<float> Reconstruction::progress() const {
+    return search_ ? search_->progress() : 1;
+}
+
+LocalizedText Reconstruction::summary() const {
+    if (answer_ == Answer::kReachable) return _("Reachable: a run of Raft leads to this state.");
+    if (answer_ == Answer::kUnreachable)
+        return _("Unreachable: no run of Raft leads to this state.");
+    if (!done() && !suspects_.empty()) return _("Searching for the values that conflict.");
+    if (!done()) {
+        return FormatText(_("Searching for a history: {percent}% of the limit used."),
+                          {{"percent", static_cast<int>(search_->progress() * 100)}});
+    }
+    return FormatText(_("Unknown. {why}"),
+                      {{"why", search_ ? _("The search was canceled.") : why_unknown_}});
+}
+
+LocalizedText Reconstruction::assumptions() const {
+    if (answer_ == Answer::kUnknown) return {};
+    const LocalizedText text =
+        answer_ == Answer::kReachable
+            ? _("Leaders append no no-op entries, and a client's write stands in for each no-op or "
+                "label. Omitted values may be anything.")
+            : _("This assumes the rules of Figure 2, a fixed membership, no snapshots, and disks "
+                "that keep what was "
+                "written. Omitted values may be anything.");
+    if (!has_omitted_entries_) return text;
+    return FormatText(
+        _("{first} {second}"),
+        {{"first", text}, {"second", _("The entries before the first index have term 1.")}});
+}
+
+std::string Reconstruction::Report(Language language) const {
+    std::string report = "# " + summary().In(language) + "\n";
+    for (const sim::BrokenRule& reason : reasons_) {
+        const LocalizedText line = FormatText(
+            _("{topic}: {text}"), {{"topic", reason.rule_name}, {"text", reason.explanation}});
+        report += "# " + line.In(language) + "\n";
+    }
+    if (answer_ != Answer::kUnknown) report += "# " + assumptions().In(language) + "\n";
+    return report + script_;
+}
+
+}  // namespace raft::verify
