@@ -14,6 +14,7 @@
 
 #include "raft/course/practice/exercise_generators.h"
 #include "raft/course/quiz.h"
+#include "raft/sim/cluster/given_state.h"
 #include "raft/sim/script/manual_commands.h"
 
 namespace raft::course::practice {
@@ -53,13 +54,15 @@ struct Mismatch {
 // Compares `log`, as the log of `hidden_server`, with those of the other servers.
 std::optional<Mismatch> FindMismatch(const ScriptDraft& past, NodeId hidden_server,
                                      const std::vector<Entry>& log) {
+    // The figure shows only terms.
+    const auto with_terms = [](NodeId id, std::vector<Entry> entries) {
+        for (Entry& entry : entries) entry.payload = nullptr;
+        return sim::GivenServer{.server = id, .log = std::move(entries)};
+    };
+    const sim::GivenServer hidden = with_terms(hidden_server, log);
     for (const NodeId id : past.IdsExcept(hidden_server)) {
-        const auto matches_at = [&](Index i) {
-            return past.LogOf(id).Matches({log[i - 1].term, i});
-        };
-        for (Index index = 2; index <= log.size(); ++index) {
-            if (matches_at(index) && !matches_at(index - 1)) return Mismatch{id, index};
-        }
+        const auto rule = sim::FindLogMismatch(hidden, with_terms(id, EntriesOf(past.LogOf(id))));
+        if (rule) return Mismatch{id, rule->places.front().index};
     }
     return std::nullopt;
 }

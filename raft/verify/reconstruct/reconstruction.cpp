@@ -51,10 +51,10 @@ bool IsTooLargeToSearch(const std::vector<sim::GivenServer>& goal) {
 
 sim::BrokenRule UnfoundedCommit(const sim::GivenServer& given) {
     return {_("Commitment (§5.4.2)"),
-            FormatText(_("{server} has committed entry {index}. That takes a leader that it has "
-                         "followed or been, with an entry of that leader's own term, at or after "
-                         "this one, which is on a majority and in the log of every later leader. "
-                         "There is no such entry."),
+            FormatText(_("{server} has committed entry {index}. A leader commits it only along "
+                         "with an entry of its own term, at that index or later, which then stays "
+                         "on a majority and in the log of every later leader. There is no such "
+                         "entry from a leader that {server} can have heard from."),
                        {{"server", PrintServer(given.server)}, {"index", given.commit}}),
             {{given.server, GoalField::kCommit}, {given.server, GoalField::kEntry, given.commit}}};
 }

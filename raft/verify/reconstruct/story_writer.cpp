@@ -362,7 +362,9 @@ class StoryWriter {
                    node(server).voted_for() != goal_[leader].server;
         });
         if (has_failed_) return;
-        Tell(_("{server} times out and wins term {term} with the votes of {voters}."),
+        Tell(voters == all_
+                 ? _("{server} times out and wins term {term} unanimously.")
+                 : _("{server} times out and wins term {term} with the votes of {voters}."),
              {{"server", SlotName(leader)}, {"term", plan_->term}, {"voters", SlotList(voters)}});
     }
 
@@ -488,10 +490,10 @@ class StoryWriter {
                SlotName(leader));
         }
         if (last > base) Settle(kRequestLatency);
-        Tell(last == base       ? _("It appends nothing.")
-             : last == base + 1 ? _("It appends entry {last}.")
-                                : _("It appends entries {first} to {last}."),
-             {{"first", base + 1}, {"last", last}});
+        Tell(last == base       ? _("{server} appends nothing.")
+             : last == base + 1 ? _("{server} appends entry {last}.")
+                                : _("{server} appends entries {first} to {last}."),
+             {{"server", SlotName(leader)}, {"first", base + 1}, {"last", last}});
     }
 
     void TellReplication(std::size_t leader, const std::vector<Log>& old_logs) {
@@ -504,7 +506,9 @@ class StoryWriter {
             if (!log.Matches(old_logs[server].last())) overwritten.push_back(server);
         }
         for (const auto& [length, servers] : by_length) {
-            Tell(_("It replicates its log to {servers} up to index {index}."),
+            Tell(servers.size() + 1 == all_.size() && servers.size() > 1
+                     ? _("Its log reaches all servers up to index {index}.")
+                     : _("Its log reaches {servers} up to index {index}."),
                  {{"servers", SlotList(servers)}, {"index", length}});
         }
         if (!overwritten.empty())
