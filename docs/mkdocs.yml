@@ -76,6 +76,7 @@ nav:
       - Protocol: docs/internals/protocol.md
       - Simulator: docs/internals/simulator.md
       - Verification and experiments: docs/internals/verification.md
+      - Reconstruction: docs/internals/reconstruction.md
       - Sessions and the command line: docs/internals/sessions.md
       - Course: docs/internals/course.md
       - Views and export: docs/internals/views.md
