@@ -110,6 +110,12 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     });
     add("editor", "first-election",
         [](session::Session&, UiState& ui) { ui.Open(views::Page::kStateEditor); });
+    add("editor-unreachable", "first-election", [](session::Session& session, UiState& ui) {
+        for (const char* line : {"cluster 3", "given S1 term 3 log [1 2]",
+                                 "given S2 term 3 log [1 2]", "given S3 term 3 log [1 3]"})
+            Do(session, line);
+        ApplyToUiState(ui, views::ReconstructCluster{});
+    });
     // The editor opens with the state of a drawing.
     add("editor-impossible", "first-election", [](session::Session& session, UiState& ui) {
         for (const char* line :

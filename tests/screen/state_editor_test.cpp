@@ -173,6 +173,54 @@ TEST_CASE("state editor: what a paste leaves out is named, and Undo restores the
     CHECK_FALSE(FindFrameText("P2"));
 }
 
+TEST_CASE("state editor: Reconstruct gives a reason or a story, for the table as it is now") {
+    EditorFixture fixture;
+    fixture.Open();
+    fixture.Paste("P1 2\nP2 2\nP3 3\n");
+    fixture.Click("Reconstruct");
+    CHECK(FindFrameText("Reachable"));
+    fixture.Paste("server|log|term\nP1|2|3\nP2|2|3\nP3|3|3\n");
+    CHECK_FALSE(FindFrameText("Reachable"));
+    fixture.Click("Reconstruct");
+    for (int i = 0; i < 4; ++i) fixture.Settle();
+    CHECK(FindFrameText("Unreachable"));
+    CHECK(FindFrameText("leaderofatermafter3"));
+}
+
+TEST_CASE("state editor: a script that ends in reconstruct opens it, and the history plays") {
+    EditorFixture fixture(
+        "cluster 3\nname S1 \"P1\"\ngiven S1 log [2]\ngiven S2 log [2]\ngiven S3 log [3]\n"
+        "reconstruct\n");
+    REQUIRE(fixture.ui.page == views::Page::kStateEditor);
+    fixture.Click("Playthehistory");
+    CHECK(fixture.ui.page == views::Page::kSession);
+    CHECK(FindFrameText("Alllogsareempty"));
+    CHECK(FindFrameText("P1"));
+    fixture.session.document().FinishScript();
+    CHECK(fixture.session.cluster().highest_term() == 4);
+    CHECK(fixture.session.cluster().servers()[2].node().log().last() == raft::EntryId{3, 1});
+}
+
+TEST_CASE("state editor: a table runs as Figure 2 unless optimized, and Home returns to it") {
+    for (const bool optimized : {false, true}) {
+        EditorFixture fixture;
+        fixture.Open();
+        fixture.Paste("index 10 11 12 13\nleader 3 3 5 6\n(a) 3\n(b) 3 3 4\n");
+        if (optimized) fixture.Click("Optimizations");
+        fixture.Click("Run");
+        const raft::NodeOptions options = fixture.session.cluster().options().node;
+        CHECK(options.append_noop == optimized);
+        CHECK((options.backoff == raft::Backoff::kFast) == optimized);
+        fixture.session.document().SkipTo(raft::kSecond);
+        CHECK(fixture.LogOf(1) == fixture.LogOf(0));
+        fixture.Press(ImGuiKey_Home);
+        CHECK(fixture.session.cluster().servers()[1].node().log().last_index() == 10);
+        const raft::Leader* const leader = fixture.session.cluster().servers()[0].node().leading();
+        REQUIRE(leader != nullptr);
+        CHECK(leader->progress.front().next_index == 13);
+    }
+}
+
 TEST_CASE("state editor: a blank log is not called empty if the table begins after index 1") {
     EditorFixture fixture;
     fixture.Open();

@@ -8,6 +8,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <regex>
 #include <set>
@@ -18,6 +19,9 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/state_table.h"
+#include "raft/verify/reconstruct/reconstruction.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
 
@@ -47,6 +51,38 @@ bool ExpectsViolation(const Script::Line& line) {
 
 bool BreaksRule(const Script::Line& line) {
     return line.command.Is<SetBug>();
+}
+
+// Checks that each cluster that `lines` set up with `given` is reachable, unless its first caption
+// says that it is not. Only the votes that a script omits are left open.
+void CheckGivenStates(const std::vector<Script::Line>& lines) {
+    using raft::verify::Reconstruction;
+    const auto is_given = [](const Script::Line& line) {
+        return line.command.Is<raft::sim::SetInitialState>();
+    };
+    raft::sim::Cluster cluster;
+    for (auto line = lines.begin(); line != lines.end(); ++line) {
+        if (is_given(*line) || line->command.Is<raft::sim::MakeCluster>())
+            cluster.Do(line->command);
+        if (!is_given(*line) || (line + 1 != lines.end() && is_given(*(line + 1)))) continue;
+        if (cluster.servers().size() != cluster.initial_membership().voter_count) continue;
+        std::vector<raft::sim::GivenServer> goal = raft::sim::StatesOf(cluster);
+        for (raft::sim::GivenServer& given : goal) {
+            given.term = given.term_or_last();
+            given.stated.term = given.stated.commit = given.stated.role = true;
+        }
+        Reconstruction job(goal);
+        job.Finish();
+        const auto caption = std::find_if(line, lines.end(), [](const Script::Line& later) {
+            return later.text.starts_with("say ");
+        });
+        const bool is_not_raft =
+            caption != lines.end() && caption->text.starts_with("say \"This is not Raft");
+        const std::string report = job.Report(raft::Language::kEnglish);
+        if (report.find("are not supported") != std::string::npos) continue;
+        CHECK_MESSAGE(report.starts_with(is_not_raft ? "# Unreachable" : "# Reachable"), "line ",
+                      line->line_number, ": ", report);
+    }
 }
 
 }  // namespace
@@ -120,6 +156,21 @@ TEST_CASE("scenarios: each meets its expectations, and has no unexpected violati
         if (std::any_of(lines.begin(), lines.end(), ExpectsViolation)) continue;
         CHECK(session.cluster().violations().empty());
         CHECK(session.cluster().stalls().empty());
+    }
+}
+
+TEST_CASE("scenarios: every given state is reachable, unless its point is that it is not") {
+    std::vector<std::string> sources;
+    for (const raft::course::Scenario& scenario : session::Scenarios())
+        sources.push_back(scenario.id);
+    for (const auto& file : std::filesystem::directory_iterator("assets/gallery")) {
+        if (file.path().extension() == ".raft") sources.push_back(file.path().string());
+    }
+    for (const std::string& source : sources) {
+        INFO(source);
+        const Script script = session::LoadScript(source).value().script;
+        CheckGivenStates(script.lines);
+        for (const Script::NamedScene& scene : script.scenes) CheckGivenStates(scene.lines);
     }
 }
 
