@@ -332,7 +332,7 @@ std::optional<ReelectedLeader> ReelectLeader(Rng& rng, ExerciseParams params, bo
     SimulateTerm(past, rng, ids.back(), true);
 
     ScriptDraft draft = DraftFromFinalState(std::move(past));
-    draft.Do("set heartbeat 10s");
+    draft.Do("hold leader timers");
     // So that followers get different parts of the log.
     draft.Do("set max-entries 1").Do("set inflight 1");
     std::size_t isolated_count = rng.Below(ids.size() - MajorityOf(ids.size()) + 1);
@@ -562,7 +562,7 @@ std::optional<Question> AskForOldLeadersCommit(Rng& rng, ExerciseParams params) 
     const NodeId leader = others.back();
     others.pop_back();
     if (!CampaignAndWin(draft, leader)) return std::nullopt;
-    draft.Run(150).Do("set heartbeat 200ms");
+    draft.Run(150).Do("hold leader timers");
 
     // A majority gets the entry, but not everybody.
     const std::size_t receiver_count =
@@ -651,7 +651,7 @@ JointChange DrawChange(Rng& rng, std::vector<NodeId> ids, std::size_t level) {
 ScriptDraft BeginChange(const JointChange& change) {
     ScriptDraft draft;
     CreateQuietCluster(draft, 5);
-    draft.Do("set heartbeat 200ms");
+    draft.Do("hold leader timers");
     const DraftArgs args = {{"old", PrintSet(change.old_voters)},
                             {"new", PrintSet(change.new_voters)}};
     const std::string old_entries = FormatLine("1:config{old} 1:x=1", args);

@@ -556,7 +556,7 @@ std::optional<Question> AskWhoAnswersOld(Rng& rng, ExerciseParams params) {
     const NodeId new_leader = others.front();
     if (!CampaignAndWin(draft, old_leader)) return std::nullopt;
     ProposeWrites(draft, old_leader, 1);
-    draft.Run(200).Do("set heartbeat 10s").Run(100);
+    draft.Run(200).Do("hold leader timers").Run(100);
     // Either the new leader writes, or the old one has just committed a write and the new one does
     // not know that yet.
     const bool new_leader_writes = params.outcome_selector % 3 > 0;

@@ -671,7 +671,7 @@ void DelayDuplicate(ScriptDraft& draft, Rng& rng, NodeId leader, NodeId follower
 std::optional<Question> AskWhatItAnswers(Rng& rng, ExerciseParams params) {
     const auto wanted_case = static_cast<AppendCase>(params.outcome_selector % kAppendCases);
     ScriptDraft draft = DraftFromFinalState(SimulatePast(rng, 3, 1 + params.level));
-    draft.Do("set heartbeat 10s").Do("set reorder on");
+    draft.Do("hold leader timers").Do("set reorder on");
     const NodeId leader = rng.Pick(draft.Ids());
     if (!CampaignAndWin(draft, leader)) return std::nullopt;
     std::vector<NodeId> followers = draft.IdsExcept(leader);

@@ -23,7 +23,7 @@ class Puzzle {
   public:
     explicit Puzzle(std::uint64_t seed) : rng(seed) {}
 
-    // Creates a cluster with fixed latency and timeouts too long to expire.
+    // Creates a cluster with fixed latency and held election timers.
     void Begin(std::uint32_t voter_count, std::uint32_t spare_count = 0) {
         term = 3 + rng.Below(4);
         value_ = 2 + rng.Below(8);
@@ -32,8 +32,8 @@ class Puzzle {
         while (servers_by_role.size() < std::max(voter_count + spare_count, 5U))
             servers_by_role.push_back(
                 NodeId{static_cast<std::uint32_t>(servers_by_role.size()) + 1});
-        Do("cluster {n} spare {m}; set noop off; set election-timeout 1000s..2000s; set latency "
-           "5ms; set heartbeat 30ms",
+        Do("cluster {n} spare {m}; set noop off; hold election timers; set latency 5ms; "
+           "set heartbeat 30ms",
            {{"n", voter_count}, {"m", spare_count}});
     }
     // Likewise, with one committed entry on all voters. {A} leads if `has_leader`.
@@ -240,8 +240,9 @@ void TimingPuzzle(Puzzle& puzzle) {
                      {{"least", least}, {"most", 2 * least}});
     };
     puzzle.BeginWithEqualLogs(3, false);
-    puzzle.Do("set latency {n}ms; set heartbeat {n}ms; crash S1; crash S2; crash S3",
-              {{"n", round_trip_ms / 2}});
+    puzzle.Do(
+        "set latency {n}ms; set heartbeat {n}ms; crash S1; crash S2; crash S3; release timers",
+        {{"n", round_trip_ms / 2}});
     puzzle.Say(_("A round trip takes {n} ms."), {{"n", round_trip_ms}});
     offer_timeout(10 * round_trip_ms);
     puzzle.Offer(_("All servers start, and {n} s pass"),
@@ -490,7 +491,7 @@ void LeasePuzzle(Puzzle& puzzle) {
     puzzle.Do(kWriteOldValue);
     puzzle.Do(
         "set checkquorum on; set election-timeout 200ms..400ms; timer {B} 250ms; timer {C} 400ms; "
-        "run 105ms");
+        "release timers; run 105ms");
     puzzle.Say(_("{A} serves reads locally while its lease is valid."));
     puzzle.Offer(_("The clock of {A} nearly stops"), "clock {A} 0.01");
     puzzle.Offer(_("{A} is isolated for half a second"), "isolate {A}; run 500ms");

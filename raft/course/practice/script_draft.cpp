@@ -159,7 +159,7 @@ bool AnyLogEmpty(const ScriptDraft& draft) {
 void CreateQuietCluster(ScriptDraft& draft, std::size_t server_count) {
     draft.Do("cluster {n}", {{"n", server_count}})
         .Do("set noop off")
-        .Do("set election-timeout 20s..30s")
+        .Do("hold election timers")
         .Do("set latency 10ms");
 }
 

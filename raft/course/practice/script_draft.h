@@ -121,7 +121,7 @@ class ScriptDraft {
 
 // ---- Random histories ----
 
-// Creates a cluster with fixed latency, no no-op entries, and timeouts too long to expire.
+// Creates a cluster with fixed latency, no no-op entries, and held election timers.
 void CreateQuietCluster(ScriptDraft& draft, std::size_t server_count);
 // Starts an election, and a second one if the first fails. Returns whether `candidate` is leader.
 bool CampaignAndWin(ScriptDraft& draft, NodeId candidate);
