@@ -164,6 +164,7 @@ TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") 
     CHECK(deck.slides[1].caption == Lines{first});
     CHECK(deck.slides[1].speaker_notes.front() == first + rest);
     CHECK(Has(Joined(deck.slides[1].speaker_notes), "Main events of this step: "));
+    CHECK(Has(Joined(deck.slides[1].speaker_notes), "S1's election timeout elapsed"));
     CHECK(Has(deck.slides[1].speaker_notes.back(), "S1 is the leader of term 1"));
 }
 

@@ -387,6 +387,15 @@ TEST_CASE("why not: the answer says first whether a server can win, and with who
     });
 }
 
+TEST_CASE("why not: a held timer is not said to expire") {
+    CheckExamples({
+        {"hold timers; crash S1; run 1s", "leader", {"election timer is held."}, {"expires in"}},
+        {"hold timers; put x 1 no-session; run 1s",
+         "S2 commit 2",
+         {"S1's heartbeat timer is held."}},
+    });
+}
+
 TEST_CASE("why not: what cannot prevent the goal is not blamed") {
     CheckExamples({
         {"break ignore-heartbeats on S3; crash S3; crash S1", "leader", {}, {"Bug"}},

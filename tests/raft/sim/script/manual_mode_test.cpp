@@ -18,6 +18,44 @@ TEST_CASE("ticks: a fixed timer of 12 ms fires on the 12th tick after its last r
     CHECK(cluster.server(kS1).node().election_timeout() >= 150 * kMillisecond);
 }
 
+TEST_CASE("held timers: they stand still, and then run for the time that was left") {
+    Cluster cluster({.voter_count = 3});
+    DoAll(cluster, "timer S1 100ms; run 40ms; hold election timers; run 1000s; expect term 0");
+    CHECK(cluster.server(kS1).TimeUntilTimer(cluster.now()) == 60 * kMillisecond);
+    CHECK(cluster.stalls().empty());
+    DoAll(cluster, "release timers S1; run 59ms; expect term 0; run 1ms; expect S1 candidate");
+    CHECK(cluster.server(kS2).timer_held());
+}
+
+TEST_CASE("held timers: the two kinds are independent, and outlast restarts and role changes") {
+    Cluster cluster({.voter_count = 3});
+    DoAll(cluster, "hold timers; timeout S1; run 1s; add S4; run 1s; crash S2; restart S2");
+    cluster.ClearEvents();
+    DoAll(cluster, "run 10s");
+    CHECK(Count(cluster, MessageFate::kSent) == 0);
+    CHECK(cluster.server(kS4).timer_held());
+    DoAll(cluster, "release leader timers; run 1s");
+    CHECK(Count(cluster, MessageFate::kSent) > 50);
+    DoAll(cluster, "crash S1; run 10s; expect no leader; release election timers; run 2s");
+    CHECK(cluster.leader().has_value());
+}
+
+TEST_CASE("held timers: clocks run on, so leader stickiness ends and leases expire") {
+    Cluster cluster({.voter_count = 3});
+    DoAll(cluster,
+          "set checkquorum on; hold election timers; timeout S1; run 500ms; hold leader timers; "
+          "isolate S1; timeout S2; run 50ms; expect leader S1; run 150ms");
+    CHECK_FALSE(cluster.server(kS1).NodeAt(cluster.now()).LeaseLeft().has_value());
+    DoAll(cluster, "timeout S2; run 50ms; expect leader S2");
+}
+
+TEST_CASE("held timers: a paused server with queued inputs can be held and released") {
+    Cluster cluster({.voter_count = 3});
+    DoAll(cluster,
+          "timeout S1; run 100ms; pause S2; run 1s; hold timers; run 1s; release timers; "
+          "hold timers; resume S2; run 1s; expect S2 term 1; expect leader S1");
+}
+
 TEST_CASE("ticks: fixing a timeout does not reset the timer") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"tick S1 10", "timer S1 12ms", "tick S1", "expect S1 follower", "tick S1",

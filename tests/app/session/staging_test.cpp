@@ -1,0 +1,128 @@
+// Tests that built-in scripts stage with held timers, and that these run when the user takes over.
+#include <doctest/doctest.h>
+
+#include <string>
+
+#include "raft/sim/history/what_if_run.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "tests/app/helpers.h"
+
+namespace app::staging_test {
+
+namespace {
+
+namespace sim = raft::sim;
+namespace views = render::views;
+using Navigation = views::NarratorRequest::Kind;
+
+constexpr const char* kStaged =
+    "cluster 3\nhold timers\ntimeout S1\nrun 100ms\nsay \"One.\"\nrun 1s\nsay \"Two.\"\n";
+
+session::Session Told(const std::string& script) {
+    session::Session session(ScriptOf(script));
+    session.Narrate();
+    REQUIRE(session.cluster().has_held_timers());
+    return session;
+}
+
+// Checks the timing that the lines set by hand. That of a real system is not staging.
+void CheckOrdinaryTiming(const std::vector<sim::Script::Line>& lines) {
+    constexpr raft::Micros kTimeoutMax = 2 * raft::kSecond;  // About that of etcd.
+    sim::Cluster cluster;
+    for (const sim::Script::Line& line : lines) {
+        INFO("line " << line.line_number << ": " << line.text);
+        if (line.command.Is<sim::MakeCluster, sim::UseProfile, sim::SetOption>())
+            static_cast<void>(cluster.Do(line.command));
+        const raft::NodeOptions& options = cluster.options().node;
+        if (const auto* const fixed = line.command.As<sim::SetFixedTimeout>())
+            CHECK(fixed->timeout.value_or(0) <= kTimeoutMax);
+        if (cluster.options().profile_index != 0 || !line.command.Is<sim::Say>()) continue;
+        CHECK(options.election_timeout_max <= kTimeoutMax);
+        CHECK(options.heartbeat_interval < options.election_timeout_min);
+    }
+}
+
+}  // namespace
+
+TEST_CASE("staging: no built-in script stops a timer by making it long") {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        INFO(scenario.id);
+        const sim::Script script = session::LoadScript(scenario.id).value().script;
+        CheckOrdinaryTiming(script.lines);
+        for (const auto& scene : script.scenes) CheckOrdinaryTiming(scene.lines);
+    }
+}
+
+TEST_CASE("staging: Figure 8 has the paper's five steps, and no partition") {
+    const sim::Script script = session::LoadScript("figure-8").value().script;
+    std::string labels;
+    for (const sim::Script::Line& line : script.lines) {
+        CHECK_FALSE(line.command.Is<sim::Partition, sim::Isolate, sim::Cut>());
+        const auto* const say = line.command.As<sim::Say>();
+        if (say != nullptr && say->text.english().starts_with('('))
+            labels += say->text.english()[1];
+    }
+    CHECK(labels == "abcde");
+}
+
+TEST_CASE("staging: Experiment releases the timers, and the lesson keeps them held") {
+    session::Session session = Told(std::string("# lesson: 1\n") + kStaged);
+    session.Apply(views::NarratorRequest{Navigation::kExperiment});
+    CHECK_FALSE(session.cluster().has_held_timers());
+    session.Apply(views::NarratorRequest{Navigation::kReturn});
+    CHECK(session.cluster().has_held_timers());
+}
+
+TEST_CASE("staging: an action in a task leaves the timers held") {
+    session::Session session = Told(
+        "# lesson: 1\ncluster 3\nhold timers\ntask \"Elect S2.\" until leader S2\ntimeout S2\n"
+        "run until leader\ndone\n");
+    session.Apply(views::RunCommandText{"crash S1"});
+    CHECK_FALSE(session.cluster().servers()[0].up());
+    CHECK(session.cluster().has_held_timers());
+}
+
+TEST_CASE("staging: an action in a scenario releases the timers, in the same undo step") {
+    session::Session session = Told(kStaged);
+    session.Apply(views::RunCommandText{"restart S1"});  // Rejected.
+    CHECK(session.cluster().has_held_timers());
+    session.Apply(views::RunCommandText{"crash S1"});
+    CHECK_FALSE(session.cluster().has_held_timers());
+    session.Apply(views::RunCommandText{"undo"});
+    CHECK(session.cluster().servers()[0].up());
+    CHECK(session.cluster().has_held_timers());
+    session.Apply(views::RunCommandText{"redo"});
+    CHECK_FALSE(session.cluster().has_held_timers());
+    // A hold of the user's own stays.
+    session.Apply(views::RunCommandText{"hold election timers"});
+    session.Apply(views::RunCommandText{"restart S1"});
+    CHECK(session.cluster().has_held_timers());
+}
+
+TEST_CASE("staging: the end of a scenario releases the timers") {
+    session::Session session = Told(kStaged);
+    for (int i = 0; i < 10 && session.lesson().narrator().active(); ++i) {
+        CHECK(session.cluster().has_held_timers());
+        session.Apply(views::NarratorRequest{Navigation::kNext});
+    }
+    CHECK_FALSE(session.cluster().has_held_timers());
+    CHECK_FALSE(session.document().modified());
+}
+
+TEST_CASE("staging: a what-if election takes a normal time, and both runs have running timers") {
+    session::Session session = PlayedToEnd(kStaged);
+    sim::WhatIfRun runs(session.history());
+    REQUIRE(runs.Do(sim::Crash{raft::NodeId{1}}).ok());
+    runs.PlayOrPause();
+    while (runs.playing()) runs.Advance(0.25F);
+    CHECK(runs.alternative_cluster().now() <= session.cluster().now() + raft::kSecond);
+    CHECK(runs.alternative_cluster().leader().has_value());
+    CHECK_FALSE(runs.original_history().cluster().has_held_timers());
+    CHECK(runs.original_history().cluster().highest_term() == 1);
+    CHECK(session.cluster().has_held_timers());
+}
+
+}  // namespace app::staging_test
