@@ -55,7 +55,7 @@ bool HasDependents(const History& history, BranchId id) {
 
 Status UndoStack::Do(History& history, const Command& command) {
     // A script may have replaced the cluster meanwhile.
-    if (cluster_generation_ != history.restart_count()) Clear();
+    if (cluster_generation_ != history.restart_count()) undo_steps_ = redo_steps_ = {};
     cluster_generation_ = history.restart_count();
     if (command.Is<raft::sim::Undo, raft::sim::Redo>())
         return UndoOrRedo(history, command.Is<raft::sim::Redo>());

@@ -1,6 +1,7 @@
 // Tests that the sandbox does what a gesture asks for, and that one Undo takes it back.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -48,14 +49,16 @@ struct Sandbox {
         for (int i = 0; i < count; ++i) driver.Click(at);
         Settle();
     }
-    // Returns where the first word that begins with `label` is in `area`.
+    // Returns where `label` begins in `area`.
     static Vec2 Find(const Rect& area, const std::string& label) {
+        std::string text;
+        std::vector<Vec2> positions;
         for (const DrawnWord& word : ReadFrameText().words) {
-            if (word.text.starts_with(label) && area.Contains(word.box.center()))
-                return word.box.center();
+            if (area.Contains(word.box.center())) text += word.text;
+            positions.resize(text.size(), word.box.center());
         }
-        FAIL("not on screen: ", label);
-        return {};
+        REQUIRE_MESSAGE(text.find(label) != std::string::npos, text);
+        return positions[text.find(label)];
     }
     void Button(const std::string& label, int count = 1) {
         Click(Find(ui.layout.action_bar, label), count);
@@ -251,10 +254,11 @@ TEST_CASE("gestures: the partition presets keep their promise in every phase of 
                 REQUIRE(box.session.undo_text().starts_with("partition"));
                 box.Type("put x 1 to S1");
                 box.Type("run 1s");
+                // The side with the majority commits more.
                 const auto& cluster = box.session.cluster();
-                CHECK((cluster.requests()[0].status == raft::sim::RequestStatus::kDone) ==
-                      in_majority);
-                if (!in_majority) CHECK(cluster.leader() != raft::NodeId{1});
+                const auto commit_index = [](const auto& one) { return one.node().commit_index(); };
+                const auto best = std::ranges::max_element(cluster.servers(), {}, commit_index);
+                CHECK(cluster.network().IsCut(raft::NodeId{1}, best->id()) != in_majority);
             }
         }
     }
@@ -262,7 +266,7 @@ TEST_CASE("gestures: the partition presets keep their promise in every phase of 
 
 TEST_CASE("gestures: the action bar's menus open at their buttons, and stay off the logs") {
     for (const Vec2 size : {kSizes[0], kSizes[1], Vec2{1920, 1080}}) {
-        for (const char* label : {"Partition", "More"}) {
+        for (const std::string label : {"Partition", "More"}) {
             INFO(size.x, " ", label);
             Sandbox box(kLed, size);
             const Vec2 button = Sandbox::Find(box.ui.layout.action_bar, label);

@@ -137,7 +137,7 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     const bool closes_menu =
         page && page == view.ViewState<ClusterMenuRequest>().page_closed_by_current_click;
     // A double click on Crash must not crash the next server too. Requests can be repeated.
-    const bool is_slip = IsRepeatedClick() && !IsClientRequest(button.action);
+    const bool is_slip = IsRepeatedClick() && !page && !IsClientRequest(button.action);
     if (clicked && !closes_menu && !is_slip) Perform(view, spec);
 }
 

@@ -287,11 +287,12 @@ TEST_CASE("session: undo takes back acts, not the clock") {
     CHECK_FALSE(session.document().playback().playing());
     Type(session, "step");
     CHECK(session.document().undo_stack().undo_text() == "crash S1");
+    const auto position = session.history().position();
     Type(session, "undo");
-    CHECK(session.cluster().now() == 300 * kMillisecond);
-    CHECK(session.cluster().servers()[0].up());
+    CHECK(session.history().position() == position);
     CHECK_FALSE(session.document().undo_stack().can_undo());
     Type(session, "redo");
+    Type(session, "goto end");
     CHECK_FALSE(session.cluster().servers()[0].up());
     session.Apply(views::GoToTime{-5});
     CHECK(session.cluster().now() == 0);

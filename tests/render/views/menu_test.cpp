@@ -176,11 +176,11 @@ TEST_CASE("partition menu: Enter isolates the selected server, and a drag cuts a
     box.Play("heal\n");
     box.Key(ImGuiKey_X);
     box.Frame();
-    const Vec2 middle = Lerp(box.Ring().node_centers[0], box.Ring().node_centers[1], 0.5F);
+    const Vec2 middle = Lerp(box.Ring().node_centers[3], box.Ring().node_centers[4], 0.5F);
     REQUIRE(box.ui.menu_popup_opened);
     const Vec2 outward =
-        (middle - Lerp(box.Ring().node_centers[4], box.Ring().node_centers[2], 0.5F)) * 0.1F;
-    CHECK(box.Run(box.Drag(middle + outward, middle - outward)) == "cut S1 S2");
+        (middle - Lerp(box.Ring().node_centers[2], box.Ring().node_centers[0], 0.5F)) * 0.1F;
+    CHECK(box.Run(box.Drag(middle + outward, middle - outward)) == "cut S4 S5");
 }
 
 TEST_CASE("menu: read modes are radio buttons, and choosing leases makes them work") {
@@ -436,9 +436,10 @@ TEST_CASE("action bar: a change that cannot start yet waits, and the caption say
     CHECK(box.Button("###add-server") == "add S6 when-ready");
     box.Frame();
     CHECK(box.ShowsTextOnStage("An election is under way."));
-    box.Play("run until leader S1\nadd S7 when-ready\n");
+    box.Play("run until leader S1\n");
+    box.Play("remove S2 when-ready\n");
     box.Frame();
-    CHECK(box.ShowsText("an entry of its term. \"add S7\" will start as soon as it can."));
+    CHECK(box.ShowsText("an entry of its term. \"remove S2\" will start as soon as it can."));
     box.Button("###snapshot");
     CHECK(box.ui.toast_text.starts_with("Wait until an entry is committed"));
 }
