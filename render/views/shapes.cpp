@@ -77,14 +77,13 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
     const raft::Node& node = server.node();
     if (!server.up() || !node.election_timer_runs() || !view.Shows(raft::sim::ScreenPart::kTimers))
         return;
-    // In a lesson, equal arc lengths mean equal times on all servers.
+    // Equal arc lengths mean equal times on all servers, so that the shortest arc expires first.
     const Micros full_duration =
-        view.InLesson() ? node.options().election_timeout_max : node.election_timeout();
+        std::max(node.options().MaxTimeToElection(), node.election_timeout());
     const Micros time_left = node.election_timeout() - server.ElectionElapsed(view.cluster.now());
     if (full_duration <= 0 || time_left <= 0) return;
     const float width = std::max(placement.radius * 0.09F, 1.2F);
-    const float fraction =
-        std::min(static_cast<float>(time_left) / static_cast<float>(full_duration), 1.0F);
+    const float fraction = static_cast<float>(time_left) / static_cast<float>(full_duration);
     const float radius = placement.radius * kTimerRadiusFactor - width / 2;
     const Stroke stroke{Mix(view.theme.text_muted, view.theme.stage_fill, 0.35F), width};
     // A pause symbol takes the place of the start of a held timer's arc.

@@ -305,6 +305,13 @@ inline bool HasStartedIfMet(const Claim& c) {
     return !c.met() || c.A().role() >= Role::kCandidate;
 }
 
+inline bool TimerStandsStill(const Claim& c) {
+    const Server& server = c.cluster().server(c.a());
+    const Micros now = c.cluster().now();
+    return server.timer_held() &&
+           server.TimeUntilTimer(now + kSecond) == server.TimeUntilTimer(now);
+}
+
 inline bool TimerExpires(const Claim& c) {
     Cluster copy = c.cluster();
     if (c.options().clock_mode == DriveMode::kManual)
@@ -392,6 +399,8 @@ inline constexpr ClaimKind kElectionClaims[] = {
     {"{a} is still collecting pre-votes.",
      [](const Claim& c) { return c.A().pre_candidate_votes() != nullptr; }},
     {"{a}'s election timer expires in {time}, unless it is reset.", TimerExpires},
+    {"{a}'s election timer is held.", TimerStandsStill},
+    {"{a}'s heartbeat timer is held.", TimerStandsStill},
     {"{a} follows {b}, and does not time out while {b}'s heartbeats arrive in time.",
      HeartbeatsPreventTimeout},
     {"{a} needs votes from {majority}.", [](const Claim& c) { return c.QuotesMajorityOf(c.a()); }},
