@@ -57,6 +57,15 @@ bool StartsNewCluster(const sim::Script& script, std::size_t line) {
     return line < script.lines.size() && script.lines[line].command.Is<sim::MakeCluster>();
 }
 
+// Returns whether there is a question or a task on the cluster that exists before `line`.
+bool ClusterHasQuestion(const sim::Script& script, std::size_t line) {
+    while (line > 0 && !StartsNewCluster(script, line - 1)) line -= 1;
+    for (; line < script.lines.size() && !StartsNewCluster(script, line); ++line) {
+        if (script.lines[line].command.Is<sim::Question, sim::Task>()) return true;
+    }
+    return false;
+}
+
 // Returns whether the first page after `line` has a text on the same cluster. Only such a text can
 // explain the question that ends at `line`.
 bool ExplainedNext(const sim::Script& script, std::size_t line) {
@@ -889,6 +898,7 @@ void Narrator::NumberExamples(const sim::History& history, std::size_t first,
         if (page.shows_cluster)
             example = example.Next(ClusterCountAt(script_, page.end_line), history, page.cursor);
         page.example = example;
+        page.example.has_question = ClusterHasQuestion(script_, page.end_line);
     }
 }
 

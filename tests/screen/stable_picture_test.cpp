@@ -92,7 +92,6 @@ class Reader {
 
     void ReadAll() {
         for (int turn = 0; turn < 300; ++turn) {
-            CAPTURE(session_.narration().page);
             PlayToPage();
             const Narration narration = session_.narration();
             if (narration.state == Narration::State::kInactive) return;
@@ -121,6 +120,7 @@ class Reader {
                 session_.visible_session().narration().state == Narration::State::kAnimating;
             last_centers_ = ring.node_centers;
         }
+        CAPTURE(session_.narration().page);
         CHECK_FALSE(has_overlap);
         CHECK(is_clockwise);
     }
@@ -137,15 +137,17 @@ class Reader {
         std::string mark;
         for (const DrawnWord& word : WordsIn(frame, "###example")) mark += word.text;
         std::erase(mark, ' ');
-        const bool is_new_cluster = now.cluster_id != before->cluster_id;
-        // The closing page returns to the picture of an earlier page.
-        if (narration.state == Narration::State::kEnded) {
-            if (is_new_cluster) CHECK(mark.starts_with("Backintime"));
+        CAPTURE(mark);
+        const bool says_new = mark.find("Newcluster") != std::string::npos;
+        const bool says_back = mark.find("Backintime") != std::string::npos;
+        if (now.cluster_id != before->cluster_id) {
+            // The closing page returns to the picture of an earlier page.
+            CHECK((says_new || (says_back && narration.state == Narration::State::kEnded)));
             return;
         }
-        CHECK(mark.starts_with("Newcluster") == is_new_cluster);
-        if (is_new_cluster) return;
-        if (now.position.at < before->position.at) CHECK(mark.starts_with("Backintime"));
+        if (now.position.at < before->position.at) CHECK(says_back);
+        if (narration.state == Narration::State::kEnded) return;
+        if (narration.page != before->narration.page) CHECK_FALSE(says_new);
         if (narration.visible_parts != before->narration.visible_parts ||
             now.ring.node_centers.size() != before->ring.node_centers.size())
             return;

@@ -77,9 +77,10 @@ const Scenario* SkippedLesson(const View& view) {
 // Lays out and draws a page's texts, its choices and the row of buttons below them.
 class NarrationStrip {
   public:
-    // `area` is the preferred size. If the page does not fit, the strip grows upwards to at most
-    // `max_height`, and only then does the font shrink. Notes that appear during a task take the
-    // place of older text instead, so that the illustration stays where it is.
+    // `area` is the preferred size. If the page does not fit, the font shrinks a little, then the
+    // strip grows upwards to at most `max_height`, and then the font shrinks further. Notes that
+    // appear during a task take the place of older text instead, so that the illustration stays
+    // where it is.
     NarrationStrip(const View& view, const Rect& area, float max_height)
         : view_(view),
           theme_(view.theme),
@@ -94,18 +95,20 @@ class NarrationStrip {
         const float usual_scale = !view.shows_controls ? 1.3F
                                   : is_compact         ? 1
                                                        : 1.15F * LessonMagnification(view);
+        const float slack = theme_.spacing.tight;  // Of the gap below the last line.
         float needed_height = 0;
         for (const float shrink : {1.0F, 0.92F, 0.85F, 0.78F, 0.7F, 0.6F}) {
             font_scale_ = usual_scale * shrink;
             choice_columns_ = ChoiceColumns();
             choice_height_ = ChoiceHeight();
             needed_height = FitTexts(height_limit);
-            // A video's strip keeps its height for as long as the text is large.
-            if (needed_height <=
-                (font_scale_ > 1.1F && !view.shows_controls ? area_.height() : height_limit))
-                break;
+            // A slightly smaller font disturbs less than a picture that moves. A video's strip
+            // keeps its height for as long as the text is large.
+            const bool keeps_height = view.shows_controls ? shrink > 0.85F : font_scale_ > 1.1F;
+            if (needed_height <= (keeps_height ? area_.height() + slack : height_limit)) break;
         }
-        area_.min.y = area_.max.y - Clamp(needed_height, area_.height(), height_limit);
+        if (needed_height > area_.height() + slack)
+            area_.min.y = area_.max.y - std::min(needed_height, height_limit);
     }
 
     // The bounds that the strip needs, including its padding.

@@ -266,13 +266,15 @@ bool DrawSlideContent(const View& view, const Rect& area) {
 
 void DrawSlidePage(const View& view, Vec2 screen) {
     const Narration& narration = view.app_state.narration;
-    // Only a question needs buttons. Without them, the picture has more room.
+    // Only a question needs buttons. Without one in its example, the picture has more room.
     const bool needs_buttons = narration.state != Narration::State::kWaiting &&
                                narration.state != Narration::State::kAnimating;
     const bool shows_narration_strip = needs_buttons || !narration.feedback.empty();
     const float title_bar_height = std::round(std::min(48 * view.theme.scale, screen.y * 0.1F));
-    const float footer_height =
-        std::round(shows_narration_strip ? screen.y * 0.33F : screen.y * 0.15F);
+    const float caption_height = std::round(screen.y * 0.15F);
+    const float footer_height = shows_narration_strip || narration.example.has_question
+                                    ? std::round(screen.y * 0.33F)
+                                    : caption_height;
     const Rect picture{{0, title_bar_height}, {screen.x, screen.y - footer_height}};
     const Rect text_area{{0, picture.max.y}, screen};
     DrawSlideTitleBar(view, {{0, 0}, {screen.x, title_bar_height}});
@@ -280,7 +282,8 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     DrawSlidePicture(view, picture);
     DrawToast(view, picture);
     if (shows_narration_strip) return DrawSlideQuestion(view, text_area);
-    DrawCaption(view, text_area);
+    const Vec2 margin{0, (footer_height - caption_height) / 2};
+    DrawCaption(view, {text_area.min + margin, text_area.max - margin});
     // A presenter without a keyboard taps the caption: its left third goes back.
     BeginPanel("###slide-foot", text_area, Color{0, 0, 0, 0});
     const float back_area_width = text_area.width() / 3;

@@ -603,7 +603,7 @@ class Ring {
 
     void DrawCuts() {
         const float segment_length =
-            Clamp(ring_layout_.node_radius * 0.32F, 6.0F, 16 * motion_.spec.scale);
+            Clamp(ring_layout_.node_radius * 0.4F, 6.0F, 16 * motion_.spec.scale);
         for (const Lane& cut : ring_layout_.cuts)
             DrawPartitionLine(canvas_, theme_, cut.from, cut.to, segment_length,
                               cut.midpoint_offset);
@@ -711,9 +711,16 @@ class Ring {
             stroke.color = theme_.link_color.WithAlpha(0.5F);
         const Lane lane = LinkOf(ring_layout_, link.a, link.b);
         // A link that joins the parts of one side passes over the cuts, like a bridge.
-        if (!small && std::ranges::any_of(ring_layout_.cuts, [&](const Lane& cut) {
-                return Crosses(cut, lane.from, lane.to);
-            })) {
+        const auto is_passed = [&](const Lane& cut) {
+            const LanePoints points = PointsOf(cut);
+            bool is_beyond = false;
+            for (std::size_t i = 1; i < points.size(); ++i)
+                is_beyond =
+                    is_beyond != SegmentsCross(points.at(i - 1), points.at(i), lane.from, lane.to);
+            return is_beyond;
+        };
+        if (!small && ring_layout_.needs_side_letters &&
+            std::ranges::any_of(ring_layout_.cuts, is_passed)) {
             DrawLane(lane, {theme_.stage_fill, ring_layout_.node_radius * 0.3F});
             stroke.color = theme_.text_muted;
         }

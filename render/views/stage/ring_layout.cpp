@@ -204,7 +204,7 @@ Lane CutAround(const RingLayout& ring, const RingSpec& spec, Arc arc, std::size_
         const Vec2 on_ring = PointOn(cut, end);
         const float step = direction * 0.02F;
         while (spec.partition_sides[neighbor % count] == open_side && std::abs(end) < 2 &&
-               Distance(on_ring, PointOn(cut, end)) < 1.6F * r &&
+               Distance(on_ring, PointOn(cut, end)) < 3 * r &&
                ring.area.Inset(4).Contains(PointOn(cut, end + step)))
             end += step;
         return end;
@@ -215,14 +215,20 @@ Lane CutAround(const RingLayout& ring, const RingSpec& spec, Arc arc, std::size_
             cut.midpoint_offset * (end - start) * (end - start)};
 }
 
-// The straight pieces of a layout's cuts.
+// Returns the straight pieces of a layout's cuts, each prolonged by `reach` pixels at both ends.
 using Segments = std::vector<std::pair<Vec2, Vec2>>;
-Segments SegmentsOfCuts(const RingLayout& ring) {
+Segments SegmentsOfCuts(const RingLayout& ring, float reach = 0) {
+    // An odd number, since a line through a corner on the axis of symmetry would cross no piece.
+    constexpr int kPieces = 5;
     Segments segments;
     for (const Lane& cut : ring.cuts) {
-        const LanePoints points = PointsOf(cut);
-        for (std::size_t i = 0; i + 4 < points.size(); i += 4)
-            segments.emplace_back(points.at(i), points.at(i + 4));
+        for (int i = 0; i < kPieces; ++i) {
+            segments.emplace_back(PointOn(cut, static_cast<float>(i) / kPieces),
+                                  PointOn(cut, static_cast<float>(i + 1) / kPieces));
+        }
+        if (reach == 0) continue;
+        segments.emplace_back(cut.from, cut.from - DirectionOn(cut, 0) * reach);
+        segments.emplace_back(cut.to, cut.to + DirectionOn(cut, 1) * reach);
     }
     return segments;
 }
@@ -247,16 +253,20 @@ bool LiesOnLink(const RingLayout& ring, const RingSpec& spec, const Rect& box) {
     return false;
 }
 
-// Places heading `index` on its side, as near to the upper end of the cuts as there is room. It
-// covers links, or takes the place of optional labels, only if it must.
+// Places heading `index` on its side, as near to the side's outer edge as there is room. It covers
+// links, or takes the place of optional labels, only if it must.
 void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index) {
     const Vec2 half = spec.labels[index].size_in_ems * (ring.label_font_size / 2);
-    const Segments cuts = SegmentsOfCuts(ring);
-    Vec2 top = ring.area.max;
-    for (const Lane& cut : ring.cuts) {
-        const Vec2 end = cut.from.y < cut.to.y ? cut.from : cut.to;
-        if (end.y < top.y) top = end;
+    const Segments cuts = SegmentsOfCuts(ring, ring.cuts.size() == 1 ? ring.area.width() : 0);
+    std::vector<Vec2> members;
+    Vec2 sum{};
+    for (Slot slot = 0; slot < spec.server_count; ++slot) {
+        if (spec.partition_sides[slot] != spec.labels[index].server_slot) continue;
+        members.push_back(ring.node_centers[slot]);
+        sum =
+            sum + ring.node_centers[slot] + ring.outward_directions[slot] * (2 * ring.node_radius);
     }
+    const Vec2 middle = sum * (1 / static_cast<float>(members.size()));
     RingLayout required = ring;
     for (std::size_t i = 0; i < spec.labels.size(); ++i) {
         if (spec.labels[i].is_optional) required.label_boxes[i].reset();
@@ -264,13 +274,11 @@ void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index) {
     float best_cost = std::numeric_limits<float>::max();
     std::optional<Rect> best_box;
     const auto consider = [&](const Rect& box) {
-        float cost = Distance(top, box.center());
-        if (cost >= best_cost || !IsFree(required, box)) return;
-        const auto nearest = std::ranges::min_element(
-            ring.node_centers, {}, [&](Vec2 node) { return Distance(node, box.center()); });
-        const auto slot = static_cast<Slot>(nearest - ring.node_centers.begin());
-        if (spec.partition_sides[slot] != spec.labels[index].server_slot) return;
-        if (IsCutOff(cuts, box, *nearest)) return;
+        const auto distance = [&](Vec2 point) { return Distance(point, box.center()); };
+        const Vec2 nearest = *std::ranges::min_element(members, {}, distance);
+        float cost = distance(nearest) + distance(middle) / 2;
+        if (cost >= best_cost || !IsFree(required, box) || IsCutOff(cuts, box, nearest)) return;
+        if (*std::ranges::min_element(ring.node_centers, {}, distance) != nearest) return;
         if (!IsFree(ring, box)) cost += ring.area.height();
         if (spec.server_count <= kCurvedLinkServersMax && LiesOnLink(ring, spec, box))
             cost += 4 * ring.area.height();
