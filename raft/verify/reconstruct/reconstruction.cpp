@@ -3,6 +3,7 @@
 #include "raft/verify/reconstruct/reconstruction.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <utility>
 
@@ -59,6 +60,20 @@ sim::BrokenRule UnfoundedCommit(const sim::GivenServer& given) {
             {{given.server, GoalField::kCommit}, {given.server, GoalField::kEntry, given.commit}}};
 }
 
+// Names the places of `rule` as the fields of `given`: "Marked: S1 term, S2 log 3".
+LocalizedText MarkedPlaces(const sim::BrokenRule& rule) {
+    constexpr std::array kKeywords{" log ", " term", " vote", " commit", " role"};
+    std::set<std::string> names;
+    for (const GoalPlace& place : rule.places) {
+        names.insert(PrintServer(place.server) +
+                     kKeywords.at(static_cast<std::size_t>(place.field)) +
+                     (place.field == GoalField::kEntry ? std::to_string(place.index) : ""));
+    }
+    std::string list;
+    for (const std::string& name : names) list += (list.empty() ? "" : ", ") + name;
+    return FormatText(_("Marked: {places}"), {{"places", LocalizedText(list)}});
+}
+
 // ---- Reasons for a search that found nothing ----
 
 std::vector<GoalPlace> EnteredFields(const std::vector<sim::GivenServer>& goal) {
@@ -99,18 +114,18 @@ std::optional<sim::BrokenRule> ShortOfVoters(const std::vector<sim::GivenServer>
             places.push_back({voter.server, GoalField::kEntry, last.index});
         }
     }
-    const std::size_t voter_count = goal.size() - places.size();
-    if (voter_count > goal.size() / 2) return std::nullopt;
+    if (goal.size() - places.size() > goal.size() / 2) return std::nullopt;
     return sim::BrokenRule{
         kElectionRules,
-        FormatText(_("The leader of term {term} was elected with {log}. Only {n} of {all} servers "
-                     "are unmarked. The others have not voted for it, or hold a more up-to-date "
-                     "entry. A voter can get such an entry only afterwards, from a leader of a "
-                     "term after {term}, and no sequence of such leaders ends in this state."),
-                   {{"term", term},
-                    {"log", sim::DescribeLogEnd(base)},
-                    {"n", voter_count},
-                    {"all", goal.size()}}),
+        FormatText(
+            _("The leader of term {term} was elected with {log}, by a majority. But {n} of {all} "
+              "servers are marked, because they have not voted for it or hold a more up-to-date "
+              "entry. A voter can get such an entry only afterwards, from a leader of a term after "
+              "{term}, and no sequence of such leaders ends in this state."),
+            {{"term", term},
+             {"log", sim::DescribeLogEnd(base)},
+             {"n", places.size()},
+             {"all", goal.size()}}),
         places};
 }
 
@@ -137,6 +152,17 @@ sim::BrokenRule WhyNoHistory(const std::vector<sim::GivenServer>& core) {
                              "so in term {term}, and none has reached a later term."),
                            {{"term", given.term}}),
                 places};
+    }
+    for (const sim::GivenServer& voter : core) {
+        if (!voter.vote || voter.last() <= core[Number(*voter.vote) - 1].last()) continue;
+        places.push_back({voter.server, GoalField::kEntry, voter.last_index()});
+        return {
+            kElectionRules,
+            FormatText(
+                _("{voter} has voted for {chosen}, whose log is less up-to-date. One of the two "
+                  "logs must have changed after the vote, but no such history ends in this state."),
+                {{"voter", PrintServer(voter.server)}, {"chosen", PrintServer(*voter.vote)}}),
+            places};
     }
     const bool has_fields = !places.empty();
     for (const sim::GivenServer& given : core) {
@@ -226,7 +252,11 @@ void Reconstruction::NarrowDown(bool is_unreachable) {
     if (suspects_.empty()) {
         suspects_ = EnteredFields(goal_);
     } else {
-        if (is_unreachable) goal_ = WithoutField(goal_, suspects_.back());
+        // A vote or a role is easier to understand along with its term.
+        const sim::GivenServer& given = goal_[Number(suspects_.back().server) - 1];
+        const bool is_context =
+            suspects_.back().field == GoalField::kTerm && (given.has_vote() || given.has_role());
+        if (is_unreachable && !is_context) goal_ = WithoutField(goal_, suspects_.back());
         suspects_.pop_back();
     }
     if (!suspects_.empty()) {
@@ -276,7 +306,7 @@ std::string Reconstruction::Report(Language language) const {
     for (const sim::BrokenRule& reason : reasons_) {
         const LocalizedText line = FormatText(
             _("{topic}: {text}"), {{"topic", reason.rule_name}, {"text", reason.explanation}});
-        report += "# " + line.In(language) + "\n";
+        report += "# " + line.In(language) + "\n# " + MarkedPlaces(reason).In(language) + "\n";
     }
     if (answer_ != Answer::kUnknown) report += "# " + assumptions().In(language) + "\n";
     return report + script_;

@@ -13,10 +13,10 @@ namespace {
 
 struct SearchPass {
     int faults_max = 0;
-    bool has_transient_entries = false;  // Leaders also append entries that no log keeps.
-    // Servers learn their commitIndex as early as possible. Otherwise it is ignored.
-    bool plans_commits = true;
     std::int64_t work_max = 0;  // In units of about one comparison of two states.
+    // Leaders also append entries that no log keeps, and commit indexes are ignored. Otherwise
+    // servers learn their commitIndex as early as possible.
+    bool covers_every_run = false;
 };
 
 constexpr int kAnyFaults = 1'000'000;
@@ -24,13 +24,13 @@ constexpr std::size_t kMovesPerTermMax = 5'000;  // Limits the memory.
 constexpr std::int64_t kWorkPerMove = 60;
 constexpr std::int64_t kWorkPerHistory = 150'000;  // For its replay.
 
-// The early passes find short histories. Only the last one covers every run of Raft.
-constexpr std::array<SearchPass, 6> kSearchPasses{{{0, false, true, 1'000'000},
-                                                   {1, false, true, 1'000'000},
-                                                   {2, false, true, 1'000'000},
-                                                   {kAnyFaults, false, true, 2'000'000},
-                                                   {kAnyFaults, true, true, 2'000'000},
-                                                   {kAnyFaults, true, false, 100'000'000}}};
+// The early passes find short histories.
+constexpr std::array<SearchPass, 6> kSearchPasses{{{0, 1'000'000},
+                                                   {1, 2'000'000},
+                                                   {2, 4'000'000},
+                                                   {3, 4'000'000},
+                                                   {kAnyFaults, 10'000'000},
+                                                   {kAnyFaults, 80'000'000, true}}};
 
 constexpr std::uint32_t ServerBit(std::size_t server) {
     return 1U << server;
@@ -180,8 +180,11 @@ void TermSearch::Expand(const Move& previous, Term term) {
         if (chosen == 0) break;
     }
     std::vector<Move>& moves = stack_.back().untried;
-    std::ranges::stable_sort(
-        moves, {}, [](const Move& move) { return std::pair(move.distance, move.faults); });
+    // To win two terms in a row, a leader has to crash.
+    std::ranges::stable_sort(moves, {}, [&](const Move& move) {
+        return std::tuple(move.distance, move.faults,
+                          move.leader && move.leader == previous.leader);
+    });
     std::ranges::reverse(moves);
 }
 
@@ -203,7 +206,7 @@ void TermSearch::AddLeader(Move move, ServerSet ending, std::size_t leader) {
         if (stays_leader && move.top != goal_logs_[leader]) continue;
         // One entry stands for any number of them. It costs nothing: no server has to keep it.
         const Term entry_term = std::min(move.term, highest_term_ + 1);
-        if (pass.has_transient_entries && !stays_leader && tree_[base].last.term != entry_term)
+        if (pass.covers_every_run && !stays_leader && tree_[base].last.term != entry_term)
             move.top = Child(move.top, entry_term, true);
         move.before[leader] = LogSet().set(base);
         AddElections(move, ending);
@@ -328,7 +331,7 @@ void TermSearch::AddReplication(Move move, ServerSet ending) {
         for (std::size_t server = 0; server < goal_.size(); ++server) {
             if (HasServer(ending, server)) result.after[server] &= LogSet().set(goal_logs_[server]);
         }
-        if (pass.plans_commits && result.leader && !RestrictCommits(result)) return;
+        if (!pass.covers_every_run && result.leader && !RestrictCommits(result)) return;
         const std::optional<int> distance = DistanceOf(result);
         if (!distance || result.faults > pass.faults_max) return;
         result.distance = *distance;
@@ -368,8 +371,8 @@ bool TermSearch::RestrictCommits(Move& move) const {
     return true;
 }
 
-// Counts the servers that depend on later leaders for older entries. Returns nullopt if no leader
-// can supply them.
+// Weighs the servers that depend on later leaders for older entries, and the later elections that
+// lack voters so far. Returns nullopt if the goal is out of reach.
 std::optional<int> TermSearch::DistanceOf(const Move& move) const {
     LogSet available;
     for (std::size_t server = 0; server < goal_.size(); ++server) {
@@ -394,6 +397,15 @@ std::optional<int> TermSearch::DistanceOf(const Move& move) const {
         }
         if (!is_supplied && (unknown_terms == 0 || !may_add_leader)) return std::nullopt;
         distance += is_supplied ? 1 : 10;
+    }
+    for (const auto& [term, leader] : known_leaders_) {
+        if (term <= move.term) continue;
+        const LogSet& acceptable = tree_[leader.base].not_newer;
+        const auto voter_count = static_cast<std::size_t>(std::ranges::count_if(
+            move.after, [&](const LogSet& logs) { return (logs & acceptable).any(); }));
+        if (voter_count > goal_.size() / 2) continue;
+        if (leader.base == 0) return std::nullopt;  // A log never becomes empty again.
+        distance += 100;
     }
     return distance;
 }

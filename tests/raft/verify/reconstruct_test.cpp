@@ -210,9 +210,13 @@ TEST_CASE("reconstruct: an unreachable state has a reason and marked cells") {
     const std::pair<std::vector<std::string>, const char*> cases[] = {
         {{"log [1]", "log [2]", "log [3]"}, "The leader of term 3 was elected with an empty log"},
         {{"log [1 3]", "log [2 3]", "log []"}, "Log Matching"},
-        {{"log [1] commit 1", "log [1]", "log [2]"}, "There is no such entry"},
+        {{"term 2 log [1] commit 1", "log [1 3]", "log [1 3]", "log [1 3]", "log [2]"},
+         "There is no such entry"},
         {{"term 3 log [2]", "term 3 log [2]", "term 3 log [3]"}, "a leader of a term after 3"},
-        {{"term 1 vote none", "term 1 vote none", "term 0"}, "term 1"}};
+        {{"term 1 vote none", "term 1 vote none", "term 0"}, "No server has done so in term 1"},
+        {{"term 2 vote S2 log [1]", "term 2 log []", "log [1]"}, "whose log is less up-to-date"},
+        {{"term 2 vote S2 log [1]", "term 2 log []", "log [1]"},
+         "Marked: S1 log 1, S1 term, S1 vote\n"}};
     for (const auto& [servers, reason] : cases) {
         Reconstruction job(Given(servers));
         job.Finish();
