@@ -132,7 +132,7 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
     if (options.json) {  // The output holds only events.
         for (const auto& sentence : raft::sim::IncompleteChecks(history.cluster()))
             PrintError(sentence.In(options.language) + "\n");
-    } else if (!prints_story) {
+    } else if (!prints_story || history.now() > 0) {
         if (has_jumped) {
             emit(
                 _("--- verdicts for the run that leads to the final state\n").In(options.language));
