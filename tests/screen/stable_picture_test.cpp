@@ -13,6 +13,7 @@
 #include "imgui.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
+#include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
@@ -171,6 +172,21 @@ TEST_CASE("stable picture: rows and servers keep their places, and a new example
         CAPTURE(scenario.id);
         Reader(scenario.id, {1280, 720}).ReadAll();
     }
+}
+
+TEST_CASE("stable picture: the return from a wrong answer's scene is a jump back in time") {
+    session::LoadedScript script = ScriptOf(
+        "cluster 3\nask \"Well?\"\nchoice \"Yes\" right\nchoice \"No\" wrong shows \"later\"\n"
+        "scene \"later\"\ncrash S1\nsay \"S1 is down.\"\n");
+    script.lesson_number = "X";
+    session::Session session(std::move(script));
+    session.GoToPage(1);
+    session.Apply(views::GiveAnswer{1});
+    REQUIRE(session.lesson().scene() != nullptr);
+    CHECK(session.visible_session().narration().example.Label().empty());
+    session.Apply(views::NarratorRequest{});
+    REQUIRE(session.lesson().scene() == nullptr);
+    CHECK(session.narration().example.Label().english() == "Back in time");
 }
 
 }  // namespace app::stable_picture_test

@@ -95,21 +95,15 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
             // In these views, a server moves when its configuration changes or a client is added.
             const bool rows_stay =
                 part.script.dock_view_id != "members" && part.script.dock_view_id != "clients";
-            // In a partition, servers and logs are grouped by side. Only members are on the ring.
-            const auto uses = [&](std::set<std::string> words) {
-                return std::ranges::any_of(part.script.script.lines, [&](const auto& line) {
-                    return words.contains(line.text.substr(0, line.text.find(' ')));
-                });
-            };
-            const bool whole = !uses({"partition", "isolate", "cut"});
             const auto has = [&](std::string_view text) {
                 return std::ranges::any_of(part.script.script.lines,
                                            [&](const auto& line) { return Has(line.text, text); });
             };
-            const bool members_stay = !uses({"add", "remove", "change"}) && !has(" spare");
+            // The ring widens for a server that did not exist before.
+            const bool ring_stays = !has("add S");
             // The cards of the disks name servers too, and push the servers aside.
             if (!has("show disks") && !scenario.id.starts_with("lecture-"))
-                CheckNothingMoves(deck, whole && members_stay, whole && rows_stay);
+                CheckNothingMoves(deck, ring_stays, rows_stay);
             for (const exports::Slide& slide : deck.slides) {
                 CHECK_FALSE(slide.title.ends_with("…"));
                 CHECK_FALSE(slide.caption.empty());
@@ -121,6 +115,26 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
             }
         }
     }
+}
+
+TEST_CASE(
+    "slides: the figure marks a new cluster and a jump back in time, also if steps are skipped") {
+    const auto script = ScriptOf(
+        "cluster 3\nbookmark \"a\"\nrun 1ms\nsay \"One.\"\nrun 9ms\nsay \"Two.\"\n"
+        "goto \"a\"\ncrash S1\nrun 20ms\nsay \"Three.\"\n"
+        "cluster 3\nsay \"Four.\"\nrun 1ms\nsay \"Five.\"\n");
+    const auto check = [&](std::vector<session::NumberRange> steps, const Lines& labels) {
+        const exports::Deck deck = DeckOf({script, std::move(steps)});
+        REQUIRE(deck.slides.size() == labels.size());
+        for (std::size_t i = 0; i < labels.size(); ++i)
+            CHECK_MESSAGE(Has(exports::SvgOf(deck.slides[i].figure), ">" + labels[i] + "<"), i);
+    };
+    check({}, {"Example 1", "Example 1", "Back in time · Example 1", "New cluster · Example 2",
+               "Example 2"});
+    check({{2, 2}, {1, 1}, {5, 5}},
+          {"Example 1", "Back in time · Example 1", "New cluster · Example 2"});
+    CHECK_FALSE(
+        Has(exports::SvgOf(DeckOf(Builtin("replication", {{1, 1}})).slides[0].figure), ">Example"));
 }
 
 TEST_CASE("slides: a log entry keeps its place while the logs grow") {

@@ -13,6 +13,7 @@
 #include "app/export/video.h"
 #include "app/session/scenarios.h"
 #include "raft/sim/script/lesson_commands.h"
+#include "tests/app/helpers.h"
 
 namespace app::video_timeline_test {
 
@@ -227,6 +228,28 @@ TEST_CASE("video: WebVTT cues are timed by frames, escaped, and never blank") {
     CHECK(file.substr(file.find("00:")) ==
           "00:00:00.000 --> 00:00:00.033\na --&gt; &lt;b&gt; &amp; c\n\n"
           "00:00:01.500 --> 01:01:01.000\none\ntwo\n");
+}
+
+TEST_CASE("video: a new cluster and a jump back in time are marked, with or without pages") {
+    for (const bool narrated : {true, false}) {
+        CAPTURE(narrated);
+        session::Session session(
+            ScriptOf("cluster 3\nrun 10ms\nbookmark \"a\"\nrun 90ms\nsay \"One.\"\n"
+                     "goto \"a\"\ncrash S1\nsay \"Two.\"\nrun 100ms\nsay \"Three.\"\n"
+                     "cluster 3\nsay \"Four.\"\nrun 100ms\nsay \"Five.\"\n"));
+        VideoOptions video{.narrated = narrated};
+        if (!narrated) video.speed = raft::sim::SpeedFrom(0.02);
+        auto timeline = exports::VideoTimeline::Start(session, video);
+        REQUIRE(timeline.ok());
+        render::views::UiState ui;
+        Lines labels;
+        while (timeline.value().Next(ui) > 0) {
+            const std::string label = session.narration().example.Label().english();
+            if (labels.empty() || labels.back() != label) labels.push_back(label);
+        }
+        CHECK(labels == Lines{"Example 1", "Back in time · Example 1", "Example 1",
+                              "New cluster · Example 2", "Example 2"});
+    }
 }
 
 }  // namespace app::video_timeline_test

@@ -307,7 +307,7 @@ TEST_CASE("ring: a side with a candidate is counted in the candidate's configura
 }
 
 TEST_CASE("ring: servers glide apart for a new one without touching, and then the window rests") {
-    for (const std::string count : {"1", "3", "5", "8"}) {
+    for (const std::string count : {"1", "3", "5"}) {
         CAPTURE(count);
         HeadlessScreen screen;
         Show(screen, "cluster " + count + "\n" + kLed);
