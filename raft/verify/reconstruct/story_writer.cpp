@@ -30,8 +30,13 @@ std::string LinkFilter(const char* type, std::size_t from, std::size_t to) {
     return std::string(type) + " " + SlotName(from) + " -> " + SlotName(to);
 }
 
-// "S1, S2 and S4".
+// "S1, S2 and S4", or "S1 to S6". REQUIRES: `servers` is sorted and not empty.
 LocalizedText SlotList(const Slots& servers) {
+    if (servers.size() > 3 && servers.back() - servers.front() + 1 == servers.size()) {
+        return FormatText(
+            _("{first} to {last}", "a range of servers"),
+            {{"first", SlotName(servers.front())}, {"last", SlotName(servers.back())}});
+    }
     LocalizedText list(SlotName(servers.front()));
     for (std::size_t i = 1; i < servers.size(); ++i) {
         list = FormatText(i + 1 < servers.size() ? _("{first}, {last}") : _("{first} and {last}"),
@@ -168,7 +173,7 @@ class StoryWriter {
         Settle();
         if (!cluster_.network().empty()) {
             Do("drop all");
-            Tell(_("All other messages are lost."));
+            Tell(_("Other messages are lost."));
         }
         if (!std::exchange(holds_, {}).empty()) Do("release");
         Say();
@@ -183,8 +188,9 @@ class StoryWriter {
         }
         script_ += "# view: logs\n";
         Do("cluster " + std::to_string(goal_.size()));
-        for (const char* const line : {"set noop off", "set client-sessions off",
-                                       "set client-retry off", "set latency 5ms", "hold timers"})
+        for (const char* const line :
+             {"set noop off", "set client-sessions off", "set client-retry off",
+              "set error-at-step-down on", "set latency 5ms", "hold timers"})
             Do(line);
         for (std::size_t server = 0; server < names.size(); ++server) {
             if (names[server] != SlotName(server))
@@ -197,6 +203,8 @@ class StoryWriter {
             }
         }
         if (operations_.empty()) Do("hide commands");
+        Do("show logs terms commit");
+        Do("slide " + sim::PrintPhrase(InEveryLanguage(kTitle)));
         Tell(_("All logs are empty. In this history, a new leader appends no no-op entry."));
         Say();
     }
@@ -362,9 +370,8 @@ class StoryWriter {
                    node(server).voted_for() != goal_[leader].server;
         });
         if (has_failed_) return;
-        Tell(voters == all_
-                 ? _("{server} times out and wins term {term} unanimously.")
-                 : _("{server} times out and wins term {term} with the votes of {voters}."),
+        Tell(voters == all_ ? _("{server} wins term {term} unanimously.")
+                            : _("{server} wins term {term} with the votes of {voters}."),
              {{"server", SlotName(leader)}, {"term", plan_->term}, {"voters", SlotList(voters)}});
     }
 
@@ -505,12 +512,18 @@ class StoryWriter {
             by_length[log.last_index()].push_back(server);
             if (!log.Matches(old_logs[server].last())) overwritten.push_back(server);
         }
+        LocalizedText extents;
         for (const auto& [length, servers] : by_length) {
-            Tell(servers.size() + 1 == all_.size() && servers.size() > 1
-                     ? _("Its log reaches all servers up to index {index}.")
-                     : _("Its log reaches {servers} up to index {index}."),
-                 {{"servers", SlotList(servers)}, {"index", length}});
+            const bool is_everyone = servers.size() > 1 && servers.size() + 1 == all_.size();
+            const LocalizedText extent =
+                FormatText(_("{servers} up to index {index}"),
+                           {{"servers", is_everyone ? _("all servers") : SlotList(servers)},
+                            {"index", length}});
+            extents = extents.empty() ? extent
+                                      : FormatText(_("{first}; {second}"),
+                                                   {{"first", extents}, {"second", extent}});
         }
+        if (!extents.empty()) Tell(_("Its log reaches {servers}."), {{"servers", extents}});
         if (!overwritten.empty())
             Tell(_("That overwrites entries on {servers}."), {{"servers", SlotList(overwritten)}});
     }

@@ -873,7 +873,8 @@ class StateEditorPage {
     }
 
     void DrawOptimizeButton(Rect& free_area) {
-        if (NextButton(EditorItem::kOptimize, free_area, _("Optimizations"),
+        if (NextButton(EditorItem::kOptimize, free_area,
+                       state_.is_optimized ? _("Optimizations: on") : _("Optimizations: off"),
                        {.is_on = state_.is_optimized, .borderless = true}))
             state_.is_optimized = !state_.is_optimized;
         TooltipForLastItem(view_,

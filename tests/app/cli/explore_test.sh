@@ -65,6 +65,12 @@ expect 2 'write them there' here.raft --break count-old-terms
 expect 2 'was not overwritten' here.raft -o here.raft
 echo 'explore S2 leads' | "$program" drive | grep -q '"timeout S2"' || fail "drive does not answer"
 
+# What `run` prints for `reconstruct` is itself a script.
+printf 'cluster 3\ngiven S1 log [2]\ngiven S2 log [2]\ngiven S3 log [3]\nreconstruct\n' >table.raft
+"$program" run table.raft | "$program" run - | grep -q 'leader of term 4' ||
+    fail "the history of a table does not run"
+"$program" drive <table.raft | grep -q '"answer":"reachable"' || fail "drive does not reconstruct"
+
 # On a terminal, the progress line is rewritten in place: its control codes are not escaped.
 python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' \
     "$program" explore --terms 7 --time 1s --jobs 1 </dev/null >terminal
