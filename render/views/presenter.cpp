@@ -9,7 +9,7 @@
 
 namespace render::views {
 
-void DrawToast(const View& view, const Rect& area) {
+void DrawToast(const View& view, const Rect& area, bool has_cluster) {
     std::string& toast = view.ui.toast_text;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) toast.clear();
     // The caption shows the results of requests, unless it is hidden or narration takes its place.
@@ -32,8 +32,8 @@ void DrawToast(const View& view, const Rect& area) {
     for (const std::string_view line : lines)
         half_size.x =
             std::max(half_size.x, canvas.MeasureText(line, style).x / 2 + theme.spacing.medium);
-    // The card of the message in focus is at the bottom.
-    Vec2 at{area.center().x, area.min.y + theme.spacing.tight + half_size.y};
+    const float inset = theme.spacing.small + half_size.y;
+    Vec2 at{area.center().x, has_cluster ? area.min.y + inset : area.max.y - inset};
     canvas.FillRect({at - half_size, at + half_size}, theme.corner_radius, theme.tooltip_fill);
     at.y -= half_size.y - style.size;
     for (const std::string_view line : lines) {

@@ -484,8 +484,12 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     DrawDialogs(context, size);
     DrawHoveredDefinition(context, size);
     // Lessons and the tools' pages place the toast themselves.
-    if (IsCoursePage(ui.page) || (ui.page == Page::kSession && !context.InLesson()))
-        DrawToast(context, layout.main_view);
+    if (IsCoursePage(ui.page)) DrawToast(context, {{}, size});
+    if (ui.page == Page::kSession && !context.InLesson()) {
+        const bool in_dock =
+            IsShown(layout.tabbed_panel) && !ui.slide && DockView(ui) != ViewById("ring");
+        DrawToast(context, in_dock ? layout.tabbed_panel : layout.main_view, !in_dock);
+    }
     ui.keyboard_focus.EndFrame(theme);
     return intents;
 }

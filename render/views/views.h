@@ -249,8 +249,9 @@ struct TextColumn {
     }
 };
 
-// Draws `UiState::toast_text` at the top of `area` until the next click or action.
-void DrawToast(const View& view, const Rect& area);
+// Draws `UiState::toast_text` at the bottom of `area` until the next click or action. If `area`
+// `has_cluster`, it goes to the top instead, away from the card of the message in focus.
+void DrawToast(const View& view, const Rect& area, bool has_cluster = false);
 // Lists the waiting membership changes in a corner of `stage`, each with a button that cancels it.
 void DrawWaitingChanges(const View& view, const Rect& stage);
 // Draws the caption, as large as fits `panel` without being cut off.

@@ -215,11 +215,11 @@ TEST_CASE("gestures: changes that cannot start yet wait in order, and can be can
             box.Press(ImGuiKey_3);
             box.Button(label);
         }
-        CHECK(FindFrameText("WaitingtoaddS6WaitingtoremoveS3WaitingtoaddS3"));
+        CHECK(FindFrameText("WaitingtoremoveS3(+1)WaitingtoaddS3"));
         const Vec2 row = FindFrameText("WaitingtoremoveS3").value();
         for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
             if (std::string(window->Name).find("###waiting-changes") != std::string::npos)
-                box.Click({BoxOf(*window).max.x - 10, row.y + 28 * box.ui.scale}, 2);
+                box.Click({BoxOf(*window).max.x - 10, row.y + 26 * box.ui.scale}, 2);
         }
         CHECK(box.session.cluster().waiting_changes().size() == 2);
         box.Type("set prevote on");
@@ -260,6 +260,22 @@ TEST_CASE("gestures: the partition presets keep their promise in every phase of 
                 const auto best = std::ranges::max_element(cluster.servers(), {}, commit_index);
                 CHECK(cluster.network().IsCut(raft::NodeId{1}, best->id()) != in_majority);
             }
+        }
+    }
+}
+
+TEST_CASE("gestures: a toast does not cover the card of the message in focus") {
+    for (const Vec2 size : kSizes) {
+        for (const bool in_present_mode : {false, true}) {
+            Sandbox box(
+                std::string(kLed) + "put x 1 to S1\nrun until delivered AppendEntries S1 -> S2\n",
+                size);
+            box.ui.in_present_mode = in_present_mode;
+            box.Press(ImGuiKey_H);
+            const Vec2 card = Sandbox::Find(box.ui.layout.main_view, "prevLogIndex");
+            const Vec2 toast = FindFrameText("Nolinkiscut.").value();
+            const Rect& stage = box.ui.layout.main_view;
+            CHECK((!stage.Contains(toast) || toast.y < card.y - stage.height() / 3));
         }
     }
 }

@@ -1279,7 +1279,7 @@ void DrawLesson(const View& view, Vec2 screen) {
     DrawLessonBanners(view, illustration_area);
     view.ViewState<LessonLayout>() = {illustration_area};
     DrawPicture(view, illustration_area, view.ui.slide ? screen.y : screen.y - usual_height);
-    DrawToast(view, illustration_area);
+    DrawToast(view, illustration_area, /*has_cluster=*/true);
     strip.Draw();
     // Last, so that Tab reaches the page before the title bar.
     if (bar_height > 0) DrawLessonBar(view, {{0, 0}, {screen.x, bar_height}});

@@ -280,7 +280,7 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     DrawSlideTitleBar(view, {{0, 0}, {screen.x, title_bar_height}});
     view.ViewState<LessonLayout>() = {picture};
     DrawSlidePicture(view, picture);
-    DrawToast(view, picture);
+    DrawToast(view, picture, /*has_cluster=*/true);
     if (shows_narration_strip) return DrawSlideQuestion(view, text_area);
     const Vec2 margin{0, (footer_height - caption_height) / 2};
     DrawCaption(view, {text_area.min + margin, text_area.max - margin});

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "imgui_internal.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
@@ -36,6 +37,7 @@ struct MenuState {
     MenuPage initial_page = MenuPage::kMain;
     MenuPlace place{};
     std::size_t selected_row = kNoRow;  // Selected with the arrow keys.
+    bool was_closed_by_row = false;     // Until the next single click.
 };
 
 // ---- Layout ----
@@ -339,7 +341,18 @@ void ActivateMenuRow(const View& view, MenuState& state, const MenuRow& row) {
     const auto* const command = row.intent.As<sim::Command>();
     command != nullptr ? DoClusterCommand(view, *command) : view.PostIntent(row.intent);
     if (command != nullptr && command->Is<sim::MakeCluster>()) view.PostIntent(Play{});
-    if (!row.checked) ImGui::CloseCurrentPopup();
+    state.was_closed_by_row = !row.checked;
+    if (state.was_closed_by_row) ImGui::CloseCurrentPopup();
+}
+
+// Keeps the rest of a double click on a row from whatever was below the menu, such as the timeline.
+void AbsorbRepeatedClick(MenuState& state) {
+    if (!state.was_closed_by_row || !ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return;
+    state.was_closed_by_row = ImGui::GetMouseClickedCount(ImGuiMouseButton_Left) > 1;
+    if (state.was_closed_by_row) {
+        ImGui::SetKeyOwner(ImGuiKey_MouseLeft, ImGui::GetID(kMenuId),
+                           ImGuiInputFlags_LockUntilRelease);
+    }
 }
 
 // Returns whether the user has turned to something outside the menu. The click or key then still
@@ -503,11 +516,12 @@ void DrawPointer(const View& view, Vec2 tip, bool is_pressed) {
 
 void DrawMenu(const View& view) {
     UiState& ui = view.ui;
+    auto& state = view.ViewState<MenuState>();
+    AbsorbRepeatedClick(state);
     if (ui.menu_target.kind == TargetKind::kNone) {
         ui.menu_popup_opened = false;
         return;
     }
-    auto& state = view.ViewState<MenuState>();
     auto& request = view.ViewState<ClusterMenuRequest>();
     if (!ui.menu_popup_opened) {
         state.initial_page = std::exchange(request.page, MenuPage::kMain);

@@ -6,6 +6,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "raft/sim/script/time_commands.h"
 #include "render/views/actions.h"
@@ -189,43 +190,41 @@ void DrawActionBar(const View& view, const Rect& rect) {
 }
 
 void DrawWaitingChanges(const View& view, const Rect& stage) {
-    constexpr std::size_t kRowsMax = 4;
+    // More than two lines would cover a server.
+    constexpr std::size_t kRowsMax = 2;
     const auto changes = view.cluster.waiting_changes();
     if (changes.empty()) return;
     const Theme& theme = view.theme;
     const float pad = theme.spacing.small;
-    const float row_height = 28 * theme.scale;
+    const float row_height = 26 * theme.scale;
     const TextStyle style{theme.text, theme.font_size.small, FontKind::kSemiBold};
-    const auto shown = changes.first(std::min(changes.size(), kRowsMax));
-    // On a phone the list must fit beside the top server, so only the caption gives the reason.
-    const bool is_phone = IsPhoneWidth(stage.width(), theme.scale);
-    std::string note = is_phone ? "" : view.Say(WhyChangeWaits(view.cluster));
-    if (changes.size() > shown.size()) {
-        note = view.translator.Say(_("and {n} more", "rules"),
-                                   {{"n", std::to_string(changes.size() - shown.size())}});
-    }
-    float width = is_phone ? 0 : 190 * theme.scale;
-    for (const raft::sim::ScheduledCommand& waiting : shown) {
-        const std::string text = WaitingText(view, *waiting.waiting_change);
+    const auto shown = changes.last(std::min(changes.size(), kRowsMax));
+    std::vector<std::string> texts;
+    for (const auto& waiting : shown) texts.push_back(WaitingText(view, *waiting.waiting_change));
+    if (changes.size() > kRowsMax)
+        texts.front() += " (+" + std::to_string(changes.size() - kRowsMax) + ")";
+    // On a phone the reason does not fit beside the top server, so only the caption gives it.
+    const bool has_note = shown.size() == 1 && !IsPhoneWidth(stage.width(), theme.scale);
+    const std::string note = has_note ? view.Say(WhyChangeWaits(view.cluster)) : "";
+    float width = has_note ? 270 * theme.scale : 0;
+    for (const std::string& text : texts)
         width = std::max(width, WindowCanvas(view).MeasureText(text, style).x + row_height);
-    }
     const float note_height =
-        note.empty() ? 0 : WrappedHeight(view, note, FontKind::kRegular, style.size, width) + pad;
-    Vec2 at = stage.min + Vec2{2 * pad, theme.spacing.tight};
+        has_note ? WrappedHeight(view, note, FontKind::kRegular, style.size, width) + pad : 0;
+    Vec2 at = stage.min + Vec2{2 * pad, 0};
     const Rect box{at - Vec2{pad, 0},
                    at + Vec2{width, row_height * static_cast<float>(shown.size()) + note_height}};
     BeginPanel("###waiting-changes", box, Color{0, 0, 0, 0});
     ImguiCanvas canvas = WindowCanvas(view);
     FramedRect(canvas, box.Inset(theme.thin_stroke), theme.corner_radius, theme.panel_fill,
                {theme.accent, theme.thin_stroke});
-    for (const raft::sim::ScheduledCommand& waiting : shown) {
-        canvas.Text(at + Vec2{0, row_height / 2}, WaitingText(view, *waiting.waiting_change),
-                    style);
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        canvas.Text(at + Vec2{0, row_height / 2}, texts[i], style);
         const Rect button{{box.max.x - row_height, at.y}, {box.max.x, at.y + row_height}};
-        const std::string id = "###cancel-" + std::to_string(waiting.id);
+        const std::string id = "###cancel-" + std::to_string(shown[i].id);
         if (IconButton(view, id.c_str(), Icon::kCross, button, {.borderless = true}) &&
             !IsRepeatedClick())
-            view.Do(raft::sim::Cancel{waiting.id});
+            view.Do(raft::sim::Cancel{shown[i].id});
         TooltipForLastItem(view, view.Say(_("Cancel this change")));
         at.y += row_height;
     }
