@@ -215,7 +215,7 @@ class FigureLayout {
             views::FigurePanel panel{.log_columns = log_columns_};
             panel.log_columns.has_truncated_commands = commands_abridged_;
             RunView(shots_.back(), panel, draw,
-                    {std::max(combined->Bounds().max.x, width_ * 0.8F), 28})
+                    {std::max(combined->Bounds().max.x, width_ * (HasLogs() ? 1 : 0.8F)), 28})
                 ->DrawOn(*combined, {0, combined->Bounds().max.y + theme_.spacing.hairline});
         };
         if (HasLogs()) draw_below(&views::DrawLogsLegend);

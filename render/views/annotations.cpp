@@ -343,7 +343,10 @@ std::vector<BraceBelow> LayOutBracesBelow(const UiContext& ui_context, Canvas& c
              RectsOf(annotation->targets, panel, annotation->time_range)) {
             float top = target_rect.max.y + 2;
             for (const Rect& background : panel.background_rects) {
-                if (background.Overlaps(target_rect)) top = background.max.y + 1;
+                // A brace goes below its row, but may lie on a band that spans several rows.
+                if (background.Overlaps(target_rect) &&
+                    background.height() < 2 * target_rect.height())
+                    top = std::max(top, background.max.y + 1);
             }
             NoteText note = WrapNote(ui_context, canvas, text,
                                      std::min(width, std::max(target_rect.width(), kNoteWidthMax)));

@@ -207,11 +207,14 @@ void DrawSnapshotBlock(const View& view, Canvas& canvas, const raft::Node& node,
     if (label_fits) canvas.Text(label_area.center() - half_line, text, style);
     if (has_values) canvas.Text(label_area.center() + half_line, values, style);
     if (last_shown_index != last_included.index) return;
-    DrawCellText(canvas, theme,
-                 {.term = last_included.term,
-                  .label = label_fits ? index_label : name,
-                  .short_label = index_label},
-                 last_cell, layout);
+    const EntryCell cell{.term = last_included.term,
+                         .label = label_fits ? index_label : name,
+                         .short_label = index_label};
+    if (layout.has_large_commands) {
+        DrawLargeCommand(view, canvas, cell, false, last_cell, layout);
+    } else {
+        DrawCellText(canvas, theme, cell, last_cell, layout);
+    }
 }
 
 void DrawCommitIndex(Canvas& canvas, const Theme& theme, const raft::Node& node,
@@ -317,7 +320,7 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
 }  // namespace
 
 Color CommittedBandColor(const Theme& theme) {
-    return theme.success.WithAlpha(0.16F);
+    return theme.success.WithAlpha(0.12F);
 }
 
 bool TeachesConfigurations(const View& view, Index first, Index last) {

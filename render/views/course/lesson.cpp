@@ -1111,7 +1111,7 @@ void DrawPicture(const View& view, Rect area, float usual_bottom) {
         // The marks for nextIndex and matchIndex need a line below each log, and the key.
         const bool shows_progress =
             view.app_state.narration.visible_parts && view.Shows(Part::kProgress);
-        const float line_count = shows_progress ? rows * 4.2F + 3.8F : rows * 1.4F + 2.4F;
+        const float line_count = shows_progress ? rows * 4.5F + 3.8F : rows * 1.4F + 2.4F;
         const float logs_height_min =
             plays_server ? area.height() / 2 : line_count * view.theme.font_size.small;
         ring_area.max.y = side_area.min.y =

@@ -38,7 +38,7 @@ constexpr float kCellHeightMin = 1.2F;         // The least at which a term is r
 constexpr float kCommandPitchMin = 3.2F;       // Enough for "no-op".
 constexpr float kNameGap = 0.8F;               // Between a server's name and its first entry.
 constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
-constexpr float kLabeledStripHeight = 1.7F;    // For a progress mark above its label.
+constexpr float kLabeledStripHeight = 1.9F;    // For a progress mark above its label.
 // As multiples of the height of a cell.
 constexpr float kRowGapMin = 0.14F;
 constexpr float kRowGapMax = 0.32F;
@@ -104,7 +104,7 @@ void FitRows(LogsLayout& layout, float height, float rows, float min_height, flo
     const float height_in_cells = rows * (1 + kRowGapMin);
     if (layout.is_about_progress) {
         layout.progress_strip_height =
-            Clamp(height / rows * 0.42F, layout.font_size, layout.font_size * 3.8F);
+            Clamp(height / rows * 0.44F, layout.font_size, layout.font_size * 4);
         if (!layout.labels_progress()) layout.progress_strip_height = layout.font_size;
     } else if (layout.shows_progress) {
         const float marks_height =
@@ -308,7 +308,7 @@ void DrawLabeledProgress(const View& view, Canvas& canvas, const LogsLayout& lay
     const float match_x = x_of(progress.match_index);
     const float next_x = x_of(progress.next_index);
     DrawTrail(canvas, theme, row, NextIndexTrail(view, *view.cluster.leader(), progress),
-              mark_y - size * 0.1F, size * 0.4F);
+              mark_y - size * 0.1F, std::min(size * 0.4F, row.column_pitch / 4));
     DrawMatch(canvas, theme, {match_x, mark_y}, size * 0.5F);
     DrawNext(canvas, theme, {next_x, mark_y}, size * 0.7F);
     const std::string match = "matchIndex = " + std::to_string(progress.match_index);
@@ -339,7 +339,8 @@ void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, co
     const auto* leader_state = leader ? view.cluster.server(*leader).node().leading() : nullptr;
     const raft::Progress* const progress =
         leader_state != nullptr ? leader_state->ProgressOf(log.server->id()) : nullptr;
-    if (progress == nullptr) return;
+    // The slides of one cluster share their layout, but not their marks.
+    if (progress == nullptr || !view.Shows(Part::kProgress)) return;
     if (layout.labels_progress()) return DrawLabeledProgress(view, canvas, layout, row, *progress);
     const float y = row.top_left.y + row.cell_height +
                     std::max(layout.progress_strip_height / 2, 4 * theme.scale);
@@ -407,6 +408,11 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
     const Index after_log = Clamp(node.log().last_index() + 1, row.first_index, end);
     const Rect line{{layout.left, row.top_left.y},
                     {ColumnLeftX(row, after_log), row.top_left.y + row.cell_height}};
+    if (layout.shows_progress && view.figure_panel != nullptr) {
+        // This keeps braces below the marks.
+        view.figure_panel->background_rects.push_back(
+            {line.min, {layout.right, line.max.y + layout.progress_strip_height}});
+    }
     if (layout.fold_width > 0) {
         DrawFoldedEntries(view, canvas, node, layout.row.first_index, layout.fold_block_count,
                           {{layout.entries_left(), line.min.y},
@@ -521,14 +527,14 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     if (view.export_canvas == nullptr) write_progress_marks();
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
+    write(used_marks.has_outlines,
+          view.translator.Say(_("solid: this server knows it is committed")), 0);
     write(used_marks.has_entries && view.Shows(Part::kTerms),
           view.translator.Say(used_marks.has_small_commands ? _("number in entry: term")
                                                             : _("small number: term")),
           0);
     write(used_marks.has_truncated_commands,
           view.translator.Say(_("commands shortened or omitted")), 0);
-    write(used_marks.has_outlines,
-          view.translator.Say(_("solid: this server knows it is committed")), 0);
     if (const auto mark = write(used_marks.has_commit_mark, "commitIndex", theme.spacing.small)) {
         const Vec2 half{0, 7 * theme.scale};
         canvas.FillRect({*mark - half, *mark + half + Vec2{theme.thick_stroke, 0}}, 0, theme.text);
@@ -616,7 +622,7 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
 float FigurePitch(const View& view, const LogsLayout& layout, float available, float count) {
     constexpr float kCommandPitchMax = 130;  // Longer commands are shortened.
     constexpr float kTermPitchPreferred = 17;
-    constexpr float kNoteWidth = 90;
+    constexpr float kNoteWidth = 64;
     constexpr float kPitchMax = 190;  // Wider cells would no longer look like entries.
     FigurePanel& panel = *view.figure_panel;
     const LogColumns& log_columns = panel.log_columns;
@@ -1008,10 +1014,12 @@ class LogsWindow {
         }
         const float columns =
             shows_all ? count : Clamp(std::floor(available / legible_pitch + 0.01F), 1.0F, count);
-        const bool has_wide_labels =
-            shows_all && TeachesConfigurations(view_, oldest_index_, last_index_);
-        const float max_pitch = std::max(
-            {row.cell_height * (has_wide_labels ? 3.4F : 1.5F), font_size * 6, legible_pitch});
+        const float max_aspect_ratio =
+            shows_all && TeachesConfigurations(view_, oldest_index_, last_index_) ? 3.4F
+            : layout_.labels_progress()                                           ? 2.4F
+                                                                                  : 1.5F;
+        const float max_pitch =
+            std::max({row.cell_height * max_aspect_ratio, font_size * 6, legible_pitch});
         row.column_pitch =
             EaseToward(state_.column_pitch, std::min(available / columns, max_pitch), 0.1F);
         row.column_count = static_cast<Index>(columns);

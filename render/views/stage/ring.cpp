@@ -936,7 +936,14 @@ class Ring {
                 placement.fade_fraction = std::max(placement.fade_fraction, kUnfocusedFade);
             if (&one == focused)
                 placement.fade_fraction = std::min(placement.fade_fraction, kUnfocusedFade);
-            const Rect box = DrawMessage(canvas, theme_, SymbolOf(view_, *one.message), placement);
+            const MessageSymbol symbol = SymbolOf(view_, *one.message);
+            // A row of entries is wider than the room at the ends of its lane.
+            const float overhang = placement.size * (RelativeWidthOf(symbol) - 1) / 2;
+            if (overhang > 0) {
+                placement.center.x +=
+                    DirectionOn(LaneOf(one), one.progress).x * overhang * (1 - 2 * one.progress);
+            }
+            const Rect box = DrawMessage(canvas, theme_, symbol, placement);
             view_.AnchorAt(box, raft::TypeOf(*one.message), one.message->from, one.message->to);
             const Rect highlight_box = box.Inset(-placement.size * 0.3F);
             if (!one.has_ended && view_.IsSelected({TargetKind::kMessage, one.id, 0})) {

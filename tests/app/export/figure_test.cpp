@@ -234,6 +234,18 @@ TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow"
     CHECK(refused == 6);
 }
 
+TEST_CASE("figure: short logs fill the requested width") {
+    for (const char* const style : {"", "hide commands\n"}) {
+        session::Session session(
+            ScriptOf(std::string("cluster 2\ngiven S1 term 6 log [3 3 5 6]\n") + style));
+        session.document().FinishScript();
+        views::UiState ui;
+        const auto figure = exports::DrawFigure(session, ui, {.views = {views::ViewById("logs")}});
+        const render::DisplayList& drawing = *figure.value().drawing;
+        CHECK(drawing.Bounds().width() > 0.95F * drawing.area().width());
+    }
+}
+
 TEST_CASE("figure: the other views omit nothing in a narrow figure") {
     std::string script = "run until leader\n";
     for (int i = 1; i <= 12; ++i) script += "put x 1 as C" + std::to_string(i) + "\n";

@@ -197,7 +197,7 @@ TEST_CASE("slides: a text that ends with a question has no title or mark that an
     CHECK(asks->caption.back().ends_with("Is it committed?"));
     for (const char* mark : {"known copies", "acknowledged", "Majority", "commitIndex", "dashed"})
         CHECK_FALSE_MESSAGE(Has(exports::SvgOf(asks->figure), mark), mark);
-    CHECK(Has(exports::SvgOf((asks + 1)->figure), "not committed"));
+    CHECK(Has(exports::SvgOf((asks + 1)->figure), "knows it is committed"));
 }
 
 TEST_CASE("slides: titles, text slides and speaker notes reach every format") {

@@ -5,6 +5,8 @@
 #include <cmath>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "render/views/stage/log_rules.h"
 #include "tests/render/find_item.h"
@@ -44,8 +46,15 @@ std::optional<LogComparison> Compared(HeadlessScreen& screen, const std::string&
 struct DrawnLogs {
     RecordingCanvas canvas{};
 
-    explicit DrawnLogs(HeadlessScreen& screen) {
-        screen.DrawOn(canvas, [](const View& view) { DrawLogs(view, kArea); });
+    explicit DrawnLogs(HeadlessScreen& screen, const Rect& area = kArea) {
+        screen.DrawOn(canvas, [&](const View& view) { DrawLogs(view, area); });
+    }
+    // Whether the band of committed entries lies behind the first `text`.
+    [[nodiscard]] bool IsInBand(const std::string& text) const {
+        return std::ranges::any_of(canvas.shapes(), [&](const Shape& shape) {
+            return shape.color == CommittedBandColor(kTheme) &&
+                   shape.bounds.Contains(BoxOf(text).center());
+        });
     }
     [[nodiscard]] Rect BoxOf(const std::string& text) const {
         const auto found = std::ranges::find(canvas.shapes(), text, &Shape::text);
@@ -76,6 +85,107 @@ TEST_CASE("logs: a log that ends before the visible indices does not look empty"
     HeadlessScreen screen;
     Show(screen, "timeout S1\nrun until commit 1\ncrash S2\nload 100/s for 300ms\nrun 1s\n");
     CHECK(screen.ShowsTextOnStage("ends at index 1"));
+}
+
+TEST_CASE("logs: a band marks what is committed, even if no server knows it any more") {
+    HeadlessScreen screen;
+    screen.ui.reduced_motion = true;
+    screen.Play(
+        "cluster 3\nset clock manual\ngiven S1 term 3 log [1:a=1 3:b=2 3:c=3] commit 2\n"
+        "given S2 term 3 log [1:a=1 3:b=2]\ngiven S3 term 2 log [1:a=1 2:z=9]\n");
+    for (const char* const script : {"", "crash S1\nrestart S1\n"}) {
+        if (*script != 0) screen.Play(script);
+        const DrawnLogs logs(screen);
+        CHECK((logs.IsInBand("a=1") && logs.IsInBand("b=2") && logs.IsInBand("committed")));
+        CHECK_FALSE(logs.IsInBand("c=3"));
+        CHECK_FALSE(logs.IsInBand("z=9"));  // Another entry is committed at its index.
+        CHECK(logs.canvas.HasText("solid: this server knows it is committed"));
+    }
+    screen.app_state.narration.asks_about_commit = true;
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kFill, CommittedBandColor(kTheme)) == 0);
+}
+
+TEST_CASE("logs: all twelve columns of Figure 7 fit in a window, on a projector and on a phone") {
+    for (const auto& [size, is_presented] : {std::pair{Vec2{1280, 720}, false},
+                                             {{1280, 720}, true},
+                                             {{390, 844}, false},
+                                             {{390, 844}, true}}) {
+        CAPTURE(size.x);
+        CAPTURE(is_presented);
+        HeadlessScreen screen(size);
+        screen.ui.reduced_motion = true;
+        screen.ui.in_present_mode = is_presented;
+        screen.Play(
+            "cluster 7\ngiven S1 term 7 log [1 1 1 4 4 5 5 6 6 6 7 7]\n"
+            "given S2 term 7 log [1 1 1 2 2 2 3 3 3 3 3]\n");
+        screen.Frame();
+        const ScreenLayout layout = screen.Layout();
+        const DrawnLogs logs(screen, layout.is_compact ? layout.tabbed_panel : layout.logs);
+        // The entries of term 1 are the first three, and those of term 7 the last two.
+        CHECK(logs.canvas.Count(ShapeKind::kFill, kTheme.Term(0).fill) == 6);
+        CHECK(logs.canvas.Count(ShapeKind::kFill, kTheme.Term(6).fill) == 2);
+    }
+}
+
+TEST_CASE("logs: a long log folds its oldest entries by term, and a click unfolds them") {
+    HeadlessScreen screen;
+    screen.ui.reduced_motion = true;
+    std::string log = " term 2 log [";
+    for (int i = 1; i <= 60; ++i) log += (i <= 31 ? " 1:k=" : " 2:k=") + std::to_string(i);
+    Show(screen, ("cluster 2\ngiven S1" + log + "]\ngiven S2" + log + "]\n").c_str());
+    const DrawnLogs logs(screen);
+    CHECK(std::ranges::count(logs.canvas.shapes(), "×31", &Shape::text) == 2);
+    const auto shown = std::ranges::count_if(
+        logs.canvas.shapes(), [](const Shape& shape) { return shape.text.starts_with("k="); });
+    CHECK(logs.canvas.HasText("×" + std::to_string(29 - shown / 2)));
+    CHECK(logs.canvas.HasText("1–" + std::to_string(60 - shown / 2)));
+    screen.Frame();
+    CHECK(screen.ShowsTextOnStage("k=60"));
+    screen.Click(screen.Layout().main_view.min + Vec2{130, 38 + 22 + 20});
+    screen.Frame();
+    CHECK_FALSE(screen.ShowsTextOnStage("k=60"));
+}
+
+TEST_CASE("logs: the command is the large text where the terms are all equal") {
+    const auto ratio = [](const std::string& log, bool in_lesson = false) {
+        HeadlessScreen screen;
+        screen.Play("cluster 1\ngiven S1 term 8 log [" + log + "]\n");
+        if (in_lesson)
+            screen.app_state.narration = {.state = Narration::State::kWaiting,
+                                          .lesson_number = "1"};
+        const DrawnLogs logs(screen);
+        return logs.BoxOf("x=1").height() / logs.BoxOf("7").height();
+    };
+    CHECK(ratio("7:x=1 7:x=2") > 1.3F);
+    CHECK(ratio("7:x=1 8:x=2") < 0.7F);
+    CHECK(ratio("7:x=1 8:config{S1}", true) > 1.3F);
+}
+
+TEST_CASE("logs: a lesson's logs are centered") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\ngiven S1 term 2 log [1:a=1 1:b=2 2:c=3]\n");
+    screen.app_state.narration = {.state = Narration::State::kWaiting, .lesson_number = "1"};
+    const DrawnLogs logs(screen, {{0, 0}, {1280, 300}});
+    const float right = logs.canvas.First(ShapeKind::kFill, kTheme.Term(1).fill).bounds.max.x;
+    CHECK(std::abs(logs.BoxOf("S1").min.x - (1280 - right)) < 20);
+}
+
+TEST_CASE("logs: a page on nextIndex shows it large, with an arc for each rejection") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 2\nset noop off\nset backoff naive\nhold timers\nset latency 10ms\n"
+        "given S1 term 3 vote S1 role leader log [1:a=1 1:b=2 2:c=3 2:d=4]\n"
+        "given S2 term 3 log [1:a=1]\nheartbeat S1\nrun until S1 next S2 3\n");
+    using enum raft::sim::ScreenPart;
+    screen.app_state.narration = {.state = Narration::State::kWaiting,
+                                  .visible_parts = std::vector{kLogs, kTerms, kProgress},
+                                  .lesson_number = "7"};
+    const DrawnLogs logs(screen);
+    CHECK(logs.BoxOf("nextIndex = 3").height() > logs.BoxOf("a=1").height());
+    CHECK_FALSE(logs.BoxOf("nextIndex = 3").Overlaps(logs.BoxOf("matchIndex = 0")));
+    CHECK(logs.canvas.Count(ShapeKind::kPolyline, kTheme.accent) == 2);
+    screen.Play("run until S1 match S2 4\n");
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolyline, kTheme.accent) == 0);
 }
 
 TEST_CASE("logs: a click selects an entry, or left of them its server") {

@@ -646,4 +646,84 @@ TEST_CASE("ring: a lesson does not keep a delivered message highlighted") {
     CHECK_FALSE(screen.ShowsText("RequestVote reply"));
 }
 
+TEST_CASE("ring: the card of a rejection has the hint only if the leader uses it") {
+    for (const std::string backoff : {"fast", "naive"}) {
+        HeadlessScreen screen;
+        Show(screen, "cluster 2\nset noop off\nset latency 10ms\nset backoff " + backoff +
+                         "\ngiven S1 term 4 vote S1 role leader log [1 4 4]\n"
+                         "given S2 term 4 log [1 2 2]\nheartbeat S1\n"
+                         "run until delivered AppendEntriesReply S2 S1\n");
+        CHECK(screen.ShowsTextOnStage("prevLogIndex=3"));
+        CHECK(screen.ShowsTextOnStage("conflictTerm=2") == (backoff == "fast"));
+        CHECK(screen.ShowsTextOnStage("conflictIndex=2") == (backoff == "fast"));
+    }
+}
+
+TEST_CASE("ring: the card is next to the cluster in a wide picture") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\nset latency 10ms\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
+    RecordingCanvas paper;
+    screen.DrawOn(paper, [](const View& view) { DrawRing(view, {{0, 0}, {1280, 400}}); });
+    const auto title =
+        std::ranges::find(paper.shapes(), "RequestVote: S1 to S2, delivered", &Shape::text);
+    REQUIRE(title != paper.shapes().end());
+    CHECK(title->bounds.center().y < 280);
+    CHECK(title->bounds.min.x > 60);
+}
+
+TEST_CASE("ring: held messages stay in their sender's half, and the card says so") {
+    HeadlessScreen screen;
+    screen.Play("cluster 2\nhold RequestVote\n");
+    for (int i = 0; i < 5; ++i) screen.Play("timeout S1\nrun 20ms\n");
+    screen.ui.selected_target = {TargetKind::kMessage,
+                                 screen.history.cluster().network().InFlight().back()->id, 0};
+    RecordingCanvas paper;
+    RingLayout ring;
+    Record(screen, paper, ring);
+    CHECK(paper.HasText("RequestVote: S1 to S2, not delivered yet"));
+    std::size_t pause_signs = 0;
+    for (const Shape& shape : paper.shapes()) {
+        if (shape.kind != ShapeKind::kDisc || shape.color != kTheme.text ||
+            shape.radius < ring.node_radius / 6)
+            continue;
+        pause_signs += 1;
+        const Vec2 message = shape.bounds.center() + Vec2{-1, 1} * (shape.radius * 1.4F);
+        CHECK(Distance(message, ring.node_centers[0]) < Distance(message, ring.node_centers[1]));
+    }
+    CHECK(pause_signs >= 5);
+}
+
+TEST_CASE("ring: entries in flight show their commands where the terms are all equal") {
+    for (const std::string first_term : {"1", "2"}) {
+        HeadlessScreen screen;
+        const std::string log = " log [" + first_term + ":a=1] commit 1\n";
+        screen.Play(
+            "cluster 2\nset noop off\nset latency 10ms\ngiven S1 term 2 vote S1 role leader" + log +
+            "given S2 term 2" + log +
+            "heartbeat S1\nrun 30ms\nput x 7 to S1 no-session\n"
+            "run until log S1 [" +
+            first_term + " 2]\nrun 5ms\n");
+        RecordingCanvas paper;
+        RingLayout ring;
+        Record(screen, paper, ring);
+        CHECK(paper.HasText("x=7") == (first_term == "2"));
+    }
+}
+
+TEST_CASE("ring: idle links of a large cluster and old client cards are left out") {
+    HeadlessScreen screen;
+    Show(screen, "cluster 9\ntimeout S1\nrun until commit 1\nput x 1\nrun until answered\n");
+    CHECK(screen.ShowsTextOnStage("acknowledged"));
+    const std::vector<Vec2> centers = screen.Ring().node_centers;
+    Show(screen, "run 600ms\n");
+    CHECK_FALSE(screen.ShowsTextOnStage("acknowledged"));
+    CHECK(screen.Ring().node_centers == centers);
+    RecordingCanvas paper;
+    RingLayout ring;
+    Record(screen, paper, ring);
+    CHECK(paper.Count(ShapeKind::kLine, kTheme.link_color) +
+              paper.Count(ShapeKind::kPolyline, kTheme.link_color) ==
+          8);
+}
+
 }  // namespace render::views::ring_test

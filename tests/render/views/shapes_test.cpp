@@ -196,7 +196,7 @@ TEST_CASE("log: an entry is drawn in its index's column, dashed until it is comm
     CHECK(scrolled.canvas.First(ShapeKind::kFill, kHue.fill).bounds.min.x < 150);
 }
 
-TEST_CASE("log: a committed entry is solid everywhere; the line is this server's commitIndex") {
+TEST_CASE("log: an entry is solid only up to this server's commitIndex, which the line marks") {
     const std::string script =
         "cluster 3\nset clock manual\nset delivery manual\n"
         "given S1 term 1 vote S1 role leader log [1:x=1 1:y=2 1:z=3] commit 2\n"
@@ -207,15 +207,12 @@ TEST_CASE("log: a committed entry is solid everywhere; the line is this server's
     };
     CHECK(dashed(DrawnLog(script)) == 1);
     const DrawnLog behind(script, {}, 1);
-    CHECK(dashed(behind) == 0);
+    CHECK(dashed(behind) == 1);
     CHECK(behind.canvas.First(ShapeKind::kFill, kTheme.text).bounds.center().x ==
           doctest::Approx(150));
     const DrawnLog down(script, {}, 2);
-    CHECK(dashed(down) == 0);
+    CHECK(dashed(down) == 2);
     CHECK(down.canvas.Count(ShapeKind::kFill, kTheme.text) == 0);
-    // The entry stays committed even if no server's commitIndex covers it any more.
-    const std::string blackout = script + "crash S1\ncrash S2\nrestart S1\nrestart S2\n";
-    CHECK(dashed(DrawnLog(blackout, {}, 1)) == 0);
     // A lesson distinguishes uncommitted entries only once it has introduced commitment.
     Narration lesson{.state = Narration::State::kWaiting,
                      .visible_parts = std::vector{raft::sim::ScreenPart::kLogs},
