@@ -647,7 +647,7 @@ Figure BelowExampleLabel(const Figure& figure, const raft::course::Example& exam
     Figure labeled = slide_text.Blank(size + Vec2{0, height});
     figure.drawing->DrawOn(*labeled.drawing, {0, height});
     views::DrawExampleLabel(slide_text.theme(), *labeled.drawing, example, language,
-                            {{}, {size.x, height - 2}});
+                            {{2, 0}, {size.x - 2, height - 2}});
     labeled.alt_text = figure.alt_text;
     return labeled;
 }

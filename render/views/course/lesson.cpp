@@ -95,7 +95,7 @@ class NarrationStrip {
         const float usual_scale = !view.shows_controls ? 1.3F
                                   : is_compact         ? 1
                                                        : 1.15F * LessonMagnification(view);
-        const float slack = theme_.spacing.tight;  // Of the gap below the last line.
+        const float slack = theme_.spacing.small;  // The gap below the last line.
         float needed_height = 0;
         for (const float shrink : {1.0F, 0.92F, 0.85F, 0.78F, 0.7F, 0.6F}) {
             font_scale_ = usual_scale * shrink;

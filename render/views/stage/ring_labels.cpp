@@ -543,6 +543,7 @@ RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots, const std:
     const std::string verdict = view.Say(has_majority ? _("Majority") : _("No majority"));
     RingLabel label{{LabelSpec::Kind::kHeading, slots.front(), slots.front()},
                     {{letter.empty() ? verdict : letter + " · " + verdict, color, true}}};
+    label.spec.is_optional = !has_majority;
     if (best_tally.rows.empty()) return label;
     const std::string count = view.translator.Say(
         configuration.joint() ? _("old {old_yes} of {old_all}, new {yes} of {all}")
@@ -575,9 +576,16 @@ void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     std::map<std::size_t, std::vector<Slot>> slots_by_side;
     for (Slot slot = 0; slot < sides.size(); ++slot) slots_by_side[sides[slot]].push_back(slot);
     if (slots_by_side.size() > kSidesMax) return;
-    for (const auto& [side, slots] : slots_by_side)
-        labels.push_back(
-            HeadingOf(view, slots, SidesInterleave(sides) ? SideLetter(sides, side) : ""));
+    const bool has_letters =
+        SidesInterleave(sides) ||
+        (view.ui.server_arrangement == Arrangement::kCustom && !view.InLesson());
+    const auto first = std::ssize(labels);
+    for (const auto& [side, slots] : slots_by_side) {
+        RingLabel heading = HeadingOf(view, slots, has_letters ? SideLetter(sides, side) : "");
+        // A majority chooses its place first.
+        const auto position = heading.spec.is_optional ? labels.end() : labels.begin() + first;
+        labels.insert(position, std::move(heading));
+    }
 }
 
 // ---- The card of a message ----
@@ -717,9 +725,11 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
     for (RingLabel& label : labels) {
         // Rounding up keeps most changes of text from changing the layout.
         const Vec2 size = MeasureLabel(view, canvas, label, font_size).size * (2 / font_size);
-        const Vec2 min_size = label.border.width > 0 ? Vec2{} : kCaptionReservedSize;
-        label.spec.is_optional =
-            label.lines.empty() || (label.spec.is_optional && label.lines.size() == 1);
+        const bool is_caption = label.spec.kind == LabelSpec::Kind::kCaption;
+        const Vec2 min_size = is_caption ? kCaptionReservedSize : Vec2{};
+        if (is_caption)
+            label.spec.is_optional =
+                label.lines.empty() || (label.spec.is_optional && label.lines.size() == 1);
         label.spec.size_in_ems = {std::max(std::ceil(size.x) / 2, min_size.x),
                                   std::max(std::ceil(size.y) / 2, min_size.y)};
         // The place stays reserved, so that no server moves when the card disappears.

@@ -269,7 +269,8 @@ void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index) {
     const Vec2 middle = sum * (1 / static_cast<float>(members.size()));
     RingLayout required = ring;
     for (std::size_t i = 0; i < spec.labels.size(); ++i) {
-        if (spec.labels[i].is_optional) required.label_boxes[i].reset();
+        if (spec.labels[i].is_optional && spec.labels[i].kind != LabelSpec::Kind::kHeading)
+            required.label_boxes[i].reset();
     }
     float best_cost = std::numeric_limits<float>::max();
     std::optional<Rect> best_box;
@@ -277,11 +278,22 @@ void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index) {
         const auto distance = [&](Vec2 point) { return Distance(point, box.center()); };
         const Vec2 nearest = *std::ranges::min_element(members, {}, distance);
         float cost = distance(nearest) + distance(middle) / 2;
-        if (cost >= best_cost || !IsFree(required, box) || IsCutOff(cuts, box, nearest)) return;
-        if (*std::ranges::min_element(ring.node_centers, {}, distance) != nearest) return;
-        if (!IsFree(ring, box)) cost += ring.area.height();
+        if (cost >= best_cost || !IsFree(required, box) || IsCutOff(cuts, box, box.center()))
+            return;
+        const float penalty = ring.area.height();
+        // Right beside a server, it would read as that server's caption.
+        if (Distance(nearest, NearestIn(box, nearest)) < 1.7F * ring.node_radius)
+            cost += ring.node_radius * 2;
+        if (IsCutOff(cuts, box, nearest) ||
+            (ring.cuts.size() > 1 &&
+             *std::ranges::min_element(ring.node_centers, {}, distance) != nearest)) {
+            // Away from its side, only a letter says which side it is about.
+            if (!ring.needs_side_letters) return;
+            cost += 8 * penalty;
+        }
+        if (!IsFree(ring, box)) cost += penalty;
         if (spec.server_count <= kCurvedLinkServersMax && LiesOnLink(ring, spec, box))
-            cost += 4 * ring.area.height();
+            cost += 4 * penalty;
         if (cost >= best_cost) return;
         best_cost = cost;
         best_box = box;
@@ -526,7 +538,7 @@ RingLayout LayOutRing(const RingSpec& spec) {
 RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others) {
     std::erase_if(others, [&](const RingSpec& other) { return !DifferOnlyInLabels(other, spec); });
     std::vector<RingLayout> candidates;
-    for (const RingSpec& other : others) candidates.push_back(LayOutRing(other));
+    for (const RingSpec& other : others) candidates.push_back(MakeRoomForLabels(other));
     for (const bool allow_on_links : {false, true}) {
         for (const RingLayout& candidate : candidates) {
             const auto acceptable = [&](const RingSpec& other) {

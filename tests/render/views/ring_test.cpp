@@ -109,6 +109,7 @@ std::string WordsWhere(const app::FrameText& frame, const auto& within) {
 
 // Checks the cluster and the logs of the last frame.
 void CheckReadable(HeadlessScreen& screen) {
+    static_cast<void>(screen.Ring());  // Text is unreadable in a frame that repacks the font atlas.
     const RingLayout ring = screen.Ring();
     ScreenLayout layout = screen.Layout();
     if (layout.is_compact) layout.logs = layout.tabbed_panel;
