@@ -895,8 +895,13 @@ void Narrator::NumberExamples(const sim::History& history, std::size_t first,
         page.shows_cluster = slide.bullet_points.empty() &&
                              slide.view_id != NameOf(View::kArchitecture) &&
                              slide.view_id != NameOf(View::kJointConsensus);
-        if (page.shows_cluster)
-            example = example.Next(ClusterCountAt(script_, page.end_line), history, page.cursor);
+        // A script that has failed ends before its last cluster.
+        const bool ends_here = page.kind == Page::Kind::kEnd && first > 0 &&
+                               pages_[first - 1].shows_cluster &&
+                               page.cluster_index == pages_[first - 1].cluster_index;
+        const auto cluster_id =
+            ends_here ? example.cluster_id : ClusterCountAt(script_, page.end_line);
+        if (page.shows_cluster) example = example.Next(cluster_id, history, page.cursor);
         page.example = example;
         page.example.has_question = ClusterHasQuestion(script_, page.end_line);
     }

@@ -435,14 +435,14 @@ class Ring {
     }
 
     void DropServer(Slot slot) {
-        // The picture continues from where the server is dropped.
-        MoveServer(ring_layout_, slot, drag_.pointer);
-        motion_.shown_layout = motion_.start_layout = ring_layout_;
-        motion_.transition_progress = 0;
         ui_.needs_another_frame = true;
         if (const auto partition_side = NewPartitionSide())
             return ChangeSides(slot, *partition_side);
         if (!partition_sides_.empty()) return;
+        // The picture continues from where the server is dropped.
+        MoveServer(ring_layout_, slot, drag_.pointer);
+        motion_.shown_layout = motion_.start_layout = ring_layout_;
+        motion_.transition_progress = 0;
         ui_.custom_server_positions = ManualPositions(ring_layout_);
         ui_.server_arrangement = Arrangement::kCustom;
     }

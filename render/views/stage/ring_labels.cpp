@@ -741,6 +741,10 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
 
 Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
                    const Rect& place, Vec2 server) {
+    if (label.spec.kind == LabelSpec::Kind::kHeading && label.lines.size() > 1 &&
+        place.height() < 2 * font_size)
+        return DrawRingLabel(view, canvas, {label.spec, {label.lines.front()}}, font_size, place,
+                             server);
     const LabelMetrics metrics = MeasureLabel(view, canvas, label, font_size);
     const Vec2 half = metrics.size * 0.5F;
     const Vec2 center = NearestIn({place.min + half, place.max - half}, server);

@@ -255,8 +255,8 @@ bool LiesOnLink(const RingLayout& ring, const RingSpec& spec, const Rect& box) {
 
 // Places heading `index` on its side, as near to the side's outer edge as there is room. It covers
 // links, or takes the place of optional labels, only if it must.
-void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index) {
-    const Vec2 half = spec.labels[index].size_in_ems * (ring.label_font_size / 2);
+void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index, Vec2 size_in_ems) {
+    const Vec2 half = size_in_ems * (ring.label_font_size / 2);
     const Segments cuts = SegmentsOfCuts(ring, ring.cuts.size() == 1 ? ring.area.width() : 0);
     std::vector<Vec2> members;
     Vec2 sum{};
@@ -268,9 +268,13 @@ void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index) {
     }
     const Vec2 middle = sum * (1 / static_cast<float>(members.size()));
     RingLayout required = ring;
+    Segments obstacles = cuts;
     for (std::size_t i = 0; i < spec.labels.size(); ++i) {
-        if (spec.labels[i].is_optional && spec.labels[i].kind != LabelSpec::Kind::kHeading)
-            required.label_boxes[i].reset();
+        const std::optional<Rect>& box = ring.label_boxes[i];
+        const Vec2 node = ring.node_centers[spec.labels[i].server_slot];
+        if (!box || spec.labels[i].kind == LabelSpec::Kind::kHeading) continue;
+        if (spec.labels[i].is_optional) required.label_boxes[i].reset();
+        obstacles.emplace_back(node, NearestIn(*box, node));
     }
     float best_cost = std::numeric_limits<float>::max();
     std::optional<Rect> best_box;
@@ -278,7 +282,7 @@ void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index) {
         const auto distance = [&](Vec2 point) { return Distance(point, box.center()); };
         const Vec2 nearest = *std::ranges::min_element(members, {}, distance);
         float cost = distance(nearest) + distance(middle) / 2;
-        if (cost >= best_cost || !IsFree(required, box) || IsCutOff(cuts, box, box.center()))
+        if (cost >= best_cost || !IsFree(required, box) || IsCutOff(obstacles, box, box.center()))
             return;
         const float penalty = ring.area.height();
         // Right beside a server, it would read as that server's caption.
@@ -566,7 +570,11 @@ RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool allow_on_links
     if (!fit(true) && !fit(false) && allow_on_links)
         LabelPlacer(ring, spec, false).PlaceAll(false, true);
     for (std::size_t i = 0; i < spec.labels.size(); ++i) {
-        if (spec.labels[i].kind == LabelSpec::Kind::kHeading) PlaceHeading(ring, spec, i);
+        if (spec.labels[i].kind != LabelSpec::Kind::kHeading) continue;
+        const Vec2 size = spec.labels[i].size_in_ems;
+        PlaceHeading(ring, spec, i, size);
+        // Its first line alone is better than nothing.
+        if (!ring.label_boxes[i]) PlaceHeading(ring, spec, i, {size.x, 1.1F});
     }
     return ring;
 }
