@@ -120,6 +120,11 @@ void FitRows(LogsLayout& layout, float height, float rows, float min_height, flo
               row.cell_height * (1 + kRowGapMax) + layout.progress_strip_height);
 }
 
+// Returns whether the cells of `row` have room for a term of size `font_size` and a larger command.
+bool FitsLargeCommands(const LogRowLayout& row, float font_size) {
+    return row.column_pitch >= font_size * (row.cell_height >= 2 * font_size ? 2.8F : 3.6F);
+}
+
 // Returns the pitch at which the highest term has the font size `row.min_term_font_size`.
 float PitchForTerms(const View& view, Canvas& canvas, const LogRowLayout& row) {
     constexpr float kShareOfPitch = 0.73F;
@@ -698,7 +703,8 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
         area.min.y + font_size * (layout.is_paper_style ? 1.3F : kIndexRowHeight)};
     const float available = area.max.x - row.top_left.x - theme.spacing.hairline;
     row.column_pitch = FigurePitch(view, layout, available, static_cast<float>(row.column_count));
-    row.has_large_commands = !log_columns.has_small_commands;
+    row.has_large_commands = !log_columns.has_small_commands && FitsLargeCommands(row, font_size);
+    log_columns.has_small_commands = !row.has_large_commands;
     layout.right = std::min(ColumnLeftX(row, log_columns.last_index + 1) + log_columns.note_width +
                                 theme.spacing.hairline,
                             area.max.x);
@@ -841,11 +847,8 @@ class LogsWindow {
         LayOutColumns(canvas);
         Scroll();
         LogRowLayout& row = layout_.row;
-        // A command that is no larger than the term would not be worth the change.
         row.has_large_commands =
-            row.column_pitch >= row.min_command_font_size * 2.8F &&
-            (row.cell_height >= row.min_command_font_size * 2 ||
-             row.column_pitch >= row.min_command_font_size * 3.6F) &&
+            FitsLargeCommands(row, row.min_command_font_size) &&
             PrefersLargeCommands(view, row.first_index, row.first_index + row.column_count - 1);
     }
 

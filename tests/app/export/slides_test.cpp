@@ -195,7 +195,7 @@ TEST_CASE("slides: a text that ends with a question has no title or mark that an
     const auto asks = std::ranges::find(deck.slides, "Question", &exports::Slide::title);
     REQUIRE(asks != deck.slides.end());
     CHECK(asks->caption.back().ends_with("Is it committed?"));
-    for (const char* mark : {"known copies", "acknowledged", "Majority", "commitIndex", "dashed"})
+    for (const char* mark : {"known copies", "acknowledged", "Majority", "commitIndex", "solid"})
         CHECK_FALSE_MESSAGE(Has(exports::SvgOf(asks->figure), mark), mark);
     CHECK(Has(exports::SvgOf((asks + 1)->figure), "knows it is committed"));
 }

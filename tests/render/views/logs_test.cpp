@@ -110,8 +110,8 @@ TEST_CASE("logs: all twelve columns of Figure 7 fit in a window, on a projector 
                                              {{1280, 720}, true},
                                              {{390, 844}, false},
                                              {{390, 844}, true}}) {
-        CAPTURE(size.x);
-        CAPTURE(is_presented);
+        const std::string name = std::to_string(size.x) + (is_presented ? " presented" : "");
+        CAPTURE(name);
         HeadlessScreen screen(size);
         screen.ui.reduced_motion = true;
         screen.ui.in_present_mode = is_presented;
