@@ -153,9 +153,10 @@ TEST_CASE("completion: members, transfers and rules are offered with what can fo
     CHECK(Complete("transfer S3 ") == std::vector<std::string>{"transfer S3 via"});
     CHECK(Offers("transfer S3 via ", "transfer S3 via S1"));
     CHECK(Complete("transfer S3 via S1 ").empty());
-    CHECK(Complete("add S5 ") ==
-          std::vector<std::string>{"add S5 learner", "add S5 now", "add S5 via"});
-    CHECK(Complete("add S5 now ") == std::vector<std::string>{"add S5 now via"});
+    CHECK(Complete("add S5 ") == std::vector<std::string>{"add S5 learner", "add S5 now",
+                                                          "add S5 via", "add S5 when-ready"});
+    CHECK(Complete("add S5 now ") ==
+          std::vector<std::string>{"add S5 now via", "add S5 now when-ready"});
     CHECK(Complete("change ") == std::vector<std::string>{"change {"});
     CHECK(Offers("snapshot ", "snapshot S2"));
     CHECK(Complete("snapshot S2 ").empty());
