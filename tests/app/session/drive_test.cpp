@@ -90,6 +90,8 @@ const std::vector<std::string> kShapes = {
     "delay M D",
     "hold T",
     "hold S -> S",
+    "hold timers S",
+    "release timers",
     "release",
     "put x N",
     "put y N to S",

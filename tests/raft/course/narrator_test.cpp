@@ -171,9 +171,9 @@ TEST_CASE("narrator: servers are counted when the reply arrives, not when the go
     CHECK_FALSE(student.Do({"crash S4"}));
 }
 
-TEST_CASE("narrator: playback does not skip ahead to a disabled election timer") {
+TEST_CASE("narrator: playback does not skip ahead to a held election timer") {
     Student student(
-        "set election-timeout 1000s..2000s\nrun 100ms\ncrash S1\n"
+        "hold election timers\nrun 100ms\ncrash S1\n"
         "task \"Elect one.\" until leader\ntimeout S2\nrun until leader\ndone\n");
     student.Do({"crash S5"});
     for (int frame = 0; frame < 6 * 60; ++frame)

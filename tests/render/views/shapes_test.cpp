@@ -134,7 +134,7 @@ TEST_CASE("server: a held timer stands still, and begins with a pause symbol") {
     const DrawnServer server("cluster 3\ntimer S1 200ms\nrun 50ms\nhold timers\nrun 1s\n");
     const Color color = Mix(kTheme.text_muted, kTheme.stage_fill, 0.35F);
     CHECK(server.canvas.First(ShapeKind::kArc, color).share == doctest::Approx(0.46F));
-    CHECK(server.canvas.First(ShapeKind::kLine, color).kind == ShapeKind::kLine);
+    CHECK(server.canvas.Count(ShapeKind::kLine, color) == 2);
 }
 
 TEST_CASE("message: every RPC and every answer has a shape of its own") {

@@ -118,7 +118,7 @@ std::string CommandGenerator::Act(const History& history) {
         case 5:
             return OneOf({"deliver ", "drop ", "duplicate "}) + OneOf({"", "last", "all"});
         case 6:
-            return draw_.Maybe() ? "hold AppendEntries" : "release AppendEntries";
+            return OneOf({"hold ", "release "}) + OneOf({"AppendEntries", "timers"});
         case 7:
             return "delay last " + AnyDuration();
         case 8:
