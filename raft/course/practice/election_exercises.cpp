@@ -389,6 +389,7 @@ std::optional<Question> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     const NodeId candidate = rng.Pick(candidates);
     ScriptDraft draft = DraftFromFinalState(std::move(past));
     for (const NodeId id : draft.Ids()) draft.Do(sim::SetFixedTimeout{id, kSecond});
+    draft.Do("release timers");  // Only a running timer shows that it was reset.
     std::vector<NodeId> order = draft.IdsExcept(candidate);
     rng.Shuffle(order);
     order.resize(MajorityOf(draft.servers().size()) - 1);
