@@ -177,11 +177,11 @@ TEST_CASE("state editor: Reconstruct gives a reason or a story, for the table as
     EditorFixture fixture;
     fixture.Open();
     fixture.Paste("P1 2\nP2 2\nP3 3\n");
-    fixture.Click("Reconstruct");
+    fixture.Click("ReconstructRun");  // The button, not the sentence that mentions it.
     CHECK(FindFrameText("Reachable"));
     fixture.Paste("server|log|term\nP1|2|3\nP2|2|3\nP3|3|3\n");
     CHECK_FALSE(FindFrameText("Reachable"));
-    fixture.Click("Reconstruct");
+    fixture.Click("ReconstructRun");
     for (int i = 0; i < 4; ++i) fixture.Settle();
     CHECK(FindFrameText("Unreachable"));
     CHECK(FindFrameText("leaderofatermafter3"));

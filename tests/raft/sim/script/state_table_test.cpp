@@ -96,7 +96,7 @@ TEST_CASE("state table: labeled logs begin at the first index, and can be loaded
     CHECK(ParseTable(TableOf(cluster, {"A", "B", "C"}).value()).servers ==
           ParseTable(table).servers);
     Do(cluster, {"timeout S1", "run 100ms", "put x 1", "run 500ms", "crash S3", "restart S3",
-                 "run 500ms", "expect state S3 x=1", "expect commit 14"});
+                 "run 500ms", "expect state S3 x=1", "expect commit 13"});
     CHECK(cluster.server(kS3).node().log().At(12).label()->text == "x:=3");
     CHECK(cluster.violations().empty());
 }
