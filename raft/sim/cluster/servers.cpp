@@ -173,8 +173,9 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
     }
     if (snapshot_index > omitted_count) log.CompactTo(snapshot_index);
     // A leader set nextIndex at its election, before it appended the entries of its own term.
+    // Only those that it has committed show that it has had replies since.
     state.next_index = log.last_index() + 1;
-    while (state.next_index > log.first_index() && log.TermAt(state.next_index - 1) == term)
+    while (state.next_index > state.commit_index + 1 && log.TermAt(state.next_index - 1) == term)
         state.next_index -= 1;
     server.apply_limit_index_ = state.commit_index;
     server.disk_ = Disk(state.disk);

@@ -428,7 +428,7 @@ constexpr CommandSpec kGivenCommand{
         "follower|precandidate|candidate|leader.\nAn omitted term is that of the last entry; other "
         "omitted "
         "fields are 0, none or empty.\nA leader's nextIndex is what it was at its election: the "
-        "first index of its own term.\nENTRY: "
+        "first index of its own term, but beyond commit.\nENTRY: "
         "1:x=1 (term 1, put x 1), 2:n+=5 (increment), 2:-x (delete), 3:noop or just "
         "3,\n4:config{S1 S2}, with learners 4:config{S1 S2}+{S3}, joint (old to new)\n4:config{S1 "
         "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7.\n"

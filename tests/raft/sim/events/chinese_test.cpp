@@ -68,7 +68,7 @@ constexpr Row kByHand[] = {
      "S1 的状态无效：在 S1 上，commitIndex 3 超出了最后的日志索引 0。"
      "若只想绘制而不运行这个状态，请加上 draw-only"},
     {"", "given S1 term 4 snapshot 3", "S1 的状态无效：snapshot 3 超出了最后的日志索引 0"},
-    {"", "given S1 log [2:x=1]",
+    {"", "given S1 term 1 log [2:x=1]",
      "S1 的状态无效：S1 的日志含有任期 2，因此 currentTerm 不能小于它。"
      "若只想绘制而不运行这个状态，请加上 draw-only"},
     {"", "expect leader", "应为“leader”，但是当前没有领导者"},
