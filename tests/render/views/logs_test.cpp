@@ -27,10 +27,10 @@ void Show(HeadlessScreen& screen, const char* script) {
 const Theme kTheme = MakeTheme(ThemeKind::kLight);
 constexpr Rect kArea{{0, 0}, {600, 400}};
 
-// S1 leads term 3, and has not sent anything yet.
+// S1 leads term 4, and has not sent anything yet.
 const std::string kLeader =
     "cluster 3\nset noop off\nset election-timeout 20s..30s\nset heartbeat 10s\nset latency 10ms\n"
-    "given S1 term 3 vote S1 role leader log [1:x=1 3:y=3]\n";
+    "given S1 term 4 vote S1 role leader log [1:x=1 3:y=3]\n";
 const std::string kSend = "heartbeat S1\nrun until delivered AppendEntries S1 S2\n";
 const std::string kRetry = "run 1ms\nrun until delivered AppendEntries S1 S2\n";
 const std::string kDiverged = kLeader + "given S2 term 3 log [1:x=1 2:y=2 2:z=2]\ncrash S3\n";

@@ -651,7 +651,7 @@ TEST_CASE("ring: the card of a rejection has the hint only if the leader uses it
     for (const std::string backoff : {"fast", "naive"}) {
         HeadlessScreen screen;
         Show(screen, "cluster 2\nset noop off\nset latency 10ms\nset backoff " + backoff +
-                         "\ngiven S1 term 4 vote S1 role leader log [1 4 4]\n"
+                         "\ngiven S1 term 4 vote S1 role leader log [1 3 3]\n"
                          "given S2 term 4 log [1 2 2]\nheartbeat S1\n"
                          "run until delivered AppendEntriesReply S2 S1\n");
         CHECK(screen.ShowsTextOnStage("prevLogIndex=3"));

@@ -177,7 +177,7 @@ TEST_CASE("message: a lost one keeps its symbol, and a held one has a pause icon
     CHECK(lost.Outline().starts_with(DrawnMessage(raft::RequestVote{}).Outline()));
     CHECK(lost.canvas.Count(ShapeKind::kLine, kTheme.alarm) == 1);
     const DrawnMessage held(raft::AppendEntries{}, {.held = true});
-    CHECK(held.canvas.Count(ShapeKind::kFill, kTheme.text_muted) == 2);
+    CHECK(held.canvas.Count(ShapeKind::kFill, kTheme.panel_fill) == 2);
 }
 
 TEST_CASE("log: an entry is drawn in its index's column, dashed until it is committed") {
