@@ -243,6 +243,9 @@ void TimingPuzzle(Puzzle& puzzle) {
     puzzle.Do(
         "set latency {n}ms; set heartbeat {n}ms; crash S1; crash S2; crash S3; release timers",
         {{"n", round_trip_ms / 2}});
+    // Too short, so that starting the servers is not enough.
+    puzzle.Do("set election-timeout {n}ms..{m}ms",
+              {{"n", round_trip_ms / 10}, {"m", round_trip_ms / 5}});
     puzzle.Say(_("A round trip takes {n} ms."), {{"n", round_trip_ms}});
     offer_timeout(10 * round_trip_ms);
     puzzle.Offer(_("All servers start, and {n} s pass"),

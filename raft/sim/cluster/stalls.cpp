@@ -101,6 +101,8 @@ Micros GracePeriod(const Simulation& sim) {
 
 // How long replication may make no progress. Unlike `GracePeriod`, it allows for no election.
 Micros ProgressLimit(const Simulation& sim, const Server& leader) {
+    // Progress may need a heartbeat or an election that the user holds back.
+    if (sim.servers.has_held_timers()) return kTimeoutsToWait * kMaxDuration;
     const NodeOptions& options = sim.options.node;
     const PartsPerMillion rate = std::clamp<PartsPerMillion>(leader.clock().rate(), 1, kRatioOne);
     const Micros longest_timer = std::max({options.election_timeout_min, options.heartbeat_interval,

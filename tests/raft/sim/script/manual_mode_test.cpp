@@ -34,6 +34,7 @@ TEST_CASE("held timers: the two kinds are independent, and outlast restarts and 
     DoAll(cluster, "run 10s");
     CHECK(Count(cluster, MessageFate::kSent) == 0);
     CHECK(cluster.server(kS4).timer_held());
+    CHECK(cluster.stalls().empty());  // S2 cannot learn the commitIndex without a heartbeat.
     DoAll(cluster, "release leader timers; run 1s");
     CHECK(Count(cluster, MessageFate::kSent) > 50);
     DoAll(cluster, "crash S1; run 10s; expect no leader; release election timers; run 2s");
