@@ -923,7 +923,7 @@ Example Narrator::CurrentExample() const {
                              last.cursor.position == example.cursor.position;
         example.change = is_same ? Example::Change::kNone : Example::Change::kBackInTime;
     }
-    if (has_returned_ && !animation_ && solution_steps_.empty())
+    if (has_returned_ && !animation_ && !in_sandbox_ && solution_steps_.empty())
         example.change = Example::Change::kBackInTime;
     return example;
 }

@@ -334,18 +334,19 @@ class LabelPlacer {
     // well. Unless `allow_partial`, stops at the first that does not.
     bool PlaceAll(bool requires_optional, bool allow_partial = false) {
         const std::vector<LabelSpec>& labels = spec_.labels;
-        const auto is_own = [&](std::size_t i) {
+        const auto is_beside_server = [&](std::size_t i) {
             return labels[i].kind != LabelSpec::Kind::kHeading;
         };
         ring_.label_boxes.assign(labels.size(), std::nullopt);
         bool placed_all = true;
         for (std::size_t i = 0; i < labels.size() && (placed_all || allow_partial); ++i) {
-            if (!is_own(i) || (labels[i].is_optional && !requires_optional)) continue;
+            if (!is_beside_server(i) || (labels[i].is_optional && !requires_optional)) continue;
             ring_.label_boxes[i] = Place(labels[i]);
             placed_all = placed_all && ring_.label_boxes[i];
         }
         for (std::size_t i = 0; i < labels.size() && placed_all && !requires_optional; ++i) {
-            if (is_own(i) && labels[i].is_optional) ring_.label_boxes[i] = Place(labels[i]);
+            if (is_beside_server(i) && labels[i].is_optional)
+                ring_.label_boxes[i] = Place(labels[i]);
         }
 
         return placed_all;
