@@ -225,10 +225,13 @@ void LabelWithCommands(const View& view, const raft::Message& message, raft::Ind
 
 float RelativeWidthOf(const MessageSymbol& symbol) {
     if (symbol.cells.empty()) return 1;
-    const MessageSymbol::Cell& last = symbol.cells.back();
-    return static_cast<float>(symbol.cells.size()) * (!last.command.empty() ? 1.9F
-                                                      : last.term < 10      ? 1
-                                                                            : 1.25F);
+    float cell_width = symbol.cells.back().term < 10 ? 1 : 1.25F;
+    for (const MessageSymbol::Cell& cell : symbol.cells) {
+        if (!cell.command.empty())
+            cell_width =
+                std::max({cell_width, 1.6F, 0.4F * static_cast<float>(cell.command.size())});
+    }
+    return static_cast<float>(symbol.cells.size()) * cell_width;
 }
 
 void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::VoteResponse answer,

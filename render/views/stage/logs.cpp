@@ -977,12 +977,15 @@ class LogsWindow {
                                             : view_.InLesson() ? 3U
                                                                : 12U;
         const float spare_width = layout_.right - row.top_left.x - columns * row.column_pitch;
-        const float unused_width =
+        float unused_width =
             std::max(static_cast<float>(expected_length) - columns, 0.0F) * row.column_pitch;
+        // If they do not fit, they will move the others anyway.
+        if (unused_width > spare_width && view_.InLesson()) unused_width = 0;
         const float margin =
             std::max(std::min((spare_width - unused_width) / 2, spare_width - note_width), 0.0F);
         const float shift = std::round(EaseToward(state_.left_margin, margin, 0.3F));
         layout_.left += shift;
+        layout_.right -= std::max(shift - note_width, 0.0F);
         row.top_left.x += shift;
     }
 
@@ -999,7 +1002,10 @@ class LogsWindow {
             std::max(font_size * kCommandPitchMin, PitchForTerms(view_, canvas, row));
         float available = std::max(layout_.right - row.top_left.x, 1.0F);
         const bool shows_all = count * 15 * theme_.scale <= available && PrefersAllColumns(count);
-        const float needed_width = shows_all ? count * 22 * theme_.scale : 5 * legible_pitch;
+        // The notes get what these columns leave. A lesson's text may refer to the notes.
+        const float needed_width =
+            std::max(shows_all ? count * 22 * theme_.scale : 0,
+                     view_.InLesson() ? 0 : std::min(count, 5.0F) * legible_pitch);
         const float note_width =
             view_.Shows(Part::kCommit) || view_.Shows(Part::kVotes)
                 ? Clamp(available - needed_width, 0.0F,
@@ -1297,6 +1303,7 @@ void DrawLogsLegend(const View& view, const Rect& area) {
     LogColumns used_marks = view.figure_panel->log_columns;
     // Other slides of the same cluster may have marks that this one omits.
     used_marks.has_outlines = used_marks.has_outlines && !HidesCommitment(view);
+    used_marks.has_progress_marks = used_marks.has_progress_marks && view.Shows(Part::kProgress);
     used_marks.has_commit_mark = used_marks.has_commit_mark && view.Shows(Part::kCommit);
     DrawLogsKey(view, *view.export_canvas, start, area.max.x, view.theme.font_size.tiny,
                 used_marks);
