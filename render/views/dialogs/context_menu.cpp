@@ -122,7 +122,8 @@ Rect MenuBox(const View& view, Vec2 size, Vec2 at) {
     const float margin = view.theme.spacing.tight;
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize) - Vec2{margin, margin};
     Vec2 limit = view.InLesson() ? view.ViewState<LessonLayout>().illustration_area.max : screen;
-    if (!view.InLesson() && view.ui.menu_target.kind == TargetKind::kRing)
+    const bool has_panels = !view.InLesson() && view.ui.page == Page::kSession;
+    if (has_panels && view.ui.menu_target.kind == TargetKind::kRing)
         limit.x = view.ui.layout.main_view.max.x - margin;
     size = size + FromImgui(ImGui::GetStyle().WindowPadding) * 2 + Vec2{1, 2};
     if (size.y > screen.y - margin)
