@@ -6,6 +6,7 @@
 #include <cmath>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "render/views/annotations.h"
@@ -110,8 +111,25 @@ bool DrawLargeCommand(const View& view, Canvas& canvas, const EntryCell& cell,
     TextStyle style{theme.text_on_term,
                     std::round(std::max(size, std::min(min_size * 1.2F, height))),
                     FontKind::kSemiBold, Align::kCenter};
-    const float fitting_size = std::floor(style.size * free_area.width() * 0.96F /
-                                          std::max(canvas.MeasureText(cell.label, style).x, 1.0F));
+    const auto fitting_size_of = [&](std::string_view text) {
+        return std::floor(style.size * free_area.width() * 0.96F /
+                          std::max(canvas.MeasureText(text, style).x, 1.0F));
+    };
+    const float fitting_size = fitting_size_of(cell.label);
+    // In a narrow cell, a joint configuration is larger with C_new on a second line.
+    if (const std::size_t arrow = cell.label.find("→");
+        is_configuration && arrow != std::string::npos) {
+        const std::string old_voters = cell.label.substr(0, arrow);
+        const std::string new_voters = cell.label.substr(arrow);
+        const float line_size = std::min({fitting_size_of(old_voters), fitting_size_of(new_voters),
+                                          std::floor(free_area.height() * 0.4F)});
+        if (line_size > fitting_size && line_size >= min_size) {
+            style.size = line_size;
+            canvas.Text(free_area.center() - Vec2{0, line_size / 2}, old_voters, style);
+            canvas.Text(free_area.center() + Vec2{0, line_size / 2}, new_voters, style);
+            return true;
+        }
+    }
     // Without a term, the command is all that an entry shows.
     style.size = Clamp(fitting_size, shows_term ? min_size : 1, style.size);
     const bool fits =

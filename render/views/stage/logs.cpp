@@ -859,6 +859,9 @@ class LogsWindow {
                       {{area_.min.x, body_.min.y - layout_.font_size * 1.15F}, body_.min},
                       {layout_.entries_left(), layout_.row.top_left.x}, layout_.font_size);
         DrawRows();
+        // Annotations may also use the margins above and below the rows.
+        if (FigurePanel* const panel = view_.annotation_panel; panel != nullptr && panel->bounds)
+            panel->bounds = Union(*panel->bounds, area_);
         if (footer_height_ == 0) return;
         const float y = body_.max.y + footer_height_ / 2;
         const float right = DrawTools(canvas, {area_.max.x - theme_.spacing.medium, y});
