@@ -26,7 +26,7 @@ enum class CommandCategory : std::uint8_t {
     kBugs,
     kChecks,
     kTeaching,
-    // Queries, which cannot appear in a script (except `why not`).
+    // Queries, which cannot appear in a script (except `why not` and `reconstruct`).
     kQuery,       // Answered by `drive` and by the GUI.
     kDriveQuery,  // Answered only by `drive`.
 };

@@ -1,4 +1,4 @@
-// The `why not` command, the only query that may also appear in a script.
+// The `why not` command, a query that may also appear in a script.
 #pragma once
 
 #include <vector>

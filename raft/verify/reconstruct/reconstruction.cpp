@@ -22,9 +22,12 @@ constexpr MsgId kElectionRules = _("Elections (§5.2, §5.4.1)");
 constexpr MsgId kUnsupportedState =
     _("States with snapshots, non-voters or membership changes are not supported.");
 
-bool IsUnsupported(const sim::GivenServer& given) {
-    return given.snapshot > 0 || std::ranges::any_of(given.log, [](const Entry& entry) {
-               return entry.configuration() != nullptr;
+bool IsUnsupported(const std::vector<sim::GivenServer>& goal) {
+    return goal.empty() || std::ranges::any_of(goal, [&](const sim::GivenServer& given) {
+               return given.snapshot > 0 || (given.vote && Number(*given.vote) > goal.size()) ||
+                      std::ranges::any_of(given.log, [](const Entry& entry) {
+                          return entry.configuration() != nullptr;
+                      });
            });
 }
 
@@ -183,7 +186,7 @@ sim::BrokenRule WhyNoHistory(const std::vector<sim::GivenServer>& core) {
 
 Reconstruction::Reconstruction(std::vector<sim::GivenServer> goal, std::vector<std::string> names)
     : goal_(std::move(goal)), names_(std::move(names)) {
-    if (goal_.empty() || std::ranges::any_of(goal_, IsUnsupported)) {
+    if (IsUnsupported(goal_)) {
         why_unknown_ = kUnsupportedState;
         return;
     }
@@ -288,7 +291,7 @@ LocalizedText Reconstruction::summary() const {
 
 LocalizedText Reconstruction::assumptions() const {
     if (answer_ == Answer::kUnknown) return {};
-    const LocalizedText text =
+    const MsgId text =
         answer_ == Answer::kReachable
             ? _("Leaders append no no-op entries, and a client's write stands in for each no-op or "
                 "label. Omitted values may be anything.")

@@ -789,13 +789,13 @@ class StateEditorPage {
             return {{edits, FontKind::kMono, theme_.text}};
         }
         const Color color = marked_rules().empty() ? theme_.text : theme_.alarm;
-        raft::LocalizedText remark;
+        raft::LocalizedText footnote;
         if (reconstruction_ != nullptr) {
             lines.push_back({reconstruction_->summary().In(language), FontKind::kSemiBold, color});
-            remark = reconstruction_->assumptions();
+            footnote = reconstruction_->assumptions();
         } else if (marked_rules().empty()) {
             add_heading(_("This state breaks none of the rules that the editor checks."), color);
-            remark = _("Choose Reconstruct to find out whether a run of Raft can reach it.");
+            footnote = _("Choose Reconstruct to find out whether a run of Raft can reach it.");
         } else {
             add_heading(_("This state is impossible. It can be drawn, but not run."), color);
         }
@@ -803,8 +803,8 @@ class StateEditorPage {
         for (const sim::BrokenRule& rule : marked_rules())
             add(rule.rule_name,
                 raft::LocalizedText(translator.Relabel(rule.explanation.In(language))));
-        if (!remark.empty())
-            lines.push_back({remark.In(language), FontKind::kRegular, theme_.text_muted});
+        if (!footnote.empty())
+            lines.push_back({footnote.In(language), FontKind::kRegular, theme_.text_muted});
         return lines;
     }
 

@@ -486,10 +486,10 @@ TEST_CASE("lesson 12: five messages and the commitIndex after each") {
         kS3, {"cluster 3", "set election-timeout 20s..30s", "set noop off", "set latency 10ms",
               "set heartbeat 200ms", "set max-entries 1",
               // NOLINTNEXTLINE(bugprone-suspicious-missing-comma)
-              "given S1 term 3 vote S1 role leader log [1:a=1 1:b=2 3:c=3 3:d=4 3:e=5] "
+              "given S1 term 4 vote S1 role leader log [1:a=1 1:b=2 3:c=3 3:d=4 3:e=5] "
               "commit 4",
-              "given S2 term 3 vote S1 log [1:a=1 1:b=2 3:c=3 3:d=4] commit 4",
-              "given S3 term 3 log [1:a=1 1:b=2 2:x=7 2:y=8 2:z=9]", "crash S2", "heartbeat S1"});
+              "given S2 term 4 vote S1 log [1:a=1 1:b=2 3:c=3 3:d=4] commit 4",
+              "given S3 term 4 log [1:a=1 1:b=2 2:x=7 2:y=8 2:z=9]", "crash S2", "heartbeat S1"});
     CHECK(lesson.Run(25 * kMillisecond) ==
           Answers{{"I reject / my entry 5 has term 2, not 3", "No further than before"}});
     CHECK(lesson.Wrong(1) == Texts{"Up to entry 4", "Up to entry 5"});

@@ -232,6 +232,7 @@ TEST_CASE("reconstruct: a limit, an unsupported state or a cancellation gives no
     CHECK(ReportFor(Given({"log [1 500]"})).starts_with("# Unknown. The search is limited"));
     CHECK(ReportFor(Given({"log [1] snapshot 1"})).find("not supported") != std::string::npos);
     CHECK(ReportFor(Given({"log [1:config{S1}]"})).find("not supported") != std::string::npos);
+    CHECK(ReportFor(Given({"term 1 vote S99"})).find("not supported") != std::string::npos);
     Reconstruction job(Given(kTextbookStates.at("Figure 7")));
     CHECK_FALSE(job.done());
     CHECK(job.progress() < 1);
