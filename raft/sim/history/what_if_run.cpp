@@ -108,20 +108,18 @@ Status WhatIfRun::Fork() {
     for (int number = 2; alternative_.Find(name); ++number)
         name = "what-if-" + std::to_string(number);
     RAFT_RETURN_IF_ERROR(alternative_.Do(MakeBranch{name}));
-    for (const BranchId ancestor : original_.PathTo(fork_cursor_.branch)) {
-        const Position end = original_.EndPositionOn(ancestor, fork_cursor_.branch);
-        for (const HistoryAction& action : original_.branches()[ancestor].actions) {
-            if (action.position >= fork_cursor_.position && action.position_after <= end &&
-                !action.command.Is<HoldTimers>())
-                future_actions_.push_back(action);
-        }
-    }
-    // Unless both runs have running timers, they differ for another reason than the user's action.
-    if (!alternative_.cluster().has_held_timers()) return Status::Ok();
-    static_cast<void>(alternative_.Do(ReleaseTimers{}));  // Only a full history refuses it.
+    // The alternative repeats this release like any other action. An earlier one would make the
+    // runs differ for another reason than the user's action.
     original_.Go({fork_cursor_.branch, original_.branches()[fork_cursor_.branch].end_position});
     if (original_.cluster().has_held_timers()) static_cast<void>(original_.Do(ReleaseTimers{}));
     original_.Go(fork_cursor_);
+    for (const BranchId ancestor : original_.PathTo(fork_cursor_.branch)) {
+        const Position end = original_.EndPositionOn(ancestor, fork_cursor_.branch);
+        for (const HistoryAction& action : original_.branches()[ancestor].actions) {
+            if (action.position >= fork_cursor_.position && action.position_after <= end)
+                future_actions_.push_back(action);
+        }
+    }
     return Status::Ok();
 }
 
@@ -201,7 +199,11 @@ void WhatIfRun::PlayOrPause() {
 void WhatIfRun::PlanPlayback() {
     const Cluster& cluster = alternative_cluster();
     const Micros min_duration = 3 * cluster.options().node.election_timeout_max;
-    play_duration_ = std::max(min_duration, source_cursor_.position.at - cluster.now());
+    // An election can begin only once the timers are released.
+    const Micros end = cluster.has_held_timers() && !compares_branches_
+                           ? source_end_.at + min_duration
+                           : source_cursor_.position.at;
+    play_duration_ = std::max(min_duration, end - cluster.now());
     comparison_time_ = cluster.now() + play_duration_;
 }
 

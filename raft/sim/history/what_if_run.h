@@ -20,7 +20,7 @@ namespace raft::sim {
 class WhatIfRun {
   public:
     // Both runs start at the cursor of `history`, and are the same until the first `Do`. That
-    // releases held timers: at once in the alternative, and in the original after its last action.
+    // releases held timers in both runs, at the end of the recorded branch.
     explicit WhatIfRun(const History& history);
     // Plays two existing branches from the point where they diverge. Past its end, a branch
     // continues without further actions.
