@@ -242,7 +242,7 @@ TEST_CASE("learning: a matchIndex of 0 is drawn, although it has no column") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, kSmallPhone}) {
         Student student("lesson-07-log-repair", size);
         student.ReadUpTo("For each follower");
-        CHECK(Student::Sees("matchIndex 0"));
+        CHECK(Student::Sees("matchIndex = 0"));
         CHECK(Student::Sees("nextIndex"));
     }
 }
