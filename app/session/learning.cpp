@@ -65,10 +65,6 @@ static std::string FittingExercise(const std::string& requested_id, const views:
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const std::string seed = std::to_string(now / std::chrono::milliseconds(1) % 99991);
     if (raft::course::CardOfPuzzle(requested_id) != nullptr) return requested_id + ":" + seed;
-    if (const auto due_cards = ui.review_state.Due(ui.today); kind.empty() && !due_cards.empty()) {
-        return std::string(raft::course::kRulePuzzlePrefix).append(due_cards.front()->id) + ":" +
-               seed;
-    }
     const auto exercise =
         raft::course::FindExercise(kind).value_or(raft::course::NextExercise(ui.answer_history));
     return std::string(kPracticePrefix) + RowOf(exercise).id + ":" + seed + ":" +

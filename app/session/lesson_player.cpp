@@ -175,7 +175,6 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.lesson_number = script.lesson_number;
     narration.takeaway = script.takeaway;
     narration.paper_section = script.paper_section;
-    narration.is_review = script.starts_with_review && !is_scene_ && narrator_.on_first_cluster();
     narration.next_lesson_teaser = script.next_lesson_teaser;
     narration.is_scene = is_scene_;
     if (example_) {

@@ -187,7 +187,6 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
         .dock_view_id = metadata.dock_view_id,
         .lesson_number = metadata.lesson_number,
         .paper_section = metadata.paper_section,
-        .starts_with_review = metadata.starts_with_review,
         .takeaway = metadata.takeaway,
         .next_lesson_teaser = metadata.next_lesson_teaser,
         .script = std::get<raft::sim::Script>(std::move(parsed)),

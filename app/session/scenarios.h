@@ -42,9 +42,8 @@ struct LoadedScript {
     raft::LocalizedText title{};
     bool use_student_names = false;  // As in `Scenario`.
     std::string dock_view_id{};      // The view to open in the dock; empty for no change.
-    std::string lesson_number{};     // This and the next four are as in `Scenario`.
+    std::string lesson_number{};     // This and the next three are as in `Scenario`.
     std::string paper_section{};
-    bool starts_with_review = false;
     raft::LocalizedText takeaway{};
     raft::LocalizedText next_lesson_teaser{};
     raft::sim::Script script{};

@@ -148,7 +148,6 @@ struct Narration {
     bool in_sandbox = false;  // The student has left for the sandbox and can return to the page.
     // A text about this cluster has said "This is not Raft", with or without an injected bug.
     bool departs_from_raft = false;
-    bool is_review = false;              // This page reviews an earlier lesson.
     LocalizedText takeaway{};            // The rule that the lesson teaches.
     std::string paper_section{};         // As in `Scenario`.
     Result score{};                      // Set at the end.

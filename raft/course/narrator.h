@@ -58,10 +58,6 @@ class Narrator {
     [[nodiscard]] std::size_t page_start_line() const {
         return DisplayedPageIndex() == 0 ? 0 : pages_[DisplayedPageIndex() - 1].end_line;
     }
-    // Returns whether the current page is on the script's first cluster.
-    [[nodiscard]] bool on_first_cluster() const {
-        return !pages_.empty() && current_page().cluster_index == pages_.front().cluster_index;
-    }
     // Returns whether an unfinished task is waiting for the student.
     [[nodiscard]] bool waits_for_action() const {
         return active() && goal_watch_.has_value() && !animation_ && look_ahead_ == nullptr &&

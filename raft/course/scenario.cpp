@@ -61,8 +61,6 @@ bool TakeField(std::string_view comment, Scenario& scenario) {
         scenario.paper_section = *section;
     } else if (const auto core = AfterWord("core:", comment)) {
         scenario.is_core = *core == "yes";
-    } else if (const auto review = AfterWord("review:", comment)) {
-        scenario.starts_with_review = *review == "yes";
     } else {
         return false;
     }

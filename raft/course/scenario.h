@@ -12,7 +12,6 @@
 //     # topic: election          (lessons only: the topic under which the course lists it)
 //     # section: §5.2            (where the paper, or the dissertation, states its rule)
 //     # core: yes                (only if it is on the core path)
-//     # review: yes              (only if its first cluster reviews an earlier lesson)
 //     # learned: The rule that it teaches, stated precisely (also learned-zh).
 //     # next: The question that leads to the next lesson (also next-zh).
 //     # about: A description of one or two sentences, for the scenario list.
@@ -43,9 +42,7 @@ struct Scenario {
     std::string topic_id{};          // The id of a lesson's topic: "election".
     std::string paper_section{};     // "§5.3" or "dissertation §4.1"; empty if there is none.
     bool is_core = false;            // Whether the lesson is on the core path, which covers §5.
-    bool starts_with_review =
-        false;                 // Whether the pages on its first cluster review an earlier lesson.
-    LocalizedText takeaway{};  // The rule that a lesson teaches.
+    LocalizedText takeaway{};        // The rule that a lesson teaches.
     LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.
     std::string source_url{};            // URL of the report that it reproduces, or empty.
     std::string_view script_text{};      // The whole script. Not owned.

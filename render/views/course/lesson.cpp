@@ -22,6 +22,7 @@
 #include "render/views/cluster_display.h"
 #include "render/views/course/definitions.h"
 #include "render/views/course/lesson.h"
+#include "render/views/course/review_page.h"
 #include "render/views/log_row.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
@@ -72,6 +73,24 @@ const Scenario* SkippedLesson(const View& view) {
     const bool is_skipped =
         next != scenarios.end() && next->id != view.app_state.narration.next_lesson_id;
     return is_skipped ? &*next : nullptr;
+}
+
+// Returns the card that the open script reviews, or null if it is not a review question.
+const raft::course::RuleCard* ReviewedCard(const View& view) {
+    return raft::course::CardOfPuzzle(view.app_state.script_path_or_id);
+}
+
+// Returns the id of what follows the open lesson, exercise or review question; empty for nothing.
+std::string NextScriptId(const View& view) {
+    const auto* const card = ReviewedCard(view);
+    return card != nullptr ? NextReviewQuestion(view.ui, card)
+                           : view.app_state.narration.next_lesson_id;
+}
+
+// Opens what follows the open script, or else the start page.
+void OpenNextScript(const View& view) {
+    const std::string id = NextScriptId(view);
+    id.empty() ? view.ui.Open(Page::kStart) : view.PostIntent(OpenScenario{id});
 }
 
 // Lays out and draws a page's texts, its choices and the row of buttons below them.
@@ -644,7 +663,7 @@ class NarrationStrip {
                 if (narration_.is_scene) return BackLabel();
                 if (narration_.chosen_bugs) return view_.Say(_("Test your Raft"));
                 if (IsToBeHandedIn(view_)) return view_.Say(_("Hand in"));
-                if (narration_.next_lesson_id.empty()) return view_.Say(_("Back to the course"));
+                if (NextScriptId(view_).empty()) return view_.Say(_("Back to the course"));
                 if (narration_.next_lesson_id == kChallengeId)
                     return view_.Say(_("Final challenge"));
                 if (SkippedLesson(view_) != nullptr) return view_.Say(_("Next core lesson"));
@@ -783,7 +802,10 @@ class NarrationStrip {
                 link("###tell-optional", _("Optional lesson"), OpenScenario{skipped->id});
                 if (narrow) return left;
             }
-            if (is_in_course && clicked("###tell-know", _("Review"))) view_.ui.Open(Page::kReview);
+            if (const std::string question = NextReviewQuestion(view_.ui);
+                is_in_course && !question.empty())
+                link("###tell-review", narrow ? _("Review") : _("Review questions"),
+                     OpenScenario{question});
             if (is_in_course && narrow) return left;
             if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.Open(Dialog::kHandIn);
         } else if (narration_.state == State::kWaiting && uses_large_text_ &&
@@ -831,6 +853,9 @@ float DrawLessonBarControls(const View& view, const Rect& bar) {
     if (view.ReportsScore() && !narrow && !view.ui.fullscreen &&
         link("###lesson-full-screen", view.Say(_("Full screen"))))
         view.ui.fullscreen = true;
+    if (ReviewedCard(view) != nullptr && narration.state != State::kEnded &&
+        link("###lesson-skip", view.Say(_("Skip"))))
+        OpenNextScript(view);
     if (narration.is_homework && !narrow && link("###lesson-hand-in", view.Say(_("Hand in"))))
         view.ui.Open(Dialog::kHandIn);
     if (narrow) {
@@ -864,7 +889,9 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     TooltipForLastItem(view, view.Say(_("Back to the course")));
     DrawIcon(canvas, Icon::kLogo, at + Vec2{logo_size / 2, 0}, logo_size, theme.accent);
     std::string title = view.translator.Say(view.app_state.title);
-    if (narration.lesson_number == "practice") title = view.Say(_("Practice")) + (" · " + title);
+    if (narration.lesson_number == "practice")
+        title =
+            view.Say(ReviewedCard(view) != nullptr ? _("Review") : _("Practice")) + (" · " + title);
     title = NumberedTitle(narration.lesson_number, std::move(title));
     if (!narration.slide.title.empty()) title = view.translator.Say(narration.slide.title);
     if (view.ui.slide && !view.ui.slide->title.empty()) title = view.ui.slide->title;
@@ -1069,10 +1096,6 @@ void DrawLessonBanners(const View& view, Rect& area) {
         DrawLessonBanner(view, "###result", view.translator.Say(result), theme.accent_soft,
                          theme.text, area);
     }
-    if (narration.is_review) {
-        DrawLessonBanner(view, "###review", view.Say(_("Review question from an earlier lesson")),
-                         theme.accent_soft, theme.text, area);
-    }
     if (const raft::LocalizedText warning = WarningText(view); !warning.empty()) {
         DrawLessonBanner(view, "###bug", view.translator.Say(warning), theme.alarm_soft,
                          theme.bug_banner, area);
@@ -1211,10 +1234,8 @@ void AdvanceNarration(const View& view) {
         view.PostIntent(StartFuzzing{.student_bugs = narration.chosen_bugs});
     } else if (IsToBeHandedIn(view)) {
         view.ui.Open(Dialog::kHandIn);
-    } else if (narration.next_lesson_id.empty()) {
-        view.ui.Open(Page::kStart);
     } else {
-        view.PostIntent(OpenScenario{narration.next_lesson_id});
+        OpenNextScript(view);
     }
 }
 

@@ -120,14 +120,14 @@ float DrawReviewTools(const View& view, ReviewPage& page, Vec2 at, float width) 
     const float gap = theme.spacing.small;
     const float button_height = 34 * theme.scale;
     const bool narrow = IsNarrow({at, at + Vec2{width, 0}}, theme);
-    const auto due_cards = view.ui.review_state.Due(view.ui.today);
+    const std::string question = NextReviewQuestion(view.ui);
     const float button_width = narrow ? width : width * 0.3F;
-    if (TextButton(
-            view, "###due",
-            view.Say(due_cards.empty() ? _("Nothing is due today") : _("Practice due cards")),
-            {at, at + Vec2{button_width, button_height}},
-            {.primary = !due_cards.empty(), .enabled = !due_cards.empty()})) {
-        LeaveFor(view, raft::course::kRulePuzzlePrefix, due_cards.front()->id);
+    if (TextButton(view, "###due",
+                   view.Say(question.empty() ? _("Nothing is due today") : _("Practice due cards")),
+                   {at, at + Vec2{button_width, button_height}},
+                   {.primary = !question.empty(), .enabled = !question.empty()})) {
+        view.PostIntent(OpenScenario{question});
+        view.ui.Open(Page::kSession);
     }
     float right = at.x + width;
     at = at + (narrow ? Vec2{0, button_height + gap} : Vec2{width * 0.45F, 0});
@@ -224,6 +224,15 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
         DrawCardPicture(theme, *canvas, card.figure.get(), box);
     }
     return std::max(text.cursor.y, box.max.y) - corner.y + theme.spacing.small;
+}
+
+std::string NextReviewQuestion(const UiState& ui, const raft::course::RuleCard* previous) {
+    // The cards are elements of one array, in course order.
+    std::vector<const raft::course::RuleCard*> cards = ui.review_state.Due(ui.today);
+    std::erase_if(cards, [&](const auto* card) { return previous != nullptr && card <= previous; });
+    return cards.empty()
+               ? ""
+               : std::string(raft::course::kRulePuzzlePrefix) + std::ranges::min(cards)->id;
 }
 
 raft::LocalizedText ReviewSummary(const UiState& ui) {

@@ -32,4 +32,10 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
 // Draws the review page into the start page's window.
 void DrawReviewPage(const View& view, Vec2 screen);
 
+// Returns the scenario id of the next review question: the puzzle of the first due card, in course
+// order, after `previous` if that is not null. Returns "" if there is none. Only the cards that the
+// student has reached in a lesson can be due.
+[[nodiscard]] std::string NextReviewQuestion(const UiState& ui,
+                                             const raft::course::RuleCard* previous = nullptr);
+
 }  // namespace render::views

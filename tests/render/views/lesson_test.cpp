@@ -121,15 +121,12 @@ TEST_CASE("lesson: on a phone the answers leave the button below them free") {
     CHECK(FindItem(phone, upper_edge, {"###tell-on"}));
 }
 
-TEST_CASE("lesson: an injected bug and a review question are labelled") {
+TEST_CASE("lesson: an injected bug is labelled") {
     Lesson lesson(State::kWaiting);
     CHECK_FALSE(lesson.ShowsText("Bug injected"));
-    CHECK_FALSE(lesson.ShowsText("Review question"));
     lesson.Play("break forget-vote");
-    lesson.app_state.narration.is_review = true;
     lesson.Show();
     CHECK(lesson.ShowsText("Bug injected: forget-vote"));
-    CHECK(lesson.ShowsText("Review question"));
 }
 
 TEST_CASE("lesson: the last page has the cluster, the source of the rule and the result") {
