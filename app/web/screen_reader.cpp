@@ -19,7 +19,10 @@ std::string TextOf(const raft::course::Narration& narration,
     const auto add = [&text](const std::string& line) {
         if (!line.empty()) text += (text.empty() ? "" : "\n") + line;
     };
-    add(translator.Say(views::VerdictText(narration.judged_answer)));
+    // A listener does not see the marks on the choices.
+    raft::course::Narration::JudgedAnswer judged_answer = narration.judged_answer;
+    judged_answer.choices.clear();
+    add(translator.Say(views::VerdictText(judged_answer)));
     if (!narration.feedback.empty()) {
         add(translator.Say(narration.feedback));
         return text;

@@ -66,6 +66,7 @@ struct Narration {
         LocalizedText correct_answer{};  // The correct answer, once it may be revealed; else empty.
         // Several choices could be chosen, so a right one can be missed.
         bool is_multi_select = false;
+        LocalizedText question{};  // Empty if there is no verdict.
     };
     // The current step of the author's solution, while "show me" plays it.
     struct SolutionStep {
@@ -121,6 +122,7 @@ struct Narration {
     // If objects are clicked to answer: the kinds that count. Empty if every kind does.
     std::vector<TargetKind> answer_target_kinds{};
     bool voting_closed = false;  // Class voting is closed; continuing reveals the answer.
+    bool offers_answer = false;  // The question has been missed, and is still open.
     bool answer_chooses_rule =
         false;                 // The answer is not judged but becomes a rule of the student's Raft.
     LocalizedText feedback{};  // Feedback on the answer.

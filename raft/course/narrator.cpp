@@ -545,6 +545,8 @@ void Narrator::Continue(Run run) {
 
 void Narrator::ShowAnswer(Run run) {
     RecordAttempt(std::nullopt, false);
+    feedback_ = {};
+    selected_targets_.clear();
     const std::size_t question_page_index = page_index_;
     if (current_page().built_question) {
         current_page().built_answer =
@@ -931,7 +933,9 @@ Example Narrator::CurrentExample() const {
 Narration::JudgedAnswer Narrator::JudgedAt(const Page& page) {
     Narration::JudgedAnswer judged{.verdict = page.verdict,
                                    .is_multi_select = page.is_multi_select};
-    if (page.verdict == Narration::Verdict::kNone || page.built_question) return judged;
+    if (page.verdict == Narration::Verdict::kNone) return judged;
+    judged.question = page.prompt;
+    if (page.built_question) return judged;
     if (page.is_finished) judged.correct_answer = DescribeRightChoices(page.choices);
     if (AnsweredByClick(page)) return judged;
     for (std::size_t i = 0; i < page.choices.size(); ++i) {
@@ -955,6 +959,7 @@ void Narrator::AddPromptTo(Narration& narration) const {
     narration.allows_multiple_selection = SelectsSeveral(page);
     narration.is_multi_select = page.is_multi_select;
     narration.voting_closed = page.voting_closed;
+    narration.offers_answer = page.verdict != Narration::Verdict::kNone && !page.is_finished;
     narration.answer_chooses_rule = ChoosesRules(page);
     narration.selected_targets = selected_targets_;
     narration.answer_target_kinds = TargetKindsOf(page.choices);
@@ -1134,8 +1139,8 @@ void Narrator::RestartTask(Run run) {
 void Narrator::ShowSolution(Run run) {
     // Long enough to see the pointer move, the menu open and the click.
     constexpr Micros kDisplayTimePerAction = 2400 * kMillisecond;
-    if (active() && !animation_ && !pages_.empty() && current_page().built_question &&
-        !current_page().is_finished)
+    if (active() && !animation_ && !pages_.empty() &&
+        current_page().kind == Page::Kind::kQuestion && !current_page().is_finished)
         return ShowAnswer(run);
     if (!waits_for_action()) return;
     auto& [history, runner] = run;

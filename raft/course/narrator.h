@@ -100,7 +100,8 @@ class Narrator {
     bool AnswerByClick(Run run, const Target& target);
     // Reveals the next hint of the current task.
     void ShowHint();
-    // Plays the author's solution step by step, then restarts the task for the student.
+    // Plays the author's solution step by step, then restarts the task for the student. At an open
+    // question, reveals the answer.
     void ShowSolution(Run run);
     // Restarts the current task or sandbox branch, or clears the constructed answer.
     void TryAgain(Run run);

@@ -173,6 +173,8 @@ class NarrationStrip {
         bool is_transient = false;  // It appears while the page is shown, as a hint does.
         // If positive, it may make room for passing texts; the highest first.
         int eviction_priority = 0;
+        // It continues the last line of the previous text, if it fits there.
+        bool continues_line = false;
     };
 
     void Add(std::vector<Text>& texts, const raft::LocalizedText& phrase, Color color,
@@ -190,13 +192,23 @@ class NarrationStrip {
         texts.back().eviction_priority = eviction_priority;
     }
 
+    // Adds the verdict on the last answer, after its question unless the page shows that anyway.
     void AddVerdict(std::vector<Text>& texts) const {
-        const auto verdict = narration_.judged_answer.verdict;
-        Add(texts, VerdictText(narration_.judged_answer),
+        const Narration::JudgedAnswer& judged = narration_.judged_answer;
+        const auto verdict = judged.verdict;
+        if (verdict == Narration::Verdict::kNone) return;
+        const bool adds_question =
+            !judged.question.empty() &&
+            judged.question !=
+                (narration_.feedback.empty() ? narration_.prompt : narration_.feedback);
+        if (adds_question) Add(texts, judged.question, theme_.text_muted, kMinorFontScale);
+        const std::size_t count = texts.size();
+        Add(texts, VerdictText(judged),
             verdict == Narration::Verdict::kRight   ? theme_.success
             : verdict == Narration::Verdict::kWrong ? theme_.alarm
-                                                    : theme_.text_muted,
+                                                    : theme_.text,
             kMinorFontScale);
+        if (texts.size() > count) texts.back().continues_line = adds_question;
     }
 
     [[nodiscard]] std::vector<Text> Texts() const {
@@ -321,9 +333,23 @@ class NarrationStrip {
                ParagraphGap();
     }
 
+    // Returns the x offset at which `shown_texts_[i]` continues the line before it, or 0 if it
+    // starts a line of its own.
+    [[nodiscard]] float IndentOf(std::size_t i) const {
+        if (i == 0 || !shown_texts_[i].continues_line || !view_.shows_controls) return 0;
+        const auto width = [&](const Text& text, const std::string& line) {
+            return WindowCanvas(view_).MeasureText(line, {{}, SizeOf(text), text.font}).x;
+        };
+        const Text& previous = shown_texts_[i - 1];
+        const float indent = width(previous, LinesOf(previous).back()) + SizeOf(previous) / 2;
+        return indent + width(shown_texts_[i], shown_texts_[i].content) <= ColumnWidth() ? indent
+                                                                                         : 0;
+    }
+
     [[nodiscard]] float TextHeight() const {
         float height = 0;
-        for (const Text& text : shown_texts_) height += ParagraphHeight(text);
+        for (std::size_t i = 0; i < shown_texts_.size(); ++i)
+            height += IndentOf(i) > 0 ? 0 : ParagraphHeight(shown_texts_[i]);
         return height;
     }
 
@@ -359,8 +385,11 @@ class NarrationStrip {
     // Draws the texts and returns the bottom y.
     float DrawTexts(float top) {
         const Align align = view_.shows_controls ? Align::kLeft : Align::kCenter;
-        const float x = area_.center().x + ColumnWidth() * (AlignFraction(align) - 0.5F);
-        for (const Text& text : shown_texts_) {
+        const float left = area_.center().x + ColumnWidth() * (AlignFraction(align) - 0.5F);
+        for (std::size_t i = 0; i < shown_texts_.size(); ++i) {
+            const Text& text = shown_texts_[i];
+            const float x = left + IndentOf(i);
+            if (x > left) top -= ParagraphHeight(text);
             const TextStyle style{text.color, SizeOf(text), text.font, align};
             const float pitch = style.size * kLineSpacing;
             const std::vector<std::string> lines = LinesOf(text);
@@ -651,14 +680,13 @@ class NarrationStrip {
                     return view_.Say(_("Check answer"));
                 if (std::ranges::any_of(narration_.choices, &Narration::Choice::is_selected))
                     return view_.Say(_("Check answer"));
+                if (narration_.allows_multiple_selection && !narration_.selected_targets.empty())
+                    return view_.Say(_("Check answer"));
                 if (narration_.build_command && Solved())
                     return view_.Say(_("Continue", "to the next text"));
                 if (narration_.voting_closed && narration_.answer_chooses_rule)
                     return view_.Say(_("Choose as Raft does"));
-                if (narration_.voting_closed) return view_.Say(_("Show answer"));
-                return narration_.allows_multiple_selection && !narration_.selected_targets.empty()
-                           ? view_.Say(_("Check answer"))
-                           : "";
+                return narration_.voting_closed ? view_.Say(_("Show answer")) : "";
             case State::kEnded:
                 if (narration_.is_scene) return BackLabel();
                 if (narration_.chosen_bugs) return view_.Say(_("Test your Raft"));
@@ -710,9 +738,10 @@ class NarrationStrip {
         const char* const instruction =
             view_.Say(ShowsKeyHints() ? _("Click your answer in the picture, or use Tab and Enter.")
                                       : _("Select your answer in the picture."));
+        const float half_width = canvas_->MeasureText(instruction, link_style).x / 2;
+        if (2 * half_width > free_area.width()) return;
         canvas_->Text(
-            {std::max(area_.center().x,
-                      free_area.min.x + canvas_->MeasureText(instruction, link_style).x / 2),
+            {Clamp(area_.center().x, free_area.min.x + half_width, free_area.max.x - half_width),
              y},
             instruction, {theme_.text_muted, link_style.size, FontKind::kRegular, Align::kCenter});
     }
@@ -774,6 +803,9 @@ class NarrationStrip {
                 narration_.build_command->As<raft::sim::BuildAnswer>()->kind ==
                     raft::sim::BuildAnswer::Kind::kCommit)
                 link("###tell-zero", _("Keep it at 0"), GiveAnswer{0});
+        } else if (narration_.offers_answer) {
+            if (narration_.state == State::kWaiting || !narration_.voting_closed)
+                link("###tell-way", _("Show answer"), NarratorRequest{Navigation::kShowSolution});
         } else if (narration_.state == State::kTask) {
             if (narration_.solution_was_shown)
                 link("###tell-skip", _("Skip"), NarratorRequest{Navigation::kNext});
@@ -1362,8 +1394,7 @@ raft::LocalizedText VerdictText(const Narration::JudgedAnswer& judged_answer) {
             return names_answer ? with_answer(_("Incorrect. Answer: {answer}")) : _("Incorrect.");
         case Narration::Verdict::kShown:
             if (judged_answer.correct_answer.empty()) return _("Solution");
-            return names_answer ? with_answer(_("Answer: {answer}"))
-                                : _("The answer is marked below.");
+            return names_answer ? with_answer(_("Answer: {answer}")) : raft::LocalizedText();
     }
     return {};
 }

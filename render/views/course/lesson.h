@@ -29,7 +29,8 @@ struct LessonLayout {
 // Returns where a rule is stated, such as "Raft paper §5.3" for "§5.3" or "Dissertation §4.1" for
 // "dissertation §4.1". Several references are separated by "; ".
 [[nodiscard]] std::string CitationText(std::string_view section, Language language);
-// Returns feedback such as "Correct." or "Answer: S1, S2"; empty if there is no verdict.
+// Returns feedback such as "Correct." or "Answer: S1, S2"; empty if there is no verdict, or if
+// the marked choices say it all.
 [[nodiscard]] raft::LocalizedText VerdictText(const Narration::JudgedAnswer& judged_answer);
 // Returns the student's score in a lesson; empty if there is none.
 [[nodiscard]] raft::LocalizedText ResultText(const Narration::Result& result);
