@@ -264,7 +264,7 @@ TEST_CASE("learning: wrong results, warning signs and runs that are not Raft are
         Student student("lesson-15-client-sessions");
         student.ReadUpTo("The retry looked like");
         CHECK(Student::Sees("10 (wrong)"));
-        CHECK(Student::Sees("A triangle marks"));
+        CHECK(Student::Sees("safety violation"));
     }
     Student student("lesson-07-log-repair");
     student.ReadUpTo("May S1 commit the entry now?");

@@ -81,7 +81,6 @@ struct Picture {
     raft::sim::Position position{};
     Narration narration{};
     views::RingLayout ring{};
-    bool has_warning = false;  // The script has called for a banner above the picture.
 };
 
 // Turns the pages of one script, as a reader who gives no answers.
@@ -133,11 +132,8 @@ class Reader {
         const FrameText frame = ReadFrameText();
         const bool rows_are_in_order = std::ranges::is_sorted(RowOrder(frame));
         CHECK(rows_are_in_order);
-        const raft::sim::Cluster& cluster = session_.cluster();
         const Picture now{session_.history().restart_count(), session_.history().position(),
-                          narration, views::LastRingLayout(ui_),
-                          narration.departs_from_raft || !cluster.violations().empty() ||
-                              !cluster.options().node.bugs.empty()};
+                          narration, views::LastRingLayout(ui_)};
         const std::optional<Picture> before = std::exchange(last_picture_, now);
         if (!before) return;
         std::string mark;
@@ -155,7 +151,6 @@ class Reader {
         if (narration.state == Narration::State::kEnded) return;
         if (narration.page != before->narration.page) CHECK_FALSE(says_new);
         if (narration.visible_parts != before->narration.visible_parts ||
-            now.has_warning != before->has_warning ||
             now.ring.node_centers.size() != before->ring.node_centers.size())
             return;
         const float height_change = now.ring.area.height() - before->ring.area.height();

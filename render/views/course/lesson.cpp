@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <functional>
 #include <numeric>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -254,6 +255,10 @@ class NarrationStrip {
                                        {{"n", skipped->lesson_number},
                                         {"question", narration_.next_lesson_teaser}}),
                 theme_.accent, kMinorFontScale, FontKind::kRegular);
+            // A wider screen has the result above the illustration.
+            if (IsNarrow(area_, theme_) && view_.shows_controls)
+                Add(texts, ResultText(narration_.score), theme_.text_muted, kMinorFontScale,
+                    FontKind::kRegular);
             Add(texts, view_.ui.hand_in_confirmation, theme_.success, kMinorFontScale);
         } else {
             AddVerdict(texts);
@@ -1063,24 +1068,6 @@ void DrawPlayedServer(const View& view, const Rect& area) {
     EndPanel();
 }
 
-// Draws a line across the top of `area`, and removes it from `area`.
-void DrawLessonBanner(const View& view, const char* id, const std::string& text, Color fill,
-                      Color text_color, Rect& area) {
-    const Theme& theme = view.theme;
-    const float width = area.width() - 2 * theme.spacing.medium;
-    const float size = IsNarrow(area, theme) ? theme.font_size.small : theme.font_size.body;
-    const auto lines = WrapLines(FontOf(view.fonts, FontKind::kSemiBold), size, text, width);
-    const float height = static_cast<float>(lines.size()) * size + theme.spacing.small;
-    BeginPanel(id, {area.min, {area.max.x, area.min.y + height}}, fill);
-    Vec2 at{area.center().x, area.min.y + (theme.spacing.small + size) / 2};
-    for (const std::string_view line : lines) {
-        WindowCanvas(view).Text(at, line, {text_color, size, FontKind::kSemiBold, Align::kCenter});
-        at.y += size;
-    }
-    EndPanel();
-    area.min.y += height;
-}
-
 // Draws the way back from the lesson that explains a term, and removes it from `area`.
 void DrawDetourBanner(const View& view, Rect& area) {
     const Theme& theme = view.theme;
@@ -1101,38 +1088,70 @@ void DrawDetourBanner(const View& view, Rect& area) {
     area.min.y = banner.max.y;
 }
 
-// Says that the run is not Raft's, and what the warning signs on servers mean; empty if neither
-// applies.
-raft::LocalizedText WarningText(const View& view) {
-    raft::LocalizedText text;
-    if (!view.cluster.options().node.bugs.empty()) {
-        text = raft::FormatText(_("Bug injected: {bugs}. This is not correct Raft."),
-                                {{"bugs", raft::sim::BugNames(view.cluster.options(), ", ")}});
-    } else if (view.app_state.narration.departs_from_raft) {
-        text = _("This is not correct Raft.");
-    }
-    if (view.cluster.violations().empty() || !view.Shows(Part::kRing) || view.OnSlide())
-        return text;
-    const raft::LocalizedText key = _("A triangle marks a safety violation.");
-    return text.empty() ? key
-                        : raft::FormatText(_("{warning} {key}"), {{"warning", text}, {"key", key}});
-}
+// A remark on the illustration, at the right end of the row above it.
+struct StatusNote {
+    std::string text{};
+    Color color{};
+    std::optional<Icon> icon{};  // Drawn before the text.
+};
 
-// Says what the student must know to read the illustration correctly, at the top of `area`.
-void DrawLessonBanners(const View& view, Rect& area) {
+// Says that the run is not Raft's, what the warning signs on servers mean, and the lesson's result.
+std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
     const Theme& theme = view.theme;
     const Narration& narration = view.app_state.narration;
-    if (view.ui.lesson_detour && view.shows_controls) DrawDetourBanner(view, area);
+    const raft::sim::ClusterOptions& options = view.cluster.options();
+    std::vector<StatusNote> notes;
+    if (!options.node.bugs.empty() || narration.departs_from_raft) {
+        // A lesson of the course says in its own words which rule is broken.
+        const bool is_in_course = narration.lesson_number.find_first_of("0123456789") == 0;
+        const MsgId text = narrow ? _("Not Raft")
+                           : is_in_course || options.node.bugs.empty()
+                               ? _("This is not correct Raft.")
+                               : _("Bug injected: {bugs}. This is not correct Raft.");
+        notes.push_back({view.translator.Say(text, {{"bugs", raft::sim::BugNames(options, ", ")}}),
+                         theme.bug_banner});
+    }
+    if (!view.cluster.violations().empty() && view.Shows(Part::kRing) && !view.OnSlide())
+        notes.push_back({view.Say(_("safety violation")), theme.alarm, Icon::kWarning});
     if (const raft::LocalizedText result = ResultText(narration.score);
-        !result.empty() && !narration.is_scene && view.shows_controls) {
-        DrawLessonBanner(view, "###result", view.translator.Say(result), theme.accent_soft,
-                         theme.text, area);
+        !result.empty() && !narration.is_scene && view.shows_controls && !narrow)
+        notes.push_back({view.translator.Say(result), theme.accent});
+    return notes;
+}
+
+// Draws the example's label and the notes at the top of `area`, and removes that row from `area`.
+// The row is there even if it is empty, so that a note never resizes the illustration.
+void DrawStatusRow(const View& view, Rect& area) {
+    const Theme& theme = view.theme;
+    const raft::course::Example& example = view.app_state.narration.example;
+    const Rect strip{area.min, {area.max.x, std::round(area.min.y + 26 * theme.scale)}};
+    area.min.y = strip.max.y;
+    BeginPanel("###example", strip, theme.stage_fill);
+    ImguiCanvas canvas = WindowCanvas(view);
+    Rect row{strip.min + Vec2{theme.spacing.medium, theme.spacing.tight},
+             strip.max - Vec2{theme.spacing.medium, 0}};
+    TextStyle style{{}, row.height() * 0.72F, FontKind::kSemiBold};
+    const float label_width =
+        canvas.MeasureText(example.Label().In(view.ui.language), style).x + 1.7F * row.height();
+    const auto width_of = [&](const StatusNote& note) {
+        return canvas.MeasureText(note.text, style).x + style.size * (note.icon ? 2.0F : 0.8F);
+    };
+    const std::vector<StatusNote> notes = StatusNotes(view, IsNarrow(strip, theme));
+    float notes_width = 1;
+    for (const StatusNote& note : notes) notes_width += width_of(note);
+    style.size *= Clamp((row.width() - label_width) / notes_width, 0.5F, 1.0F);
+    style.align = Align::kRight;
+    for (const StatusNote& note : notes) {
+        const Vec2 end{row.max.x, row.center().y};
+        style.color = note.color;
+        canvas.Text(end, note.text, style);
+        row.max.x -= width_of(note);
+        if (note.icon)
+            DrawIcon(canvas, *note.icon, {row.max.x + 1.3F * style.size, end.y}, style.size,
+                     note.color);
     }
-    if (const raft::LocalizedText warning = WarningText(view); !warning.empty()) {
-        DrawLessonBanner(view, "###bug", view.translator.Say(warning), theme.alarm_soft,
-                         theme.bug_banner, area);
-    }
-    DrawExampleStrip(view, area);
+    DrawExampleLabel(theme, canvas, example, view.ui.language, row);
+    EndPanel();
 }
 
 // `usual_bottom` is where `area` ends on most pages.
@@ -1329,7 +1348,8 @@ void DrawLesson(const View& view, Vec2 screen) {
         strip.MoveTo(bar_height);
         illustration_area = {{0, strip.bounds().max.y}, screen};
     }
-    DrawLessonBanners(view, illustration_area);
+    if (view.ui.lesson_detour && view.shows_controls) DrawDetourBanner(view, illustration_area);
+    DrawStatusRow(view, illustration_area);
     view.ViewState<LessonLayout>() = {illustration_area};
     DrawPicture(view, illustration_area, view.ui.slide ? screen.y : screen.y - usual_height);
     DrawToast(view, illustration_area, /*has_cluster=*/true);

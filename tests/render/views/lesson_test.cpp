@@ -10,6 +10,7 @@
 
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "render/views/course/lesson.h"
 #include "render/views/views.h"
 #include "tests/render/find_item.h"
 #include "tests/screen/frame_text.h"
@@ -121,12 +122,25 @@ TEST_CASE("lesson: on a phone the answers leave the button below them free") {
     CHECK(FindItem(phone, upper_edge, {"###tell-on"}));
 }
 
-TEST_CASE("lesson: an injected bug is labelled") {
-    Lesson lesson(State::kWaiting);
-    CHECK_FALSE(lesson.ShowsText("Bug injected"));
-    lesson.Play("break forget-vote");
-    lesson.Show();
-    CHECK(lesson.ShowsText("Bug injected: forget-vote"));
+TEST_CASE("lesson: a note on the run does not resize the picture, and the course names no bug") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
+        Lesson lesson(State::kWaiting, size);
+        const char* const warning = size.x > size.y ? "not correct Raft" : "Not Raft";
+        CHECK_FALSE(lesson.ShowsText(warning));
+        const Rect picture = lesson.ui.view_state.Of<LessonLayout>().illustration_area;
+        lesson.Play("break forget-vote");
+        lesson.app_state.narration.example.change = raft::course::Example::Change::kBackInTime;
+        lesson.Show();
+        CHECK(lesson.ShowsText(warning));
+        CHECK(lesson.ShowsText("Back in time"));
+        CHECK_FALSE(lesson.ShowsText("forget-vote"));
+        CHECK(lesson.ui.view_state.Of<LessonLayout>().illustration_area == picture);
+    }
+    Lesson challenge(State::kWaiting);
+    challenge.app_state.narration.lesson_number = kChallengeId;
+    challenge.Play("break forget-vote");
+    challenge.Show();
+    CHECK(challenge.ShowsText("Bug injected: forget-vote"));
 }
 
 TEST_CASE("lesson: the last page has the cluster, the source of the rule and the result") {
