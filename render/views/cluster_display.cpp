@@ -68,6 +68,10 @@ std::size_t HueOf(raft::Term term) {
     return term == 0 ? kNoTermHue : static_cast<std::size_t>(term - 1);
 }
 
+raft::Term ColorTermOf(const View& view, raft::Term term) {
+    return view.Shows(raft::sim::ScreenPart::kTerms) ? term : 1;
+}
+
 Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id) {
     return cluster.Has(id) ? static_cast<Slot>(raft::Number(id) - 1) : kNonServerSlot;
 }

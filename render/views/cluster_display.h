@@ -26,6 +26,9 @@ struct EntryCell {
 
 // Returns the hue index for `Theme::Term`: `term` - 1, or `kNoTermHue` for term 0.
 [[nodiscard]] std::size_t HueOf(raft::Term term);
+// Returns the term in whose color `term` is drawn. Until a lesson has introduced terms, that is
+// always term 1.
+[[nodiscard]] raft::Term ColorTermOf(const View& view, raft::Term term);
 // Convert between server ids and slots. `SlotOf` returns `kNonServerSlot` for an id not in the
 // cluster.
 [[nodiscard]] Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id);

@@ -151,7 +151,7 @@ bool DrawLargeCommand(const View& view, Canvas& canvas, const EntryCell& cell,
 void DrawCellShape(const View& view, Canvas& canvas, const EntryCell& cell, bool is_configuration,
                    const Rect& box) {
     const Theme& theme = view.theme;
-    const TermHue& hue = theme.Term(HueOf(cell.term));
+    const TermHue& hue = theme.Term(HueOf(ColorTermOf(view, cell.term)));
     const Color fill = cell.is_durable ? hue.fill : hue.fill.WithAlpha(0.45F);
     const float side = std::min(box.width(), box.height());
     const float outline_width = Clamp(side * 0.05F, theme.thin_stroke, theme.normal_stroke * 1.3F);
@@ -309,7 +309,8 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
     const bool is_compacted = first < log.first_index();
     const raft::Term last_term = log.TermAt(last).value_or(log.base().term);
     const bool has_one_term = !is_compacted && log.At(first).term == last_term;
-    const TermHue& hue = theme.Term(has_one_term ? HueOf(last_term) : kNoTermHue);
+    const TermHue& hue =
+        theme.Term(has_one_term ? HueOf(ColorTermOf(view, last_term)) : kNoTermHue);
     const float dash = last <= node.commit_index() ? 0 : theme.thin_stroke * 4;
     canvas.FillRect(box, theme.corner_radius_small, hue.fill);
     if (!HidesCommitment(view))

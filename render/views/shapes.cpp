@@ -42,8 +42,9 @@ struct ServerColors {
 };
 
 // A leader is solid, a follower is tinted, and a candidate or a learner is hollow.
-ServerColors ColorsOf(const Theme& theme, const Server& server) {
-    const TermHue& hue = theme.Term(HueOf(server.node().current_term()));
+ServerColors ColorsOf(const View& view, const Server& server) {
+    const Theme& theme = view.theme;
+    const TermHue& hue = theme.Term(HueOf(ColorTermOf(view, server.node().current_term())));
     const DisplayRole role = RoleOf(server);
     if (role == DisplayRole::kLeader) return {hue.outline, hue.outline, theme.text_on_accent};
     if (role == DisplayRole::kLearner || IsCampaigning(role))
@@ -54,8 +55,8 @@ ServerColors ColorsOf(const Theme& theme, const Server& server) {
     return {hue.fill, hue.outline, theme.text_on_term};
 }
 
-TextStyle TokenStyle(const Theme& theme, const Server& server) {
-    return {ColorsOf(theme, server).text_color, theme.font_size.tiny, FontKind::kSemiBold,
+TextStyle TokenStyle(const View& view, const Server& server) {
+    return {ColorsOf(view, server).text_color, view.theme.font_size.tiny, FontKind::kSemiBold,
             Align::kCenter};
 }
 
@@ -101,7 +102,7 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
 // Draws the name, the role and the term on three lines, each as large as the disc allows.
 void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
                   const ServerPlacement& placement) {
-    const ServerColors colors = ColorsOf(view.theme, server);
+    const ServerColors colors = ColorsOf(view, server);
     const float r = placement.radius;
     const auto write = [&](const std::string& text, float y, float width, const TextStyle& style) {
         canvas.Text(placement.center + Vec2{0, y * r}, text,
@@ -156,7 +157,7 @@ void DrawBadges(const View& view, Canvas& canvas, const Server& server,
     const bool has_fault = role == DisplayRole::kDown || role == DisplayRole::kPaused;
     if (placement.detail_level == DetailLevel::kSmall) {
         DrawRoleIcon(canvas, theme, role, placement.center, r * 1.1F,
-                     ColorsOf(theme, server).text_color);
+                     ColorsOf(view, server).text_color);
     } else if (has_fault ||
                (placement.detail_level == DetailLevel::kCompact && HasRoleIcon(role))) {
         DrawRoleIcon(canvas, theme, role, badge({1, -1}), size * 1.2F, theme.text);
@@ -237,7 +238,7 @@ void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 cen
 Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
     const Theme& theme = view.theme;
     const std::string name = view.translator.Server(server.id());
-    const float text_width = canvas.MeasureText(name, TokenStyle(theme, server)).x;
+    const float text_width = canvas.MeasureText(name, TokenStyle(view, server)).x;
     const float icon_width =
         HasRoleIcon(DisplayRoleOf(server)) ? (kTokenIconSize + 3) * theme.scale : 0;
     return {std::max(text_width + icon_width + 1.6F * theme.spacing.small, 30 * theme.scale),
@@ -247,7 +248,7 @@ Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
 void DrawToken(const View& view, Canvas& canvas, const Server& server, const Rect& rect,
                bool highlighted) {
     const Theme& theme = view.theme;
-    const ServerColors colors = ColorsOf(theme, server);
+    const ServerColors colors = ColorsOf(view, server);
     FramedRect(canvas, rect, rect.height() / 2, colors.fill, {colors.outline, theme.thin_stroke});
     if (highlighted && view.figure_panel == nullptr)
         DrawSelection(canvas, theme, rect.Inset(-2 * theme.scale));
@@ -259,7 +260,7 @@ void DrawToken(const View& view, Canvas& canvas, const Server& server, const Rec
                      colors.text_color);
         at.x += (size + 3 * theme.scale) / 2;
     }
-    DrawEllipsized(canvas, at, view.translator.Server(server.id()), TokenStyle(theme, server),
+    DrawEllipsized(canvas, at, view.translator.Server(server.id()), TokenStyle(view, server),
                    rect.width());
 }
 
@@ -320,7 +321,7 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
     const Theme& theme = view.theme;
     const float r = placement.radius;
     const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
-    ServerColors colors = ColorsOf(theme, server);
+    ServerColors colors = ColorsOf(view, server);
     if (!server.up()) {
         const auto crash_progress =
             AnimationProgress(view, server, kCrashAnimation, [](const raft::sim::Event& event) {
@@ -328,8 +329,8 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
                 return lifecycle != nullptr &&
                        lifecycle->change == raft::sim::LifecycleChange::kCrashed;
             });
-        colors.fill = Mix(theme.Term(HueOf(server.node().current_term())).fill, colors.fill,
-                          crash_progress.value_or(1));
+        colors.fill = Mix(theme.Term(HueOf(ColorTermOf(view, server.node().current_term()))).fill,
+                          colors.fill, crash_progress.value_or(1));
     }
     // The outline is a larger disc underneath, which is cheaper to draw than an arc.
     canvas.Disc(placement.center, r, colors.outline);

@@ -269,7 +269,8 @@ void DrawTermCell(Canvas& canvas, const Theme& theme, raft::Term term,
 }
 
 MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size_t max_cells) {
-    MessageSymbol symbol{raft::TypeOf(message), message.term, true, IsRoutine(message)};
+    MessageSymbol symbol{raft::TypeOf(message), ColorTermOf(view, message.term), true,
+                         IsRoutine(message)};
     if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
         symbol.is_success = vote->vote_granted;
     } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {

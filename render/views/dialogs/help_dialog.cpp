@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "render/views/actions.h"
+#include "render/views/cluster_display.h"
 #include "render/views/symbols.h"
 #include "render/views/views.h"
 
@@ -122,38 +123,47 @@ struct LegendRow {
     bool is_highlighted = false;
 };
 
-std::vector<LegendRow> LegendRows() {
+// Returns the rows for the symbols that `view` can show. A lesson introduces them one by one.
+std::vector<LegendRow> LegendRows(const View& view) {
     using enum raft::MessageType;
-    const auto replies = [](raft::MessageType type) {
-        return std::vector<MessageSymbol>{{type, 2}, {type, 2, false}};
+    using Part = raft::sim::ScreenPart;
+    const raft::Term term = ColorTermOf(view, 2);
+    const auto replies = [&](raft::MessageType type) {
+        return std::vector<MessageSymbol>{{type, term}, {type, term, false}};
     };
-    const MessageSymbol vote{kRequestVote, 2};
-    return {
-        {_("RequestVote"), {vote}},
-        {_("Vote granted, vote denied"), replies(kRequestVoteReply)},
-        {_("Votes; the line marks a majority"), {}, {}, MarkShape::kSquare},
-        {_("AppendEntries, with its entries"), {{.term = 2, .cells = {{1, true}, {2, false}}}}},
-        {_("Entries accepted, entries rejected"), replies(kAppendEntriesReply)},
-        {_("Acknowledgements of an uncommitted entry"), {}, {}, MarkShape::kCircle},
-        {_("Heartbeat, and its reply"),
-         {{kAppendEntries, 2, true, true}, {kAppendEntriesReply, 2, true, true}}},
-        {_("The message in focus; the line leads to its sender"), {vote}, {}, {}, true},
-        {_("PreVote, and its replies"),
-         {{kPreVote, 2}, {kPreVoteReply}, {kPreVoteReply, 2, false}}},
-        {_("InstallSnapshot, and its replies"),
-         {{kInstallSnapshot, 2}, {kInstallSnapshotReply}, {kInstallSnapshotReply, 2, false}}},
-        {_("ReadIndex, and its reply"), {{kReadIndex, 2}, {kReadIndexReply}}},
-        {_("TimeoutNow: a leadership transfer"), {{kTimeoutNow, 2}}},
-        {_("A lost message"), {vote}, {.fade_fraction = 0.4F, .lost = true}},
-        {_("A held message"), {vote}, {.held = true}},
-        {_("A color is a term. A solid server is a leader.")},
-        {_("The arc around a server is the time left on its election timer.")},
-        {_("A gray halo marks the server at which the latest event happened.")},
-        {_("An entry is dashed until its server knows that it is committed.")},
-        {_("A green band behind the logs marks the committed entries.")},
-        {_("A red zigzag is a partition, or a cut link.")},
-        {_("C1 and C2 are clients, each beside the server that it has asked.")},
+    const MessageSymbol vote{kRequestVote, term};
+    std::vector<LegendRow> rows;
+    const auto add = [&](std::initializer_list<LegendRow> more, std::optional<Part> part = {}) {
+        if (!part || !view.InLesson() || view.Shows(*part)) rows.insert(rows.end(), more);
     };
+    add({{_("RequestVote"), {vote}},
+         {_("Vote granted, vote denied"), replies(kRequestVoteReply)},
+         {_("Votes; the line marks a majority"), {}, {}, MarkShape::kSquare}});
+    add({{_("AppendEntries, with its entries"), {{.term = 2, .cells = {{1, true}, {2, false}}}}},
+         {_("Entries accepted, entries rejected"), replies(kAppendEntriesReply)},
+         {_("Acknowledgements of an uncommitted entry"), {}, {}, MarkShape::kCircle}},
+        Part::kTerms);
+    add({{_("Heartbeat, and its reply"),
+          {{kAppendEntries, term, true, true}, {kAppendEntriesReply, term, true, true}}},
+         {_("The message in focus; the line leads to its sender"), {vote}, {}, {}, true}});
+    add({{_("PreVote, and its replies"),
+          {{kPreVote, 2}, {kPreVoteReply}, {kPreVoteReply, 2, false}}},
+         {_("InstallSnapshot, and its replies"),
+          {{kInstallSnapshot, 2}, {kInstallSnapshotReply}, {kInstallSnapshotReply, 2, false}}},
+         {_("ReadIndex, and its reply"), {{kReadIndex, 2}, {kReadIndexReply}}},
+         {_("TimeoutNow: a leadership transfer"), {{kTimeoutNow, 2}}}},
+        Part::kTerms);
+    add({{_("A lost message"), {vote}, {.fade_fraction = 0.4F, .lost = true}},
+         {_("A held message"), {vote}, {.held = true}}});
+    add({{_("A color is a term. A solid server is a leader.")}}, Part::kTerms);
+    add({{_("The arc around a server is the time left on its election timer.")}}, Part::kTimers);
+    add({{_("A gray halo marks the server at which the latest event happened.")}});
+    add({{_("An entry is dashed until its server knows that it is committed.")},
+         {_("A green band behind the logs marks the committed entries.")}},
+        Part::kCommit);
+    add({{_("A red zigzag is a partition, or a cut link.")},
+         {_("C1 and C2 are clients, each beside the server that it has asked.")}});
+    return rows;
 }
 
 void DrawLegendRow(const View& view, Canvas& canvas, const LegendRow& row, Vec2 at, float width) {
@@ -197,7 +207,7 @@ void DrawHelpDialog(const View& view, Vec2 screen) {
 }
 
 void DrawLegendDialog(const View& view, Vec2 screen) {
-    const std::vector<LegendRow> rows = LegendRows();
+    const std::vector<LegendRow> rows = LegendRows(view);
     DrawListDialog(view, screen, _("Legend"), rows.size(), 38 * view.theme.scale,
                    [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
                        DrawLegendRow(view, canvas, rows[row], at, width);

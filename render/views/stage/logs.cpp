@@ -223,7 +223,7 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
         {layout.left, y - half},
         {layout.entries_left() - layout.font_size * (layout.is_paper_style ? 0 : kNameGap),
          y + half}};
-    Color icon_color = theme.Term(HueOf(current_term)).outline;
+    Color icon_color = theme.Term(HueOf(ColorTermOf(view, current_term))).outline;
     if (!layout.is_paper_style && RoleOf(server) == DisplayRole::kLeader) {
         canvas.FillRect(box, style.padding * 1.4F, icon_color);
         icon_color = style.name.color = style.term.color = theme.text_on_accent;
