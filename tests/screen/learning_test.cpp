@@ -107,7 +107,8 @@ TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembe
     student.ReadUpTo("Now crash the leader");
     student.ui.Open(views::Page::kStart);
     student.Wait(0);
-    student.Click("Review");
+    student.Click("Practice");
+    student.Click("acardforeachrule");
     student.Wait(3);  // The page uses new font sizes, so its first frames have stale glyphs.
     CHECK(Student::Sees("Leader election"));
     CHECK(Student::Sees(

@@ -1,4 +1,4 @@
-// The start page, with a live cluster and the course by topic, and the scenario list.
+// The start page, with a live cluster and the ways into the program, and the scenario list.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -131,8 +131,7 @@ struct OutlineRow {
 
 bool DrawOutlineRow(const View& view, RowList& list, const OutlineRow& row, Icon icon) {
     const Theme& theme = view.theme;
-    // With a pointer, the rows down to the state editor fit a window 720 pixels high.
-    const Rect rect = ReserveRow((view.ui.is_touch_input ? 36.0F : 34.0F) * theme.scale);
+    const Rect rect = ReserveRow(36 * theme.scale);
     const bool activated = RowButton(view, list, row.id, rect);
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.Line(rect.min, {rect.max.x, rect.min.y}, {theme.border, theme.thin_stroke});
@@ -170,6 +169,15 @@ bool DrawGroup(const View& view, RowList& list, const OutlineRow& row) {
         if (ImGui::GetCursorScreenPos().y > middle) ImGui::SetScrollHereY(0.4F);
     }
     return expanded;
+}
+
+// Draws a collapsible group whose rows, drawn by `draw_rows`, may be groups themselves.
+template <class DrawRows>
+void DrawOuterGroup(const View& view, RowList& list, const OutlineRow& row, DrawRows draw_rows) {
+    if (!DrawGroup(view, list, row)) return;
+    ImGui::Indent(16 * view.theme.scale);
+    draw_rows();
+    ImGui::Unindent(16 * view.theme.scale);
 }
 
 // ---- Lessons, scenarios, exercises and challenges ----
@@ -291,8 +299,6 @@ bool DrawSearch(const View& view, RowList& list) {
 }
 
 void DrawFaq(const View& view, RowList& list) {
-    if (!DrawGroup(view, list, {"faq", view.Say(_("Frequently asked questions"))})) return;
-    ImGui::Indent(16 * view.theme.scale);
     for (const raft::course::FaqSection& section : raft::course::Faq()) {
         const OutlineRow heading{"faq " + section.title.english(),
                                  section.title.In(view.ui.language), "",
@@ -301,7 +307,6 @@ void DrawFaq(const View& view, RowList& list) {
         for (const raft::course::FaqEntry& entry : section.entries)
             DrawResultRow(view, list, ResultFor(entry, view.app_state.scenarios));
     }
-    ImGui::Unindent(16 * view.theme.scale);
 }
 
 // Draws a group of the lessons that `is_in_group` accepts, with their numbers or the student's
@@ -511,6 +516,25 @@ bool DrawLargeButton(const View& view, RowList& list, const char* id, const MsgI
     return activated;
 }
 
+// Draws the button that lists the lectures in `button`, and that list if it is expanded.
+void DrawLectures(const View& view, RowList& list, const Rect& button) {
+    const std::string id = "lectures";
+    if (DrawLargeButton(view, list, id.c_str(), _("Lectures"), button, false) &&
+        list.expanded_groups.erase(id) == 0)
+        list.expanded_groups.insert(id);
+    const bool expanded = list.expanded_groups.contains(id);
+    ImguiCanvas canvas = WindowCanvas(view);
+    DrawIcon(canvas, expanded ? Icon::kCaretDown : Icon::kCaretRight,
+             {button.max.x - view.theme.spacing.large, button.center().y}, 12 * view.theme.scale,
+             view.theme.text_muted);
+    const auto& topics = view.app_state.topics;
+    const auto lectures = std::ranges::find(topics, 'L', &Topic::code_letter);
+    if (!expanded || lectures == topics.end()) return;
+    ReserveRow(view.theme.spacing.small);
+    for (const std::size_t i : lectures->scenario_indexes)
+        DrawScenarioRow(view, list, view.app_state.scenarios[i]);
+}
+
 void DrawIntroduction(const View& view, RowList& list) {
     const Theme& theme = view.theme;
     const AppState& app_state = view.app_state;
@@ -519,22 +543,17 @@ void DrawIntroduction(const View& view, RowList& list) {
                   theme.spacing.tight);
     DrawParagraph(view, view.Say(_("Watch a cluster elect a leader. Then try to break it.")),
                   {theme.text_muted, theme.font_size.large}, theme.spacing.medium);
-    const Rect row = ReserveRow(46 * theme.scale);
-    const Vec2 size{(row.width() - theme.spacing.medium) / 2, row.height()};
     const CourseStep step = NextCourseStep(view);
     // A presentation remote has no other key than Page Down.
     const bool remote_pressed = ImGui::IsKeyPressed(ImGuiKey_PageDown, false) &&
                                 view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput;
     const bool is_open = app_state.script_path_or_id == step.request.path;
-    if (DrawLargeButton(view, list, "course", step.label, {row.min, row.min + size}, true) ||
+    if (DrawLargeButton(view, list, "course", step.label, ReserveRow(52 * theme.scale), true) ||
         remote_pressed) {
         // Reopening the lesson that is already open would discard its answers.
         if (!is_open) view.PostIntent(step.request);
         view.ui.Open(Page::kSession);
     }
-    if (DrawLargeButton(view, list, "sandbox", _("Open the sandbox"), {row.max - size, row.max},
-                        false))
-        Perform(view, Action::kSandbox);
     ReserveRow(theme.spacing.small);
     if (step.lesson != nullptr &&
         (step.lesson->lesson_number != "0" || step.request.resume_page > 1)) {
@@ -543,6 +562,13 @@ void DrawIntroduction(const View& view, RowList& list) {
         DrawParagraph(view, view.translator.Say(_("Up next: {lesson}"), {{"lesson", title}}),
                       {theme.text_muted, theme.font_size.small}, theme.spacing.small);
     }
+    const Rect row = ReserveRow(46 * theme.scale);
+    const Vec2 size{(row.width() - theme.spacing.small) / 2, row.height()};
+    if (DrawLargeButton(view, list, "sandbox", _("Open the sandbox"), {row.min, row.min + size},
+                        false))
+        Perform(view, Action::kSandbox);
+    DrawLectures(view, list, {row.max - size, row.max});
+    ReserveRow(theme.spacing.large);
     const bool has_work =
         app_state.is_restored_session || app_state.is_modified || app_state.narration.page > 1;
     if (has_work && !is_open) {
@@ -552,11 +578,18 @@ void DrawIntroduction(const View& view, RowList& list) {
                            Icon::kPlay))
             view.ui.Open(Page::kSession);
     }
+    if (const std::string question = NextReviewQuestion(view.ui); !question.empty()) {
+        const std::size_t due_count = view.ui.review_state.Due(view.ui.today).size();
+        const std::string detail =
+            view.translator.Say(_("{n} due"), {{"n", std::to_string(due_count)}});
+        if (DrawOutlineRow(view, list, {"due", view.Say(_("Review questions")), "", detail},
+                           Icon::kPlay))
+            OpenAndClose(view, {question});
+    }
     ReserveRow(theme.spacing.tight);
 }
 
-void DrawOutline(const View& view, StartPage& page) {
-    RowList& list = page.list;
+void DrawLessons(const View& view, RowList& list) {
     DrawLessonGroup(view, list,
                     {"core", view.Say(_("Core path")), "§5", view.Say(_("about 1 hour"))},
                     [](const Scenario& scenario) { return scenario.is_core; });
@@ -565,6 +598,13 @@ void DrawOutline(const View& view, StartPage& page) {
                         {std::string(topic.id), view.Say(topic.title), topic.paper_section},
                         [&](const Scenario& scenario) { return scenario.topic_id == topic.id; });
     }
+}
+
+void DrawPractice(const View& view, RowList& list) {
+    if (DrawOutlineRow(view, list,
+                       {"review", view.Say(_("Review")), "", view.Say(_("a card for each rule"))},
+                       Icon::kCheck))
+        view.ui.Open(Page::kReview);
     DrawExercises(view, list);
     const raft::course::MockExam& exam = view.ui.mock_exam;
     const std::string score =
@@ -574,12 +614,12 @@ void DrawOutline(const View& view, StartPage& page) {
     if (DrawOutlineRow(view, list, {"mock-exam", view.Say(_("Mock exam")), "", score}, Icon::kPlay))
         view.ui.Open(Page::kMockExam);
     DrawChallenges(view, list);
-    DrawFaq(view, list);
-    const std::size_t due_count = view.ui.review_state.Due(view.ui.today).size();
-    const std::string detail =
-        due_count == 0 ? "" : view.translator.Say(_("{n} due"), {{"n", std::to_string(due_count)}});
-    if (DrawOutlineRow(view, list, {"review", view.Say(_("Review")), "", detail}, Icon::kCheck))
-        view.ui.Open(Page::kReview);
+}
+
+void DrawMore(const View& view, StartPage& page) {
+    RowList& list = page.list;
+    DrawOuterGroup(view, list, {"faq", view.Say(_("Frequently asked questions"))},
+                   [&] { DrawFaq(view, list); });
     if (DrawOutlineRow(
             view, list,
             {"editor", view.Say(_("State editor")), "", view.Say(_("type your own logs"))},
@@ -590,6 +630,17 @@ void DrawOutline(const View& view, StartPage& page) {
     if (view.app_state.open_documentation &&
         DrawOutlineRow(view, list, {"docs", view.Say(_("Documentation"))}, Icon::kInfo))
         view.app_state.open_documentation();
+}
+
+// Draws everything but the three main choices, folded so that it does not compete with them.
+void DrawOutline(const View& view, StartPage& page) {
+    RowList& list = page.list;
+    DrawOuterGroup(view, list, {"lessons", view.Say(_("All lessons"))},
+                   [&] { DrawLessons(view, list); });
+    DrawOuterGroup(view, list, {"practice", view.Say(_("Practice"))},
+                   [&] { DrawPractice(view, list); });
+    DrawOuterGroup(view, list, {"more", view.Say(_("Help and tools"))},
+                   [&] { DrawMore(view, page); });
 }
 
 // ---- The contents of an exported package, in place of the course ----
@@ -650,6 +701,9 @@ void DrawCoursePanel(const View& view, StartPage& page, const Rect& area) {
     } else if (view.app_state.package != nullptr) {
         DrawPackage(view, page.list, *view.app_state.package);
     } else {
+        // A fixed margin, so that nothing moves when a group is expanded.
+        ReserveRow(
+            Clamp((area.height() - 440 * view.theme.scale) * 0.3F, 0.0F, 120 * view.theme.scale));
         DrawIntroduction(view, page.list);
         if (!DrawSearch(view, page.list)) DrawOutline(view, page);
     }
@@ -694,7 +748,9 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
                          view.translator,
                          ui,
                          intents};
-    DrawRing(demo_view, {area.min, {area.max.x, ring_bottom}});
+    const float margin = std::min(area.width(), area.height()) * 0.07F;
+    DrawRing(demo_view,
+             {area.min + Vec2{margin, margin}, {area.max.x - margin, ring_bottom - margin / 2}});
     DrawCaption(demo_view, {{area.min.x, ring_bottom}, {area.max.x, ring_bottom + caption_height}});
     EndPanel();
     for (const Intent& intent : intents) {

@@ -27,8 +27,10 @@ const std::vector<raft::course::Scenario> kScenarios{
      .lesson_number = "2",
      .topic_id = "election",
      .script_text = "say \"Randomized timeouts break the tie.\""},
-    {.id = "crash", .title = raft::LocalizedText("A leader crashes")}};
-const std::vector<raft::course::Topic> kCourse{{'A', _("Leader election"), {2}}};
+    {.id = "crash", .title = raft::LocalizedText("A leader crashes")},
+    {.id = "lecture-1", .title = raft::LocalizedText("Raft, part 1")}};
+const std::vector<raft::course::Topic> kCourse{{'A', _("Leader election"), {2}},
+                                               {'L', _("Lectures"), {3}}};
 
 struct StartScreen : HeadlessScreen {
     StartScreen() {
@@ -56,7 +58,6 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     start.ui.Open(Page::kStart);
     start.Frame();
     CHECK(start.ShowsText("Up next: 2. A split vote"));
-    CHECK(start.ShowsText("1 of 2 done"));
     start.ui.unfinished_lesson_id = "second";
     start.ui.unfinished_lesson_page = 4;
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second", 4}});
@@ -66,8 +67,19 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     CHECK(start.ui.page == Page::kSession);
 }
 
+TEST_CASE("start page: it offers the course, the sandbox and the lectures, and folds the rest") {
+    StartScreen start;
+    for (const char* text : {"Start the course", "Open the sandbox", "Lectures"})
+        CHECK(start.ShowsText(text));
+    for (const char* text : {"Core path", "Mock exam", "Review", "State editor", "Raft, part 1"})
+        CHECK_FALSE(start.ShowsText(text));
+    start.ClickRow("lectures");
+    CHECK(start.ClickRow("lecture-1") == Intents{OpenScenario{"lecture-1"}});
+}
+
 TEST_CASE("start page: the documentation is offered only where it is published") {
     StartScreen start;
+    start.ClickRow("more");
     CHECK_FALSE(start.ShowsText("Documentation"));
     bool opened = false;
     start.app_state.open_documentation = [&] { opened = true; };
@@ -90,10 +102,14 @@ TEST_CASE("start page: a restored session is resumed unchanged") {
 TEST_CASE("start page: a topic expands to its numbered lessons, by click or by keyboard") {
     StartScreen start;
     CHECK_FALSE(start.ShowsText("A split vote"));
-    // Past the sandbox button, the search field and the core path.
-    for (int i = 0; i < 4; ++i) start.Press(ImGuiKey_DownArrow);
-    CHECK(start.Press(ImGuiKey_Enter).empty());
-    start.Frame();
+    start.ui.completed_scenario_ids = {"first"};
+    // Past the other two buttons and the search field, and then past the core path.
+    for (const int row_count : {4, 2}) {
+        for (int i = 0; i < row_count; ++i) start.Press(ImGuiKey_DownArrow);
+        CHECK(start.Press(ImGuiKey_Enter).empty());
+        start.Frame();
+    }
+    CHECK(start.ShowsText("1 of 2 done"));
     CHECK(start.ShowsText("Core 1. A first election"));
     CHECK(start.Click({"election", "second", "###item"}) == Intents{OpenScenario{"second"}});
     CHECK(start.ui.page == Page::kSession);
@@ -101,6 +117,7 @@ TEST_CASE("start page: a topic expands to its numbered lessons, by click or by k
 
 TEST_CASE("start page: a core lesson opens from its topic while the core path is expanded too") {
     StartScreen start;
+    start.ClickRow("lessons");
     start.ClickRow("election");
     start.ClickRow("core");
     CHECK(start.Click({"election", "first", "###item"}) == Intents{OpenScenario{"first"}});
@@ -111,12 +128,12 @@ TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it
     start.Click({"###start-field"});
     start.Type("timeouts BREAK the tie");
     CHECK(start.ShowsText("A split vote"));
-    CHECK_FALSE(start.ShowsText("Core path"));
+    CHECK_FALSE(start.ShowsText("All lessons"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{.path = "second", .script_line = 1}});
     start.Frame();
     start.ui.Open(Page::kStart);
     start.Frame();
-    CHECK(start.ShowsText("Core path"));
+    CHECK(start.ShowsText("All lessons"));
 }
 
 TEST_CASE("start page: a button and Escape clear the search") {
@@ -127,12 +144,13 @@ TEST_CASE("start page: a button and Escape clear the search") {
         CHECK(start.ShowsText("No results."));
         static_cast<void>(by_key ? start.Press(ImGuiKey_Escape) : start.Click({"###start-clear"}));
         start.Frame();
-        CHECK(start.ShowsText("Core path"));
+        CHECK(start.ShowsText("All lessons"));
     }
 }
 
 TEST_CASE("start page: the frequently asked questions can be read by topic") {
     StartScreen start;
+    start.ClickRow("more");
     start.ClickRow("faq");
     start.Frame();
     start.ClickRow("faq Raft and other algorithms");
@@ -159,6 +177,7 @@ TEST_CASE("start page: the file browser lists folders first, opens scripts and r
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder);
     StartScreen start;
+    start.ClickRow("more");
     start.ClickRow("file");
     CHECK(start.ShowsText("Parent folder b-folder a.raft c.raft"));
     CHECK_FALSE(start.ShowsText("notes"));
