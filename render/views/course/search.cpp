@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 #include <variant>
 
@@ -78,6 +79,74 @@ void PromoteDefinitions(std::string_view query, RankedResults& ranked_results) {
         definition_scores.push_back(&definition->first);
     }
     for (float* const score : definition_scores) *score = ranked_results.front().first;
+    SortByScore(ranked_results);
+}
+
+// Returns whether the title of `lesson`, in some language, has all the words of `query`.
+bool TitleHasWords(const Scenario& lesson, std::string_view query) {
+    const auto words_of = [](std::string_view text) {
+        std::set<std::uint64_t> words;
+        for (const raft::course::SearchTopic& topic : raft::course::TopicsOf(text))
+            words.insert(topic.begin(), topic.end());
+        return words;
+    };
+    const std::set<std::uint64_t> query_words = words_of(query);
+    return !query_words.empty() &&
+           std::ranges::includes(words_of(InAllLanguages(lesson.title)), query_words);
+}
+
+// Moves the best lesson whose title has all the words of `query` to the front. Only an action that
+// the query names, and a script whose id is more than one word, stay before it.
+void PutLessonOnSubjectFirst(std::string_view query, std::vector<SearchResult>& results) {
+    const auto lesson = std::ranges::find_if(results, [&](const SearchResult& result) {
+        return result.kind == ResultKind::kLesson && TitleHasWords(*result.scenario, query);
+    });
+    if (lesson == results.end()) return;
+    std::rotate(results.begin(), lesson, lesson + 1);
+    std::ranges::stable_partition(results, [&](const SearchResult& result) {
+        return result.is_script() ? result.scenario->id == query && query.find('-') != query.npos
+                                  : result.kind == ResultKind::kAction && IsNamedBy(result, query);
+    });
+}
+
+// Returns whether `lesson` covers the main topic of `scenario`.
+bool Teaches(const Scenario& lesson, const Scenario& scenario) {
+    const std::vector<std::string>& topics = scenario.topic_and_misconception_codes;
+    return !topics.empty() &&
+           std::ranges::count(lesson.topic_and_misconception_codes, topics.front()) > 0;
+}
+
+// Moves a lesson up to just before a scenario on its subject, unless it matches much less well.
+// REQUIRES: `ranked_results` is sorted.
+void PromoteLessons(RankedResults& ranked_results) {
+    constexpr float kShareOfScoreMin = 0.7F;
+    for (auto it = ranked_results.begin(); it != ranked_results.end(); ++it) {
+        if (it->second->kind != ResultKind::kScenario) continue;
+        const auto lesson =
+            std::find_if(ranked_results.begin(), ranked_results.end(), [&](const auto& ranked) {
+                return ranked.second->kind == ResultKind::kLesson &&
+                       Teaches(*ranked.second->scenario, *it->second->scenario);
+            });
+        if (lesson == ranked_results.end() || lesson < it ||
+            lesson->first < kShareOfScoreMin * it->first)
+            continue;
+        lesson->first = it->first;
+        std::rotate(it, lesson, lesson + 1);
+    }
+}
+
+// The FAQ has many entries on each subject. After the best few, each further one scores less, so
+// that the other kinds of results remain in sight. REQUIRES: `ranked_results` is sorted.
+void ThinOutQuestions(RankedResults& ranked_results) {
+    constexpr int kUnchangedCount = 3;
+    constexpr float kDecay = 0.8F;
+    int count = 0;
+    float factor = 1;
+    for (auto& [score, result] : ranked_results) {
+        if (result->kind != ResultKind::kQuestion || ++count <= kUnchangedCount) continue;
+        factor *= kDecay;
+        score *= factor;
+    }
     SortByScore(ranked_results);
 }
 
@@ -225,7 +294,9 @@ std::vector<SearchResult> CourseSearch::Find(std::string_view query) const {
         }
     }
     SortByScore(ranked_results);
+    if (!is_question) ThinOutQuestions(ranked_results);
     PromoteDefinitions(query, ranked_results);
+    PromoteLessons(ranked_results);
     for (const auto& [score, result] : ranked_results) {
         if (results.size() >= kResultsMax || score < kShareOfBestScoreMin * ranked_results[0].first)
             break;
@@ -235,6 +306,7 @@ std::vector<SearchResult> CourseSearch::Find(std::string_view query) const {
         };
         if (std::ranges::none_of(results, same_script)) results.push_back(*result);
     }
+    if (!is_question) PutLessonOnSubjectFirst(trimmed_query, results);
     return results;
 }
 

@@ -4,6 +4,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -64,6 +65,37 @@ TEST_CASE("search: the words that students use lead first to the run that explai
     }
 }
 
+TEST_CASE("search: a subject finds its lesson first, before scenarios and the FAQ") {
+    for (const auto& [query, number] : {std::pair{"Figure 8", "10"},
+                                        {"snapshots", "16"},
+                                        {"snapshot", "16"},
+                                        {"快照", "16"},
+                                        {"split vote", "2"},
+                                        {"log replication", "4"},
+                                        {"Joint consensus", "20"},
+                                        {"read index", "17"},
+                                        {"lease", "18"},
+                                        {"learners", "21"},
+                                        {"pre-vote", "23"}}) {
+        const std::string typed = query;
+        INFO(typed);
+        const SearchResult first = First(query);
+        REQUIRE(first.kind == Kind::kLesson);
+        CHECK(first.scenario->lesson_number == number);
+    }
+}
+
+TEST_CASE("search: the FAQ leaves room for other results") {
+    for (const char* query : {"snapshots", "membership", "leader election", "lost reply"}) {
+        const std::vector<SearchResult> results = Find(query);
+        REQUIRE(results.size() >= 8);
+        const auto first_page = std::span(results).first(8);
+        CHECK_MESSAGE(std::ranges::count(first_page, Kind::kQuestion, &SearchResult::kind) <= 5,
+                      std::string(query));
+    }
+    CHECK(First("lost reply").title.english() == "Can a retried request be executed twice?");
+}
+
 TEST_CASE("search: a question in other words finds its answer among the first three results") {
     for (const auto& [query, id] :
          {std::pair{"Is the master a single point of failure?", "leader-failure"},
@@ -121,7 +153,11 @@ TEST_CASE("search: an id or a whole title comes first, and a question finds no c
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
         const std::vector<SearchResult> results = Find(scenario.id);
-        const auto script = std::ranges::find_if(results, &SearchResult::is_script);
+        auto script = std::ranges::find_if(results, &SearchResult::is_script);
+        // An id of one word, such as "snapshot", is also the subject of a lesson.
+        if (scenario.id.find('-') == std::string::npos && script != results.end() &&
+            script->kind == Kind::kLesson)
+            script = std::find_if(script + 1, results.end(), std::mem_fn(&SearchResult::is_script));
         REQUIRE(script != results.end());
         CHECK(script->scenario == &scenario);
     }
