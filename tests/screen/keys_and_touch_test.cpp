@@ -351,13 +351,12 @@ TEST_CASE("keyboard: the arrow keys move a focused slider and do not turn the pa
         REQUIRE(i < 100);
         student.Press(ImGuiKey_PageDown);
     }
-    CHECK(Student::Sees("60 ms 100 ms 150 ms"));
-    CHECK(Student::Sees("means at least"));
+    CHECK_FALSE(student.Find("###network"));
     const std::size_t page = student.now().page;
     student.TabTo(student.Find("###wait")->id);
     for (int i = 0; i < 7; ++i) student.Press(ImGuiKey_LeftArrow);
     student.Press(ImGuiKey_RightArrow);
-    CHECK(Student::Sees("100 to 200 ms"));
+    CHECK(Student::Sees("300 to 600 ms"));
     CHECK(student.now().page == page);
 }
 

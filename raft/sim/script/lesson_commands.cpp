@@ -74,7 +74,7 @@ constexpr CommandSpec kShowCommand{
           "progress, leases;\nvalues (the state machines), disks (disk against memory) and "
           "sessions (serial numbers),\nwhich also "
           "work outside lessons;\nfutures (the logs at the end of the first branch, beside the "
-          "current logs);\nwaiting (the trade-off of election timeouts, with sliders)."),
+          "current logs);\nwaiting (the trade-off of election timeouts, with a slider)."),
     .forms = {Form<ShowArguments>()},
 };
 

@@ -39,7 +39,8 @@ struct LessonLayout {
 void DrawAnswerBuilder(const View& view, const Rect& area);
 // Draws the mock exam into the start page's window.
 void DrawMockExamPage(const View& view, Vec2 screen);
-// Draws the trade-off of the election timeout (needless elections against downtime), with sliders.
+// Draws the trade-off of the election timeout (needless elections against downtime) on the
+// cluster's network, with a slider.
 void DrawTimeoutTradeoff(const View& view, const Rect& area);
 // Animates the pointer and the menu for "Show solution". REQUIRES: `Narration::solution_step` is
 // set.
