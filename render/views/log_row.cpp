@@ -209,8 +209,8 @@ void DrawSnapshotBlock(const View& view, Canvas& canvas, const raft::Node& node,
     const std::string text =
         last_shown_index == last_included.index ? name : name + " " + index_label;
     const std::string values = SnapshotValues(view, node);
-    if (view.OnSlide()) {
-        // Enlarge the label for the back row, as far as the block allows.
+    if (view.InLesson()) {
+        // Enlarge the label, as far as the block allows.
         const float width = std::max(
             {canvas.MeasureText(text, style).x, canvas.MeasureText(values, style).x, 1.0F});
         const float widest_size = style.size * (label_area.width() - theme.spacing.large) / width;

@@ -85,9 +85,12 @@ bool AsksForProgress(const View& view) {
 }
 
 // Returns the first column that `log` needs. Its compacted entries share one, unless the script has
-// left them out.
+// left them out. In a lesson, a few keep their columns, in which the snapshot shows its contents.
 Index FirstColumnOf(const View& view, const raft::Log& log) {
-    return std::max(log.base().index, view.cluster.omitted_entry_count() + 1);
+    constexpr Index kKeptColumnsMax = 8;
+    const bool keeps_columns = view.InLesson() && log.base().index <= kKeptColumnsMax &&
+                               (!view.OnSlide() || view.Shows(Part::kValues));
+    return std::max(keeps_columns ? 1 : log.base().index, view.cluster.omitted_entry_count() + 1);
 }
 
 std::size_t ShownLogCount(const View& view) {
