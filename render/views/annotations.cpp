@@ -13,6 +13,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/state_table.h"
 #include "raft/sim/script/trace_commands.h"
+#include "render/views/course/lesson.h"
 #include "render/views/shapes.h"
 
 namespace render::views {
@@ -906,8 +907,12 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
     for (const Annotation& annotation : annotations) panel.annotations.push_back(&annotation);
     Theme theme = view.theme;
     theme.font_size.tiny = theme.font_size.large;
-    if (view.OnSlide()) {
-        theme.font_size.tiny = std::max(theme.font_size.tiny, panel.bounds->width() / 44);
+    // In a lesson, a note names the subject of the page, so it is as large as the page's text.
+    const bool is_large = view.InLesson() && ImGui::GetIO().DisplaySize.x >= 1000 * theme.scale;
+    if (view.OnSlide() || is_large) {
+        theme.font_size.tiny = view.OnSlide()
+                                   ? std::max(theme.font_size.tiny, panel.bounds->width() / 44)
+                                   : theme.font_size.title * 1.15F * LessonMagnification(view);
         // Notes wrap at a width that is proportional to the scale.
         theme.scale = theme.font_size.tiny / FontSizes().body;
     }
