@@ -158,7 +158,7 @@ enum class ScreenPart : std::uint8_t {
     kSessions,  // The serial numbers of commands, and the session table of each state machine.
     kLeases,    // The time left on each lease. Drawn only with `kClients`.
     kFutures,   // All logs twice: at the end of the first branch, and now.
-    kWaiting,   // The cost of an election timeout, with sliders for it and for the network.
+    kWaiting,   // The cost of an election timeout, with a slider for it.
 };
 
 }  // namespace raft::sim

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "raft/verify/experiment/timeout_costs.h"
-#include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
 
 namespace render::views {
