@@ -4,7 +4,9 @@
 #include <doctest/doctest.h>
 
 #include <memory>
+#include <set>
 #include <string>
+#include <utility>
 
 #include "app/export/figure.h"
 #include "app/export/figure_files.h"
@@ -12,6 +14,7 @@
 #include "render/views/annotations.h"
 #include "render/views/course/lesson.h"
 #include "render/views/layout.h"
+#include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
@@ -25,13 +28,21 @@ using Navigation = views::NarratorRequest::Kind;
 
 constexpr render::Vec2 kSmallPhone{390, 664};
 
+session::LoadedScript LessonOf(const std::string& text) {
+    session::LoadedScript script = ScriptOf(text);
+    script.lesson_number = "X";
+    return script;
+}
+
 struct Student {
     session::Session session;
     views::UiState ui{.today = 20'000};
     InputDriver driver;
 
     explicit Student(const std::string& id, render::Vec2 size = {1280, 720})
-        : session(session::LoadScript(id).value()), driver(session, ui, size) {
+        : Student(session::LoadScript(id).value(), size) {}
+    explicit Student(session::LoadedScript script, render::Vec2 size = {1280, 720})
+        : session(std::move(script)), driver(session, ui, size) {
         session.Narrate();
         Wait(0);
     }
@@ -115,6 +126,77 @@ TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembe
         "Your answer: 2 Right answer: 3 Explanation: This is not Raft: suppose that two"));
     student.Click("Openthelesson");
     CHECK(student.now().text.english().starts_with("Three votes are a majority"));
+}
+
+TEST_CASE("learning: after one miss the answer is offered, and the question stays beside it") {
+    const std::string question = "Who leads this cluster?";
+    for (const char* mistake :
+         {"choice S2 wrong shows \"scene\"", "choice S2 half says \"Nearly.\"",
+          "choice other wrong says \"Look again.\""}) {
+        for (const render::Vec2 size : {render::Vec2{1280, 720}, kSmallPhone}) {
+            CAPTURE(std::string(mistake));
+            Student student(
+                LessonOf("cluster 3\nask \"" + question + "\"\nchoice S1 right\n" + mistake +
+                         "\nsay \"It has the votes.\"\nscene \"scene\"\nsay \"Not so.\"\n"),
+                size);
+            CHECK_FALSE(Student::Sees("Show answer"));
+            student.session.lesson().AnswerByClick({raft::course::TargetKind::kServer, 1, 0});
+            student.Wait(1);
+            CHECK(Student::Sees(question));
+            student.session.Apply(views::NarratorRequest{});
+            student.Wait(1);
+            REQUIRE(student.now().state == State::kQuestion);
+            student.Click("Showanswer");
+            CHECK(Student::Sees(question + "Answer: S1 It has the votes."));
+            const auto& answers = student.session.lesson().narrator().answers();
+            REQUIRE(answers.size() == 1);
+            CHECK_FALSE(answers.front().is_correct);
+        }
+    }
+}
+
+TEST_CASE(
+    "learning: review questions follow a lesson, cover only those taken, and can be skipped") {
+    Student student("lesson-08-election-restriction");
+    const auto reviewed_lesson = [&] {
+        const auto* const card = raft::course::CardOfPuzzle(student.session.script().path_or_id);
+        return card != nullptr ? card->lesson_number : "";
+    };
+    student.ui.completed_scenario_ids = {"lesson-04-log-replication"};
+    while (student.now().state != State::kEnded) student.session.Apply(views::NarratorRequest{});
+    student.Wait(1);
+    student.Click("Reviewquestions");
+    std::set<std::string> lessons;
+    for (int i = 0; student.ui.page == views::Page::kSession; ++i) {
+        REQUIRE(i < 10);
+        student.Wait(1);
+        lessons.insert(reviewed_lesson());
+        student.Click("Skip");
+    }
+    CHECK(lessons == std::set<std::string>{"4", "8"});
+    student.Wait(1);
+    student.Click("Reviewquestions");  // A skipped question remains due.
+    CHECK(reviewed_lesson() == "4");
+}
+
+TEST_CASE("learning: a snapshot keeps its columns and contents once every server has it") {
+    Student student(LessonOf("cluster 3\nshow logs values\n" + [] {
+        std::string logs;
+        for (const char* server : {"S1", "S2", "S3"})
+            logs += std::string("given ") + server +
+                    " term 1 log [1:x=1 1:x=2 1:x=3 1:y=7] commit 4 snapshot 4\n";
+        return logs;
+    }() + "say \"Compacted.\"\n"));
+    CHECK(Student::Sees("1 2 3 4"));
+    CHECK(Student::Sees("snapshot x=3 y=7"));
+}
+
+TEST_CASE("learning: two runs are compared with the rows of the ordinary logs") {
+    Student student(
+        LessonOf("cluster 3\nhold timers\ngiven S1 term 7 log [1:x=1]\nshow futures terms\nsay "
+                 "\"Compare.\"\n"));
+    CHECK(Student::Sees("First run"));
+    CHECK(Student::Sees("S1 term 7"));
 }
 
 TEST_CASE("learning: every rule card is reached in its lesson, and can be exported") {

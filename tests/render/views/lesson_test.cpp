@@ -10,9 +10,12 @@
 
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
+#include "render/views/shapes.h"
 #include "render/views/views.h"
 #include "tests/render/find_item.h"
+#include "tests/render/recording_canvas.h"
 #include "tests/screen/frame_text.h"
 #include "tests/translation_checks.h"
 
@@ -190,6 +193,24 @@ TEST_CASE("lesson: the controls of the sandbox are hidden, and terms until they 
     lesson.app_state.narration.visible_parts->push_back(Part::kTerms);
     lesson.Show();
     CHECK(lesson.ShowsText("term 1"));
+}
+
+TEST_CASE("lesson: colors and the legend do not tell terms apart until terms are shown") {
+    Lesson lesson(State::kWaiting);
+    lesson.Play("isolate S1\ntimeout S2\nrun until leader S2\n");
+    lesson.ui.Open(Dialog::kLegend);
+    const Color second_term = MakeTheme(lesson.ui.theme).Term(HueOf(2)).outline;
+    for (const bool shows_terms : {false, true}) {
+        if (shows_terms) lesson.app_state.narration.visible_parts->push_back(Part::kTerms);
+        RecordingCanvas canvas;
+        lesson.Draw([&](const View& view) {
+            DrawServer(view, canvas, view.cluster.servers()[1], {.center = {99, 99}, .radius = 40});
+        });
+        CHECK((canvas.Count(ShapeKind::kDisc, second_term) > 0) == shows_terms);
+        lesson.Show();
+        CHECK(lesson.ShowsText("RequestVote"));
+        CHECK(lesson.ShowsText("InstallSnapshot") == shows_terms);
+    }
 }
 
 TEST_CASE("lesson: a read of an absent key shows \"none\"") {
