@@ -578,7 +578,7 @@ static Result<Figure> DrawRule(const raft::course::RuleCard& card, raft::Languag
     const auto parts =
         session.narration().visible_parts.value_or(std::vector<raft::sim::ScreenPart>());
     // Use the sandbox's smaller cells, but only the marks that the lesson shows.
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
     views::UiState ui{.language = language, .shows_all_panels = true};
     FigureOptions options{.views = {*views::FindViewById(card.view_id)}, .width_mm = 84};
     // Five logs are so tall that the figure is scaled down anyway; voter lists need the width.

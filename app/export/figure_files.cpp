@@ -53,7 +53,8 @@ static Result<Deck> DrawDeckOf(session::Session& session, const views::UiState& 
     const session::LoadedScript& open_script = session.script();
     DeckPart part{open_script};
     const auto is_page = [](const raft::sim::Script::Line& line) {
-        return line.command.Is<raft::sim::Say, raft::sim::Question, raft::sim::Task>();
+        return line.command
+            .Is<raft::sim::Say, raft::sim::Question, raft::sim::Task, raft::sim::ActionPrompt>();
     };
     if (std::ranges::none_of(open_script.script.lines, is_page)) {
         auto run = session::LoadScriptText(

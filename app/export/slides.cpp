@@ -749,6 +749,11 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
                              options.language);
         if (!step.ok()) return Error{step.error()};
         const session::Session& session = *step.value().session;
+        // A step that only asks the student for an action would be a slide without any text.
+        if (const raft::course::Narration page = session.narration();
+            page.requested_action && page.text.empty() && page.slide.title.empty() &&
+            plan.part.step_ranges.empty() && !section.empty())
+            continue;
         if (!plan.step_list.has_pages || session.narration().example.number > 0) {
             example = example.Next(ClusterCountAt(session.script().script, step.value().end_line),
                                    session.history(), session.history().cursor());

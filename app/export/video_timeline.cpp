@@ -331,6 +331,8 @@ std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
     finished_ = !PagesLeft(*session_) || IsPastEnd();
     should_turn_page_ = true;
     const raft::course::Narration narration = session_->visible_session().narration();
+    // A step that only asks for an action has nothing to read.
+    if (narration.requested_action && narration.text.empty()) return 1;
     // The question has been read before voting was closed.
     const bool was_already_read = narration.voting_closed && narration.feedback.empty();
     return static_cast<std::size_t>(

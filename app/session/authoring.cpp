@@ -169,9 +169,10 @@ class PageRestorer {
 Result<ScriptInLines> RunInLines(const Session& session) {
     const LoadedScript original = OriginalOf(session);
     const sim::Script& script = original.script;
-    const bool is_linear = CountLines<sim::MakeCluster>(script) < 2 && script.scenes.empty() &&
-                           CountLines<sim::Task, sim::PlayAsServer, sim::BuildAnswer, sim::GoTo,
-                                      sim::GoBack, sim::SwitchBranch>(script) == 0;
+    const bool is_linear =
+        CountLines<sim::MakeCluster>(script) < 2 && script.scenes.empty() &&
+        CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer, sim::BuildAnswer, sim::GoTo,
+                   sim::GoBack, sim::SwitchBranch>(script) == 0;
     if (session.document().starts_from_cluster_copy() ||
         (!is_linear && CountLines<sim::Say, sim::Question>(script) > 0)) {
         return Error{
@@ -191,8 +192,14 @@ Result<ScriptInLines> RunInLines(const Session& session) {
     if (history.IsFutureUndone()) return result;
     const sim::HistoryCursor end{history.branch(),
                                  history.branches()[history.branch()].end_position};
-    const ScriptLines remaining_lines =
+    ScriptLines remaining_lines =
         session.document().runner().RemainingLines(history, history.branch());
+    // A side run has no script, but the later pages must stay.
+    if (session.lesson().in_side_run()) {
+        for (const sim::Script::Line& line :
+             std::span(script.lines).subspan(session.lesson().narrator().page_end_line()))
+            remaining_lines.push_back(line.text);
+    }
     if (remaining_lines.empty() && end.position.action_count == history.position().action_count)
         return result;
     restorer.Append(ScriptTo(history, end, {}, history.position()), true, result.lines);
@@ -239,7 +246,7 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
             page_lines, [&](const std::string& line) { return matches(CommandIn(line)); });
     };
     const auto is_text = [](const sim::Command& line_command) {
-        return line_command.Is<sim::Say, sim::Question, sim::Task>();
+        return line_command.Is<sim::Say, sim::Question, sim::Task, sim::ActionPrompt>();
     };
     const auto erase = [&](auto matches) {
         std::erase_if(page_lines,
@@ -247,7 +254,7 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
     };
     if (edit.kind == Kind::kDelete) {
         erase([](const sim::Command& line_command) {
-            return line_command.Is<sim::Say, sim::Question, sim::Choice>() ||
+            return line_command.Is<sim::Say, sim::Question, sim::Choice, sim::ActionPrompt>() ||
                    DecoratesPage(line_command);
         });
     } else if (has_annotation) {
@@ -329,7 +336,8 @@ bool HasSlideTitles(const sim::Script& script) {
 bool IsLecture(const LoadedScript& script) {
     const auto& lines = script.script.lines;
     const auto first = std::ranges::find_if(lines, [](const sim::Script::Line& line) {
-        return line.command.Is<sim::SlideTitle, sim::Say, sim::Question, sim::Task>();
+        return line.command
+            .Is<sim::SlideTitle, sim::Say, sim::Question, sim::Task, sim::ActionPrompt>();
     });
     return script.lesson_number.empty() && first != lines.end() &&
            first->command.Is<sim::SlideTitle>();

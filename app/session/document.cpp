@@ -410,6 +410,29 @@ void Document::OnBranchAdded(raft::sim::BranchId branch) {
     Sync();
 }
 
+void Document::OnSideRunBegun() {
+    modified_before_side_run_ = std::exchange(modified_, false);
+    playback_.Pause();
+    undo_stack_.Clear();
+    Sync();
+    notice_ = {};
+}
+
+std::optional<Document> Document::OnSideRunEnding() {
+    playback_.Pause();
+    std::optional<Document> side_run;
+    if (modified_) {
+        side_run = *this;
+        side_run->DetachScene();
+        side_run->id_ = NextDocumentId();
+    }
+    modified_ = modified_before_side_run_;
+    user_controls_timers_ = false;
+    notice_ = {};
+    last_command_.clear();
+    return side_run;
+}
+
 void Document::OnHistoryReplaced() {
     undo_stack_.Clear();  // Its steps refer to the previous cluster.
     forward_steps_.clear();

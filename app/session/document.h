@@ -103,6 +103,11 @@ class Document {
     void OnNewCluster(const raft::sim::Command& command);
     // Call when the user's what-if run was added to the history as `branch`.
     void OnBranchAdded(raft::sim::BranchId branch);
+    // Call after `Narrator::BeginSideRun`.
+    void OnSideRunBegun();
+    // Call before `Narrator::EndSideRun`. Returns the side run as a document of its own, if the
+    // user has acted in it.
+    [[nodiscard]] std::optional<Document> OnSideRunEnding();
     // Call when the history was swapped for that of another cluster.
     void OnHistoryReplaced();
 
@@ -208,6 +213,7 @@ class Document {
     bool stops_at_pauses_ = true;  // Whether playback stops at the script's pauses.
 
     bool modified_ = false;
+    bool modified_before_side_run_ = false;
     bool user_controls_timers_ = false;
     bool was_resumed_ = false;
     raft::sim::Notice notice_{};

@@ -122,6 +122,10 @@ void FollowSession(Session& session, views::UiState& ui) {
         const auto& id = session.script().path_or_id;
         const raft::course::Narration narration = session.narration();
         ui.shows_all_panels = ui.shows_all_panels && narration.in_sandbox;
+        // A presentation resumes with the slide as written, whatever was tried among the panels.
+        if (narration.in_side_run() && !narration.slide.title.empty() && !ui.slide &&
+            std::exchange(ui.shows_all_panels, !ui.in_present_mode) && ui.in_present_mode)
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
         const bool lesson_ended = narration.state == raft::course::Narration::State::kEnded;
         const bool known =
             std::find(ui.completed_scenario_ids.begin(), ui.completed_scenario_ids.end(), id) !=

@@ -8,6 +8,7 @@
 #include "app/session/session.h"
 #include "raft/base/text.h"
 #include "raft/course/review_state.h"
+#include "raft/sim/history/history_script.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
@@ -48,7 +49,8 @@ void LessonPlayer::WithNarrator(const std::function<void()>& action) {
     if (narrator_.TakeClusterChanged()) document_.OnHistoryReplaced();
     document_.ReportScriptProblem();
     document_.Sync();
-    if (narrator_.ended() && document_.script().lesson_number.empty() && !is_scene_) {
+    if (narrator_.active() && narrator_.ended() && document_.script().lesson_number.empty() &&
+        !is_scene_) {
         narrator_ = raft::course::Narrator();
         document_.ReleaseScriptTimers(false);
     }
@@ -67,6 +69,8 @@ void LessonPlayer::HandleRequest(const views::NarratorRequest& request) {
     using Navigation = views::NarratorRequest::Kind;
     if (scene_) {
         LessonPlayer& scene = scene_->lesson();
+        if (scene.in_side_run() && request.kind != Navigation::kLeave)
+            return scene.HandleRequest(request);
         if (request.kind == Navigation::kRetry && !scene.scene_) {
             KeepScene();
             return scene_->Begin(scene_->script());
@@ -80,6 +84,8 @@ void LessonPlayer::HandleRequest(const views::NarratorRequest& request) {
             narrator_.MarkReturn();
         return CloseScene();
     }
+    if (in_side_run()) return HandleSideRunRequest(request);
+    if (request.kind == Navigation::kBeginSideRun) return static_cast<void>(BeginSideRun());
     WithNarrator([&] {
         switch (request.kind) {
             case Navigation::kNext:
@@ -92,16 +98,13 @@ void LessonPlayer::HandleRequest(const views::NarratorRequest& request) {
                 return narrator_.ShowSolution(narrator_context());
             case Navigation::kRetry:
                 return narrator_.TryAgain(narrator_context());
-            case Navigation::kExperiment:
-                return narrator_.SetSandbox(narrator_context(), true);
+            case Navigation::kBeginSideRun:
             case Navigation::kReturn:
-                return narrator_.SetSandbox(narrator_context(), false);
             case Navigation::kLeave:
                 return;
         }
     });
-    if (request.kind == Navigation::kExperiment || request.kind == Navigation::kRetry)
-        document_.Pause();
+    if (request.kind == Navigation::kRetry) document_.Pause();
 }
 
 void LessonPlayer::Answer(std::size_t choice) {
@@ -169,6 +172,21 @@ static void MarkQuestion(raft::course::Narration& narration) {
     }
 }
 
+// Returns the title that replaces a slide's in the side run that began at `start`.
+static raft::LocalizedText SideRunTitle(const raft::sim::History& history,
+                                        const raft::sim::Position& start) {
+    constexpr std::size_t kListedActionsMax = 2;
+    std::string commands;
+    std::size_t count = 0;
+    for (const raft::sim::HistoryAction* action : ActionsTo(history, history.cursor())) {
+        if (action->position < start || ++count > kListedActionsMax) continue;
+        commands += (commands.empty() ? "" : ", ") + raft::sim::Print(action->command);
+    }
+    if (count > kListedActionsMax) commands += ", …";
+    return raft::FormatText(count == 0 ? _("What if…?") : _("What if: {commands}"),
+                            {{"commands", raft::LocalizedText(commands)}});
+}
+
 raft::course::Narration LessonPlayer::narration() const {
     const LoadedScript& script = document_.script();
     raft::course::Narration narration = narrator_.CurrentNarration();
@@ -188,12 +206,15 @@ raft::course::Narration LessonPlayer::narration() const {
         narration.judged_answer.verdict == raft::course::Narration::Verdict::kNone)
         narration.judged_answer = judged_answer_;
     narration.in_sandbox = narration.in_sandbox || (is_scene_ && !narrator_.active());
+    narration.allows_side_run =
+        narration.allows_side_run && ProtectsPages() && !document_.cluster().is_read_only();
+    if (const auto start = narrator_.side_run_start()) {
+        const bool is_slide = script.lesson_number.empty() && !narration.slide.title.empty();
+        narration.slide = {};
+        if (is_slide) narration.slide.title = SideRunTitle(document_.history(), *start);
+    }
     MarkQuestion(narration);
     if (script.lesson_number.empty()) return narration;
-    if (const auto proposal = narrator_.SandboxSuggestion(document_.cluster())) {
-        narration.prompt = proposal->text;
-        narration.suggested_command = proposal->command;
-    }
     narration.is_homework =
         !FindScenario(script.path_or_id) && !script.path_or_id.starts_with(kPracticePrefix);
     if (script.path_or_id.starts_with(kPracticePrefix)) {
@@ -209,14 +230,19 @@ bool LessonPlayer::InLesson() const {
     return narrator_.active() && !document_.script().lesson_number.empty();
 }
 
+bool LessonPlayer::ProtectsPages() const {
+    return InLesson() || (narrator_.active() && !narrator_.CurrentNarration().slide.title.empty());
+}
+
 Homework LessonPlayer::homework() const {
     const LoadedScript& script = document_.script();
     if (script.saved_session) return script.saved_session->homework;
     Homework progress = script.homework;
-    // A user who has only read a scenario resumes at the same page.
+    // A user who has only read a scenario, or is presenting, resumes at the same page.
     const bool only_reading =
         script.lesson_number.empty() && narrator_.active() && !document_.modified();
-    if (only_reading && document_.undo_stack().undo_text().empty())
+    const bool left_slide = in_side_run() && !narration().slide.title.empty();
+    if (left_slide || (only_reading && document_.undo_stack().undo_text().empty()))
         progress.page = narrator_.CurrentNarration().page;
     if (progress.session_id == 0 || !narrates_) return progress;
     const raft::course::Narration narration = narrator_.CurrentNarration();
@@ -225,6 +251,38 @@ Homework LessonPlayer::homework() const {
     progress.answers = narrator_.answers();
     progress.pending_commands = narrator_.TaskCommandsSoFar(document_.history());
     return progress;
+}
+
+// ---- Side runs ----
+
+bool LessonPlayer::BeginSideRun() {
+    bool has_begun = false;
+    WithNarrator([&] { has_begun = narrator_.BeginSideRun(narrator_context()); });
+    if (has_begun) document_.OnSideRunBegun();
+    return has_begun;
+}
+
+bool LessonPlayer::BeginSideRunIfProtected() {
+    return ProtectsPages() && narrator_.AllowsSideRun() && BeginSideRun();
+}
+
+void LessonPlayer::EndSideRun() {
+    if (!in_side_run()) return;
+    if (auto run = document_.OnSideRunEnding()) ended_side_run_ = std::move(run);
+    WithNarrator([&] { narrator_.EndSideRun(narrator_context()); });
+}
+
+void LessonPlayer::HandleSideRunRequest(const views::NarratorRequest& request) {
+    using Navigation = views::NarratorRequest::Kind;
+    if (request.kind == Navigation::kReturn) return EndSideRun();
+    if (request.kind != Navigation::kNext && request.kind != Navigation::kBack) return;
+    DiscardUndoneFuture();
+    if (request.kind == Navigation::kNext)
+        return document_.StepForward(/*coarse=*/true, [this] { return document_.StepOne(); });
+    const auto previous_stop = document_.PreviousStop(/*coarse=*/true);
+    if (!previous_stop || previous_stop->position <= *narrator_.side_run_start())
+        return EndSideRun();
+    document_.StepBack(/*coarse=*/true);
 }
 
 // ---- Commands ----
@@ -236,10 +294,13 @@ bool OpensSandbox(const Command& command) {
 
 raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const {
     if (OpensSandbox(command)) return {};
-    if (!InLesson() || KindOf(command) == raft::sim::CommandKind::kQuestion) return {};
+    if (!ProtectsPages() || KindOf(command) == raft::sim::CommandKind::kQuestion) return {};
     if (!narrator_.waits_for_action()) {
-        return _(
-            "In a lesson, you can change the cluster only in a task or after choosing Experiment.");
+        if (command.Is<raft::sim::MakeCluster>() && !InLesson()) return {};
+        if (command.Is<raft::sim::MakeCluster, raft::sim::Undo, raft::sim::Redo>())
+            return _("Not available on this page.");
+        return narrator_.AllowsSideRun() ? raft::LocalizedText()
+                                         : _("The cluster cannot be changed on this page.");
     }
     const bool allowed_in_task = KindOf(command) != raft::sim::CommandKind::kHistory ||
                                  EffectOf(command) == raft::sim::CommandEffect::kJump;

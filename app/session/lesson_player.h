@@ -57,8 +57,11 @@ class LessonPlayer {
     [[nodiscard]] raft::course::Narration narration() const;
     // Sets the example of a run that has no pages of its own: a video's clip, or a scene.
     void SetExample(const raft::course::Example& example) { example_ = example; }
-    // Whether a lesson is being narrated. The user may then change the cluster only in tasks.
+    // Whether a lesson is being narrated.
     [[nodiscard]] bool InLesson() const;
+    // Whether a page of a lesson or a slide is shown. Outside a task, the user's commands must then
+    // not reach its run. In other scenarios they do, and the script goes on from the changed state.
+    [[nodiscard]] bool ProtectsPages() const;
     // The student's progress in this lesson. Its `lesson_text` is empty if this is not a lesson.
     [[nodiscard]] Homework homework() const;
     [[nodiscard]] raft::course::Narrator& narrator() { return narrator_; }
@@ -66,6 +69,18 @@ class LessonPlayer {
     // The first argument of the narrator's methods.
     [[nodiscard]] raft::course::Narrator::Run narrator_context() {
         return {document_.history(), document_.runner()};
+    }
+
+    // ---- Side runs; see `Narrator::BeginSideRun` ----
+
+    [[nodiscard]] bool in_side_run() const { return narrator_.side_run_start().has_value(); }
+    // Begins one if the pages are protected and this page allows it. Returns whether it did.
+    bool BeginSideRunIfProtected();
+    // Returns to the page, if there is a side run.
+    void EndSideRun();
+    // Returns and forgets the last side run that has ended, if the user acted in it.
+    [[nodiscard]] std::optional<Document> TakeEndedSideRun() {
+        return std::exchange(ended_side_run_, std::nullopt);
     }
 
     // ---- Commands ----
@@ -105,6 +120,9 @@ class LessonPlayer {
   private:
     // Runs `action`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
     void WithNarrator(const std::function<void()>& action);
+    bool BeginSideRun();
+    // Forward and back step between milestones. Going back past the start returns to the page.
+    void HandleSideRunRequest(const views::NarratorRequest& request);
     // Adds the user's runs in the scene to `closed_scenes_`. REQUIRES: there is a scene.
     void KeepScene();
     // Starts `scene` on a copy of the current cluster, as the response to the judged answer.
@@ -117,6 +135,7 @@ class LessonPlayer {
     bool narrates_ = false;
     std::unique_ptr<Session> scene_;
     std::vector<Document> closed_scenes_{};
+    std::optional<Document> ended_side_run_{};
     bool is_scene_ = false;
     raft::course::Narration::JudgedAnswer
         judged_answer_{};                // The answer that this scene responds to.

@@ -410,7 +410,7 @@ void LinkNavigator::Follow(Session& session, const Link& link) {
     }
     if (link.in_sandbox) {
         jobs.AppendAction([&session] {
-            session.lesson().HandleRequest({views::NarratorRequest::Kind::kExperiment});
+            session.lesson().HandleRequest({views::NarratorRequest::Kind::kBeginSideRun});
         });
     }
     if (link.after_action_count && link.page == 0)

@@ -41,6 +41,9 @@ void Session::KeepRun(OtherRun replaced, const std::string& step) {
 }
 
 void Session::KeepClosedScenes() {
+    // A side run takes only a click, so it must not push out runs that took work.
+    if (auto side_run = lesson_->TakeEndedSideRun())
+        KeepRun({.document = std::move(*side_run)}, UndoLabelForOpening(script()));
     for (Document& scene : lesson_->TakeClosedScenes()) {
         KeepRun({.document = std::move(scene), .unsaved_work = OtherRun::Work::kOwnRun},
                 UndoLabelForOpening(script()));

@@ -122,16 +122,27 @@ void Session::Act(const Command& command) {
     const bool is_redo = command.Is<raft::sim::Redo>();
     const bool undo_or_redo = is_redo || command.Is<raft::sim::Undo>();
     if (undo_or_redo && CanSwapRuns(is_redo)) return SwapRuns(is_redo);
+    if (lesson_->narrator().IsRequestedAction(command, cluster())) return lesson_->NextPage();
     if (auto error = lesson_->RejectionReason(command); !error.empty())
         return document_->ReportError(std::move(error));
     if (command.Is<raft::sim::MakeCluster>()) return static_cast<void>(StartCluster(command));
+    const bool begins_side_run =
+        KindOf(command) != raft::sim::CommandKind::kQuestion && lesson_->BeginSideRunIfProtected();
+    // A student sees the consequences at once; a presenter steps through them.
+    if (begins_side_run && IsAction(command) && !script().lesson_number.empty()) document_->Play();
     const raft::sim::Position position = history().position();
     const auto undone = document_->undo_stack().NextUndone(history());
     const bool replaces_undone = IsAction(command) && undone && undone->position == position;
     if (!undo_or_redo && !replaces_undone && KindOf(command) != raft::sim::CommandKind::kQuestion)
         lesson_->DiscardUndoneFuture();
     const std::string step_text = undo_or_redo ? UndoOrRedoText(is_redo) : "";
-    jobs_->Do(command);
+    jobs_->Do(command, [begins_side_run, &lesson = *lesson_,
+                        &document = *document_](const raft::LocalizedText& error) {
+        // A command that was refused leaves the page as it was.
+        if (!begins_side_run) return;
+        lesson.EndSideRun();
+        document.ReportError(error);
+    });
     // The picture does not show what happened to an action that lies ahead, or to a bookmark.
     if (!step_text.empty() && history().position() == position &&
         document_->notice().text.empty()) {
@@ -141,7 +152,7 @@ void Session::Act(const Command& command) {
     if (IsAction(command) && history().position().action_count > position.action_count) {
         RetireLaterRuns(UndoLabelForOpening(script()));
         // A task depends on its held timers.
-        if (!lesson_->InLesson()) document_->ReleaseScriptTimers(true);
+        if (!lesson_->ProtectsPages()) document_->ReleaseScriptTimers(true);
     }
     RunInitialSlices();
 }

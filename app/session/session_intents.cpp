@@ -53,6 +53,7 @@ struct Session::IntentHandler {
     // ---- Playback ----
 
     void operator()(views::Play /*intent*/) const {
+        if (!lesson.InLesson()) lesson.BeginSideRunIfProtected();  // Play runs a slide's cluster.
         narrating() ? lesson.narrator().SetRunning(true) : document.Play();
     }
     void operator()(views::Pause /*intent*/) const {
@@ -85,7 +86,7 @@ struct Session::IntentHandler {
     }
     void operator()(const views::StepToNext& step) const {
         lesson.DiscardUndoneFuture();
-        if (lesson.InLesson()) return session.Act(raft::sim::StepOnce{step.unit, 1});
+        if (lesson.ProtectsPages()) return session.Act(raft::sim::StepOnce{step.unit, 1});
         document.Pause();
         document.MarkNoticeOutdated();
         session.jobs().StepTo(step.unit);
@@ -93,7 +94,7 @@ struct Session::IntentHandler {
     }
     void operator()(const views::GoToTime& seek) const {
         lesson.DiscardUndoneFuture();
-        if (!lesson.InLesson()) return document.Scrub(seek.at_us);
+        if (!lesson.ProtectsPages()) return document.Scrub(seek.at_us);
         session.Act(GoTo{.at = std::max<raft::sim::Micros>(seek.at_us, 0)});
     }
     void operator()(const views::GoToEvent& seek) const {
@@ -124,6 +125,10 @@ struct Session::IntentHandler {
     // ---- Lessons and games ----
 
     void operator()(const views::NarratorRequest& request) const {
+        // Work that is pending in a side run must not go on in the page's history.
+        Session& front_session = session.visible_session();
+        if (front_session.lesson().in_side_run() && !front_session.jobs().done())
+            front_session.CancelJob();
         lesson.HandleRequest(request);
         session.KeepClosedScenes();
     }

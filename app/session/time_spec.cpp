@@ -150,7 +150,7 @@ AnnotationLines AnnotationsHere(Session& session) {
     const raft::sim::History& history = session.history();
     const raft::course::Narrator& narrator = session.lesson().narrator();
     AnnotationLines found;
-    if (session.playing()) return found;
+    if (session.playing() || session.lesson().in_side_run()) return found;
     if (narrator.active()) {
         for (std::size_t i = narrator.page_start_line(); i < narrator.page_end_line(); ++i) {
             if (script.lines[i].command.Is<raft::sim::Annotation>())
@@ -163,7 +163,8 @@ AnnotationLines AnnotationsHere(Session& session) {
         found = AnnotationsBefore(script, "");
     // A note that precedes a page has been shown there.
     for (const auto& line : script.lines) {
-        if (!session.lesson().narrates() || !line.command.Is<raft::sim::Say, raft::sim::Question>())
+        if (!session.lesson().narrates() ||
+            !line.command.Is<raft::sim::Say, raft::sim::Question, raft::sim::ActionPrompt>())
             continue;
         std::erase_if(found, [&](const raft::sim::Script::Line* note) { return note < &line; });
     }

@@ -29,6 +29,8 @@ std::string TextOf(const raft::course::Narration& narration,
     }
     add(translator.Say(narration.text));
     add(translator.Say(narration.prompt));
+    if (narration.requested_action) add(translator.Say(narration.requested_action->prompt));
+    if (narration.in_side_run()) add(translator.Say(_("This is your own run.")));
     if (narration.is_multi_select) add(translator.Say(_("Select all that apply.")));
     const std::vector<int> digits = views::DigitsFor(narration.choices);
     for (std::size_t i = 0; i < narration.choices.size(); ++i) {

@@ -14,6 +14,7 @@ raftarium_library(raft_course
     practice.cpp
     quiz.cpp
     referee.cpp
+    requested_action.cpp
     review_state.cpp
     rule_cards.cpp
     scenario.cpp

@@ -1,13 +1,10 @@
-// The wording of unmet facts, and the choice of a suggested action.
+// The wording of unmet facts.
 
 #include "raft/course/advice.h"
 
 #include <algorithm>
-#include <variant>
 
 #include "raft/sim/cluster/print.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/protocol_commands.h"
 
 namespace raft::course {
 
@@ -202,53 +199,6 @@ LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch, const sim::Clu
         return _(
             "Every request has finished without an incorrect result. Reset the task to try again.");
     return DescribeUnmetFact(unmet, cluster);
-}
-
-SuggestedAction SuggestAction(const sim::Cluster& cluster) {
-    const auto make_suggestion = [](NodeId server, const MsgId& text, const sim::Command& command) {
-        return SuggestedAction{sim::About(server, text), command};
-    };
-    for (const sim::Network::Slot slot : cluster.network().Matching({})) {
-        const Message& message = cluster.network().at(slot).message;
-        const NodeId to = message.to;
-        if (!cluster.Has(to) || !cluster.server(to).up() ||
-            cluster.network().IsCut(message.from, to))
-            continue;
-        const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
-        if (reply != nullptr && reply->success &&
-            reply->match_index > cluster.server(to).node().commit_index()) {
-            return make_suggestion(
-                to, _("Crash {server} before the AppendEntries reply arrives. Is the entry lost?"),
-                sim::Crash{to});
-        }
-        if (TypeOf(message) == MessageType::kAppendEntries && !IsHeartbeat(message)) {
-            return make_suggestion(
-                to,
-                _("Crash {server} before the entry arrives. Will the entry still be committed?"),
-                sim::Crash{to});
-        }
-    }
-    const auto leader = cluster.leader();
-    for (const sim::Server& server : cluster.servers()) {
-        const NodeId id = server.id();
-        if (!server.up())
-            return make_suggestion(id, _("Restart {server}. Which state has it kept?"),
-                                   sim::Restart{id});
-        if (!leader && server.node().role() == Role::kCandidate) {
-            return make_suggestion(
-                id, _("Crash {server} before it wins the election. Who becomes leader?"),
-                sim::Crash{id});
-        }
-    }
-    if (!cluster.network().cut_links().empty())
-        return {_("Heal all links. Does any server have to step down?"), sim::Heal{}};
-    for (const sim::Server& server : cluster.servers()) {
-        if (!server.node().election_timer_runs()) continue;
-        return make_suggestion(server.id(), _("Make {server} time out. Can it win the election?"),
-                               sim::FireTimeout{server.id()});
-    }
-    return make_suggestion(NodeId{1}, _("Crash {server}. Can the cluster still make progress?"),
-                           sim::Crash{NodeId{1}});
 }
 
 }  // namespace raft::course

@@ -1,4 +1,4 @@
-// Automatically generated lesson hints: what a goal still lacks, and what to try next.
+// Automatically generated lesson hints: what a goal still lacks.
 #pragma once
 
 #include "raft/sim/cluster/cluster.h"
@@ -16,13 +16,5 @@ namespace raft::course {
 // REQUIRES: the last call of `watch.Holds` returned false.
 [[nodiscard]] LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch,
                                               const sim::Cluster& cluster, bool expects_requests);
-
-// An action that a student is invited to try in the sandbox.
-struct SuggestedAction {
-    LocalizedText text{};  // "Crash S1 before the entry arrives. Is it committed all the same?"
-    sim::Command command{};
-};
-// Suggests an action that fits the current state of the cluster and the messages in flight.
-[[nodiscard]] SuggestedAction SuggestAction(const sim::Cluster& cluster);
 
 }  // namespace raft::course

@@ -74,6 +74,13 @@ struct Narration {
         float progress = 0;  // Fraction of its display time that has elapsed, 0 to 1.
     };
 
+    // A step that the student performs (`act`). Continuing performs it too.
+    struct RequestedAction {
+        LocalizedText prompt{};
+        sim::Command command{};
+        std::vector<Target> targets{};  // See `TargetsOfAction`.
+    };
+
     // What the last `slide` line and the `point` lines after it say. All empty if there is none.
     struct Slide {
         LocalizedText title{};
@@ -107,8 +114,9 @@ struct Narration {
     bool solution_was_shown = false;  // The author's solution to this task has been shown.
     // What the task still lacks, after some seconds without an action.
     LocalizedText unmet_goal_text{};
-    // In the sandbox: the action that `prompt` suggests.
-    std::optional<sim::Command> suggested_command{};
+    std::optional<RequestedAction> requested_action{};  // Only in state `kWaiting`.
+    // Any other action on the cluster begins a side run; see `Narrator::BeginSideRun`.
+    bool allows_side_run = false;
     LocalizedText text{};
     LocalizedText prompt{};         // The question, or the task.
     std::vector<Choice> choices{};  // Empty if the answer is given by clicking objects.
@@ -131,7 +139,7 @@ struct Narration {
     sim::MessageId message_id = 0;
     std::vector<LocalizedText> hints{};  // The hints revealed so far.
     bool has_more_hints = false;
-    // The author's solution to the task.
+    // The author's solution to the task, or the command of `requested_action`.
     std::vector<sim::Command> solution{};
     // The visible parts of the screen; nullopt for all.
     std::optional<std::vector<sim::ScreenPart>> visible_parts{};
@@ -147,7 +155,8 @@ struct Narration {
 
     std::string lesson_number{};  // The lesson's number; empty if this is not a lesson.
     bool is_scene = false;        // This is a scene: a short script that responds to an answer.
-    bool in_sandbox = false;  // The student has left for the sandbox and can return to the page.
+    // The user runs the cluster, in a side run or in a scene without pages, and can return.
+    bool in_sandbox = false;
     // A text about this cluster has said "This is not Raft", with or without an injected bug.
     bool departs_from_raft = false;
     LocalizedText takeaway{};            // The rule that the lesson teaches.
@@ -158,6 +167,8 @@ struct Narration {
     // At the end of a lesson whose answers choose rules: the rules of the student's Raft.
     std::optional<BugSet> chosen_bugs{};
     bool is_homework = false;  // The script is not built in, so it can be submitted at its end.
+
+    [[nodiscard]] bool in_side_run() const { return in_sandbox && page_count > 0; }
 };
 
 // The state of a game in the sandbox, as maintained by `Referee`.

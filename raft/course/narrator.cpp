@@ -1,4 +1,4 @@
-// Lesson playback: look-ahead, animation pacing, answers, tasks and the sandbox.
+// Lesson playback: look-ahead, animation pacing, answers, tasks and side runs.
 
 #include "raft/course/narrator.h"
 
@@ -11,6 +11,7 @@
 
 #include "raft/base/text.h"
 #include "raft/course/quiz.h"
+#include "raft/course/requested_action.h"
 #include "raft/course/review_state.h"
 #include "raft/protocol/configuration.h"
 #include "raft/sim/history/history_script.h"
@@ -39,14 +40,15 @@ bool IsPresentationOnly(const sim::Script::Line& line) {
     return EffectOf(line.command) >= sim::CommandEffect::kPageDetail;
 }
 
-// Returns whether a question or task comes next. It then shares a page with the preceding text.
+// Returns whether a question, task or action comes next. It then shares a page with the preceding
+// text.
 bool AskedNext(const sim::Script& script, std::size_t line) {
     while (line < script.lines.size() && IsPresentationOnly(script.lines[line])) line += 1;
     return line < script.lines.size() &&
-           (script.lines[line].command.Is<sim::Question, sim::Task>());
+           script.lines[line].command.Is<sim::Question, sim::Task, sim::ActionPrompt>();
 }
 
-// Returns the text that shares a page with the question or task at `line`, or empty.
+// Returns the text that shares a page with the question, task or action at `line`, or empty.
 LocalizedText TextAbove(const sim::Script& script, std::size_t line) {
     while (line > 0 && IsPresentationOnly(script.lines[line - 1])) line -= 1;
     const auto* const say = line > 0 ? SayIn(script.lines[line - 1]) : nullptr;
@@ -72,7 +74,9 @@ bool ExplainedNext(const sim::Script& script, std::size_t line) {
     for (; line < script.lines.size(); ++line) {
         const sim::Command& command = script.lines[line].command;
         if (command.Is<sim::Say>()) return true;
-        if (command.Is<sim::MakeCluster, sim::Question, sim::Task, sim::PlayAsServer>()) break;
+        if (command.Is<sim::MakeCluster, sim::Question, sim::Task, sim::PlayAsServer,
+                       sim::ActionPrompt>())
+            break;
     }
     return false;
 }
@@ -158,7 +162,7 @@ Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers)
     for (std::size_t i = 0; i < script_.lines.size(); ++i) {
         const sim::Script::Line& line = script_.lines[i];
         const bool is_text_page = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
-        const bool is_prompt = line.command.As<sim::Question>() || line.command.As<sim::Task>();
+        const bool is_prompt = line.command.Is<sim::Question, sim::Task, sim::ActionPrompt>();
         page_count_ += is_text_page || is_prompt ? 1 : 0;
     }
     has_pages_ = page_count_ > 0;
@@ -170,6 +174,12 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
     if (const auto* const say = SayIn(executed_line)) {
         if (AskedNext(script_, line + 1)) return std::nullopt;
         page.text = say->text;
+    } else if (const auto* const act = executed_line.command.As<sim::ActionPrompt>()) {
+        // Only a script that was put together without the parser can lack the action.
+        if (page.end_line == script_.lines.size()) return std::nullopt;
+        page.text = TextAbove(script_, line);
+        page.solution = {script_.lines[page.end_line].command};
+        page.requested_action = Narration::RequestedAction{act->text, page.solution.front()};
     } else if (const auto* const question = executed_line.command.As<sim::Question>()) {
         page.kind = Page::Kind::kQuestion;
         page.text = TextAbove(script_, line);
@@ -321,6 +331,8 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
             next_page->choices.push_back({.text = part});
         next_page->tried_choices.resize(next_page->choices.size());
     }
+    if (auto& action = next_page->requested_action)
+        action->targets = TargetsOfAction(action->command, history.cluster());
     next_page->cursor = history.cursor();
     next_page->cluster_index = cluster_index_;
     pages_.push_back(std::move(*next_page));
@@ -827,7 +839,7 @@ std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, s
 }
 
 // Removes the parts that belong to the script, and adds those that the student acts on.
-void AdaptToSandbox(std::vector<sim::ScreenPart>& parts) {
+void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
     std::erase(parts, sim::ScreenPart::kFutures);
     std::erase(parts, sim::ScreenPart::kWaiting);
     parts.insert(parts.end(), {sim::ScreenPart::kRing, sim::ScreenPart::kLinks});
@@ -849,6 +861,7 @@ Narration::Slide SlideAt(const sim::Script& script, std::size_t line) {
 
 // Returns the link below the text that ends before `line`.
 std::optional<sim::Command> PageLinkAt(const sim::Script& script, std::size_t line) {
+    if (line > 0 && script.lines[line - 1].command.Is<sim::ActionPrompt>()) line -= 1;
     if (line == 0 || SayIn(script.lines[--line]) == nullptr) return std::nullopt;
     while (line > 0 && IsPresentationOnly(script.lines[--line])) {
         if (script.lines[line].command.Is<sim::LessonLink>()) return script.lines[line].command;
@@ -864,7 +877,7 @@ sim::ScreenTargets FocusAt(const sim::Script& script, std::size_t line) {
         const bool is_page_content =
             SayIn(previous_line) != nullptr ||
             previous_line.command.Is<sim::Choice, sim::BuildAnswer, sim::AnswerPiece, sim::Question,
-                                     sim::Task, sim::Show, sim::LessonLink>();
+                                     sim::Task, sim::ActionPrompt, sim::Show, sim::LessonLink>();
         if (!is_page_content) break;
     }
     return {};
@@ -913,7 +926,7 @@ Example Narrator::CurrentExample() const {
     const Page& page = pages_[animation_ ? animation_->target_page : DisplayedPageIndex()];
     if (!page.shows_cluster) return {};
     Example example = page.example;
-    const bool has_moved_on = animation_ || in_sandbox_ || !solution_steps_.empty() ||
+    const bool has_moved_on = animation_ || side_run_ || !solution_steps_.empty() ||
                               !feedback_.empty() ||
                               (page.kind == Page::Kind::kTask && page.is_finished);
     if (has_moved_on) example.change = Example::Change::kNone;
@@ -925,7 +938,7 @@ Example Narrator::CurrentExample() const {
                              last.cursor.position == example.cursor.position;
         example.change = is_same ? Example::Change::kNone : Example::Change::kBackInTime;
     }
-    if (has_returned_ && !animation_ && !in_sandbox_ && solution_steps_.empty())
+    if (has_returned_ && !animation_ && !side_run_ && solution_steps_.empty())
         example.change = Example::Change::kBackInTime;
     return example;
 }
@@ -956,6 +969,7 @@ Narration::JudgedAnswer Narrator::JudgedAt(const Page& page) {
 void Narrator::AddPromptTo(Narration& narration) const {
     const Page& page = current_page();
     narration.prompt = page.prompt;
+    narration.requested_action = page.requested_action;
     narration.allows_multiple_selection = SelectsSeveral(page);
     narration.is_multi_select = page.is_multi_select;
     narration.voting_closed = page.voting_closed;
@@ -1033,7 +1047,7 @@ Narration::Result Narrator::ResultSoFar() const {
 }
 
 Narration Narrator::CurrentNarration() const {
-    Narration narration{.page_count = page_count_, .in_sandbox = in_sandbox_};
+    Narration narration{.page_count = page_count_, .in_sandbox = side_run_ != nullptr};
     if (look_ahead_ != nullptr) narration.state = Narration::State::kAnimating;
     if (!has_pages_ || pages_.empty()) return narration;
     const Page& page = current_page();
@@ -1045,12 +1059,13 @@ Narration Narrator::CurrentNarration() const {
     if (!ended_) narration.slide = SlideAt(script_, line);
     narration.page = std::min(page_index_ + 1, page_count_);
     narration.can_go_back = page_index_ > 0 || animation_ || !feedback_.empty();
-    // The text above a task describes the state before it.
-    if (page.kind != Page::Kind::kTask || !page.is_finished) narration.text = page.text;
-    if (in_sandbox_) {
-        if (narration.visible_parts) AdaptToSandbox(*narration.visible_parts);
+    if (side_run_) {
+        if (narration.visible_parts) AdaptToSideRun(*narration.visible_parts);
         return narration;
     }
+    narration.allows_side_run = AllowsSideRun();
+    // The text above a task describes the state before it.
+    if (page.kind != Page::Kind::kTask || !page.is_finished) narration.text = page.text;
     using State = Narration::State;
     if (!solution_steps_.empty()) {
         AddPromptTo(narration);
@@ -1097,7 +1112,7 @@ Narration Narrator::CurrentNarration() const {
     return narration;
 }
 
-// ---- Tasks and the sandbox ----
+// ---- Tasks and side runs ----
 
 namespace {
 
@@ -1107,13 +1122,6 @@ void BranchOff(sim::History& history, const std::string& name) {
         const sim::MakeBranch branch{name + std::to_string(number)};
         if (history.Do(branch).ok()) return;
     }
-}
-
-// Switches to a new branch on which the script does not run.
-void BranchWithoutScript(sim::History& history, sim::ScriptRunner& runner) {
-    BranchOff(history, "try-");
-    runner.Follow(history, std::nullopt);
-    runner.Abandon(history.branch());
 }
 
 }  // namespace
@@ -1194,10 +1202,6 @@ void Narrator::EndSolutionPlayback(Run run) {
 }
 
 void Narrator::TryAgain(Run run) {
-    if (in_sandbox_) {
-        SetSandbox(run, false);
-        return SetSandbox(run, true);
-    }
     if (!active() || pages_.empty()) return;
     if (current_page().kind == Page::Kind::kTask) RestartTask(run);
     if (current_page().is_finished) return;
@@ -1205,24 +1209,47 @@ void Narrator::TryAgain(Run run) {
     current_page().built_answer_changed = true;
 }
 
-void Narrator::SetSandbox(Run run, bool in_sandbox) {
-    if (pages_.empty() || in_sandbox == in_sandbox_) return;
-    if (animation_) Finish(run);
-    if (!solution_steps_.empty()) EndSolutionPlayback(run);
-    in_sandbox_ = in_sandbox;
-    if (!in_sandbox) {
-        RestorePage(run, current_page());
-        return Arrive(run);
-    }
-    BranchWithoutScript(run.history, run.runner);
-    if (run.history.cluster().has_held_timers())
-        static_cast<void>(run.history.Do(sim::ReleaseTimers{}));
-    sandbox_start_event_ = run.history.cluster().last_event();
+bool Narrator::IsRequestedAction(const sim::Command& command, const sim::Cluster& cluster) const {
+    if (!active() || pages_.empty() || animation_ || look_ahead_ != nullptr) return false;
+    const auto& action = current_page().requested_action;
+    return action && IsSameAction(command, action->command, cluster);
 }
 
-std::optional<SuggestedAction> Narrator::SandboxSuggestion(const sim::Cluster& cluster) const {
-    if (!in_sandbox_ || cluster.last_event() != sandbox_start_event_) return std::nullopt;
-    return SuggestAction(cluster);
+bool Narrator::AllowsSideRun() const {
+    if (!active() || pages_.empty() || look_ahead_ != nullptr) return false;
+    const Page& shown_page = pages_[animation_ ? animation_->target_page : DisplayedPageIndex()];
+    const auto parts = PartsAt(script_, shown_page.end_line);
+    if (!shown_page.shows_cluster ||
+        (parts && std::ranges::count(*parts, sim::ScreenPart::kWaiting) > 0))
+        return false;
+    const Page& page = current_page();
+    if (animation_ || page.kind == Page::Kind::kText || page.kind == Page::Kind::kEnd) return true;
+    // After Back, a click in the picture answers a finished question again.
+    return page.is_finished && !page.built_question &&
+           (!AnsweredByClick(page) || !feedback_.empty());
+}
+
+bool Narrator::BeginSideRun(Run run) {
+    if (pages_.empty() || side_run_) return false;
+    auto& [history, runner] = run;
+    if (look_ahead_ != nullptr) GoBack(run);
+    if (!solution_steps_.empty()) EndSolutionPlayback(run);
+    SideRun side_run{.page_cluster = {history, runner}};
+    runner = sim::ScriptRunner();
+    BranchOff(history, "try-");
+    if (history.cluster().has_held_timers()) static_cast<void>(history.Do(sim::ReleaseTimers{}));
+    side_run.start = history.position();
+    side_run_ = std::make_shared<const SideRun>(std::move(side_run));
+    task_running_ = false;
+    return true;
+}
+
+void Narrator::EndSideRun(Run run) {
+    run.history.ReplaceWith(side_run_->page_cluster.history);
+    run.runner = side_run_->page_cluster.runner;
+    side_run_.reset();
+    cluster_changed_ = true;
+    if (animation_) GoBack(run);
 }
 
 void Narrator::AnchorToCurrentState(Run run) {
@@ -1249,17 +1276,8 @@ void Narrator::BeforeAct(Run run) {
 }
 
 void Narrator::AfterAct(Run run) {
-    has_returned_ = false;
-    if (in_sandbox_) {
-        auto& [history, runner] = run;
-        // Undo can return to the lesson's own branch, whose script is still needed.
-        const bool on_newest_branch = history.branch() + 1 == history.branches().size();
-        if (!on_newest_branch && !runner.finished(history))
-            return BranchWithoutScript(history, runner);
-        // Otherwise a branch created by this action would continue the script without the narrator.
-        return runner.Abandon(history.branch());
-    }
     if (!active() || pages_.empty()) return;
+    has_returned_ = false;
     animation_.reset();
     pages_.resize(page_index_ + 1);
     const auto branch = run.history.branch();
@@ -1304,7 +1322,8 @@ void Narrator::ForecastTask(const sim::History& history) {
 }
 
 void Narrator::ObserveEvents(const sim::History& history) {
-    if (goal_watch_) static_cast<void>(goal_watch_->Holds(history.cluster().simulation()));
+    if (active() && goal_watch_)
+        static_cast<void>(goal_watch_->Holds(history.cluster().simulation()));
 }
 
 namespace {

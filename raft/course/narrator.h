@@ -1,8 +1,10 @@
-// Plays a lesson script interactively, stopping at each text, question and task (a "page").
+// Plays a lesson script interactively, stopping at each text, action, question and task (a
+// "page").
 //
 // To reach the next page, the narrator first simulates ahead to it, then rewinds and replays that
 // stretch as an animation of bounded length. Each page is thus tied to a position in the history.
-// Actions that the student takes during a task replace the author's solution.
+// Actions that the student takes during a task replace the author's solution. On other pages they
+// belong to a side run, which cannot affect any page.
 #pragma once
 
 #include <cstddef>
@@ -37,15 +39,20 @@ class Narrator {
     // `saved_answers` holds the answers from an earlier visit.
     explicit Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers = {});
 
-    // Returns whether the script has pages and the student is not in the sandbox. Otherwise the
-    // user controls time.
-    [[nodiscard]] bool active() const { return has_pages_ && !in_sandbox_; }
+    // Returns whether the script has pages and there is no side run. Otherwise the user controls
+    // time.
+    [[nodiscard]] bool active() const { return has_pages_ && !side_run_; }
+    // Returns the position at which the side run left its page; nullopt if there is no side run.
+    [[nodiscard]] std::optional<sim::Position> side_run_start() const {
+        return side_run_ ? std::optional(side_run_->start) : std::nullopt;
+    }
+    // Returns whether the page shows a cluster, and neither a question nor a task is open.
+    [[nodiscard]] bool AllowsSideRun() const;
+    // Returns whether the page asks for an action, and `command` is that action.
+    [[nodiscard]] bool IsRequestedAction(const sim::Command& command,
+                                         const sim::Cluster& cluster) const;
     // Returns what to display now.
     [[nodiscard]] Narration CurrentNarration() const;
-    // Suggests an action in the sandbox. Returns nullopt outside it, or once any event has
-    // occurred.
-    [[nodiscard]] std::optional<SuggestedAction> SandboxSuggestion(
-        const sim::Cluster& cluster) const;
     // Makes the ending return to the picture of the page whose English text starts with `prefix`.
     // Without such a page, it shows the script's final state.
     void SetMainPage(std::string prefix) { main_page_prefix_ = std::move(prefix); }
@@ -68,7 +75,7 @@ class Narrator {
     [[nodiscard]] bool is_looking_ahead() const { return look_ahead_ != nullptr; }
     // Returns whether simulated time is advancing.
     [[nodiscard]] bool playing() const {
-        return animation_.has_value() || task_running_ || !solution_steps_.empty();
+        return active() && (animation_.has_value() || task_running_ || !solution_steps_.empty());
     }
 
     // Returns the position that the running animation leads to; nullopt if there is none.
@@ -103,10 +110,14 @@ class Narrator {
     // Plays the author's solution step by step, then restarts the task for the student. At an open
     // question, reveals the answer.
     void ShowSolution(Run run);
-    // Restarts the current task or sandbox branch, or clears the constructed answer.
+    // Restarts the current task, or clears the constructed answer.
     void TryAgain(Run run);
-    // Enters the sandbox on a new branch, on which all timers run, or returns to the current page.
-    void SetSandbox(Run run, bool in_sandbox);
+    // Sets the history and the script aside, and lets the user run the cluster from its present
+    // state, with all timers running. Returns false if there is no page, or a side run already.
+    bool BeginSideRun(Run run);
+    // Restores the history, the script and the page. If the side run began on the way to the next
+    // page, that way starts over. REQUIRES: there is a side run.
+    void EndSideRun(Run run);
     // Attaches the current page to the history's current position and discards the later pages.
     void AnchorToCurrentState(Run run);
     // Must be called before and after each user command that changes the cluster.
@@ -161,7 +172,8 @@ class Narrator {
         Kind kind = Kind::kText;
         std::size_t end_line = 0;  // Index of the script line after the page.
         LocalizedText text{};
-        LocalizedText prompt{};  // The question, or the task.
+        LocalizedText prompt{};                                        // The question, or the task.
+        std::optional<Narration::RequestedAction> requested_action{};  // Only with `kText`.
         std::vector<sim::Choice> choices{};
         std::vector<LocalizedText> hints{};
         std::size_t shown_hint_count = 0;
@@ -292,7 +304,6 @@ class Narrator {
     sim::Script script_{};
     std::size_t page_count_ = 0;  // How many pages the script will have.
     bool has_pages_ = false;
-    bool in_sandbox_ = false;  // The student is in the sandbox.
     bool ended_ = false;
     // A script can create several clusters. Earlier ones are saved so that the student can go back.
     struct SavedCluster {
@@ -301,6 +312,11 @@ class Narrator {
     };
     std::vector<SavedCluster> clusters_{};  // The element at `cluster_index_` is stale.
     std::size_t cluster_index_ = 0;
+    struct SideRun {
+        SavedCluster page_cluster{};
+        sim::Position start{};  // After the release of the timers.
+    };
+    std::shared_ptr<const SideRun> side_run_{};
     bool cluster_changed_ = false;
     bool has_returned_ = false;  // The page's state is back, after a scene or an attempt at a task.
     std::vector<Page> pages_{};
@@ -322,7 +338,6 @@ class Narrator {
     LocalizedText feedback_{};                 // Feedback shown until the student continues.
     std::vector<ShownStep> solution_steps_{};  // The remaining steps of the author's solution.
     LocalizedText unmet_goal_text_{};
-    sim::EventId sandbox_start_event_ = 0;  // The last event before the sandbox was entered.
     bool returns_to_question_ = false;
     std::optional<sim::Script> pending_scene_{};
     std::vector<AnswerRecord> answers_{};

@@ -18,6 +18,7 @@ raftarium_library(render_views
     course/definitions.cpp
     course/game.cpp
     course/lesson.cpp
+    course/page_controls.cpp
     course/mock_exam_page.cpp
     course/phenomenon_note.cpp
     course/real_systems_page.cpp

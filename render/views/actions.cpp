@@ -12,6 +12,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "render/views/cluster_actions.h"
 #include "render/views/cluster_display.h"
+#include "render/views/course/lesson.h"
 #include "render/views/screen.h"
 #include "render/views/views.h"
 
@@ -604,18 +605,15 @@ MsgId NameOf(ActionGroup group) {
 }
 
 MsgId DisabledReason(const View& view, const ActionSpec& spec) {
-    if (view.OnSlide()) {
-        const bool works_on_slide = spec.scope == ActionScope::kEverywhere ||
-                                    spec.id == Action::kPresent || spec.id == Action::kSave;
-        if (!works_on_slide) return _("Press Esc to leave the slides and control the cluster.");
-        return spec.disabled_reason ? spec.disabled_reason(view) : MsgId();
-    }
     if (view.InLesson() && spec.scope == ActionScope::kSandbox) {
-        return _("Not available during a lesson.");
+        if (!view.OnSlide()) return _("Not available during a lesson.");
+        if (spec.id != Action::kPresent && spec.id != Action::kSave)
+            return _("Not available in Present mode.");
     }
-    const bool has_task = view.StudentHasControl();
-    if (view.InLesson() && spec.scope == ActionScope::kTasks && !has_task) {
-        return _("The lesson controls the cluster until it gives you a task.");
+    if (view.InLesson() && spec.scope == ActionScope::kTasks && !view.StudentHasControl()) {
+        if (!view.AcceptsActions()) return _("The cluster cannot be changed on this page.");
+        if (spec.group != ActionGroup::kCluster)
+            return _("Act on the cluster first, to start a run of your own.");
     }
     const bool runs_cluster = spec.id == Action::kPlay || spec.id == Action::kModelChecker ||
                               (spec.id == Action::kWhatIf && view.ui.page != Page::kWhatIf);
@@ -725,6 +723,8 @@ void HandleEscape(const View& view) {
         ui.why_not_goal.reset();
     } else if (ui.pointer_zoom > 1) {
         ui.pointer_zoom = 1;
+    } else if (view.app_state.narration.in_side_run() && view.InLesson()) {
+        LeaveSideRun(view);
     } else if (ui.in_present_mode) {
         ui.in_present_mode = false;
     } else if (IsInteractiveSlide(ui)) {
@@ -753,7 +753,10 @@ bool IsModalOpen(const View& view) {
 static bool HandleNarrationKeys(const View& view) {
     using State = Narration::State;
     const Narration& narration = view.app_state.narration;
-    if (narration.state == State::kInactive || ImGui::GetIO().WantTextInput) return false;
+    const bool is_side_run = narration.in_side_run() && view.InLesson();
+    if ((narration.state == State::kInactive && !is_side_run) || ImGui::GetIO().WantTextInput)
+        return false;
+    if (is_side_run && IsPressed(ImGuiKey_Space)) return false;  // It plays and pauses.
     const auto any_pressed = [](std::initializer_list<ImGuiKey> keys) {
         return std::any_of(keys.begin(), keys.end(), [](ImGuiKey key) { return IsPressed(key); });
     };
@@ -808,8 +811,8 @@ void HandleKeys(const View& view) {
         if (IsPressed(Repeating(ImGuiKey_DownArrow))) Perform(view, Action::kStep);
         if (IsPressed(Repeating(ImGuiKey_UpArrow))) Perform(view, Action::kBack);
     }
-    const bool has_task = view.StudentHasControl();
-    if (IsModalOpen(view) || (view.InLesson() && !has_task)) return;
+    const bool selects_servers = view.OnSlide() ? view.StudentHasControl() : view.AcceptsActions();
+    if (IsModalOpen(view) || (view.InLesson() && !selects_servers)) return;
     // Digits select servers.
     for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
         if (!IsPressed(ImGuiKey_1 + static_cast<int>(slot))) continue;

@@ -27,7 +27,11 @@ constexpr MsgId kAllCrashed{_("All servers have crashed.")};
 
 // ---- Targets ----
 
+// Without a selection, the server that a lesson has marked for an action counts as selected.
 const sim::Server* SelectedServer(const View& view) {
+    const auto& action = view.app_state.narration.requested_action;
+    if (view.ui.selected_target.kind == TargetKind::kNone && action && !action->targets.empty())
+        return ServerAt(view.cluster, action->targets.front());
     return ServerAt(view.cluster, view.ui.selected_target);
 }
 

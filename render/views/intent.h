@@ -170,7 +170,8 @@ struct StartFuzzing {
     bool operator==(const StartFuzzing&) const = default;
 };
 
-// Navigates a lesson: next, back, hint, show the solution, retry, try freely, return, or leave.
+// Navigates a lesson: next, back, hint, show the solution, retry, begin a side run without an
+// action, return from it, or leave a scene. In a side run, next and back step through that run.
 struct NarratorRequest {
     enum class Kind : std::uint8_t {
         kNext,
@@ -178,7 +179,7 @@ struct NarratorRequest {
         kHint,
         kShowSolution,
         kRetry,
-        kExperiment,
+        kBeginSideRun,
         kReturn,
         kLeave
     };

@@ -11,6 +11,7 @@
 #include "render/views/actions.h"
 #include "render/views/annotations.h"
 #include "render/views/course/definitions.h"
+#include "render/views/course/lesson.h"
 #include "render/views/log_row.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
@@ -474,6 +475,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
             if (ui.slide) return DrawSlide(WithoutControlsIfBare(view), size);
             DrawPanels(view, layout);
         });
+        DrawPageControls(context);
     }
     HandleKeys(context);
     ImGui::End();

@@ -58,21 +58,24 @@ struct View : UiContext {
     [[nodiscard]] bool OnSlide() const {
         const Narration& narration = app_state.narration;
         return !narration.slide.title.empty() && narration.lesson_number.empty() &&
-               !narration.in_sandbox && (ui.in_present_mode || ui.slide || figure_panel != nullptr);
+               (ui.in_present_mode || ui.slide || figure_panel != nullptr);
     }
     // Returns whether the lesson layout is shown instead of the panels.
     [[nodiscard]] bool InLesson() const {
         const Narration& narration = app_state.narration;
-        const bool is_experimenting =
-            narration.in_sandbox && !narration.is_scene && !ui.shows_all_panels;
+        const bool shows_side_run = narration.in_side_run() && !ui.shows_all_panels;
         if (OnSlide()) return true;
         return !narration.lesson_number.empty() &&
-               (narration.state != Narration::State::kInactive || is_experimenting);
+               (narration.state != Narration::State::kInactive || shows_side_run);
     }
-    // Returns whether the lesson currently lets the student control the cluster.
+    // Returns whether the student controls the cluster and its clock: in a task or a side run.
     [[nodiscard]] bool StudentHasControl() const {
         return app_state.narration.state == Narration::State::kTask ||
                app_state.narration.in_sandbox;
+    }
+    // Returns whether a lesson or a slide accepts an action on the cluster now.
+    [[nodiscard]] bool AcceptsActions() const {
+        return StudentHasControl() || app_state.narration.allows_side_run;
     }
     // Returns whether a learning platform gets the student's score, so that nothing is handed in.
     [[nodiscard]] bool ReportsScore() const {

@@ -53,7 +53,7 @@ TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
     REQUIRE(ui.dock_view == views::ViewById("terms"));
     session.Apply(views::OpenScenario{"lesson-04-log-replication"});
     driver.DrawFrame();
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
     driver.DrawFrame();
     CHECK(ui.dock_view == views::ViewById("logs"));
     // A later choice by the user is kept.

@@ -385,6 +385,20 @@ Status Task::Do(Simulation& sim) const {
     return Say{text}.Do(sim);
 }
 
+// ---- act ----
+
+constexpr CommandSpec kActCommand{
+    .keyword = "act",
+    .category = CommandCategory::kTeaching,
+    .effect = CommandEffect::kNarration,
+    .summary = _("Asks the student to perform the action on the next line, and marks its target."),
+    .example = "act \"Crash the leader, S3.\"",
+    .details =
+        _("Continue performs the action too. The step is not graded, and videos and exported "
+          "slides omit its text."),
+    .forms = {Form<TextArgument<ActionPrompt>>()},
+};
+
 // ---- hint ----
 
 constexpr CommandSpec kHintCommand{
@@ -473,10 +487,10 @@ constexpr CommandSpec kSceneCommand{
 // ---- Command table entries ----
 
 std::vector<CommandSpec> LessonCommandSpecs() {
-    return {kSayCommand,   kPauseHereCommand, kShowCommand,  kFocusCommand,      kLessonLinkCommand,
-            kAskCommand,   kChoiceCommand,    kBuildCommand, kPieceCommand,      kTaskCommand,
-            kHintCommand,  kOfferCommand,     kBeCommand,    kDoneCommand,       kRenderCommand,
-            kSceneCommand, kSlideCommand,     kPointCommand, kSpeakerNoteCommand};
+    return {kSayCommand,    kPauseHereCommand, kShowCommand,  kFocusCommand, kLessonLinkCommand,
+            kAskCommand,    kChoiceCommand,    kBuildCommand, kPieceCommand, kActCommand,
+            kTaskCommand,   kHintCommand,      kOfferCommand, kBeCommand,    kDoneCommand,
+            kRenderCommand, kSceneCommand,     kSlideCommand, kPointCommand, kSpeakerNoteCommand};
 }
 
 }  // namespace raft::sim

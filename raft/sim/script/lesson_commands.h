@@ -164,6 +164,15 @@ struct Task {
     bool operator==(const Task&) const = default;
 };
 
+// `act "TEXT"`: asks the student to perform the action on the next line. It is not graded, and
+// emits no event, since an instruction has no place in the record of a run.
+struct ActionPrompt {
+    LocalizedText text{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    bool operator==(const ActionPrompt&) const = default;
+};
+
 // `hint "TEXT"`: a hint for the current task, shown on request.
 struct Hint {
     LocalizedText text{};

@@ -113,13 +113,26 @@ std::optional<LocalizedText> ValidateQuestion(const std::vector<Script::Line>& l
                                   "after the question");
 }
 
-// Returns true for a `say`, `ask`, `task` or `slide` with an empty text.
+// Checks that an `act` is followed by the action that it asks for.
+std::optional<LocalizedText> ValidateActionPrompt(const std::vector<Script::Line>& lines,
+                                                  std::size_t line_index, bool is_in_task) {
+    if (!lines[line_index].command.Is<ActionPrompt>()) return std::nullopt;
+    if (is_in_task) return _("act cannot be inside a task or be block; move it after done");
+    if (++line_index < lines.size() && KindOf(lines[line_index].command) == CommandKind::kAction &&
+        !lines[line_index].command.Is<At>())
+        return std::nullopt;
+    return _("act must be followed directly by the action that it asks for, such as crash S1");
+}
+
+// Returns true for a `say`, `ask`, `act`, `task` or `slide` with an empty text.
 bool HasEmptyText(const Script::Line& line) {
     const auto* const say = line.command.As<Say>();
     const auto* const ask = line.command.As<Question>();
     const auto* const task = line.command.As<Task>();
+    const auto* const act = line.command.As<ActionPrompt>();
     const auto* const slide = line.command.As<SlideTitle>();
-    return (say != nullptr && say->text.english().empty()) ||
+    return (act != nullptr && act->text.english().empty()) ||
+           (say != nullptr && say->text.english().empty()) ||
            (slide != nullptr && slide->text.english().empty()) ||
            (ask != nullptr && ask->text.english().empty()) ||
            (task != nullptr && task->text.english().empty());
@@ -148,6 +161,8 @@ std::optional<SyntaxError> ValidateLesson(const Script& script,
             return ErrorInLine(line, _("the previous task has no done"));
         }
         if (begins_task || ends_task) open_task = begins_task ? &line : nullptr;
+        if (const auto error_found = ValidateActionPrompt(lines, i, open_task != nullptr))
+            return ErrorInLine(line, *error_found);
         if (const auto error_found = ValidateBuild(lines, i))
             return ErrorInLine(line, *error_found);
         if (const auto error_found = ValidateQuestion(lines, i))

@@ -176,6 +176,7 @@ class NarrationStrip {
         int eviction_priority = 0;
         // It continues the last line of the previous text, if it fits there.
         bool continues_line = false;
+        bool is_action = false;  // It asks for the page's action.
     };
 
     void Add(std::vector<Text>& texts, const raft::LocalizedText& phrase, Color color,
@@ -215,11 +216,8 @@ class NarrationStrip {
     [[nodiscard]] std::vector<Text> Texts() const {
         std::vector<Text> texts;
         if (narration_.in_sandbox) {
-            Add(texts,
-                narration_.suggested_command
-                    ? narration_.prompt
-                    : _("Click a server, a link or a message to act on it."),
-                theme_.accent);
+            Add(texts, _("This is your own run."), theme_.accent);
+            Add(texts, raft::LocalizedText(CaptionText(view_)), theme_.text, 1, FontKind::kRegular);
         } else if (narration_.solution_step) {
             const bool runs_time =
                 KindOf(narration_.solution_step->command) == raft::sim::CommandKind::kTime;
@@ -276,6 +274,10 @@ class NarrationStrip {
             is_advancing ? theme_.text_muted : theme_.text, 1, FontKind::kRegular);
         if (!narration_.text.empty() && !is_advancing) texts.back().eviction_priority = 1;
         if (!is_advancing) Add(texts, narration_.prompt, theme_.accent);
+        if (const auto* const action = RequestedActionOf(view_)) {
+            Add(texts, action->prompt, theme_.accent);
+            texts.back().is_action = true;
+        }
         if (!is_advancing && narration_.is_multi_select)
             Add(texts, _("Select all that apply."), theme_.text_muted, kMinorFontScale,
                 FontKind::kRegular);
@@ -325,9 +327,14 @@ class NarrationStrip {
         return std::min(area_.width(), 960 * theme_.scale * LessonMagnification(view_));
     }
 
+    // Returns the room around a text that may become a button.
+    [[nodiscard]] Vec2 PaddingOf(const Text& text) const {
+        return text.is_action ? Vec2{theme_.spacing.medium, theme_.spacing.tight} : Vec2{};
+    }
+
     [[nodiscard]] std::vector<std::string> LinesOf(const Text& text) const {
-        const auto lines =
-            WrapLines(FontOf(view_.fonts, text.font), SizeOf(text), text.content, ColumnWidth());
+        const auto lines = WrapLines(FontOf(view_.fonts, text.font), SizeOf(text), text.content,
+                                     ColumnWidth() - 3 * PaddingOf(text).x);
         return {lines.begin(), lines.end()};
     }
 
@@ -335,7 +342,7 @@ class NarrationStrip {
 
     [[nodiscard]] float ParagraphHeight(const Text& text) const {
         return static_cast<float>(LinesOf(text).size()) * SizeOf(text) * kLineSpacing +
-               ParagraphGap();
+               ParagraphGap() + 2 * PaddingOf(text).y;
     }
 
     // Returns the x offset at which `shown_texts_[i]` continues the line before it, or 0 if it
@@ -387,6 +394,29 @@ class NarrationStrip {
         return view_.shows_controls ? 38 * theme_.scale : 0;
     }
 
+    // Draws the prompt of an action without a mark in the picture, such as a client request, as the
+    // button that performs it. `at` is its top at the alignment of `style`.
+    void DrawActionButton(const Text& text, const TextStyle& style, Vec2 at) {
+        const std::vector<std::string> lines = LinesOf(text);
+        const Vec2 padding = PaddingOf(text);
+        Vec2 size{0, ParagraphHeight(text) - ParagraphGap()};
+        for (const std::string& line : lines)
+            size.x = std::max(size.x, canvas_->MeasureText(line, style).x + 2 * padding.x);
+        at.x -= size.x * AlignFraction(style.align);
+        const Rect box{at, at + size};
+        if (InvisibleButtonAt("###action-button", box)) AdvanceNarration(view_);
+        if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+        FramedRect(*canvas_, box, theme_.corner_radius_large,
+                   ImGui::IsItemHovered() ? theme_.hover_fill : theme_.accent_soft,
+                   {theme_.accent, theme_.normal_stroke});
+        at = at + padding + Vec2{0, style.size * kLineSpacing / 2};
+        for (const std::string& line : lines) {
+            canvas_->Text(at, line, {style.color, style.size, style.font});
+            at.y += style.size * kLineSpacing;
+        }
+        DrawPointerArrow(*canvas_, theme_, box.max - Vec2{8, 16} * theme_.scale, theme_.accent);
+    }
+
     // Draws the texts and returns the bottom y.
     float DrawTexts(float top) {
         const Align align = view_.shows_controls ? Align::kLeft : Align::kCenter;
@@ -396,6 +426,11 @@ class NarrationStrip {
             const float x = left + IndentOf(i);
             if (x > left) top -= ParagraphHeight(text);
             const TextStyle style{text.color, SizeOf(text), text.font, align};
+            if (text.is_action && view_.ViewState<ActionMarks>().marks.empty()) {
+                DrawActionButton(text, style, {x, top});
+                top += ParagraphHeight(text);
+                continue;
+            }
             const float pitch = style.size * kLineSpacing;
             const std::vector<std::string> lines = LinesOf(text);
             if (text.command.empty())
@@ -702,9 +737,7 @@ class NarrationStrip {
                 if (SkippedLesson(view_) != nullptr) return view_.Say(_("Next core lesson"));
                 return view_.Say(IsExercise() ? _("Next exercise") : _("Next lesson"));
             case State::kInactive:
-                return view_.Say(narration_.suggested_command ? _("Try it")
-                                 : view_.app_state.playing    ? _("Pause")
-                                                              : _("Play"));
+                return view_.Say(ReturnLabel(narration_));
             case State::kAnimating:
             case State::kTask:
                 return "";
@@ -721,19 +754,12 @@ class NarrationStrip {
                                        : theme_.font_size.body,
                                    FontKind::kSemiBold};
         Rect free_area = footer;  // The space between the links at both ends.
-        if (narration_.can_go_back || narration_.in_sandbox) {
-            const bool long_label = narration_.in_sandbox && !IsNarrow(area_, theme_);
+        if (narration_.can_go_back && !narration_.in_sandbox) {
             const bool undoes_answer_part = !narration_.built_answer.empty() && !Solved();
             const std::string back_label =
-                std::string("◀ ") + view_.Say(long_label           ? _("Back to the lesson")
-                                              : undoes_answer_part ? _("Undo")
-                                                                   : _("Back"));
-            if (TextLink(view_, narration_.in_sandbox ? "###tell-return" : "###tell-back",
-                         back_label, {footer.min.x, y}, link_style)
-                    .clicked) {
-                view_.PostIntent(NarratorRequest{narration_.in_sandbox ? Navigation::kReturn
-                                                                       : Navigation::kBack});
-            }
+                std::string("◀ ") + view_.Say(undoes_answer_part ? _("Undo") : _("Back"));
+            if (TextLink(view_, "###tell-back", back_label, {footer.min.x, y}, link_style).clicked)
+                view_.PostIntent(NarratorRequest{Navigation::kBack});
             free_area.min.x +=
                 canvas_->MeasureText(back_label, link_style).x + theme_.spacing.medium;
         }
@@ -764,17 +790,18 @@ class NarrationStrip {
                                  free_area.min.x + half_width);
         const Rect button{{x - half_width, free_area.min.y}, {x + half_width, free_area.max.y}};
         style.size *= std::min((button.width() - 2 * theme_.spacing.small) / label_width, 1.0F);
-        if (InvisibleButtonAt("###tell-on", button)) AdvanceNarration(view_);
+        const bool returns = narration_.in_sandbox;
+        if (InvisibleButtonAt(returns ? "###tell-return" : "###tell-on", button))
+            returns ? LeaveSideRun(view_) : AdvanceNarration(view_);
         canvas_->FillRect(button, theme_.corner_radius, theme_.accent);
         if (ImGui::IsItemHovered()) {
             canvas_->StrokeRect(button, theme_.corner_radius, {theme_.text, theme_.normal_stroke});
         }
         canvas_->Text(button.center(), label, style);
-        if (narration_.suggested_command || free_area.max.x - button.max.x < 64 * theme_.scale)
-            return;
-        if (!ShowsKeyHints()) return;
+        if (free_area.max.x - button.max.x < 64 * theme_.scale || !ShowsKeyHints()) return;
         canvas_->Text({button.max.x + theme_.spacing.medium, free_area.center().y},
-                      view_.Say(_("Space")), {theme_.text_muted, theme_.font_size.small});
+                      returns ? "Esc" : view_.Say(_("Space")),
+                      {theme_.text_muted, theme_.font_size.small});
     }
 
     // Draws the links at the right end, such as hint, retry or all panels. Returns their left x.
@@ -790,14 +817,17 @@ class NarrationStrip {
             if (clicked(id, label)) view_.PostIntent(intent);
         };
         const bool narrow = IsNarrow(area_, theme_);
+        const auto clock_link = [&] {
+            const bool playing = view_.app_state.playing;
+            const MsgId with_key = playing ? _("Pause (Space)") : _("Play (Space)");
+            const MsgId plain = playing ? _("Pause") : _("Play");
+            link("###tell-clock", ShowsKeyHints() ? with_key : plain,
+                 playing ? Intent{Pause{}} : Intent{Play{}});
+        };
         if (narration_.in_sandbox) {
-            if (clicked("###tell-sandbox", _("Open in sandbox"))) view_.ui.shows_all_panels = true;
-            if (narrow) return left;
-            if (!narration_.suggested_command)
-                link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
-            if (narration_.suggested_command)
-                link("###tell-clock", view_.app_state.playing ? _("Pause") : _("Play"),
-                     view_.app_state.playing ? Intent{Pause{}} : Intent{Play{}});
+            if (!narrow && clicked("###tell-sandbox", _("Open in sandbox")))
+                view_.ui.shows_all_panels = true;
+            clock_link();
         } else if (narration_.build_command && narration_.state == State::kQuestion && !Solved()) {
             if (!narration_.built_answer.empty())
                 link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
@@ -821,11 +851,7 @@ class NarrationStrip {
                 link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
             if (!narrow && clicked("###tell-command", _("Type a command")))
                 view_.ui.Open(Dialog::kPalette);
-            const bool playing = view_.app_state.playing;
-            const MsgId with_key = playing ? _("Pause (Space)") : _("Play (Space)");
-            const MsgId plain = playing ? _("Pause") : _("Play");
-            link("###tell-clock", ShowsKeyHints() ? with_key : plain,
-                 playing ? Intent{Pause{}} : Intent{Play{}});
+            clock_link();
         } else if (narration_.state == State::kEnded && narration_.is_scene) {
             link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
         } else if (narration_.state == State::kEnded && IsExercise()) {
@@ -845,9 +871,6 @@ class NarrationStrip {
                      OpenScenario{question});
             if (is_in_course && narrow) return left;
             if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.Open(Dialog::kHandIn);
-        } else if (narration_.state == State::kWaiting && uses_large_text_ &&
-                   !narration_.is_scene && !narration_.task_failed) {
-            link("###tell-try", _("Experiment"), NarratorRequest{Navigation::kExperiment});
         }
         return left;
     }
@@ -1269,12 +1292,8 @@ void AdvanceNarration(const View& view) {
     view.ui.toast_text.clear();
     if (view.InLesson()) view.ui.selected_target = {};  // The selection belonged to the task.
     const Narration& narration = view.app_state.narration;
-    if (narration.in_sandbox && view.InLesson()) {
-        if (narration.suggested_command) view.Do(*narration.suggested_command);
-        view.PostIntent(view.app_state.playing && !narration.suggested_command ? Intent{Pause{}}
-                                                                               : Intent{Play{}});
-    } else if (view.OnSlide() && narration.state == State::kWaiting &&
-               narration.page == narration.page_count) {
+    if (view.OnSlide() && narration.state == State::kWaiting &&
+        narration.page == narration.page_count) {
         // One press too many must not end the presentation.
         view.ui.toast_text = view.Say(_("This is the last slide."));
     } else if (narration.state != State::kEnded || narration.is_scene) {
@@ -1311,13 +1330,13 @@ void DrawNarration(const View& view, const Rect& area) {
     BeginPanel("###telling", area, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin_stroke});
-    const char* const text = view.Say(_("Back to the lesson"));
+    const char* const text = view.Say(ReturnLabel(view.app_state.narration));
     const Vec2 half{canvas.MeasureText(text, {theme.text, theme.font_size.body}).x / 2 +
                         2 * theme.spacing.large,
                     20 * theme.scale};
     if (TextButton(view, "###tell-return", text, {area.center() - half, area.center() + half},
                    {.primary = true}))
-        view.PostIntent(NarratorRequest{Navigation::kReturn});
+        LeaveSideRun(view);
     EndPanel();
 }
 

@@ -16,6 +16,29 @@ struct LessonLayout {
     std::vector<Vec2> choice_centers{};
 };
 
+// Where the targets of the page's requested action have been drawn in this frame.
+struct ActionMarks {
+    struct Mark {
+        Target target{};
+        Rect box{};
+    };
+    std::vector<Mark> marks{};
+};
+
+// Returns the action that the page asks for; null if there is none, and in a figure or a video.
+[[nodiscard]] const Narration::RequestedAction* RequestedActionOf(const View& view);
+[[nodiscard]] bool IsActionTarget(const View& view, const Target& target);
+// Has `box` marked if `target` is one of that action's, unless another view has already drawn it.
+void MarkIfActionTarget(const View& view, const Target& target, const Rect& box);
+// Draws those marks, each a button that performs the action, and the way back from a side run on a
+// slide. Call it after the views, so that it gets the pointer first.
+void DrawPageControls(const View& view);
+// Draws a mouse pointer.
+void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color);
+// Returns the label of the button that calls `LeaveSideRun`, which returns to the page.
+[[nodiscard]] MsgId ReturnLabel(const Narration& narration);
+void LeaveSideRun(const View& view);
+
 // Returns whether `area` is as narrow as a phone in portrait orientation.
 [[nodiscard]] inline bool IsNarrow(const Rect& area, const Theme& theme) {
     return area.width() < 640 * theme.scale;

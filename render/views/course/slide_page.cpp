@@ -233,9 +233,7 @@ void DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
 bool DrawSlideContent(const View& view, const Rect& area) {
     const Narration::Slide& slide = view.app_state.narration.slide;
     const auto view_kind = FindViewById(slide.view_id);
-    if (view.app_state.narration.in_sandbox ||
-        (slide.bullet_points.empty() && slide.view_id.empty()))
-        return false;
+    if (slide.bullet_points.empty() && slide.view_id.empty()) return false;
     const Theme& theme = view.theme;
     if (slide.bullet_points.empty() && view_kind) {
         // These views are made for a panel, so their text must be enlarged.
@@ -268,7 +266,8 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     const Narration& narration = view.app_state.narration;
     // Only a question needs buttons. Without one in its example, the picture has more room.
     const bool needs_buttons = narration.state != Narration::State::kWaiting &&
-                               narration.state != Narration::State::kAnimating;
+                               narration.state != Narration::State::kAnimating &&
+                               !narration.in_side_run();
     const bool shows_narration_strip = needs_buttons || !narration.feedback.empty();
     const float title_bar_height = std::round(std::min(48 * view.theme.scale, screen.y * 0.1F));
     const float caption_height = std::round(screen.y * 0.15F);

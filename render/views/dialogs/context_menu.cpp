@@ -427,7 +427,9 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
     if (command
             ->Is<sim::Restart, sim::Resume, sim::FireTimeout, sim::Heal, sim::Drop, sim::Deliver>())
         return true;
-    if (narration.in_sandbox) return command->Is<sim::Isolate, sim::ClientCommand, sim::GetValue>();
+    if ((narration.in_sandbox || narration.allows_side_run) &&
+        command->Is<sim::Isolate, sim::ClientCommand, sim::GetValue>())
+        return true;
     return std::ranges::any_of(narration.solution, [&](const sim::Command& solution_step) {
         return IsLike(solution_step, *command);
     });
@@ -506,11 +508,8 @@ ShownMenu MenuWith(const View& view, const sim::Command& command) {
 void DrawPointer(const View& view, Vec2 tip, bool is_pressed) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
-    const float scale = theme.scale;
-    if (is_pressed) canvas.Disc(tip, 16 * scale, theme.accent.WithAlpha(0.35F));
-    const std::array corners{tip, tip + Vec2{21, 19} * scale, tip + Vec2{0, 28} * scale, tip};
-    canvas.Polygon(std::span(corners).first(3), theme.text);
-    canvas.Polyline(corners, {theme.panel_fill, theme.normal_stroke});
+    if (is_pressed) canvas.Disc(tip, 16 * theme.scale, theme.accent.WithAlpha(0.35F));
+    DrawPointerArrow(canvas, theme, tip, theme.text);
 }
 
 }  // namespace
@@ -535,7 +534,8 @@ void DrawMenu(const View& view) {
         // Otherwise the message would arrive before the user has chosen.
         const bool message_is_moving =
             ui.menu_target.kind == TargetKind::kMessage && view.app_state.playing;
-        if (message_is_moving && !view.InLesson()) view.PostIntent(Pause{});
+        if (message_is_moving && (!view.InLesson() || view.app_state.narration.in_side_run()))
+            view.PostIntent(Pause{});
     }
     const bool is_lesson_menu = view.InLesson() && state.place.page == MenuPage::kMain;
     const Menu menu = is_lesson_menu ? LessonMenuOf(view, ui.menu_target)
@@ -552,8 +552,7 @@ void DrawMenu(const View& view) {
             request.page_closed_by_current_click = state.initial_page;
         if (!menu.rows.empty()) DrawMenuContent(view, menu, state, size.x);
         // The target can vanish, and a lesson's task can end, while the menu is open.
-        const bool is_obsolete =
-            menu.rows.empty() || (view.InLesson() && !view.StudentHasControl());
+        const bool is_obsolete = menu.rows.empty() || (view.InLesson() && !view.AcceptsActions());
         if (user_left_menu || is_obsolete || EscapePressed()) ImGui::CloseCurrentPopup();
         ImGui::EndPopup();
     }

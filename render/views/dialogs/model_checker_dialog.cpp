@@ -179,7 +179,7 @@ class ModelCheckerDialog {
             !Button("branch", view_.Say(_("Apply in a new branch"))))
             return;
         if (view_.app_state.narration.state != Narration::State::kInactive)
-            view_.PostIntent(NarratorRequest{NarratorRequest::Kind::kExperiment});
+            view_.PostIntent(NarratorRequest{NarratorRequest::Kind::kBeginSideRun});
         DoInBranch(view_, "found", commands(false));
         view_.ui.Close(Dialog::kModelChecker);
     }

@@ -21,6 +21,7 @@
 #include "render/views/cluster_actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/definitions.h"
+#include "render/views/course/lesson.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -279,7 +280,10 @@ Rect DrawShutDownButton(const View& view, raft::NodeId server, Rect area) {
 
 std::string CaptionText(const View& view) {
     const AppState& app_state = view.app_state;
-    if (view.OnSlide() && !view.ui.slide) {
+    if (const auto* const action = RequestedActionOf(view);
+        action != nullptr && view.OnSlide() && app_state.narration.text.empty())
+        return view.translator.Say(action->prompt);
+    if (view.OnSlide() && !view.ui.slide && !app_state.narration.in_side_run()) {
         const bool is_moving = app_state.narration.state == Narration::State::kAnimating;
         return is_moving ? "" : view.translator.Say(app_state.narration.text);
     }

@@ -1135,11 +1135,10 @@ class LogsWindow {
         EndPanel();
     }
 
-    // Picks the server as an answer or, during a task, opens its menu at `at`.
+    // Picks the server as an answer or, if the page accepts actions, opens its menu at `at`.
     void ActivateRowHead(Slot slot, Vec2 at) const {
         const Target target{TargetKind::kServer, slot, 0};
-        if (!view_.InLesson() || !view_.StudentHasControl())
-            return view_.PostIntent(Select{target});
+        if (!view_.InLesson() || !view_.AcceptsActions()) return view_.PostIntent(Select{target});
         view_.ui.menu_target = target;
         view_.ui.menu_position = at;
         view_.ui.menu_popup_opened = false;
@@ -1147,13 +1146,14 @@ class LogsWindow {
 
     // Lets the keyboard pick entries, and also servers if the cluster is not shown.
     void AddTabStops() const {
-        const bool picks_servers = view_.AsksFor(TargetKind::kServer) || view_.StudentHasControl();
+        const bool picks_servers = view_.AsksFor(TargetKind::kServer) || view_.AcceptsActions();
         for (const PlacedLog& placed_log : layout_.logs) {
             const LogRowLayout& row = placed_log.row_layout;
             const Slot slot = SlotOf(view_.cluster, placed_log.server->id());
             const std::string number = std::to_string(slot + 1);
             const Rect row_header{{layout_.left, row.top_left.y},
                                   {layout_.entries_left(), row.top_left.y + row.cell_height}};
+            MarkIfActionTarget(view_, {TargetKind::kServer, slot, 0}, row_header);
             if (picks_servers && !view_.Shows(Part::kRing) &&
                 AddTabStop(("###server-" + number).c_str(), row_header).activated)
                 ActivateRowHead(slot, row_header.max);

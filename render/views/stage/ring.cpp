@@ -285,6 +285,7 @@ class Ring {
         DrawFocusedServer();
         DrawCuts();
         for (const ShownLink& link : links) DrawLink(link);
+        DrawRequestedLink();
         if (focused != nullptr) DrawPath(*focused);
         for (const ShownLink& link : links) DrawLinkSign(link);
         if (ui_.cut_drag) {
@@ -298,6 +299,7 @@ class Ring {
         DrawSideBadges();
         for (const ShownLink& link : links) DrawLinkNote(link);
         DrawMessages(focused);
+        MarkActionTargets();
         DrawHeaderAndCard(focused);
         if (ui_.cut_drag) {
             canvas_.Line(ui_.cut_drag->from, ui_.cut_drag->to,
@@ -314,7 +316,7 @@ class Ring {
 
     // Lets the keyboard reach whatever a click would select or open a menu for.
     void AddTabStops() {
-        const bool has_menus = !view_.InLesson() || view_.StudentHasControl();
+        const bool has_menus = !view_.InLesson() || view_.AcceptsActions();
         if (!has_menus && !view_.AsksForTarget()) return;
         const auto add = [&](const std::string& id, const Target& target, Vec2 at, float radius) {
             if (!has_menus && !view_.AsksFor(target.kind)) return;
@@ -340,7 +342,7 @@ class Ring {
                 {TargetKind::kMessage, shown_message.id, 0}, PlaceOf(shown_message).center,
                 MessageSize() * 0.6F);
         }
-        for (Slot a = 0; a < servers_.size() && has_menus; ++a) {
+        for (Slot a = 0; a < servers_.size() && view_.StudentHasControl(); ++a) {
             for (Slot b = a + 1; b < servers_.size(); ++b) {
                 if (!HasLink(a, b)) continue;
                 add("###link-" + std::to_string(a + 1) + "-" + std::to_string(b + 1),
@@ -353,19 +355,24 @@ class Ring {
     // In a lesson, a click answers a question or opens the context menu.
     void HandleLessonPointer(Vec2 pointer) {
         const Narration::State state = view_.app_state.narration.state;
-        const bool student_has_control = view_.StudentHasControl();
+        const bool has_menus = view_.AcceptsActions();
         if (!ImGui::IsItemHovered()) return;
         const Target target = TargetAt(pointer);
         // On any page, pointing at a message names it.
         if (target.kind == TargetKind::kMessage) ui_.hovered_target = target;
-        if (!student_has_control && state != Narration::State::kQuestion) return;
+        if (!has_menus && state != Narration::State::kQuestion) return;
+        if (target.kind == TargetKind::kLink && has_menus && !view_.StudentHasControl() &&
+            std::ranges::none_of(ShownLinks(), [&](const ShownLink& link) {
+                return link.a == target.id && link.b == target.secondary_id;
+            }))
+            return;
         if (target.kind == TargetKind::kRing ||
             (view_.AsksForTarget() && !view_.AsksFor(target.kind)))
             return;
         ui_.hovered_target = target;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         if (!ImGui::IsItemClicked() && !ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return;
-        if (!student_has_control) return view_.PostIntent(Select{target});
+        if (!has_menus) return view_.PostIntent(Select{target});
         ui_.menu_target = target;
         ui_.menu_position = pointer;
         ui_.menu_popup_opened = false;
@@ -732,6 +739,18 @@ class Ring {
         DrawLane(lane, stroke);
     }
 
+    // Draws the link that the page asks the student to cut or heal, even if links are hidden.
+    void DrawRequestedLink() {
+        const Narration::RequestedAction* const action = RequestedActionOf(view_);
+        if (action == nullptr || action->targets.empty()) return;
+        const Target& target = action->targets.front();
+        if (target.kind != TargetKind::kLink || target.secondary_id >= servers_.size()) return;
+        const Lane lane = LinkOf(ring_layout_, target.id, target.secondary_id);
+        DrawLane(lane, {theme_.accent, theme_.thick_stroke});
+        const Vec2 middle = PointOn(lane, 0.5F);
+        MarkIfActionTarget(view_, target, {middle, middle});
+    }
+
     // Draws a break at the middle of a cut link, or a pause icon if it holds messages.
     void DrawLinkSign(const ShownLink& link) {
         const Lane lane = LinkOf(ring_layout_, link.a, link.b);
@@ -812,6 +831,15 @@ class Ring {
         if (drag_.server_slot && *drag_.server_slot < placements.size()) {
             DrawServer(view_, canvas_, servers_[*drag_.server_slot],
                        placements[*drag_.server_slot]);
+        }
+    }
+
+    void MarkActionTargets() const {
+        for (Slot slot = 0; slot < servers_.size(); ++slot) {
+            const Vec2 center = ring_layout_.node_centers[slot];
+            if (IsHidden(view_, NodeAt(slot))) continue;
+            MarkIfActionTarget(view_, {TargetKind::kServer, slot, 0},
+                               Rect{center, center}.Inset(-ring_layout_.node_radius * 1.3F));
         }
     }
 
@@ -905,8 +933,9 @@ class Ring {
     }
 
     [[nodiscard]] bool IsPointedAt(const ShownMessage& shown_message) const {
+        const Target target{TargetKind::kMessage, shown_message.id, 0};
         return !shown_message.has_ended &&
-               view_.IsHighlighted({TargetKind::kMessage, shown_message.id, 0});
+               (view_.IsHighlighted(target) || IsActionTarget(view_, target));
     }
 
     // Draws the way that a message has come so far, to show its sender.
@@ -947,7 +976,10 @@ class Ring {
             const Rect box = DrawMessage(canvas, theme_, symbol, placement);
             view_.AnchorAt(box, raft::TypeOf(*one.message), one.message->from, one.message->to);
             const Rect highlight_box = box.Inset(-placement.size * 0.3F);
-            if (!one.has_ended && view_.IsSelected({TargetKind::kMessage, one.id, 0})) {
+            const Target target{TargetKind::kMessage, one.id, 0};
+            if (!one.has_ended && IsActionTarget(view_, target)) {
+                MarkIfActionTarget(view_, target, highlight_box);
+            } else if (!one.has_ended && view_.IsSelected(target)) {
                 DrawSelection(canvas, theme_, highlight_box);
             } else if (is_highlighted) {
                 DrawHighlight(canvas, theme_, highlight_box, highlight_box.height() / 2);

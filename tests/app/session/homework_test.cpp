@@ -142,7 +142,7 @@ TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the
     session::Session session = Told();
     ReadOn(session, State::kQuestion);
     session.Apply(views::GiveAnswer{1});
-    session.Apply(NarratorRequest{NarratorRequest::Kind::kExperiment});
+    session.Apply(NarratorRequest{NarratorRequest::Kind::kBeginSideRun});
     session.Apply(views::RunCommandText{"crash S3"});
     folder.Write("last.raft", session::SessionText(session));
     session::SessionFile file(folder.last());

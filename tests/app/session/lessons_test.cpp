@@ -454,7 +454,7 @@ TEST_CASE("lessons: experimenting creates a branch, and returning restores the s
     session.GoToPage(3);
     const std::string before = StateOf(session.cluster());
     const std::string text = session.narration().text.english();
-    Want(session, Navigation::kExperiment);
+    Want(session, Navigation::kBeginSideRun);
     CHECK(session.narration().state == State::kInactive);
     session.Apply(views::RunCommandText{"crash S1"});
     PlayFor(session, kSecond);

@@ -75,7 +75,7 @@ void GoSomewhere(session::Session& session, TestRng& rng) {
             return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Kind::kReturn
                                                  : rng.In(0, 1) == 0
                                                      ? NarratorRequest::Kind::kBack
-                                                     : NarratorRequest::Kind::kExperiment});
+                                                     : NarratorRequest::Kind::kBeginSideRun});
         case 2:
             return session.Apply(views::StepEvents{rng.In(1, 9)});
         case 3:
@@ -215,7 +215,7 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
         session.Narrate();
         // The texts of a lesson hold its cluster; whoever tries something has it.
         if (!scenario.lesson_number.empty())
-            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
         for (int actions = 0; actions < 50;) {
             PlayFor(session, rng.In(1, 400) * kMillisecond);
             if (rng.In(0, 4) == 0) session.Apply(views::NarratorRequest{});

@@ -151,7 +151,7 @@ TEST_CASE("other runs: undo returns to the actions in a scene, however the scene
         session.GoToPage(1);
         session.Apply(views::GiveAnswer{0});
         REQUIRE(&session.visible_session() != &session);
-        session.Apply(views::NarratorRequest{Navigation::kExperiment});
+        session.Apply(views::NarratorRequest{Navigation::kBeginSideRun});
         Type(session, "crash S2");
         REQUIRE_FALSE(session.visible_session().cluster().servers()[1].up());
         const std::string acted = StateOf(session.visible_session().cluster());

@@ -392,7 +392,7 @@ TEST_CASE("session: who plays freely from a text and acts before it finds the te
     session::Session session(ScriptOf("run 100ms\nsay \"one\"\ncluster 3\nsay \"two\"\n"));
     session.Narrate();
     session.GoToPage(1);
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
     Type(session, "goto 50ms");
     Type(session, "crash S4");
     PlayFor(session, 300 * kMillisecond);
@@ -408,7 +408,7 @@ TEST_CASE("session: undo during free play does not end the lesson") {
         session::Session session(ScriptOf("run 100ms\nsay \"one\"\nrun 100ms\nsay \"two\"\n"));
         session.Narrate();
         Type(session, "crash S4");
-        session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
+        session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
         Type(session, back);
         PlayFor(session, 300 * kMillisecond);
         session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});

@@ -303,6 +303,7 @@ constexpr Row kRows[] = {
     {"slide \"a\" view roles", nullptr},
     {"point \"a\"", nullptr},
     {"speaker-note \"a\"", nullptr},
+    {"act \"a\"", nullptr},
 };
 
 std::string ToSyntaxError(const ParseResult& parsed) {

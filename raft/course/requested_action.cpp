@@ -1,0 +1,121 @@
+// Finds the objects that a command acts on, and compares the user's command with the script's.
+
+#include "raft/course/requested_action.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+
+namespace raft::course {
+
+namespace {
+
+// Returns the field `server` of `command`, if it is one of the `Structs`.
+template <class... Structs>
+std::optional<NodeId> ServerFieldOf(const sim::Command& command) {
+    std::optional<NodeId> server;
+    ((server = command.Is<Structs>() ? command.As<Structs>()->server : server), ...);
+    return server;
+}
+
+std::optional<NodeId> ServerActedOn(const sim::Command& command) {
+    if (const auto* const transfer = command.As<sim::TransferLeadershipCommand>())
+        return transfer->target;
+    if (const auto* const members = command.As<sim::ChangeMembers>()) return members->change.server;
+    return ServerFieldOf<sim::Crash, sim::Restart, sim::StopServer, sim::Pause, sim::Resume,
+                         sim::Isolate, sim::Wipe, sim::SetClockRate, sim::SetServerFsync,
+                         sim::FireTimeout, sim::SendHeartbeats, sim::TakeSnapshot, sim::TickServer,
+                         sim::PersistNow, sim::ApplyNow>(command);
+}
+
+std::optional<sim::MessageSelector> MessagesActedOn(const sim::Command& command) {
+    if (const auto* const deliver = command.As<sim::Deliver>()) return deliver->selector;
+    if (const auto* const drop = command.As<sim::Drop>()) return drop->selector;
+    if (const auto* const duplicate = command.As<sim::Duplicate>()) return duplicate->selector;
+    if (const auto* const delay = command.As<sim::Delay>()) return delay->selector;
+    return std::nullopt;
+}
+
+std::vector<Target> MessageTargets(const sim::MessageSelector& selector, bool skips_held,
+                                   const sim::Network& network) {
+    using Which = sim::MessageSelector::Which;
+    if (selector.id) return {{TargetKind::kMessage, *selector.id, 0}};
+    std::vector<Target> targets;
+    for (const sim::Network::Slot slot : network.Matching(selector.filter)) {
+        if (!skips_held || !network.at(slot).held)
+            targets.push_back({TargetKind::kMessage, network.at(slot).id, 0});
+    }
+    if (targets.empty() || selector.match_choice == Which::kAll) return targets;
+    return {selector.match_choice == Which::kFirst ? targets.front() : targets.back()};
+}
+
+// Returns the links that are cut after `command`, or nullopt if it is refused.
+std::optional<std::vector<bool>> CutLinksAfter(const sim::Command& command, sim::Cluster cluster) {
+    if (!cluster.Do(command).ok()) return std::nullopt;
+    std::vector<bool> is_cut;
+    for (const sim::Server& from : cluster.servers()) {
+        for (const sim::Server& to : cluster.servers())
+            is_cut.push_back(from.id() != to.id() && cluster.network().IsCut(from.id(), to.id()));
+    }
+    return is_cut;
+}
+
+// A request without a recipient finds its own way, so it agrees with any.
+bool RecipientsAgree(std::optional<NodeId> a, std::optional<NodeId> b) {
+    return !a || !b || a == b;
+}
+
+}  // namespace
+
+std::vector<Target> TargetsOfAction(const sim::Command& command, const sim::Cluster& cluster) {
+    if (const auto server = ServerActedOn(command); server && cluster.Has(*server))
+        return {{TargetKind::kServer, Number(*server) - 1, 0}};
+    if (const auto selector = MessagesActedOn(command)) {
+        const bool skips_held =
+            command.Is<sim::Deliver>() && selector->filter == sim::MessageFilter{};
+        return MessageTargets(*selector, skips_held, cluster.network());
+    }
+    if (const auto* const release = command.As<sim::Release>()) {
+        std::vector<Target> targets = MessageTargets(
+            {.filter = release->filter, .match_choice = sim::MessageSelector::Which::kAll}, false,
+            cluster.network());
+        std::erase_if(targets,
+                      [&](const Target& one) { return !cluster.network().Find(one.id)->held; });
+        return targets;
+    }
+    const auto* const heal = command.As<sim::Heal>();
+    const sim::Cut* const link =
+        heal != nullptr && heal->link ? &*heal->link : command.As<sim::Cut>();
+    if (link == nullptr) return {};
+    return {{TargetKind::kLink, Number(std::min(link->from, link->to)) - 1,
+             Number(std::max(link->from, link->to)) - 1}};
+}
+
+bool IsSameAction(const sim::Command& command, const sim::Command& requested,
+                  const sim::Cluster& cluster) {
+    if (command == requested) return true;
+    const auto changes_links = [](const sim::Command& one) {
+        return one.Is<sim::Cut, sim::Heal, sim::Partition, sim::Isolate>();
+    };
+    if (changes_links(command) && changes_links(requested) &&
+        CutLinksAfter(command, cluster) == CutLinksAfter(requested, cluster))
+        return true;
+    const bool delivers_held = command.Is<sim::Deliver>() && requested.Is<sim::Release>();
+    if (&command.type() != &requested.type() && !delivers_held) return false;
+    if (const auto* const write = command.As<sim::ClientCommand>())
+        return RecipientsAgree(write->to, requested.As<sim::ClientCommand>()->to);
+    if (const auto* const read = command.As<sim::GetValue>())
+        return RecipientsAgree(read->from, requested.As<sim::GetValue>()->from);
+    if (const auto* const members = command.As<sim::ChangeMembers>())
+        return members->change == requested.As<sim::ChangeMembers>()->change;
+    const std::vector<Target> targets = TargetsOfAction(command, cluster);
+    return std::ranges::find_first_of(targets, TargetsOfAction(requested, cluster)) !=
+           targets.end();
+}
+
+}  // namespace raft::course

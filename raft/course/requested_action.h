@@ -1,0 +1,22 @@
+// The step of a lesson that the student performs (`act`): its targets, and the commands that count.
+#pragma once
+
+#include <vector>
+
+#include "raft/course/narration.h"
+#include "raft/sim/cluster/cluster.h"
+
+namespace raft::course {
+
+// Returns the server, the link or the messages in flight that `command` would act on. Empty if it
+// has no such object, as with a client request, a partition or a server that does not exist yet.
+[[nodiscard]] std::vector<Target> TargetsOfAction(const sim::Command& command,
+                                                  const sim::Cluster& cluster);
+
+// Returns whether the user's `command` is the action `requested`, as far as a menu or a key can
+// express it. For example, any write counts as the script's write, unless it goes to another
+// server.
+[[nodiscard]] bool IsSameAction(const sim::Command& command, const sim::Command& requested,
+                                const sim::Cluster& cluster);
+
+}  // namespace raft::course

@@ -1,0 +1,108 @@
+// The controls on top of a page's picture: the marks of the action that the page asks for, and the
+// way back from a side run.
+#include <algorithm>
+#include <array>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "render/views/course/lesson.h"
+#include "render/views/views.h"
+
+namespace render::views {
+
+namespace {
+
+void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::string& id) {
+    const Theme& theme = view.theme;
+    // Large enough for a finger.
+    const Vec2 half_min = Vec2{20, 20} * theme.scale;
+    const Rect box = Union(mark.box, {mark.box.center() - half_min, mark.box.center() + half_min});
+    const float radius = std::min(box.width(), box.height()) / 2;
+    BeginPanel(id.c_str(), box, Color{0, 0, 0, 0});
+    if (InvisibleButtonAt(id.c_str(), box)) AdvanceNarration(view);
+    const bool is_hovered = ImGui::IsItemHovered();
+    if (is_hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
+        view.ui.menu_target = mark.target;
+        view.ui.menu_position = FromImgui(ImGui::GetMousePos());
+        view.ui.menu_popup_opened = false;
+    }
+    ImGui::GetWindowDrawList()->PushClipRectFullScreen();
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float glow = 1.5F * theme.thick_stroke;
+    canvas.StrokeRect(box.Inset(-glow / 2), radius + glow / 2,
+                      {theme.accent.WithAlpha(is_hovered ? 0.5F : 0.25F), 2 * glow});
+    canvas.StrokeRect(box, radius, {theme.accent, theme.thick_stroke});
+    DrawPointerArrow(canvas, theme, box.max - Vec2{radius, radius} * 0.36F, theme.accent);
+    ImGui::GetWindowDrawList()->PopClipRect();
+    EndPanel();
+}
+
+// Draws the button in the upper right corner of the picture.
+void DrawReturnButton(const View& view) {
+    const Theme& theme = view.theme;
+    std::string label = view.Say(ReturnLabel(view.app_state.narration));
+    if (ShowsKeyHints()) label += " (Esc)";
+    const TextStyle style{theme.text, theme.font_size.small, FontKind::kSemiBold};
+    const Vec2 size{WindowCanvas(view).MeasureText(label, style).x + 2 * theme.spacing.medium,
+                    2 * style.size};
+    const Rect& picture = view.ViewState<LessonLayout>().illustration_area;
+    const Vec2 at{picture.max.x - size.x - theme.spacing.small,
+                  picture.min.y + theme.spacing.tight};
+    BeginPanel("###side-run", {at, at + size}, Color{0, 0, 0, 0});
+    if (TextButton(view, "###tell-return", label, {at, at + size}, {.primary = true}))
+        LeaveSideRun(view);
+    EndPanel();
+}
+
+}  // namespace
+
+const Narration::RequestedAction* RequestedActionOf(const View& view) {
+    const auto& action = view.app_state.narration.requested_action;
+    const bool is_export =
+        view.figure_panel != nullptr || (view.ui.slide && !view.ui.slide->is_interactive);
+    return action && !is_export ? &*action : nullptr;
+}
+
+bool IsActionTarget(const View& view, const Target& target) {
+    const Narration::RequestedAction* const action = RequestedActionOf(view);
+    return action != nullptr && std::ranges::count(action->targets, target) > 0;
+}
+
+void MarkIfActionTarget(const View& view, const Target& target, const Rect& box) {
+    auto& marks = view.ViewState<ActionMarks>().marks;
+    if (IsActionTarget(view, target) &&
+        std::ranges::count(marks, target, &ActionMarks::Mark::target) == 0)
+        marks.push_back({target, box});
+}
+
+void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color) {
+    const std::array corners{tip, tip + Vec2{21, 19} * theme.scale, tip + Vec2{0, 28} * theme.scale,
+                             tip};
+    canvas.Polygon(std::span(corners).first(3), color);
+    canvas.Polyline(corners, {theme.panel_fill, theme.normal_stroke});
+}
+
+MsgId ReturnLabel(const Narration& narration) {
+    const bool is_slide = narration.lesson_number.empty() && !narration.slide.title.empty();
+    return is_slide ? _("Back to the slide") : _("Back to the lesson");
+}
+
+void LeaveSideRun(const View& view) {
+    view.ui.toast_text.clear();
+    view.ui.selected_target = {};
+    view.PostIntent(NarratorRequest{NarratorRequest::Kind::kReturn});
+}
+
+void DrawPageControls(const View& view) {
+    std::size_t number = 0;
+    for (const ActionMarks::Mark& mark : std::exchange(view.ViewState<ActionMarks>().marks, {}))
+        DrawActionMark(view, mark, "###action-mark-" + std::to_string(++number));
+    // The narration strip has this button, but neither a slide nor a bare view shows one.
+    if (view.app_state.narration.in_side_run() && view.InLesson() &&
+        (view.OnSlide() || view.ui.slide))
+        DrawReturnButton(view);
+}
+
+}  // namespace render::views
