@@ -180,7 +180,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
         ui.selected_target = {TargetKind::kServer, 0, 0};
     });
     add("lesson", "lesson-13-deposed-leader", 1,
-        [](session::Session& session, UiState&) { session.GoToPage(3); });
+        [](session::Session& session, UiState&) { session.GoToPage(2); });
     add("broken-rule", "bug-count-old-terms", 0, nothing);
     add("unsaved", "bug-count-old-terms", 0, [](session::Session& session, UiState&) {
         session.SetSaveError(Bilingual("cannot write /home/me/last.raft: No space left on device",

@@ -306,7 +306,7 @@ TEST_CASE("touch: every lesson and exercise can be finished with taps on a phone
 
 TEST_CASE("touch: on a phone, a lesson's entries keep their commands") {
     Student student(Device::kTouch, "lesson-16-snapshots");
-    for (int i = 0; !student.now().text.english().starts_with("In this new cluster"); ++i) {
+    for (int i = 0; !student.now().text.english().starts_with("Three more writes"); ++i) {
         REQUIRE(i < 50);
         student.session.Apply(views::NarratorRequest{});
         student.session.FinishWork();

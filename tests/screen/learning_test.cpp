@@ -312,13 +312,11 @@ TEST_CASE("learning: a scene keeps its lesson's choice of fields") {
 }
 
 TEST_CASE("learning: a question hides what would give away its answer") {
-    Student student("lesson-12-follower-commit");
-    student.ReadUpTo("How many of its entries may S3 apply");
-    CHECK(Student::Sees("x=9"));
-    CHECK_FALSE(Student::Sees("x=5"));
-    CHECK_FALSE(Student::Sees("dashed"));
-    student.ReadUpTo("Four. The consistency check");
-    CHECK(Student::Sees("x=5"));
+    Student student("lesson-25-non-voters");
+    student.ReadUpTo("Which crash could the cluster survive");
+    CHECK_FALSE(Student::Sees("{1 2}"));
+    student.ReadUpTo("Only that of S3. S1");
+    CHECK(Student::Sees("{1 2}"));
 }
 
 TEST_CASE("learning: a matchIndex of 0 is drawn, although it has no column") {
@@ -334,10 +332,10 @@ TEST_CASE("learning: a crowded page on a small phone keeps its client and all it
     {
         Student student("lesson-27-driver-retries", kSmallPhone);
         student.ReadUpTo("S1 could not confirm");
-        CHECK(Student::Sees("C1: increment n 5"));
+        CHECK(Student::Sees("C1: increment m 3"));
     }
     Student student("lesson-21-single-server-changes", kSmallPhone);
-    student.ReadUpTo("Raft has a simpler method");
+    student.ReadUpTo("Only S1 and S4 have");
     // Four choices in one column would leave too little room for the logs.
     CHECK(Student::PlaceOf("S2andS3").y == Student::PlaceOf("S1andS4").y);
 }
@@ -346,7 +344,7 @@ TEST_CASE("learning: wrong results, warning signs and runs that are not Raft are
     {
         Student student("lesson-15-client-sessions");
         student.ReadUpTo("The retry looked like");
-        CHECK(Student::Sees("10 (wrong)"));
+        CHECK(Student::Sees("6 (wrong)"));
         CHECK(Student::Sees("safety violation"));
     }
     Student student("lesson-07-log-repair");

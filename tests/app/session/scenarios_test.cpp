@@ -201,8 +201,6 @@ TEST_CASE("scenarios: without its bug, a scenario has no violation and fails its
         const auto& lines = loaded.script.lines;
         const auto breaks = std::find_if(lines.begin(), lines.end(), BreaksRule);
         if (breaks == lines.end()) continue;
-        // This lesson sets up the bug's result with `given`, and injects it only to label the run.
-        if (scenario.id == "lesson-20-joint-consensus") continue;
         const int broken = breaks->line_number;
         std::erase_if(loaded.script.lines, BreaksRule);
         tried += 1;

@@ -481,7 +481,7 @@ TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed dup
     CHECK(lesson.Run(30 * kMillisecond) == Answers{{}});
 }
 
-TEST_CASE("lesson 12: five messages and the commitIndex after each") {
+TEST_CASE("quiz: five messages and the commitIndex after each") {
     Played lesson(
         kS3, {"cluster 3", "set election-timeout 20s..30s", "set noop off", "set latency 10ms",
               "set heartbeat 200ms", "set max-entries 1",
