@@ -1,10 +1,11 @@
-# Screenshots, figures and videos. The web app needs only the layout of figures, the rasterizer and
-# packages for students.
+# Screenshots, figures and videos. The web app needs only the layout of figures and slides, the
+# rasterizer and packages for students.
 raftarium_library(app_export
     figure.cpp
     headless_imgui.cpp
     package_file.cpp
     rasterizer.cpp
+    slides.cpp
     zip_archive.cpp)
 target_link_libraries(app_export PUBLIC app_session PRIVATE minizip_library)
 # The rest of this library is optimized for size in the web app, and for compile time elsewhere.
@@ -24,7 +25,6 @@ if(NOT EMSCRIPTEN)
         output_files.cpp
         own_questions.cpp
         slide_files.cpp
-        slides.cpp
         video.cpp
         video_palette.cpp
         video_timeline.cpp

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <ctime>
 #include <deque>
+#include <tuple>
 #include <utility>
 
 #include "app/export/headless_imgui.h"
@@ -170,18 +171,43 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
 
 // ---- Layout ----
 
+// Returns where the objects of `panel` can be clicked. An entry comes before the row of its server,
+// and a server before a message that covers it.
+std::vector<views::HitArea> HitAreasOf(const views::FigurePanel& panel) {
+    using raft::course::TargetKind;
+    std::vector<views::HitArea> areas;
+    for (const views::Anchor& anchor : panel.anchors) {
+        const raft::sim::ScreenTargets& target = anchor.target;
+        if (anchor.is_empty_slot || target.message_filter) continue;
+        const bool is_entry = !target.entries.empty();
+        const raft::NodeId server = is_entry ? target.entries[0].server : target.servers[0];
+        const float radius = std::min(anchor.box.width(), anchor.box.height()) / 2;
+        const Vec2 half{anchor.box.width() / 2 - radius, 0};
+        areas.push_back({{is_entry ? TargetKind::kEntry : TargetKind::kServer,
+                          raft::Number(server) - 1, is_entry ? target.entries[0].index : 0},
+                         anchor.box.center() - half,
+                         anchor.box.center() + half,
+                         radius});
+    }
+    std::ranges::stable_partition(
+        areas, [](const views::HitArea& area) { return area.target.kind == TargetKind::kEntry; });
+    areas.insert(areas.end(), panel.hit_areas.begin(), panel.hit_areas.end());
+    return areas;
+}
+
 // Arranges the panels in a grid with as many columns as stay legible.
 class FigureLayout {
   public:
     FigureLayout(const std::vector<Shot>& shots, views::UiState& ui, const FigureOptions& options,
-                 const session::ResolvedTimeRange& range)
-        : shots_(shots),
+                 const session::ResolvedTimeRange& range, bool is_for_slides = false)
+        : drawing_slides_(is_for_slides),
+          shots_(shots),
           ui_(ui),
           options_(options),
           range_(range),
           settings_(SettingsOf(shots.front(), ui.language)),
           width_(static_cast<float>(options.width_mm * kPointsPerMillimetre / kPointsPerUnit)),
-          theme_(render::MakeTheme(ui.theme)),
+          theme_(is_for_slides ? render::UnscaledTheme(ui.theme) : render::MakeTheme(ui.theme)),
           imgui_({width_, kHeightMax}, options.use_serif_font),
           draw_list_(ImGui::GetDrawListSharedData()),
           metrics_(draw_list_, imgui_.fonts()) {}
@@ -226,7 +252,6 @@ class FigureLayout {
     }
 
     [[nodiscard]] Result<FigureSteps> DrawSteps(Vec2 logs_size) {
-        drawing_slides_ = true;
         slide_size_ = {std::min(logs_size.x, width_), logs_size.y + kLegendHeight};
         views::FigurePanel panel{.omitted_parts = options_.hidden_parts,
                                  .log_columns = {.slide_size = logs_size}};
@@ -243,26 +268,29 @@ class FigureLayout {
         }
         FigureSteps result;
         for (const Shot& shot : shots_) {
-            auto panels = PanelsOf(shot, width_);
-            if (!panels.ok()) return Error{panels.error()};
-            FigureSteps::Step& step = result.steps.emplace_back();
-            for (Drawing& drawing : panels.value()) step.views.push_back(std::move(drawing));
-            // The ring names the bugs itself, except in a lesson or on a slide with a title.
-            const bool ring_shows_bugs =
-                std::ranges::count(options_.views, views::ViewById("ring")) > 0 &&
-                !shot.session->lesson().InLesson() && shot.session->narration().slide.title.empty();
-            step.bug_banner = ring_shows_bugs
-                                  ? std::make_unique<render::DisplayList>(metrics_)
-                                  : RunView(shot, panel, &DrawBannerAlone, {width_, 28});
-            step.alt_text = AltTextOfShots({shot}, HasLogs(), omitted_annotations_, ui_.language);
+            auto step = StepOf(shot);
+            if (!step.ok()) return Error{step.error()};
+            result.steps.emplace_back(std::move(step.value())).alt_text =
+                AltTextOfShots({shot}, HasLogs(), omitted_annotations_, ui_.language);
         }
-        panel.log_columns = log_columns_;
-        panel.log_columns.has_truncated_commands = commands_abridged_;
+        // Only now are all the marks known that a legend may have to explain.
         for (std::size_t i = 0; i < shots_.size(); ++i)
-            result.steps[i].legend =
-                RunView(shots_[i], panel, &views::DrawLogsLegend, {kHeightMax, 28});
+            result.steps[i].legend = LegendOf(shots_[i]);
         result.warnings = warnings_;
         return result;
+    }
+
+    // See `FigureSteps::draw_other_state`. REQUIRES: `DrawSteps` has succeeded.
+    [[nodiscard]] Result<FigureSteps::Step> DrawOtherState(session::Session& session) {
+        follows_motion_ = true;
+        // What the views learn from this state must not change the layout of the next one.
+        const auto measured = std::tuple(log_columns_, ui_.view_state, range_, commands_abridged_);
+        if (range_.to) range_.to = std::max(*range_.to, session.history().now());
+        const Shot shot{&session};
+        auto step = StepOf(shot);
+        if (step.ok()) step.value().legend = LegendOf(shot);
+        std::tie(log_columns_, ui_.view_state, range_, commands_abridged_) = measured;
+        return step;
     }
 
   private:
@@ -281,6 +309,29 @@ class FigureLayout {
     }
     [[nodiscard]] float ColumnWidth(std::size_t columns) const {
         return (width_ + kPanelGap) / static_cast<float>(columns) - kPanelGap;
+    }
+
+    // Draws the views of a slide and its banner.
+    Result<FigureSteps::Step> StepOf(const Shot& shot) {
+        auto panels = PanelsOf(shot, width_);
+        if (!panels.ok()) return Error{panels.error()};
+        FigureSteps::Step step{.hit_areas = hit_areas_};
+        for (Drawing& drawing : panels.value()) step.views.push_back(std::move(drawing));
+        // The ring names the bugs itself, except in a lesson or on a slide with a title.
+        const bool ring_shows_bugs =
+            std::ranges::count(options_.views, views::ViewById("ring")) > 0 &&
+            !shot.session->lesson().InLesson() && shot.session->narration().slide.title.empty();
+        views::FigurePanel panel;
+        step.bug_banner = ring_shows_bugs ? std::make_unique<render::DisplayList>(metrics_)
+                                          : RunView(shot, panel, &DrawBannerAlone, {width_, 28});
+        return step;
+    }
+
+    Drawing LegendOf(const Shot& shot) {
+        views::FigurePanel panel{.omitted_parts = options_.hidden_parts,
+                                 .log_columns = log_columns_};
+        panel.log_columns.has_truncated_commands = commands_abridged_;
+        return RunView(shot, panel, &views::DrawLogsLegend, {kHeightMax, 28});
     }
 
     // Log panels can be narrow and report when they are too crowded; other views need half a page.
@@ -318,7 +369,7 @@ class FigureLayout {
     }
 
     Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
-        ui_.session_view_state = {};
+        if (!follows_motion_) ui_.session_view_state = {};
         panel.settings = &settings_;
         panel.tally_shown_elsewhere =
             HasLogs() || std::ranges::count(options_.views, views::ViewById("members")) > 0;
@@ -400,12 +451,14 @@ class FigureLayout {
         if (std::ranges::all_of(shot.session->cluster().servers(), is_hidden))
             return Error{_("the script hides all servers; remove one from its hide commands")};
         std::vector<Drawing> panels;
+        hit_areas_.clear();
         AnnotationLines unplaced_annotations = shot.annotations;
         for (const views::ViewKind view : options_.views) {
             views::FigurePanel panel;
             auto panel_result = PanelOf(shot, view, panel_width, panel);
             if (!panel_result.ok()) return Error{panel_result.error()};
             render::DisplayList& drawing = *panels.emplace_back(std::move(panel_result.value()));
+            hit_areas_.push_back(HitAreasOf(panel));
             panel.annotations = AnnotationsIn(unplaced_annotations);
             const auto missed_annotations =
                 views::Annotate(ContextFor(drawing), drawing, panel_width, panel,
@@ -483,10 +536,11 @@ class FigureLayout {
         return figure;
     }
 
+    const bool drawing_slides_;  // Each shot is a figure of its own.
     const std::vector<Shot>& shots_;
     views::UiState& ui_;
     const FigureOptions& options_;
-    const session::ResolvedTimeRange range_;
+    session::ResolvedTimeRange range_;
     const views::FigureSettings settings_;
     const float width_;  // In drawing units, like all lengths here.
     const render::Theme theme_;
@@ -499,7 +553,9 @@ class FigureLayout {
     std::size_t omitted_label_count_ = 0;
     bool commands_abridged_ = false;  // The logs shorten or omit a command.
     Vec2 slide_size_{};               // The size of the cluster on a slide.
-    bool drawing_slides_ = false;     // Each shot is a figure of its own.
+    // Of the panels that `PanelsOf` has returned last.
+    std::vector<std::vector<views::HitArea>> hit_areas_{};
+    bool follows_motion_ = false;  // Views keep their layout from one call to the next.
 };
 
 Result<Figure> DrawShots(const std::vector<Shot>& shots, views::UiState& ui,
@@ -553,9 +609,20 @@ Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
     return DrawShots(shots.value(), ui, options);
 }
 
-Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, views::UiState& ui,
+Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const views::UiState& ui,
                                     const FigureOptions& options, Vec2 logs_size) {
-    std::vector<Shot> shots;
+    // What `FigureSteps::draw_other_state` keeps alive. It never reads the sessions of `shots`.
+    struct State {
+        views::UiState ui{};
+        FigureOptions options{};
+        std::vector<Shot> shots{};
+        std::optional<FigureLayout> layout{};
+    };
+    const auto state = std::make_shared<State>();
+    state->ui = ui;
+    state->ui.reduced_motion = true;
+    state->options = options;
+    std::vector<Shot>& shots = state->shots;
     raft::sim::Micros last_time = 1;
     for (const FigureStep& step : steps) {
         Shot& shot = shots.emplace_back(Shot{step.session});
@@ -568,8 +635,15 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, views:
     // All steps share one time axis, except in the sequence diagram, which follows the step.
     session::ResolvedTimeRange range;
     if (std::ranges::count(options.views, views::ViewById("diagram")) == 0) range.to = last_time;
-    ui.reduced_motion = true;
-    return FigureLayout(shots, ui, options, range).DrawSteps(logs_size);
+    const ImguiContextScope scope;
+    auto drawn =
+        state->layout.emplace(shots, state->ui, state->options, range, true).DrawSteps(logs_size);
+    if (!drawn.ok()) return drawn;
+    drawn.value().draw_other_state = [state](session::Session& session) {
+        const ImguiContextScope inner_scope;
+        return state->layout->DrawOtherState(session);
+    };
+    return drawn;
 }
 
 // Draws the cluster on the lesson page that introduces the rule.

@@ -2,6 +2,7 @@
 // I/O, so the web build uses it too.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -77,12 +78,16 @@ struct FigureSteps {
     using Drawing = std::shared_ptr<render::DisplayList>;
     struct Step {
         std::vector<Drawing> views{};  // One for each of `FigureOptions::views`.
-        Drawing bug_banner{};          // Names the injected bugs, unless one of the views does.
-        Drawing legend{};              // Of the logs.
-        std::string alt_text{};        // Alt text.
+        std::vector<std::vector<views::HitArea>> hit_areas{};  // The same.
+        Drawing bug_banner{};    // Names the injected bugs, unless one of the views does.
+        Drawing legend{};        // Of the logs.
+        std::string alt_text{};  // Alt text.
     };
     std::vector<Step> steps{};
     std::vector<raft::LocalizedText> warnings{};
+    // Draws any other state of the same cluster with the same coordinates, without annotations and
+    // alt text. Logs that are longer than those of `steps` get more columns, or an error.
+    std::function<Result<Step>(session::Session&)> draw_other_state{};
 };
 
 // Draws each view at each step, at most `options.width` wide. Ignores the times in `options`.
@@ -90,7 +95,8 @@ struct FigureSteps {
 // their terms need it. Returns an error if part of the cluster would not fit. REQUIRES: `steps` is
 // not empty.
 [[nodiscard]] Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps,
-                                                  views::UiState& ui, const FigureOptions& options,
+                                                  const views::UiState& ui,
+                                                  const FigureOptions& options,
                                                   render::Vec2 logs_size);
 
 // Draws the charts of an experiment, `width` millimetres wide.

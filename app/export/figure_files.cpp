@@ -152,6 +152,8 @@ session::Platform DesktopPlatform() {
     return {.preview_figure = PreviewFigureOrSlides,
             .save_figure = SaveFigure,
             .can_write_pdf = true,
+            .slide_picture = PresentedPicture,
+            .slide_at = PresentedSlide,
             .show_folder_of = CanShowFolders() ? ShowFolderOf : nullptr};
 }
 

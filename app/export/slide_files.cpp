@@ -18,6 +18,13 @@ namespace app::exports {
 
 namespace {
 
+using views::kLongCaptionBoxes;
+using views::kShortCaptionBoxes;
+using views::kSlideCaptionSize;
+using views::kSlideSize;
+using views::kSlideTitleBox;
+using views::SlideBoxes;
+
 // ---- Markdown ----
 
 std::string ReplaceAll(std::string text, std::string_view from, std::string_view to) {
@@ -165,7 +172,7 @@ std::string SlideCss(const std::string& selector) {
 // The items of a text slide, as a list whose headings are bold.
 std::string MarkdownPoints(const Slide& slide) {
     std::string text;
-    for (const std::string& point : slide.bullet_points) {
+    for (const std::string& point : slide.content.bullet_points) {
         const std::string_view heading = views::SplitPoint(point).first;
         text += heading.empty() ? "- " + MarkdownText(point) + "\n"
                                 : "- **" + MarkdownText(heading) + "**" +
@@ -177,20 +184,21 @@ std::string MarkdownPoints(const Slide& slide) {
 // The visible part of a slide in CommonMark.
 std::string CommonMarkSlide(const Deck& deck, std::size_t index) {
     const Slide& slide = deck.slides[index];
-    const std::string body = slide.bullet_points.empty()
+    const std::string body = slide.content.bullet_points.empty()
                                  ? "![" + ImageText(slide.figure.alt_text) + "](" +
                                        SlideImageName(deck, index, ".svg") + ")\n\n"
                                  : CommonMarkSubscripts(MarkdownPoints(slide));
-    return "## " + CommonMarkSubscripts(MarkdownText(slide.title)) + "\n\n" + body +
-           CommonMarkSubscripts(MarkdownParagraphs(slide.caption));
+    return "## " + CommonMarkSubscripts(MarkdownText(slide.content.title)) + "\n\n" + body +
+           CommonMarkSubscripts(MarkdownParagraphs(slide.content.caption));
 }
 
 std::string MarpMarkdown(const Deck& deck) {
-    std::string text = "---\nmarp: true\nlang: " + LanguageTagOf(deck) + "\ntitle: " +
-                       YamlString(deck.title.empty() ? deck.slides.front().title : deck.title) +
-                       "\npaginate: true\n---\n\n<style>\n" + SlideCss("section.raftarium") +
-                       "section::after { top: 36px; right: 48px; bottom: auto; font-size: 18px; }\n"
-                       "</style>\n\n";
+    std::string text =
+        "---\nmarp: true\nlang: " + LanguageTagOf(deck) + "\ntitle: " +
+        YamlString(deck.title.empty() ? deck.slides.front().content.title : deck.title) +
+        "\npaginate: true\n---\n\n<style>\n" + SlideCss("section.raftarium") +
+        "section::after { top: 36px; right: 48px; bottom: auto; font-size: 18px; }\n"
+        "</style>\n\n";
     if (!deck.title.empty())
         text += "<!-- _paginate: false -->\n\n# " + MarkdownText(deck.title) + "\n\n---\n\n";
     for (std::size_t i = 0; i < deck.slides.size(); ++i) {
@@ -264,13 +272,14 @@ std::string QuartoMarkdown(const Deck& deck) {
     text += "</style>\n---\n\n";
     for (std::size_t i = 0; i < deck.slides.size(); ++i) {
         const Slide& slide = deck.slides[i];
-        const std::string body = slide.bullet_points.empty()
+        const std::string body = slide.content.bullet_points.empty()
                                      ? "![](" + SlideImageName(deck, i, ".svg") +
                                            "){fig-alt=" + PandocString(slide.figure.alt_text) +
                                            "}\n\n"
                                      : PandocSubscripts(MarkdownPoints(slide));
-        text += "## " + PandocSubscripts(MarkdownText(slide.title)) + " {.raftarium}\n\n" + body +
-                PandocSubscripts(MarkdownParagraphs(slide.caption)) + PandocNotes(slide);
+        text += "## " + PandocSubscripts(MarkdownText(slide.content.title)) + " {.raftarium}\n\n" +
+                body + PandocSubscripts(MarkdownParagraphs(slide.content.caption)) +
+                PandocNotes(slide);
     }
     return text;
 }
@@ -333,7 +342,7 @@ std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& fol
     for (std::size_t i = 0; i < deck.slides.size() && !cancelled(); ++i) {
         const Slide& slide = deck.slides[i];
         std::string body = PandocSubscripts(MarkdownPoints(slide));
-        if (slide.bullet_points.empty()) {
+        if (slide.content.bullet_points.empty()) {
             const std::string image = SlideImageName(deck, i, ".png");
             Figure figure = slide.figure;
             figure.width_mm = 170;  // About 2,000 pixels; pandoc scales it to the placeholder.
@@ -342,11 +351,12 @@ std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& fol
             body = "![](" + image + " " + PandocString(slide.figure.alt_text) + ")\n\n";
         }
         // Without a paragraph, pandoc would choose another layout.
-        const std::string caption = slide.caption.empty()
-                                        ? "&nbsp;\n\n"
-                                        : PandocSubscripts(MarkdownParagraphs(slide.caption));
-        text += "## " + PandocSubscripts(MarkdownText(slide.title)) + "\n\n";
-        if (slide.has_long_caption || !slide.bullet_points.empty()) {
+        const std::string caption =
+            slide.content.caption.empty()
+                ? "&nbsp;\n\n"
+                : PandocSubscripts(MarkdownParagraphs(slide.content.caption));
+        text += "## " + PandocSubscripts(MarkdownText(slide.content.title)) + "\n\n";
+        if (slide.content.has_long_caption || !slide.content.bullet_points.empty()) {
             text.append(":::: columns\n::: column\n").append(body).append(":::\n::: column\n");
             text.append(caption).append(":::\n::::\n\n");
         } else {
@@ -420,7 +430,7 @@ std::vector<OutputFile> MarkdownFiles(const Deck& deck, const std::string& folde
                                   {"reveal.md", RevealMarkdown(deck)},
                                   {"reveal.html", RevealPage(deck)}};
     for (std::size_t i = 0; i < deck.slides.size(); ++i) {
-        if (deck.slides[i].bullet_points.empty())
+        if (deck.slides[i].content.bullet_points.empty())
             files.push_back({SlideImageName(deck, i, ".svg"), SvgOf(deck.slides[i].figure)});
     }
     for (OutputFile& file : files) file.path = (std::filesystem::path(folder) / file.path).string();

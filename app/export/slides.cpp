@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <initializer_list>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -30,11 +31,12 @@ using raft::course::ClusterCountAt;
 using raft::sim::ScreenPart;
 using render::Rect;
 using render::Vec2;
+using views::kSlideCaptionSize;
+using views::kSlideSize;
 
 constexpr std::size_t kSlidesMax = 500;
-constexpr float kSlideTitleSize = 42;                       // Line heights, like all text sizes.
-constexpr float kSlideWidth = kSlideTitleBox.width();       // Without the margins.
-constexpr double kSlideMillimetresPerPixel = 254.0 / 1280;  // Slides are 10 inches wide.
+constexpr float kSlideWidth = views::kSlideTitleBox.width();  // Without the margins.
+constexpr double kSlideMillimetresPerPixel = 254.0 / 1280;    // Slides are 10 inches wide.
 
 // ---- Steps ----
 
@@ -163,8 +165,9 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
 // Measures and draws the text of slides.
 class SlideText {
   public:
-    SlideText()
-        : imgui_(kSlideSize, false),
+    explicit SlideText(render::ThemeKind theme = render::ThemeKind::kLight)
+        : theme_(render::UnscaledTheme(theme)),
+          imgui_(kSlideSize, false),
           draw_list_(ImGui::GetDrawListSharedData()),
           metrics_(draw_list_, imgui_.fonts()) {
         imgui_.Frame([] {});
@@ -173,11 +176,18 @@ class SlideText {
     [[nodiscard]] const render::Theme& theme() const { return theme_; }
     [[nodiscard]] render::UiContext context() const { return {theme_, imgui_.fonts()}; }
 
-    // Returns a white figure of `size` pixels, on which one can draw while this object exists.
+    [[nodiscard]] render::Canvas& metrics() { return metrics_; }
+
+    // Returns an empty drawing of `size` pixels, on which one can draw while this object exists.
+    [[nodiscard]] std::shared_ptr<render::DisplayList> NewDrawing(Vec2 size) {
+        const auto drawing = std::make_shared<render::DisplayList>(metrics_);
+        drawing->set_area({{}, size});
+        return drawing;
+    }
+    // Returns a white figure with such a drawing.
     [[nodiscard]] Figure Blank(Vec2 size) {
-        Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics_),
+        Figure figure{.drawing = NewDrawing(size),
                       .width_mm = static_cast<double>(size.x) * kSlideMillimetresPerPixel};
-        figure.drawing->set_area({{}, size});
         figure.drawing->FillRect({{}, size}, 0, {255, 255, 255});
         return figure;
     }
@@ -206,7 +216,7 @@ class SlideText {
     }
 
   private:
-    const render::Theme theme_ = render::MakeTheme(render::ThemeKind::kLight);
+    const render::Theme theme_;
     HeadlessImgui imgui_;
     ImDrawList draw_list_;
     render::ImguiCanvas metrics_;
@@ -232,11 +242,10 @@ std::vector<std::size_t> SentenceEnds(std::string_view text) {
 
 // Returns "(A) Yes  (B) No", or "" if the page offers no choices.
 std::string ChoicesText(const raft::course::Narration& page, raft::Language language) {
-    constexpr std::size_t kChoicesMax = 26;
     if (page.state != raft::course::Narration::State::kQuestion) return "";
     std::string text;
-    for (std::size_t i = 0; i < std::min(page.choices.size(), kChoicesMax); ++i) {
-        text += std::string(i > 0 ? "  (" : "(") + static_cast<char>('A' + i) + ") " +
+    for (std::size_t i = 0; i < page.choices.size(); ++i) {
+        text += std::string(i > 0 ? "  (" : "(") + views::ChoiceLetter(i) + ") " +
                 page.choices[i].text.In(language);
     }
     if (page.is_multi_select)
@@ -249,12 +258,11 @@ std::size_t CaptionLines(std::string_view text, const SlideText& slide_text) {
 }
 
 // A caption is as many whole sentences of the step's text as fit on two lines, and at least one.
-// A text that was written for a slide, or ends with a question, is shown in full. A question or
-// task is shown with its choices, and with its introduction if that fits.
+// A text that ends with a question is shown in full. A question or task is shown with its choices,
+// and with its introduction if that fits. REQUIRES: the step has no slide title.
 std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide_text,
                                    raft::Language language) {
-    constexpr auto kLinesMax =
-        static_cast<std::size_t>(kLongCaptionBoxes.caption.height() / kSlideCaptionSize);
+    constexpr std::size_t kLinesMax = 4;
     const raft::course::Narration page = step.session->narration();
     std::vector<std::string> caption;
     std::size_t free_lines = kLinesMax;
@@ -271,10 +279,9 @@ std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide
             caption.insert(caption.begin(), step.text);
         return caption;
     }
-    const bool shows_whole_text = page.is_open_question || !page.slide.title.empty();
     std::string text;
     for (const std::size_t end : SentenceEnds(step.text)) {
-        if (shows_whole_text || text.empty() ||
+        if (page.is_open_question || text.empty() ||
             CaptionLines(step.text.substr(0, end), slide_text) <= 2)
             text = step.text.substr(0, end);
     }
@@ -330,10 +337,14 @@ std::string RevealAnswer(const SlideStep& step, raft::Language language) {
             answer += (answer.empty() ? "" : "; ") + raft::sim::Print(command);
         }
     } else if (page.state == State::kQuestion && !page.answer_chooses_rule) {
-        // The first request closes the vote, and the second reveals the answer.
-        step.session->lesson().NextPage();
-        step.session->lesson().NextPage();
-        answer = step.session->narration().judged_answer.correct_answer.In(language);
+        // Without a slide title, the first request only closes the vote.
+        session::LessonPlayer& lesson = step.session->lesson();
+        lesson.NextPage();
+        answer = lesson.narrator().judged_answer().correct_answer.In(language);
+        if (answer.empty()) {
+            lesson.NextPage();
+            answer = step.session->narration().judged_answer.correct_answer.In(language);
+        }
     }
     if (answer.empty()) return "";
     return raft::FormatText(_("Answer: {answer}"), {{"answer", raft::LocalizedText(answer)}})
@@ -431,6 +442,7 @@ struct SectionLayout {
     float logs_scale = 1.5F;
     // The script has chosen the title and the content of these slides.
     bool has_slide_title = false;
+    float choices_width = 0;  // What the choices of a question take from the right of the figure.
 
     // The scale and the height of the strip for the legend and the banner.
     [[nodiscard]] float strip_scale() const { return std::min(logs_scale, 2.1F); }
@@ -459,7 +471,7 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
 Vec2 LogsSize(const FigureOptions& options, const SectionLayout& layout) {
     constexpr float kMargins = 8;
     const float share = options.views.size() == 1 ? 0.95F : 0.47F;
-    return Vec2{layout.figure_size.x * share,
+    return Vec2{(layout.figure_size.x - layout.choices_width) * share,
                 layout.figure_size.y - layout.strip_height() - kMargins} *
            (1 / layout.logs_scale);
 }
@@ -505,10 +517,10 @@ void PlaceViews(std::span<ViewPlacement> placements, float width, float logs_sca
     }
 }
 
-// Returns the union of the bounds of one view at all steps. It is never empty.
-Rect BoundsAtAllSteps(const FigureSteps& drawn_steps, std::size_t view) {
+// Returns the union of the bounds of one view at all `steps`. It is never empty.
+Rect BoundsAtAllSteps(std::span<const FigureSteps::Step> steps, std::size_t view) {
     std::optional<Rect> bounds;
-    for (const FigureSteps::Step& step : drawn_steps.steps) {
+    for (const FigureSteps::Step& step : steps) {
         if (step.views[view]->bounding_boxes().empty()) continue;
         const Rect step_bounds = step.views[view]->Bounds();
         bounds = render::Union(bounds.value_or(step_bounds), step_bounds);
@@ -516,86 +528,141 @@ Rect BoundsAtAllSteps(const FigureSteps& drawn_steps, std::size_t view) {
     return bounds.value_or(Rect()).Inset(-2);
 }
 
-// Draws the figures of steps that show the same cluster. A strip at the bottom has the legend below
-// the logs, and the banner of an injected bug on the left. Unless `all_views`, the logs stay hidden
-// while a lesson hides them.
-std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const FigureSteps& drawn_steps,
-                                   const FigureOptions& options, bool all_views,
-                                   const SectionLayout& layout, SlideText& slide_text) {
-    const Vec2 size = layout.figure_size;
-    const bool has_banner = std::ranges::any_of(
-        drawn_steps.steps,
-        [](const FigureSteps::Step& step) { return !step.bug_banner->bounding_boxes().empty(); });
-    const auto is_logs = [&](std::size_t view) {
-        return options.views[view] == views::ViewById("logs");
-    };
-    // A legend that is wider than the logs extends below the other views.
-    float legend_width = 0;
-    for (const FigureSteps::Step& step : drawn_steps.steps) {
-        if (!step.legend->bounding_boxes().empty())
-            legend_width = std::max(legend_width, step.legend->Bounds().width() *
-                                                      layout.strip_scale() / layout.logs_scale);
-    }
-    const bool has_long_legend = legend_width > LogsSize(options, layout).x;
-    // The banner has a frame, and is tilted.
-    const float strip_height =
-        layout.strip_height() * (has_banner && layout.has_slide_title ? 1.7F : 1);
-    std::vector<ViewPlacement> placements;
-    for (std::size_t view = 0; view < options.views.size(); ++view) {
-        Rect bounds = BoundsAtAllSteps(drawn_steps, view);
-        if (is_logs(view) && !has_long_legend)
-            bounds.max.x = std::max(bounds.max.x, bounds.min.x + legend_width);
-        const bool above_strip = has_banner || has_long_legend || is_logs(view);
-        placements.push_back({bounds, size.y - (above_strip ? strip_height : 0), is_logs(view)});
-    }
-    // Short logs that have a slide to themselves are enlarged to fill it.
-    const bool may_enlarge = layout.has_slide_title && placements.size() == 1;
-    PlaceViews(placements, size.x, layout.logs_scale * (may_enlarge ? 1.4F : 1));
-    // Draws `item` centered on `x`, as far as the edges allow, and ending at `bottom`.
-    const auto draw_small = [&](Figure& figure, const render::DisplayList& item, float x,
-                                float bottom) {
-        const Rect bounds = item.Bounds();
-        const float available_width = size.x * (has_banner ? 0.49F : 0.98F);
-        const float scale =
-            std::min(layout.strip_scale(), available_width / std::max(bounds.width(), 1.0F));
-        const float width = bounds.width() * scale;
-        const float left = std::clamp(x - width / 2, 2.0F, size.x - width - 2);
-        item.DrawOn(*figure.drawing,
-                    Vec2{left, bottom - 2} - Vec2{bounds.min.x, bounds.max.y} * scale, scale);
-    };
-    std::vector<Figure> figures;
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-        Figure& figure = figures.emplace_back(slide_text.Blank(size));
-        figure.alt_text = drawn_steps.steps[i].alt_text;
-        const bool hides_logs =
-            !all_views && placements.size() > 1 && !StepShows(steps[i], ScreenPart::kLogs);
-        for (std::size_t view = 0; view < placements.size(); ++view) {
-            if (is_logs(view) && hides_logs) continue;
-            const ViewPlacement& placement = placements[view];
-            drawn_steps.steps[i].views[view]->DrawOn(*figure.drawing, placement.origin,
-                                                     placement.scale);
-            if (!is_logs(view)) continue;
-            const Vec2 bottom_center =
-                placement.origin +
-                Vec2{placement.bounds.center().x, placement.bounds.max.y} * placement.scale;
-            // The banner has the left half.
-            draw_small(
-                figure, *drawn_steps.steps[i].legend, has_banner ? size.x : bottom_center.x,
-                has_banner || has_long_legend ? size.y : bottom_center.y + layout.strip_height());
+// Puts the views of a section's steps into their slides' pictures. A strip at the bottom has the
+// legend below the logs, and the banner of an injected bug on the left.
+class PictureComposer {
+  public:
+    // `questions` are those of `steps` whose slides list choices.
+    PictureComposer(std::span<const FigureSteps::Step> steps,
+                    std::span<const FigureSteps::Step> questions, const FigureOptions& options,
+                    const SectionLayout& layout)
+        : layout_(layout),
+          has_banner_(std::ranges::any_of(steps, [](const FigureSteps::Step& step) {
+              return !step.bug_banner->bounding_boxes().empty();
+          })) {
+        // A legend that is wider than the logs extends below the other views.
+        float legend_width = 0;
+        for (const FigureSteps::Step& step : steps) {
+            if (!step.legend->bounding_boxes().empty())
+                legend_width = std::max(legend_width, step.legend->Bounds().width() *
+                                                          layout.strip_scale() / layout.logs_scale);
         }
-        draw_small(figure, *drawn_steps.steps[i].bug_banner, 0, size.y);
+        has_long_legend_ = legend_width > LogsSize(options, layout).x;
+        // The banner has a frame, and is tilted.
+        const float strip_height =
+            layout.strip_height() * (has_banner_ && layout.has_slide_title ? 1.7F : 1);
+        for (std::size_t view = 0; view < options.views.size(); ++view) {
+            const bool is_logs = options.views[view] == views::ViewById("logs");
+            Rect bounds = BoundsAtAllSteps(steps, view);
+            if (is_logs && !has_long_legend_ && questions.empty())
+                bounds.max.x = std::max(bounds.max.x, bounds.min.x + legend_width);
+            const bool above_strip = has_banner_ || has_long_legend_ || is_logs;
+            placements_.push_back(
+                {bounds, layout.figure_size.y - (above_strip ? strip_height : 0), is_logs});
+        }
+        Place(layout.figure_size.x);
+        if (questions.empty()) return;
+        // The other slides may use the room of the choices, such as for the notes on the answer.
+        ViewPlacement& last = placements_.back();
+        last.bounds.max.x = std::max(BoundsAtAllSteps(questions, placements_.size() - 1).max.x,
+                                     last.bounds.max.x - layout.choices_width / last.scale);
+        Place(layout.figure_size.x - layout.choices_width);
     }
-    return figures;
-}
 
-// Draws the figures of a section, one per step.
-Result<std::vector<Figure>> DrawSection(std::span<const SlideStep> steps, const DeckPart& part,
-                                        const DeckOptions& options, SectionLayout layout,
-                                        SlideText& slide_text, Deck& deck) {
+    // Moves and shrinks the views, but only if those of `step` would extend beyond the picture.
+    void MakeRoomFor(const FigureSteps::Step& step) {
+        constexpr float kOverhangMax = 12;
+        bool fits = true;
+        for (std::size_t view = 0; view < placements_.size(); ++view) {
+            ViewPlacement& placement = placements_[view];
+            const Rect bounds = BoundsAtAllSteps({&step, 1}, view);
+            const Rect room =
+                Rect{{}, {layout_.figure_size.x, placement.height}}.Inset(-kOverhangMax);
+            if (room.Contains(placement.origin + bounds.min * placement.scale) &&
+                room.Contains(placement.origin + bounds.max * placement.scale))
+                continue;
+            placement.bounds = render::Union(placement.bounds, bounds);
+            fits = false;
+        }
+        if (!fits) Place(layout_.figure_size.x);
+    }
+
+    // With `hides_logs`, logs that stand beside another view are left out.
+    [[nodiscard]] views::SlidePicture Compose(const FigureSteps::Step& step, bool hides_logs,
+                                              SlideText& slide_text) const {
+        const Vec2 size = layout_.figure_size;
+        const auto drawing = slide_text.NewDrawing(size);
+        views::SlidePicture picture{drawing};
+        std::optional<Rect> bounds;
+        for (std::size_t view = 0; view < placements_.size(); ++view) {
+            const ViewPlacement& placement = placements_[view];
+            const auto placed = [&](Vec2 at) { return placement.origin + at * placement.scale; };
+            const Rect box{placed(placement.bounds.min), placed(placement.bounds.max)};
+            bounds = render::Union(bounds.value_or(box), box);
+            if (placement.is_logs_view && hides_logs && placements_.size() > 1) continue;
+            step.views[view]->DrawOn(*drawing, placement.origin, placement.scale);
+            for (const views::HitArea& area : step.hit_areas[view]) {
+                picture.hit_areas.push_back({area.target, placed(area.from), placed(area.to),
+                                             area.radius * placement.scale});
+            }
+            if (!placement.is_logs_view) continue;
+            // The banner has the left half.
+            DrawSmall(
+                *drawing, *step.legend, has_banner_ ? size.x : box.center().x,
+                has_banner_ || has_long_legend_ ? size.y : box.max.y + layout_.strip_height());
+        }
+        DrawSmall(*drawing, *step.bug_banner, 0, size.y);
+        picture.bounds = render::Union(bounds.value_or(Rect()), drawing->Bounds());
+        return picture;
+    }
+
+  private:
+    void Place(float width) {
+        // Short logs that have a slide to themselves are enlarged to fill it.
+        const bool may_enlarge = layout_.has_slide_title && placements_.size() == 1;
+        PlaceViews(placements_, width, layout_.logs_scale * (may_enlarge ? 1.4F : 1));
+    }
+
+    // Draws `item` centered on `x`, as far as the edges allow, and ending at `bottom`.
+    void DrawSmall(render::Canvas& canvas, const render::DisplayList& item, float x,
+                   float bottom) const {
+        const Rect bounds = item.Bounds();
+        const float figure_width = layout_.figure_size.x;
+        const float available_width = figure_width * (has_banner_ ? 0.49F : 0.98F);
+        const float scale =
+            std::min(layout_.strip_scale(), available_width / std::max(bounds.width(), 1.0F));
+        const float width = bounds.width() * scale;
+        const float left = std::clamp(x - width / 2, 2.0F, figure_width - width - 2);
+        item.DrawOn(canvas, Vec2{left, bottom - 2} - Vec2{bounds.min.x, bounds.max.y} * scale,
+                    scale);
+    }
+
+    SectionLayout layout_;
+    bool has_banner_;
+    bool has_long_legend_ = false;
+    std::vector<ViewPlacement> placements_{};
+};
+
+// The slides of consecutive steps that have the same layout.
+struct Section {
+    std::vector<views::SlideContent> slides{};  // Not numbered yet.
+    std::vector<std::string> alt_texts{};       // Of their pictures.
+    std::vector<raft::LocalizedText> warnings{};
+    // If the pictures show the cluster, these draw its other states.
+    std::optional<PictureComposer> composer{};
+    decltype(FigureSteps::draw_other_state) draw_other_state{};
+};
+
+// Adds the pictures of the cluster to the slides of `section`, one per step.
+Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPart& part,
+                                 const DeckOptions& options, SectionLayout layout,
+                                 SlideText& slide_text, Section& section) {
     std::vector<FigureStep> wanted;
     for (const SlideStep& step : steps)
         wanted.push_back({step.session.get(), step.first_line, step.end_line});
     views::UiState ui;
+    ui.theme = options.theme;
+    ui.scale = 1 / render::MakeTheme(ui.theme).scale;
     ui.language = options.language;
     ui.uses_classroom_names = part.script.use_student_names;
     FigureOptions figure_options = FigureOptionsOf(steps, part, layout.has_slide_title, options);
@@ -612,91 +679,112 @@ Result<std::vector<Figure>> DrawSection(std::span<const SlideStep> steps, const 
               "{file}:{view}"),
             {{"view", views::RowOf(figure_options.views.back()).id},
              {"file", part.script.path_or_id}});
-        deck.warnings.push_back(ErrorIn(part.script, warning).message);
+        section.warnings.push_back(ErrorIn(part.script, warning).message);
         figure_options.views.pop_back();
         drawn = DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options, layout));
     }
     if (!drawn.ok()) return ErrorIn(part.script, drawn.error());
     for (const raft::LocalizedText& warning : drawn.value().warnings)
-        deck.warnings.push_back(ErrorIn(part.script, warning).message);
-    return ComposeFigures(steps, drawn.value(), figure_options, !part.views.empty(), layout,
-                          slide_text);
+        section.warnings.push_back(ErrorIn(part.script, warning).message);
+    const std::vector<FigureSteps::Step>& drawn_steps = drawn.value().steps;
+    std::vector<FigureSteps::Step> questions;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        if (!section.slides[i].choices.empty()) questions.push_back(drawn_steps[i]);
+    }
+    const PictureComposer& composer =
+        section.composer.emplace(drawn_steps, questions, figure_options, layout);
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        // Unless the views were chosen, the logs stay hidden while a lesson hides them.
+        const bool hides_logs = part.views.empty() && !StepShows(steps[i], ScreenPart::kLogs);
+        section.slides[i].picture = composer.Compose(drawn_steps[i], hides_logs, slide_text);
+        section.alt_texts[i] = drawn_steps[i].alt_text;
+    }
+    section.draw_other_state = drawn.value().draw_other_state;
+    return Done{};
 }
 
-// Returns the step's slide without its figure and notes.
-Slide SlideTextsOf(const SlideStep& step, const SlideText& slide_text, raft::Language language) {
+// Returns the step's slide without its picture.
+views::SlideContent SlideTextsOf(const SlideStep& step, const SlideText& slide_text,
+                                 raft::Language language) {
     const raft::course::Narration page = step.session->narration();
+    if (!page.slide.title.empty()) return views::SlideContentOf(page, language);
     // A script's title, such as "Replicated is not committed", could answer a question.
-    const raft::LocalizedText title = !page.slide.title.empty() ? page.slide.title
-                                      : page.is_open_question   ? _("Question")
-                                                                : step.session->script().title;
-    Slide slide{
-        .title = slide_text.Shorten(title.In(language),
-                                    {.size = kSlideTitleSize, .font = render::FontKind::kSemiBold},
-                                    kSlideWidth - 60, 1),
-        .caption = CaptionOf(step, slide_text, language)};
-    for (const raft::LocalizedText& point : page.slide.bullet_points)
-        slide.bullet_points.push_back(point.In(language));
+    const raft::LocalizedText title =
+        page.is_open_question ? _("Question") : step.session->script().title;
+    views::SlideContent slide{.title = title.In(language),
+                              .caption = CaptionOf(step, slide_text, language)};
+    std::size_t line_count = 0;
+    for (const std::string& paragraph : slide.caption)
+        line_count += CaptionLines(paragraph, slide_text);
+    slide.has_long_caption = line_count > 2;
     return slide;
 }
 
-// Returns `figure` below a strip of `height` pixels with the label of its example.
-Figure BelowExampleLabel(const Figure& figure, const raft::course::Example& example, float height,
-                         raft::Language language, SlideText& slide_text) {
-    const Vec2 size = figure.drawing->area().max;
-    Figure labeled = slide_text.Blank(size + Vec2{0, height});
-    figure.drawing->DrawOn(*labeled.drawing, {0, height});
-    views::DrawExampleLabel(slide_text.theme(), *labeled.drawing, example, language,
-                            {{2, 0}, {size.x - 2, height - 2}});
-    labeled.alt_text = figure.alt_text;
-    return labeled;
+Rect FigureBoxOf(const views::SlideContent& slide) {
+    return (slide.has_long_caption ? views::kLongCaptionBoxes : views::kShortCaptionBoxes).figure;
+}
+
+// REQUIRES: `steps` is not empty, and all of them have the same layout.
+Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& part,
+                            const DeckOptions& options, SlideText& slide_text) {
+    Section section{.alt_texts = std::vector<std::string>(steps.size())};
+    const raft::course::Narration::Slide first = steps.front().session->narration().slide;
+    SectionLayout layout{.has_slide_title = !first.title.empty()};
+    for (const SlideStep& step : steps)
+        section.slides.push_back(SlideTextsOf(step, slide_text, options.language));
+    const bool has_long_caption =
+        std::ranges::any_of(section.slides, &views::SlideContent::has_long_caption);
+    for (views::SlideContent& slide : section.slides) {
+        slide.has_long_caption = has_long_caption;
+        layout.choices_width = std::max(layout.choices_width,
+                                        views::WidthOfChoices(slide_text.metrics(), slide.choices));
+    }
+    const Rect box = FigureBoxOf(section.slides.front());
+    layout.figure_size = box.max - box.min;
+    if (!first.bullet_points.empty()) return section;
+    if (part.views.empty() && views::IsSlideDiagram(first.view_id)) {
+        const auto drawing = slide_text.NewDrawing(layout.figure_size);
+        const Rect area{{}, layout.figure_size - Vec2{layout.choices_width, 0}};
+        views::DrawSlideDiagram(slide_text.theme(), *drawing, first.view_id, options.language,
+                                area);
+        for (std::size_t i = 0; i < steps.size(); ++i) {
+            section.slides[i].picture = {drawing, area};
+            section.alt_texts[i] = section.slides[i].title;
+        }
+        return section;
+    }
+    for (std::size_t i = 0; i < steps.size(); ++i) section.slides[i].example = steps[i].example;
+    if (steps.front().example.is_numbered) layout.figure_size.y -= views::kExampleLabelHeight;
+    const auto drawn = DrawClusterPictures(steps, part, options, layout, slide_text, section);
+    if (!drawn.ok()) return Error{drawn.error()};
+    return section;
 }
 
 // Appends the slides of steps that have the same layout.
 Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
                         const DeckOptions& options, SlideText& slide_text, Deck& deck) {
-    std::vector<Slide> slides;
-    // Under a slide title, the caption states the rule, and needs room for larger text.
-    const bool has_slide_title = !steps.front().session->narration().slide.title.empty();
-    bool has_long_caption = has_slide_title;
-    for (const SlideStep& step : steps) {
-        std::size_t line_count = 0;
-        for (const std::string& paragraph :
-             slides.emplace_back(SlideTextsOf(step, slide_text, options.language)).caption)
-            line_count += CaptionLines(paragraph, slide_text);
-        has_long_caption = has_long_caption || line_count > 2;
-    }
-    std::vector<Figure> figures(steps.size());
-    const Rect box = (has_long_caption ? kLongCaptionBoxes : kShortCaptionBoxes).figure;
-    const std::string view_id = steps.front().session->narration().slide.view_id;
-    const bool has_figure = slides.front().bullet_points.empty();
-    if (has_figure && part.views.empty() && views::IsSlideDiagram(view_id)) {
-        for (std::size_t i = 0; i < steps.size(); ++i) {
-            figures[i] = slide_text.Blank(box.max - box.min);
-            figures[i].alt_text = slides[i].title;
-            views::DrawSlideDiagram(slide_text.theme(), *figures[i].drawing, view_id,
-                                    options.language, figures[i].drawing->area());
-        }
-    } else if (has_figure) {
-        const float label_height = steps.front().example.is_numbered ? 32 : 0;
-        const SectionLayout layout{.figure_size = box.max - box.min - Vec2{0, label_height},
-                                   .has_slide_title = has_slide_title};
-        auto drawn_steps = DrawSection(steps, part, options, layout, slide_text, deck);
-        if (!drawn_steps.ok()) return Error{drawn_steps.error()};
-        figures = std::move(drawn_steps.value());
-        for (std::size_t i = 0; i < steps.size() && label_height > 0; ++i)
-            figures[i] = BelowExampleLabel(figures[i], steps[i].example, label_height,
-                                           options.language, slide_text);
-    }
-    const std::size_t section =
+    const auto drawn = DrawSection(steps, part, options, slide_text);
+    if (!drawn.ok()) return Error{drawn.error()};
+    const Section& section = drawn.value();
+    deck.warnings.insert(deck.warnings.end(), section.warnings.begin(), section.warnings.end());
+    const std::size_t section_index =
         deck.slides.empty() ? 0 : deck.slides.back().cluster_section_index + 1;
     for (std::size_t i = 0; i < steps.size(); ++i) {
-        Slide& slide = deck.slides.emplace_back(std::move(slides[i]));
-        slide.figure = figures[i];
-        slide.figure.title = slide.title;
-        slide.has_long_caption = has_long_caption;
-        slide.cluster_section_index = section;
-        slide.speaker_notes = NotesOf(steps[i], figures[i].alt_text, options.language);
+        Slide& slide = deck.slides.emplace_back(
+            Slide{.content = section.slides[i], .cluster_section_index = section_index});
+        slide.content.number = deck.slides.size();
+        if (slide.content.bullet_points.empty()) {
+            const Rect box = FigureBoxOf(slide.content);
+            slide.figure = slide_text.Blank(box.max - box.min);
+            views::DrawSlideFigure(slide_text.context(), *slide.figure.drawing, slide.content,
+                                   options.language, slide.figure.drawing->area());
+        }
+        slide.figure.title = slide.content.title;
+        slide.figure.alt_text = section.alt_texts[i];
+        if (!slide.content.choices.empty())
+            slide.figure.alt_text +=
+                " " + ChoicesText(steps[i].session->narration(), options.language);
+        slide.speaker_notes = NotesOf(steps[i], section.alt_texts[i], options.language);
     }
     return Done{};
 }
@@ -769,60 +857,140 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
     return AddSection(section, plan.part, options, slide_text, deck);
 }
 
-// ---- Whole slides ----
+// ---- Present mode ----
 
-// Returns the largest size, up to that of the title, at which the caption fits into its box. It
-// always fits at `kSlideCaptionSize`.
-float CaptionSize(const Slide& slide, const SlideText& slide_text) {
-    const auto height_at = [&](float size) {
-        std::size_t line_count = 0;
-        for (const std::string& paragraph : slide.caption)
-            line_count += slide_text.Wrap(paragraph, {.size = size}, kSlideWidth).size();
-        return static_cast<float>(line_count) * size;
-    };
-    float size = slide.has_long_caption ? kSlideTitleSize : kSlideCaptionSize;
-    while (size > kSlideCaptionSize && height_at(size) > slide.boxes().caption.height()) size -= 1;
-    return size;
-}
-
-// Draws `slide` with its top left corner at `at`.
-void DrawSlide(render::Canvas& canvas, Vec2 at, const Slide& slide, std::size_t number,
-               const SlideText& slide_text) {
-    const render::Theme& theme = slide_text.theme();
-    const float middle = kSlideTitleBox.center().y;
-    render::DrawWithSubscripts(canvas, at + Vec2{kSlideTitleBox.min.x, middle}, slide.title,
-                               {theme.text, kSlideTitleSize, render::FontKind::kSemiBold});
-    canvas.Text(at + Vec2{kSlideTitleBox.max.x, middle}, std::to_string(number),
-                {theme.text_muted, 22, render::FontKind::kRegular, render::Align::kRight});
-    const SlideBoxes& boxes = slide.boxes();
-    if (slide.bullet_points.empty()) {
-        slide.figure.drawing->DrawOn(canvas, at + boxes.figure.min);
-    } else {
-        views::DrawSlidePoints(slide_text.context(), canvas, slide.bullet_points,
-                               {at + boxes.figure.min, at + boxes.figure.max - Vec2{0, 14}});
+// The slides of the script in the window. They are laid out by section, when first asked for.
+class SlideShow {
+  public:
+    SlideShow(const session::LoadedScript& script, const views::UiState& ui)
+        : part_{script},
+          options_{.language = ui.language, .theme = ui.theme},
+          slide_text_(ui.theme) {
+        part_.script.saved_session.reset();
+        part_.script.homework = {};
+        part_.script.use_student_names = ui.uses_classroom_names;
     }
-    canvas.Line(at + Vec2{boxes.caption.min.x, boxes.caption.min.y - 5},
-                at + Vec2{boxes.caption.max.x, boxes.caption.min.y - 5}, {theme.border, 2});
-    at = at + boxes.caption.min + Vec2{0, 2};
-    const render::TextStyle caption_style{theme.text, CaptionSize(slide, slide_text)};
-    for (const std::string& paragraph : slide.caption)
-        at.y = slide_text.Draw(canvas, at, paragraph, caption_style, kSlideWidth);
+
+    [[nodiscard]] bool IsFor(const session::LoadedScript& script, const views::UiState& ui) const {
+        using Line = raft::sim::Script::Line;
+        return ui.language == options_.language && ui.theme == options_.theme &&
+               ui.uses_classroom_names == part_.script.use_student_names &&
+               std::ranges::equal(script.script.lines, part_.script.script.lines, {}, &Line::text,
+                                  &Line::text);
+    }
+
+    [[nodiscard]] std::shared_ptr<const views::SlideContent> SlideAt(std::size_t number) {
+        if (!pages_.contains(number)) LayOutSection(number);
+        return pages_[number].slide;
+    }
+
+    [[nodiscard]] std::shared_ptr<const views::SlidePicture> PictureOf(session::Session& session) {
+        const raft::course::Narration narration = session.narration();
+        const bool is_moving = session.lesson().narrator().animation_end_position().has_value();
+        const std::size_t number = narration.page + (is_moving ? 1 : 0);
+        if (!pages_.contains(number)) moving_section_ = LayOutSection(number);
+        const Page& page = pages_[number];
+        if (!page.slide) return nullptr;
+        const bool is_as_written = !is_moving && !narration.in_sandbox &&
+                                   session.cluster().last_event() == page.last_event &&
+                                   session.cluster().now() == page.time;
+        if (is_as_written || !page.shows_cluster) {
+            moving_composer_.reset();
+            return {page.slide, &page.slide->picture};
+        }
+        if (!moving_section_ || !moving_section_->Has(number)) {
+            moving_section_ = LayOutSection(number);
+            moving_composer_.reset();
+        }
+        if (!moving_section_) return nullptr;
+        const Section& section = moving_section_->section;
+        const auto step = section.draw_other_state(session);
+        if (!step.ok()) return nullptr;
+        if (!moving_composer_) moving_composer_ = section.composer;
+        // The next slide has the section's layout again, so a short overhang is the lesser evil.
+        if (!is_moving) moving_composer_->MakeRoomFor(step.value());
+        return std::make_shared<views::SlidePicture>(
+            moving_composer_->Compose(step.value(), false, slide_text_));
+    }
+
+  private:
+    struct Page {
+        std::shared_ptr<const views::SlideContent> slide{};  // Null if it cannot be drawn.
+        bool shows_cluster = false;
+        raft::sim::EventId last_event = 0;  // The state of the cluster that the slide shows.
+        raft::sim::Micros time = 0;
+    };
+    struct NumberedSection {
+        std::size_t first_number = 0;
+        Section section{};
+
+        [[nodiscard]] bool Has(std::size_t number) const {
+            return number >= first_number && number - first_number < section.slides.size();
+        }
+    };
+
+    // Returns nullopt if the script has no such page.
+    [[nodiscard]] std::optional<SlideStep> StepAt(std::size_t number) const {
+        constexpr std::size_t kHistoryShare = 16;  // A section keeps a session for each slide.
+        raft::sim::HistoryLimits limits;
+        limits.max_bytes /= kHistoryShare;
+        SlideStep step{std::make_unique<session::Session>(part_.script, limits)};
+        step.session->GoToPage(number);
+        const raft::course::Narration narration = step.session->narration();
+        if (number == 0 || narration.page != number) return std::nullopt;
+        step.first_line = step.session->lesson().narrator().page_start_line();
+        step.end_line = step.session->lesson().narrator().page_end_line();
+        step.text = narration.text.In(options_.language);
+        step.example = narration.example;
+        return step;
+    }
+
+    // Adds the section with page `number` to `pages_`. Returns nullopt if it cannot be drawn.
+    std::optional<NumberedSection> LayOutSection(std::size_t number) {
+        pages_.try_emplace(number);
+        std::vector<SlideStep> steps;
+        for (auto step = StepAt(number);
+             step && (steps.empty() || InSameSection(steps.back(), *step, part_));
+             step = StepAt(number + steps.size()))
+            steps.push_back(std::move(*step));
+        if (steps.empty()) return std::nullopt;
+        std::size_t first_number = number;
+        for (auto step = StepAt(number - 1); step && InSameSection(*step, steps.front(), part_);
+             step = StepAt(--first_number - 1))
+            steps.insert(steps.begin(), std::move(*step));
+        auto drawn = DrawSection(steps, part_, options_, slide_text_);
+        for (std::size_t i = 0; i < steps.size(); ++i) {
+            Page& page = pages_[first_number + i];
+            if (!drawn.ok()) continue;
+            drawn.value().slides[i].number = first_number + i;
+            page = {std::make_shared<views::SlideContent>(drawn.value().slides[i]),
+                    drawn.value().composer.has_value(), steps[i].session->cluster().last_event(),
+                    steps[i].session->cluster().now()};
+        }
+        if (!drawn.ok()) return std::nullopt;
+        return NumberedSection{first_number, std::move(drawn.value())};
+    }
+
+    DeckPart part_;
+    DeckOptions options_;
+    SlideText slide_text_;
+    std::map<std::size_t, Page> pages_{};  // By number.
+    // Only one section can draw other states at a time, since that needs an ImGui context.
+    std::optional<NumberedSection> moving_section_{};
+    std::optional<PictureComposer> moving_composer_{};  // Until the cluster is as written again.
+};
+
+// REQUIRES: an `ImguiContextScope` exists.
+SlideShow& SlideShowOf(const session::Session& session, views::UiState& ui) {
+    std::shared_ptr<SlideShow>& show = ui.view_state.Of<std::shared_ptr<SlideShow>>();
+    if (show == nullptr || !show->IsFor(session.script(), ui)) {
+        show.reset();
+        show = std::make_shared<SlideShow>(session.script(), ui);
+    }
+    return *show;
 }
 
-// A title such as "Raft, part 1: Elections" breaks after its colon.
-void DrawTitleSlide(render::Canvas& canvas, const std::string& title, const SlideText& slide_text) {
-    render::TextStyle style{slide_text.theme().text, 76, render::FontKind::kSemiBold,
-                            render::Align::kCenter};
-    const auto [heading, topic] = views::SplitPoint(title);
-    const std::string text = slide_text.Shorten(std::string(topic), style, kSlideWidth, 7);
-    const float height =
-        static_cast<float>(slide_text.Wrap(text, style, kSlideWidth).size()) * style.size;
-    const float heading_height = heading.empty() ? 0 : 1.3F * style.size;
-    const Vec2 at = (kSlideSize + Vec2{0, heading_height - height}) * 0.5F;
-    slide_text.Draw(canvas, at, text, style, kSlideWidth);
-    style.color = slide_text.theme().accent;
-    slide_text.Draw(canvas, at - Vec2{0, heading_height}, heading, style, kSlideWidth);
-}
+// ---- Pages of a PDF file ----
 
 // Draws the notes to the right of the slide, in the largest text that fits.
 void DrawSpeakerNotes(render::Canvas& canvas, const Slide& slide, const SlideText& slide_text) {
@@ -876,15 +1044,17 @@ std::vector<Figure> DrawDeckPages(const Deck& deck, bool include_notes) {
     SlideText slide_text;
     const Vec2 size{kSlideSize.x * (include_notes ? 2.0F : 1.0F), kSlideSize.y};
     std::vector<Figure> pages;
-    if (!deck.title.empty())
-        DrawTitleSlide(*pages.emplace_back(slide_text.Blank(size)).drawing, deck.title, slide_text);
-    std::size_t number = 0;  // The title slide does not count, because the window has none.
+    const auto add_page = [&](const views::SlideContent& slide) {
+        views::DrawWholeSlide(slide_text.context(),
+                              *pages.emplace_back(slide_text.Blank(size)).drawing, slide,
+                              deck.language);
+    };
+    if (!deck.title.empty()) add_page({.title = deck.title});
     for (const Slide& slide : deck.slides) {
-        render::DisplayList& page = *pages.emplace_back(slide_text.Blank(size)).drawing;
-        DrawSlide(page, {}, slide, ++number, slide_text);
-        if (include_notes) DrawSpeakerNotes(page, slide, slide_text);
+        add_page(slide.content);
+        if (include_notes) DrawSpeakerNotes(*pages.back().drawing, slide, slide_text);
     }
-    pages.front().title = deck.title.empty() ? deck.slides.front().title : deck.title;
+    pages.front().title = deck.title.empty() ? deck.slides.front().content.title : deck.title;
     return pages;
 }
 
@@ -899,10 +1069,24 @@ Figure DrawDeckOverview(const Deck& deck) {
     Figure figure = slide_text.Blank(corner(std::min(count, kColumns), (count + 1) / kColumns));
     for (std::size_t i = 0; i < count; ++i) {
         const Vec2 at = corner(i % kColumns, i / kColumns);
-        DrawSlide(*figure.drawing, at, deck.slides[i], i + 1, slide_text);
+        const auto page = slide_text.NewDrawing(kSlideSize);
+        views::DrawWholeSlide(slide_text.context(), *page, deck.slides[i].content, deck.language);
+        page->DrawOn(*figure.drawing, at);
         figure.drawing->StrokeRect({at, at + kSlideSize}, 0, {slide_text.theme().border, 6});
     }
     return figure;
+}
+
+std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Session& session,
+                                                            views::UiState& ui) {
+    const ImguiContextScope scope;
+    return SlideShowOf(session, ui).PictureOf(session);
+}
+
+std::shared_ptr<const views::SlideContent> PresentedSlide(session::Session& session,
+                                                          views::UiState& ui, std::size_t number) {
+    const ImguiContextScope scope;
+    return SlideShowOf(session, ui).SlideAt(number);
 }
 
 }  // namespace app::exports

@@ -1,28 +1,19 @@
 // Lays out slides: one per step of a script, with a title, a figure, a caption and speaker notes.
+// Present mode shows the same slides.
 #pragma once
 
 #include <cstddef>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "app/export/figure.h"
 #include "app/session/parse_values.h"
 #include "app/session/scenarios.h"
+#include "render/views/course/slide.h"
 
 namespace app::exports {
-
-// The geometry of a slide in CSS pixels, which is the same in every file format.
-inline constexpr render::Vec2 kSlideSize{1280, 720};
-inline constexpr render::Rect kSlideTitleBox{{48, 20}, {1232, 76}};
-inline constexpr float kSlideCaptionSize = 34;  // The height of a line.
-struct SlideBoxes {
-    render::Rect figure{};
-    render::Rect caption{};
-};
-// For captions of up to two lines, and of up to four.
-inline constexpr SlideBoxes kShortCaptionBoxes{{{48, 80}, {1232, 626}}, {{48, 634}, {1232, 702}}};
-inline constexpr SlideBoxes kLongCaptionBoxes{{{48, 80}, {1232, 566}}, {{48, 574}, {1232, 710}}};
 
 // The steps of one script that go into a deck. A step is a page: a text, a question or a task. In
 // a script without pages it is a bookmark, and without bookmarks the end is the only step.
@@ -36,26 +27,20 @@ struct DeckPart {
 struct DeckOptions {
     std::string title{};  // For a title slide. Empty: only a whole lecture gets one.
     raft::Language language = raft::Language::kEnglish;
-    std::vector<raft::sim::ScreenPart> hidden_parts{};  // Marks to leave out.
+    render::ThemeKind theme = render::ThemeKind::kLight;  // Files have a white background.
+    std::vector<raft::sim::ScreenPart> hidden_parts{};    // Marks to leave out.
     // Called before each slide is drawn, with its number (from 1) and the total. May be empty.
     std::function<void(std::size_t slide, std::size_t slides)> on_progress{};
 };
 
 struct Slide {
-    std::string title{};
-    std::vector<std::string> bullet_points{};  // The items of a text slide, which has no figure.
-    std::vector<std::string> caption{};        // Paragraphs that together fit into their box.
-    std::vector<std::string>
-        speaker_notes{};            // Paragraphs. The first ones hold the step's full text.
-    Figure figure{};                // Has the size of its box.
-    bool has_long_caption = false;  // The same for all slides of a section.
+    views::SlideContent content{};
+    std::vector<std::string> speaker_notes{};  // Paragraphs. The first hold the step's full text.
+    // All that is between the title and the caption, in the size of its box. A text slide has none.
+    Figure figure{};
     // Consecutive slides that show the same cluster have the same number here. Their servers and
     // log entries are at the same positions.
     std::size_t cluster_section_index = 0;
-
-    [[nodiscard]] const SlideBoxes& boxes() const {
-        return has_long_caption ? kLongCaptionBoxes : kShortCaptionBoxes;
-    }
 };
 
 struct Deck {
@@ -76,5 +61,13 @@ struct Deck {
 
 // Draws the first four slides in a grid, for the export dialog.
 [[nodiscard]] Figure DrawDeckOverview(const Deck& deck);
+
+// These implement `Platform::slide_picture` and `Platform::slide_at`. They lay a slide out when it
+// is first asked for, by replaying the script up to it, and keep the result in `ui`.
+[[nodiscard]] std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Session& session,
+                                                                          views::UiState& ui);
+[[nodiscard]] std::shared_ptr<const views::SlideContent> PresentedSlide(session::Session& session,
+                                                                        views::UiState& ui,
+                                                                        std::size_t number);
 
 }  // namespace app::exports

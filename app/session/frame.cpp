@@ -168,6 +168,8 @@ void FollowSession(Session& session, views::UiState& ui) {
     if (IsLecture(session.script()) && !session.script().is_edited_in_app &&
         !IsCoursePage(ui.page) && !ui.slide)
         ui.in_present_mode = true;
+    ui.shows_title_slide =
+        IsLecture(session.script()) && !session.script().is_edited_in_app && !ui.is_screenshot;
     ShowOpeningToast(session, ui, opened_by_user);
     const bool uses_student_names = session.script().use_student_names;
     if (uses_student_names && !ui.uses_classroom_names) {
@@ -276,6 +278,7 @@ views::AppState AppStateOf(Session& session, const views::UiState& ui, const Pla
         .package = package,
         .has_web_address = LinkBaseUrl(ui).starts_with("http"),
         .has_authored_steps = HasAuthoredSteps(session),
+        .is_lecture = IsLecture(session.script()),
         .can_write_pdf = platform.can_write_pdf,
         .can_show_folders = platform.show_folder_of != nullptr,
         .title = session.script().title,
@@ -335,6 +338,23 @@ void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& ap
         app_state.annotations.push_back(line->command.As<raft::sim::Annotation>());
 }
 
+// Hides the title slide unless a lecture is presented and waits at its first page.
+void CheckTitleSlide(Session& session, views::UiState& ui) {
+    if (!ui.shows_title_slide) return;
+    const raft::course::Narration narration = session.visible_session().narration();
+    ui.shows_title_slide = ui.in_present_mode && IsLecture(session.script()) &&
+                           !session.script().title.empty() && narration.page == 1 &&
+                           !narration.can_go_back && !narration.in_sandbox;
+}
+
+// Lets the views draw the slides of the script.
+void AddSlides(Session& session, views::UiState& ui, const Platform& platform,
+               views::AppState& app_state) {
+    if (!platform.slide_picture) return;
+    app_state.slide_picture = [&] { return platform.slide_picture(session, ui); };
+    app_state.slide_at = [&](std::size_t number) { return platform.slide_at(session, ui, number); };
+}
+
 // Returns the start page's live cluster, which is null while that page is not visible.
 std::shared_ptr<DemoCluster>& DemoOf(views::UiState& ui) {
     return ui.view_state.Of<std::shared_ptr<DemoCluster>>();
@@ -370,6 +390,7 @@ struct Dispatcher {
 
     void operator()(const views::SessionIntent& intent) const {
         const auto* const request = std::get_if<views::OpenScenario>(&intent);
+        if (PassesTitleSlide(intent)) return;
         if (request == nullptr) return session.Apply(intent);
         const views::OpenScenario open = ForStudent(*request, ui);
         const PackagePlayer* const package = platform.package_player;
@@ -387,6 +408,19 @@ struct Dispatcher {
     }
     void operator()(const views::AppIntent& intent) const {
         std::visit([this](const auto& one) { Handle(one); }, intent);
+    }
+
+    // Shows or hides the title slide, which is not a page of the script. Returns whether that is
+    // all that `intent` does.
+    [[nodiscard]] bool PassesTitleSlide(const views::SessionIntent& intent) const {
+        using Kind = views::NarratorRequest::Kind;
+        if (const auto* const jump = std::get_if<views::GoToSlide>(&intent))
+            ui.shows_title_slide = jump->number == 0;
+        const auto* const request = std::get_if<views::NarratorRequest>(&intent);
+        if (request == nullptr) return false;
+        if (request->kind == Kind::kBack && !session.narration().can_go_back)
+            ui.shows_title_slide = true;
+        return request->kind == Kind::kNext && std::exchange(ui.shows_title_slide, false);
     }
 
     void Handle(const views::HandIn& hand_in) const { HandInAs(session, ui, hand_in.student_name); }
@@ -516,6 +550,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     session.Advance(is_covered || opens_table ? 0 : elapsed);
     if (platform.package_player != nullptr) platform.package_player->Update(session);
     FollowSession(session, ui);
+    CheckTitleSlide(session, ui);
     if (opens_table && session.document().runner().finished(session.history()))
         views::ApplyToUiState(ui, views::ReconstructCluster{});
     if (ui.page != views::Page::kWhatIf || ui.compare_right_branch) KeepWhatIfRun(session, ui);
@@ -525,6 +560,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     render::ApplyStyle(theme);
     views::AppState app_state = AppStateOf(session.visible_session(), ui, platform);
     AddFigureCommands(session.visible_session(), ui, app_state);
+    AddSlides(session, ui, platform, app_state);
     app_state.analyses = analyses.jobs();
     app_state.has_saved_sandbox = session.can_return_to_sandbox();
     const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, elapsed);
@@ -546,6 +582,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const views::AnyIntent& intent : intents)
         std::visit(Dispatcher{session, ui, platform}, intent);
+    CheckTitleSlide(session, ui);
 }
 
 std::string CaptionOf(Session& session, views::UiState& ui, const raft::sim::Event* focus) {

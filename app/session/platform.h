@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 
 #include "render/views/app_state.h"
@@ -23,6 +24,12 @@ struct Platform {
         preview_figure{};
     std::function<void(Session&, views::UiState&, const views::SaveFigure&)> save_figure{};
     bool can_write_pdf = false;
+    // See `AppState::slide_picture` and `AppState::slide_at`.
+    std::function<std::shared_ptr<const views::SlidePicture>(Session&, views::UiState&)>
+        slide_picture{};
+    std::function<std::shared_ptr<const views::SlideContent>(Session&, views::UiState&,
+                                                             std::size_t number)>
+        slide_at{};
     // Saves lessons for students.
     std::function<void(Session&, const views::Package&)> save_package{};
     // The package that this copy of the web app was exported with, or null. Not owned.

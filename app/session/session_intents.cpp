@@ -18,8 +18,8 @@ static bool IsOneOf(const views::SessionIntent& intent) {
 void Session::Apply(const views::SessionIntent& intent) {
     KeepWhatIfRun();
     // These concern the outermost session, even while a scene is playing or a job is pending.
-    if (IsOneOf<views::NarratorRequest, views::ReturnToSandbox, views::ReturnToRun,
-                views::OpenScenario, views::Restart, views::Quit>(intent)) {
+    if (IsOneOf<views::NarratorRequest, views::GoToSlide, views::ReturnToSandbox,
+                views::ReturnToRun, views::OpenScenario, views::Restart, views::Quit>(intent)) {
         return ApplyNow(intent);
     }
     const auto* const command = std::get_if<raft::sim::Command>(&intent);
@@ -131,6 +131,10 @@ struct Session::IntentHandler {
             front_session.CancelJob();
         lesson.HandleRequest(request);
         session.KeepClosedScenes();
+    }
+    void operator()(const views::GoToSlide& jump) const {
+        session.LeaveScenes();
+        session.GoToPage(std::max<std::size_t>(jump.number, 1));
     }
     void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice_index); }
     void operator()(const views::GuessMissingRule& guess) const {

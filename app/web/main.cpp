@@ -19,6 +19,7 @@
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/locale.h"
+#include "app/session/authoring.h"
 #include "app/session/clicker.h"
 #include "app/session/drive.h"
 #include "app/session/link.h"
@@ -466,6 +467,10 @@ EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int re
 // Whether this key combination is one of the program's shortcuts.
 EMSCRIPTEN_KEEPALIVE bool is_shortcut(const char* key, const char* code, int modifier_mask) {
     const ImGuiKey imgui_key = KeyOf(key, code);
+    // Away from a presentation, F5 reloads the page as usual.
+    if (imgui_key == ImGuiKey_F5 && !web_app->ui.in_present_mode &&
+        (web_app->ui.page != Page::kSession || !app::session::IsLecture(web_app->session.script())))
+        return false;
     for (const render::views::ActionSpec& action : render::views::Actions()) {
         for (const render::views::KeyChord& chord : action.chords) {
             if (chord.character == 0 && chord.keys == (imgui_key | ModifiersOf(modifier_mask)))

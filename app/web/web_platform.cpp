@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "app/export/figure.h"
+#include "app/export/slides.h"
 #include "app/os/files.h"
 #include "app/session/assets.h"
 #include "app/session/session_file.h"
@@ -94,6 +95,8 @@ void RecordCanvas(const session::Session& session, views::UiState& ui, views::Re
 session::Platform WebPlatform() {
     return {.preview_figure = exports::PreviewFigure,
             .save_figure = DownloadFigure,
+            .slide_picture = exports::PresentedPicture,
+            .slide_at = exports::PresentedSlide,
             .choose_file = AskForFile,
             .open_documentation = HasDocumentation() ? OpenDocumentation : nullptr,
             .record = RecordCanvas};

@@ -20,7 +20,6 @@ struct Example {
     Change change = Change::kNone;
     std::uint64_t cluster_id = 0;  // Any value that differs from one cluster to the next.
     sim::HistoryCursor cursor{};
-    bool has_question = false;  // One of its pages needs room for answers. Set by `Narrator`.
 
     // Returns the example of the next picture, which shows `next_cursor` of `history`.
     [[nodiscard]] Example Next(std::uint64_t next_cluster_id, const sim::History& history,

@@ -59,13 +59,11 @@ bool StartsNewCluster(const sim::Script& script, std::size_t line) {
     return line < script.lines.size() && script.lines[line].command.Is<sim::MakeCluster>();
 }
 
-// Returns whether there is a question or a task on the cluster that exists before `line`.
-bool ClusterHasQuestion(const sim::Script& script, std::size_t line) {
-    while (line > 0 && !StartsNewCluster(script, line - 1)) line -= 1;
-    for (; line < script.lines.size() && !StartsNewCluster(script, line); ++line) {
-        if (script.lines[line].command.Is<sim::Question, sim::Task>()) return true;
-    }
-    return false;
+// Returns whether a slide title applies to the page that ends before `line`.
+bool IsOnSlide(const sim::Script& script, std::size_t line) {
+    return std::ranges::any_of(std::span(script.lines).first(line), [](const auto& one) {
+        return one.command.template Is<sim::SlideTitle>();
+    });
 }
 
 // Returns whether the first page after `line` has a text on the same cluster. Only such a text can
@@ -540,6 +538,9 @@ void Narrator::Continue(Run run) {
         } else if (page.kind == Page::Kind::kQuestion && !page.is_finished) {
             if (page.built_answer_changed && !page.built_answer.empty())
                 return JudgeBuiltAnswer(run);
+            if (IsOnSlide(script_, page.end_line) && RightChoice() && !page.built_question &&
+                !AnsweredByClick(page) && !ChoosesRules(page))
+                return MarkAnswer(true);
             if (std::exchange(page.voting_closed, true)) ShowAnswer(run);
             return;
         } else if (page.kind == Page::Kind::kTask && !page.is_finished) {
@@ -553,6 +554,14 @@ void Narrator::Continue(Run run) {
         }
     }
     RunAhead(run);
+}
+
+void Narrator::MarkAnswer(bool is_marked) {
+    if (is_marked) RecordAttempt(std::nullopt, false);
+    Page& page = current_page();
+    page.is_answer_marked = page.is_finished = is_marked;
+    page.verdict = is_marked ? Narration::Verdict::kShown : Narration::Verdict::kNone;
+    page.chosen_index.assign(page.choices.size(), false);
 }
 
 void Narrator::ShowAnswer(Run run) {
@@ -634,6 +643,8 @@ void Narrator::GoBack(Run run) {
     }
     const bool stays_on_page =
         look_ahead_ != nullptr || animation_.has_value() || !feedback_.empty();
+    if (active() && !pages_.empty() && !stays_on_page && current_page().is_answer_marked)
+        return MarkAnswer(false);
     if (!active() || pages_.empty() || (!stays_on_page && page_index_ == 0)) return;
     look_ahead_.reset();
     if (!stays_on_page) page_index_ -= 1;
@@ -918,7 +929,6 @@ void Narrator::NumberExamples(const sim::History& history, std::size_t first,
             ends_here ? example.cluster_id : ClusterCountAt(script_, page.end_line);
         if (page.shows_cluster) example = example.Next(cluster_id, history, page.cursor);
         page.example = example;
-        page.example.has_question = ClusterHasQuestion(script_, page.end_line);
     }
 }
 
@@ -1058,7 +1068,7 @@ Narration Narrator::CurrentNarration() const {
     narration.example = CurrentExample();
     if (!ended_) narration.slide = SlideAt(script_, line);
     narration.page = std::min(page_index_ + 1, page_count_);
-    narration.can_go_back = page_index_ > 0 || animation_ || !feedback_.empty();
+    narration.can_go_back = page_index_ > 0 || animation_ || !feedback_.empty() || page.is_answer_marked;
     if (side_run_) {
         if (narration.visible_parts) AdaptToSideRun(*narration.visible_parts);
         return narration;

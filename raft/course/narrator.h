@@ -94,10 +94,11 @@ class Narrator {
     void Advance(Run run, Micros elapsed);
     // Continues to the next page, or finishes the running animation. At an open question, submits
     // the selection if there is one; otherwise the first call closes voting and the second reveals
-    // the answer. At an unfinished task, continues with the author's solution.
+    // the answer. On a slide, the first call marks the answer, and the second moves on. At an
+    // unfinished task, continues with the author's solution.
     void Continue(Run run);
-    // Returns to the previous page. If an animation, reply or partly constructed answer is pending,
-    // undoes that instead.
+    // Returns to the previous page. If an animation, a reply, or a marked or partly constructed
+    // answer is pending, undoes that instead.
     void GoBack(Run run);
     // Answers the current question, toggles a choice if several can be selected, or adds a part to
     // a constructed answer. REQUIRES: the current page is a question with more than `choice`
@@ -187,6 +188,7 @@ class Narrator {
         std::vector<bool> tried_choices{};  // Indexed by choice.
         bool voting_closed = false;         // Class voting is closed.
         bool is_finished = false;           // The question or task is finished.
+        bool is_answer_marked = false;      // On a slide, the right choices have been revealed.
         bool solution_was_shown = false;
         Narration::Verdict verdict = Narration::Verdict::kNone;  // On the last answer.
         bool is_multi_select = false;
@@ -264,6 +266,8 @@ class Narrator {
     void FollowVerdict(Run run, const std::string& scene_name);
     // Reveals the answer to the current question.
     void ShowAnswer(Run run);
+    // Reveals or hides the right choices of a question on a slide, and stays there.
+    void MarkAnswer(bool is_marked);
     void AdvanceSolutionPlayback(Run run);
     void EndSolutionPlayback(Run run);  // Also restarts the task.
     [[nodiscard]] static Narration::JudgedAnswer JudgedAt(const Page& page);

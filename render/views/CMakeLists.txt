@@ -23,6 +23,7 @@ raftarium_library(render_views
     course/phenomenon_note.cpp
     course/real_systems_page.cpp
     course/review_page.cpp
+    course/slide.cpp
     course/slide_diagrams.cpp
     course/slide_page.cpp
     course/search.cpp

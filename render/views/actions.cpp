@@ -395,11 +395,30 @@ void IntoDock(UiState& ui, ViewKind kind) {
     if (kind != ViewById("ring")) ui.dock_view = kind;
 }
 
+// Does nothing while presenting, because a clicker's start button sends its keys again and again.
+void StartPresenting(const View& view) {
+    view.ui.in_present_mode = true;
+    // After its last page, a lecture has become an ordinary run.
+    if (view.app_state.is_lecture && view.app_state.narration.page_count == 0)
+        view.PostIntent(Restart{});
+}
+
 std::vector<ActionSpec> ViewActions() {
+    ActionSpec all_slides =
+        DialogAction(_("All slides"), _("Show an overview of the slides, and go to one of them."),
+                     {ImGuiKey_G}, Dialog::kAllSlides, Action::kAllSlides, OpenSlideOverview);
+    all_slides.disabled_reason = [](const View& view) {
+        return view.OnSlide() ? MsgId() : _("Available only while slides are presented.");
+    };
     std::vector<ActionSpec> specs{
         WithId(Action::kPresent,
                Switch(_("Present"), _("Show only the cluster, the logs and a large caption."),
                       &UiState::in_present_mode, {ImGuiKey_F})),
+        WithId(Action::kStartPresenting,
+               MakeAction(_("Start or resume presenting"),
+                          _("Enter Present mode, at the current slide of a lecture."),
+                          {ImGuiKey_F5, kShift | ImGuiKey_F5}, StartPresenting)),
+        all_slides,
         WithId(Action::kDetails,
                Panel(_("Timeline details"),
                      _("Show each server's messages over time, with branches and bookmarks."),
@@ -607,7 +626,7 @@ MsgId NameOf(ActionGroup group) {
 MsgId DisabledReason(const View& view, const ActionSpec& spec) {
     if (view.InLesson() && spec.scope == ActionScope::kSandbox) {
         if (!view.OnSlide()) return _("Not available during a lesson.");
-        if (spec.id != Action::kPresent && spec.id != Action::kSave)
+        if (spec.id != Action::kPresent && spec.id != Action::kSave && spec.id != Action::kStartPresenting && spec.id != Action::kAllSlides)
             return _("Not available in Present mode.");
     }
     if (view.InLesson() && spec.scope == ActionScope::kTasks && !view.StudentHasControl()) {
@@ -726,7 +745,10 @@ void HandleEscape(const View& view) {
     } else if (view.app_state.narration.in_side_run() && view.InLesson()) {
         LeaveSideRun(view);
     } else if (ui.in_present_mode) {
-        ui.in_present_mode = false;
+        // A clicker's start button sends Escape and F5 in turn, but never Escape twice.
+        const char* const request = view.Say(_("Press Esc again to leave Present mode."));
+        ui.in_present_mode = ui.toast_text != request;
+        ui.toast_text = ui.in_present_mode ? request : "";
     } else if (IsInteractiveSlide(ui)) {
         ui.slide.reset();
     } else if (!ui.toast_text.empty()) {
@@ -746,6 +768,49 @@ void HandleEscape(const View& view) {
 bool IsModalOpen(const View& view) {
     return view.app_state.damaged_file_error != nullptr || IsJobActive(view) ||
            view.ui.page != Page::kSession || !view.ui.dialogs.empty();
+}
+
+// The slide number that is being typed. It counts while the toast still shows `prompt`.
+struct TypedSlideNumber {
+    std::size_t number = 0;
+    std::string prompt{};
+};
+
+// Handles Home, End, and a slide's number followed by Enter. Returns whether a key was consumed;
+// digits are not, since they may also select a server.
+static bool HandleSlideKeys(const View& view) {
+    constexpr std::size_t kNumberLimit = 10'000;
+    if (!view.OnSlide() || ImGui::GetIO().WantTextInput) return false;
+    const Narration& narration = view.app_state.narration;
+    std::string& toast = view.ui.toast_text;
+    TypedSlideNumber& typed = view.ViewState<TypedSlideNumber>();
+    if (toast != typed.prompt) typed = {};
+    for (int digit = 0; digit <= 9 && !view.AsksForTarget(); ++digit) {
+        if (!IsPressed(ImGuiKey_0 + digit) && !IsPressed(ImGuiKey_Keypad0 + digit)) continue;
+        typed.number = (10 * typed.number + static_cast<std::size_t>(digit)) % kNumberLimit;
+        toast = typed.prompt = view.translator.Say(_("Press Enter to go to slide {n}."),
+                                                   {{"n", std::to_string(typed.number)}});
+    }
+    const bool is_typing = !typed.prompt.empty();
+    if (is_typing && (EscapePressed() || IsPressed(ImGuiKey_Backspace))) {
+        toast.clear();
+        return true;
+    }
+    std::optional<std::size_t> number;
+    if (IsPressed(ImGuiKey_Home)) number = 0;
+    if (IsPressed(ImGuiKey_End)) number = narration.page_count;
+    if (is_typing && (IsPressed(ImGuiKey_Enter) || IsPressed(ImGuiKey_KeypadEnter)))
+        number = typed.number;
+    if (!number) return false;
+    toast.clear();
+    if (*number <= narration.page_count) {
+        view.PostIntent(GoToSlide{*number});
+    } else {
+        toast = view.translator.Say(
+            _("There is no slide {n}. The last is slide {last}."),
+            {{"n", std::to_string(*number)}, {"last", std::to_string(narration.page_count)}});
+    }
+    return true;
 }
 
 // During narration, the keys of presentation remotes step through it and digits answer questions.
@@ -772,6 +837,7 @@ static bool HandleNarrationKeys(const View& view) {
         !narration.built_answer.empty() && any_pressed({ImGuiKey_Backspace});
     if (erases_answer_part || any_pressed({ImGuiKey_PageUp}) ||
         (!is_task && any_pressed({ImGuiKey_LeftArrow, ImGuiKey_UpArrow}))) {
+        view.ui.toast_text.clear();
         view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
         return true;
     }
@@ -783,7 +849,7 @@ static bool HandleNarrationKeys(const View& view) {
         view.PostIntent(Select{{TargetKind::kServer, slot, 0}});
         return true;
     }
-    const bool can_choose = is_task || narration.state == State::kQuestion;
+    const bool can_choose = is_task || (narration.state == State::kQuestion && !view.OnSlide());
     const std::vector<int> digits = DigitsFor(narration.choices);
     for (std::size_t i = 0; i < digits.size() && can_choose; ++i) {
         if (digits[i] == kNoDigit || !IsPressed(ImGuiKey_0 + digits[i])) continue;
@@ -802,7 +868,7 @@ void HandleKeys(const View& view) {
         return;
     }
     if (view.ui.menu_popup_opened) return;
-    if (!IsModalOpen(view) && HandleNarrationKeys(view)) return;
+    if (!IsModalOpen(view) && (HandleSlideKeys(view) || HandleNarrationKeys(view))) return;
     HandleActions(view);
     if (EscapePressed()) return HandleEscape(view);
     if (ImGui::GetIO().WantTextInput) return;

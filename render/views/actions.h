@@ -74,6 +74,8 @@ enum class Action : std::uint8_t {
     kExperiments,
     kRealSystems,
     kPresent,
+    kStartPresenting,
+    kAllSlides,
     kDetails,
     kNextTheme,
     kLanguage,

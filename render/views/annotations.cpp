@@ -882,7 +882,7 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
     if (view.app_state.annotations.empty()) return draw(view);
     ImguiCanvas measuring_canvas(*ImGui::GetWindowDrawList(), view.fonts);
     DisplayList display_list(measuring_canvas);
-    FigurePanel panel{.is_slide = view.OnSlide(), .settings = &SettingsOf(view)};
+    FigurePanel panel{.settings = &SettingsOf(view)};
     View recording_view = view;
     recording_view.annotation_canvas = &display_list;
     recording_view.annotation_panel = &panel;
@@ -908,11 +908,8 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
     Theme theme = view.theme;
     theme.font_size.tiny = theme.font_size.large;
     // In a lesson, a note names the subject of the page, so it is as large as the page's text.
-    const bool is_large = view.InLesson() && ImGui::GetIO().DisplaySize.x >= 1000 * theme.scale;
-    if (view.OnSlide() || is_large) {
-        theme.font_size.tiny = view.OnSlide()
-                                   ? std::max(theme.font_size.tiny, panel.bounds->width() / 44)
-                                   : theme.font_size.title * 1.15F * LessonMagnification(view);
+    if (view.InLesson() && ImGui::GetIO().DisplaySize.x >= 1000 * theme.scale) {
+        theme.font_size.tiny = theme.font_size.title * 1.15F * LessonMagnification(view);
         // Notes wrap at a width that is proportional to the scale.
         theme.scale = theme.font_size.tiny / FontSizes().body;
     }

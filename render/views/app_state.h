@@ -52,6 +52,8 @@ using raft::sim::Tone;
 using raft::sim::Translator;
 
 struct FigureSettings;  // See annotations.h.
+struct SlideContent;    // See course/slide.h.
+struct SlidePicture;
 
 // One field of a JSON object. A string value has no quotes.
 struct JsonField {
@@ -153,6 +155,13 @@ struct AppState {
     std::function<FigurePreview(const FigureRequest&)> render_figure = [](const FigureRequest&) {
         return FigurePreview();
     };
+    // Returns the picture of the slide on screen, with the cluster as it is now; null if that does
+    // not fit the slide.
+    std::function<std::shared_ptr<const SlidePicture>()> slide_picture = [] { return nullptr; };
+    // Returns the slide with this number (from 1) as it is exported; null if it cannot be drawn.
+    std::function<std::shared_ptr<const SlideContent>(std::size_t)> slide_at = [](std::size_t) {
+        return nullptr;
+    };
     // Returns the commands of the page on screen; empty if there is none that can be edited.
     std::function<std::vector<raft::sim::Command>()> step_commands = [] {
         return std::vector<raft::sim::Command>();
@@ -163,6 +172,7 @@ struct AppState {
     bool has_web_address = false;             // Links begin with the address of a web server.
     // The script has questions, slide titles or steps added in the window, which saving must keep.
     bool has_authored_steps = false;
+    bool is_lecture = false;  // The script begins with a slide, and is not a lesson.
     bool can_write_pdf = true;
     bool can_show_folders = false;    // Whether `ShowFigureFolder` is supported.
     raft::LocalizedText title{};      // The title of the open script.

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
+#include "raft/course/narration.h"
 #include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/time.h"
 #include "render/widgets/display_list.h"
@@ -54,6 +55,14 @@ struct Anchor {
     bool is_empty_slot = false;  // A slot beyond the end of a log.
 };
 
+// Where a server, link, message or log entry can be clicked: within `radius` of a line segment.
+struct HitArea {
+    raft::course::Target target{};
+    Vec2 from{};
+    Vec2 to{};
+    float radius = 0;
+};
+
 // Passed to a view as `View::figure_panel` while it draws a figure.
 struct FigurePanel {
     // ---- Input ----
@@ -72,7 +81,8 @@ struct FigurePanel {
 
     // ---- Output ----
     std::vector<Anchor> anchors{};
-    std::optional<Rect> bounds{};  // In the window: the bounds of the panels that have anchors.
+    std::vector<HitArea> hit_areas{};  // Of messages and links, which `anchors` do not identify.
+    std::optional<Rect> bounds{};      // In the window: the bounds of the panels that have anchors.
     // From the x of `start_time` to the x of `end_time`, if drawn to scale.
     std::optional<Rect> time_axis_rect{};
     std::vector<Rect> background_rects{};  // Filled rectangles that annotations may cover.

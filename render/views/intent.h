@@ -188,6 +188,13 @@ struct NarratorRequest {
     bool operator==(const NarratorRequest&) const = default;
 };
 
+// Shows the slide with this number, as it is written: 0 for the title slide, or a page from 1.
+struct GoToSlide {
+    std::size_t number = 0;
+
+    bool operator==(const GoToSlide&) const = default;
+};
+
 // Answers the current question with an index into `Narration::choices`.
 struct GiveAnswer {
     std::size_t choice_index = 0;
@@ -231,7 +238,7 @@ using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
                  StepToNext, GoToTime, GoToEvent, SaveScript, ResolveDamagedFile, SetAutoSpeed,
                  SetSpeed, OpenScenario, Restart, ReturnToSandbox, ReturnToRun, CancelJob,
-                 StartFuzzing, NarratorRequest, GiveAnswer, ReplayWithoutRule, WatchRun,
+                 StartFuzzing, NarratorRequest, GoToSlide, GiveAnswer, ReplayWithoutRule, WatchRun,
                  GuessMissingRule, OpenFailingRun, ChangeAnswer, Quit>;
 
 // ---- Intents for the analyses (app/session/analyses.cpp) ----

@@ -9,9 +9,30 @@
 
 namespace render::views {
 
+namespace {
+
+struct ToastTimer {
+    std::string text{};
+    float seconds = 0;  // For which `text` has been shown.
+};
+
+// In Present mode, nobody may be at the mouse to click a toast away.
+void ExpireToast(const View& view) {
+    constexpr float kShownSeconds = 4;
+    std::string& toast = view.ui.toast_text;
+    ToastTimer& timer = view.ViewState<ToastTimer>();
+    timer = {toast, toast == timer.text ? timer.seconds + ImGui::GetIO().DeltaTime : 0};
+    if (!view.ui.in_present_mode || toast.empty()) return;
+    if (timer.seconds > kShownSeconds) toast.clear();
+    view.ui.needs_another_frame = true;
+}
+
+}  // namespace
+
 void DrawToast(const View& view, const Rect& area, bool has_cluster) {
     std::string& toast = view.ui.toast_text;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) toast.clear();
+    ExpireToast(view);
     // The caption shows the results of requests, unless it is hidden or narration takes its place.
     // It never shows a file path. The figure dialog shows its own result.
     const Notice& notice = view.app_state.notice;

@@ -359,6 +359,8 @@ auto DrawFunctionOf(Dialog dialog) -> void (*)(const View&, Vec2) {
             return DrawPackageDialog;
         case Dialog::kQrCode:
             return DrawQrCodeDialog;
+        case Dialog::kAllSlides:
+            return DrawSlideOverview;
         case Dialog::kDefinition:
             return DrawDefinition;
     }

@@ -78,6 +78,7 @@ enum class Dialog : std::uint8_t {
     kAuthoring,
     kPackage,
     kQrCode,
+    kAllSlides,
     kDefinition
 };
 
@@ -226,7 +227,8 @@ struct UiState {
     bool needs_another_frame = false;              // Set by `DrawScreen` to request another frame.
     float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
 
-    bool is_screen_blank = false;                 // The screen is black, and time stands still.
+    bool shows_title_slide = false;  // It comes before the first page of a presented lecture.
+    bool is_screen_blank = false;    // The screen is black, and time stands still.
     Recording recording_state = Recording::kOff;  // Set by the app.
 
     ScreenLayout layout{};  // The layout of the latest frame. Set by `DrawScreen`.

@@ -144,6 +144,9 @@ void DrawExampleStrip(const View& view, Rect& area);
 // ---- Slides ----
 // Draws the whole screen while `View::OnSlide` holds: the title, the picture and the text.
 void DrawSlidePage(const View& view, Vec2 screen);
+// The dialog that shows all slides, and goes to the one that is chosen.
+void OpenSlideOverview(const View& view);
+void DrawSlideOverview(const View& view, Vec2 screen);
 // Draws the points of a text slide, or the view that the slide names. Returns false, drawing
 // nothing, if the page has neither.
 bool DrawSlideContent(const View& view, const Rect& area);
@@ -152,12 +155,6 @@ bool DrawSlideContent(const View& view, const Rect& area);
 // Draws that diagram, as large as fits `area`. REQUIRES: `IsSlideDiagram(view_id)`.
 void DrawSlideDiagram(const Theme& theme, Canvas& canvas, std::string_view view_id,
                       Language language, const Rect& area);
-// Draws the items of a text slide, as large as fits `area`.
-void DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
-                     std::span<const std::string> points, const Rect& area);
-// Splits an item such as "Safety: nothing bad happens" at its colon. The first part is empty if the
-// item has no short heading.
-[[nodiscard]] std::pair<std::string_view, std::string_view> SplitPoint(std::string_view point);
 // Says, in place of a view, that it would answer the open question.
 void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area);
 // The dialog that adds captions, notes and questions to the open run, and saves the result.

@@ -122,6 +122,11 @@ struct Theme {
 
 // Returns the theme with all sizes multiplied by `scale`, and by a further 1.5 for `kProjector`.
 [[nodiscard]] Theme MakeTheme(ThemeKind kind, float scale = 1);
+// Returns the theme with `Theme::scale` 1, also for `kProjector`: for a drawing that is scaled as a
+// whole.
+[[nodiscard]] inline Theme UnscaledTheme(ThemeKind kind) {
+    return MakeTheme(kind, 1 / MakeTheme(kind).scale);
+}
 
 // ---- Dear ImGui styling ----
 

@@ -1,7 +1,8 @@
-// Pages that have a slide title: their screen in Present mode, and the text slides that exported
-// decks also use.
+// Pages that have a slide title: their screen in Present mode, where they can be clicked, and the
+// overview of all slides.
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -10,7 +11,9 @@
 
 #include "raft/base/text.h"
 #include "render/views/actions.h"
+#include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
+#include "render/views/course/slide.h"
 #include "render/views/log_row.h"
 #include "render/views/screen.h"
 #include "render/views/views.h"
@@ -19,102 +22,120 @@ namespace render::views {
 
 namespace {
 
-// ---- Text slides ----
+// Where a slide is in the window.
+struct SlideOnScreen {
+    Vec2 size = kSlideSize;  // In slide units.
+    Vec2 origin{};
+    float scale = 1;
 
-// The items of a text slide, wrapped at one font size.
-struct PointsLayout {
-    struct Row {
-        std::string_view heading{};  // Empty in a bulleted list.
-        std::vector<std::string_view> lines{};
-    };
-    float font_size = 0;
-    float indent = 0;  // Of the lines, which follow the headings or bullets.
-    float height = 0;  // Of all lines, without the gaps between rows.
-    std::vector<Row> rows{};
+    [[nodiscard]] Vec2 operator()(Vec2 point) const { return origin + point * scale; }
+    [[nodiscard]] Rect operator()(const Rect& rect) const {
+        return {(*this)(rect.min), (*this)(rect.max)};
+    }
 };
 
-constexpr float kPointLineSpacing = 1.08F;
+// Centers the largest slide that fits `area`. An upright area gets an upright slide.
+SlideOnScreen FitSlideInto(const Rect& area) {
+    constexpr float kUprightWidth = 640;
+    SlideOnScreen slide;
+    const Vec2 room{std::max(area.width(), 1.0F), std::max(area.height(), 1.0F)};
+    if (room.y > 1.2F * room.x) slide.size = room * (kUprightWidth / room.x);
+    slide.scale = std::min(room.x / slide.size.x, room.y / slide.size.y);
+    slide.origin = area.center() - slide.size * (slide.scale / 2);
+    return slide;
+}
 
-PointsLayout LayOutPoints(const UiContext& ui_context, Canvas& canvas,
-                          std::span<const std::string> points, float width, float font_size) {
-    const bool is_table = std::ranges::none_of(
-        points, [](const std::string& point) { return SplitPoint(point).first.empty(); });
-    PointsLayout layout{.font_size = font_size, .indent = font_size};
-    for (const std::string& point : points) {
-        const std::string_view heading = is_table ? SplitPoint(point).first : "";
-        const float heading_width =
-            canvas.MeasureText(heading, {{}, font_size, FontKind::kSemiBold}).x;
-        layout.indent = std::max(layout.indent, heading_width + font_size * 0.8F);
-        layout.rows.push_back({heading});
-    }
-    for (std::size_t i = 0; i < points.size(); ++i) {
-        layout.rows[i].lines = WrapLines(FontOf(ui_context.fonts, FontKind::kRegular), font_size,
-                                         is_table ? SplitPoint(points[i]).second : points[i],
-                                         std::max(width - layout.indent, font_size));
-        layout.height +=
-            static_cast<float>(layout.rows[i].lines.size()) * font_size * kPointLineSpacing;
-    }
+// Draws `slide` into the current window.
+SlideLayout DrawSlideOnScreen(const View& view, const SlideContent& slide,
+                              const SlideOnScreen& on_screen) {
+    const Theme theme = UnscaledTheme(view.ui.theme);
+    ImguiCanvas canvas(*ImGui::GetWindowDrawList(), view.fonts);
+    DisplayList drawing(canvas);
+    const SlideLayout layout =
+        DrawWholeSlide({theme, view.fonts}, drawing, slide, view.ui.language, on_screen.size);
+    drawing.DrawOn(canvas, on_screen.origin, on_screen.scale);
     return layout;
 }
 
-// ---- The screen ----
-
-// Draws the links at the right end of the title bar, and returns the x at which they begin. The
-// first slide also offers the export, where the audience is not yet watching.
-float DrawSlideControls(const View& view, const Rect& bar) {
-    const Theme& theme = view.theme;
-    const Narration& narration = view.app_state.narration;
-    ImguiCanvas canvas = WindowCanvas(view);
-    const TextStyle style{theme.text_muted, theme.font_size.tiny, FontKind::kSemiBold};
-    Vec2 at{bar.max.x, bar.center().y};
-    const auto reserve_text_position = [&](std::string_view text) {
-        at.x -= canvas.MeasureText(text, style).x + theme.spacing.medium;
-        return at;
-    };
-    const auto link = [&](const char* id, const MsgId& label) {
-        return TextLink(view, id, view.Say(label), reserve_text_position(view.Say(label)), style)
-            .clicked;
-    };
-    if (view.shows_controls && link("###present", _("Exit"))) Perform(view, Action::kPresent);
-    const std::string progress =
-        std::to_string(narration.page) + "/" + std::to_string(narration.page_count);
-    canvas.Text(reserve_text_position(progress), progress, style);
-    if (!view.shows_controls || IsNarrow(bar, theme)) return at.x;
-    if (view.app_state.has_web_address && link("###qr-code", _("QR code")))
-        Perform(view, Action::kQrCode);
-    if (narration.page > 1) return at.x;
-    if (link("###slides-copy", _("Save a copy"))) Perform(view, Action::kSave);
-    if (view.app_state.can_write_pdf && link("###slides-pdf", _("Export PDF")))
-        view.PostIntent(SaveFigure{
-            {.is_slide_deck = true}, view.app_state.default_save_path(".pdf"), {".pdf"}});
-    return at.x;
+SlideContent CurrentSlide(const View& view) {
+    const AppState& app_state = view.app_state;
+    if (view.ui.shows_title_slide) return {.title = view.translator.Say(app_state.title)};
+    SlideContent slide = SlideContentOf(app_state.narration, view.ui.language);
+    if (view.ui.slide && view.ui.slide->caption) slide.caption = {*view.ui.slide->caption};
+    slide.title = view.translator.Relabel(slide.title);
+    for (std::string& text : slide.bullet_points) text = view.translator.Relabel(text);
+    for (std::string& text : slide.caption) text = view.translator.Relabel(text);
+    for (SlideChoice& choice : slide.choices) choice.text = view.translator.Relabel(choice.text);
+    const auto picture = slide.bullet_points.empty() ? app_state.slide_picture() : nullptr;
+    if (picture) slide.picture = *picture;
+    return slide;
 }
 
-void DrawSlideTitleBar(const View& view, const Rect& bar) {
-    const Theme& theme = view.theme;
-    BeginPanel("###slide-title", bar, theme.panel_fill);
-    ImguiCanvas canvas = WindowCanvas(view);
-    const float left = bar.min.x + theme.spacing.huge;
-    const float available_width = DrawSlideControls(view, bar) - theme.spacing.medium - left;
-    const std::string title = view.translator.Say(view.app_state.narration.slide.title);
-    TextStyle style{theme.text, bar.height() * 0.62F, FontKind::kSemiBold};
-    style.size *= Clamp(available_width * 0.97F / canvas.MeasureText(title, style).x, 0.5F, 1.0F);
-    DrawEllipsized(canvas, {left, bar.center().y}, title, style, available_width);
-    EndPanel();
+// ---- Pointing at the picture ----
+
+// Returns "###server-1", "###link-1-2" or "###message-7", as in the cluster view.
+std::string TabStopIdOf(const Target& target) {
+    if (target.kind == TargetKind::kMessage) return "###message-" + std::to_string(target.id);
+    const std::string number = std::to_string(target.id + 1);
+    return target.kind == TargetKind::kLink
+               ? "###link-" + number + "-" + std::to_string(target.secondary_id + 1)
+               : "###server-" + number;
 }
 
-void DrawSlidePicture(const View& view, Rect area) {
-    DrawExampleStrip(view, area);
-    BeginPanel("###slide-stage", area, view.theme.stage_fill);
-    const bool shows_bug_banner = !view.cluster.options().node.bugs.List().empty() &&
-                                  view.app_state.narration.slide.bullet_points.empty();
-    if (shows_bug_banner) {
-        const Rect banner_rect{area.min, {area.max.x, area.min.y + 30 * view.theme.scale}};
-        ImguiCanvas canvas = WindowCanvas(view);
-        DrawBugBanner(view, canvas, banner_rect.Inset(view.theme.spacing.tight));
-        area.min.y = banner_rect.max.y;
+// Answers the question that waits for `target`, or else opens its menu at `at`.
+void ActivateOnSlide(const View& view, const Target& target, Vec2 at) {
+    if (view.AsksForTarget()) return view.PostIntent(Select{target});
+    view.ui.menu_target = target;
+    view.ui.menu_position = at;
+    view.ui.menu_popup_opened = false;
+}
+
+// Marks the object that the pointer or an open menu is at. A link may not have been visible.
+void DrawHitArea(const View& view, const HitArea& area) {
+    ImguiCanvas canvas(*ImGui::GetWindowDrawList(), view.fonts);
+    const Stroke stroke{view.theme.accent, view.theme.normal_stroke};
+    if (area.target.kind == TargetKind::kLink) return canvas.Line(area.from, area.to, stroke);
+    const float radius = area.radius + 2 * stroke.width;
+    const bool is_round = area.from == area.to;
+    canvas.StrokeRect(Rect{area.from, area.to}.Inset(-radius), is_round ? radius : radius / 4,
+                      stroke);
+}
+
+// Lets the pointer and the keyboard reach `areas`, which are in the window's coordinates.
+void HandleHitAreas(const View& view, std::span<const HitArea> areas, const Rect& box) {
+    const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
+    const float touch_radius = view.ui.is_touch_input ? 14 * view.theme.scale : 0;
+    PointerAreaAt("###slide-picture", box);
+    bool is_pointer_free = ImGui::IsItemHovered();
+    for (const HitArea& area : areas) {
+        const Target& target = area.target;
+        if (view.AsksForTarget() && !view.AsksFor(target.kind)) continue;
+        // An entry has no menu, so a click on it is one on its server.
+        if (!view.AsksForTarget() && target.kind == TargetKind::kEntry) continue;
+        const bool is_pointed_at =
+            is_pointer_free &&
+            DistanceToSegment(pointer, area.from, area.to) <= std::max(area.radius, touch_radius);
+        if (is_pointed_at || target == view.ui.menu_target ||
+            std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
+            DrawHitArea(view, area);
+        const Vec2 middle = Lerp(area.from, area.to, 0.5F);
+        if (view.shows_controls && target.kind != TargetKind::kEntry &&
+            AddTabStop(TabStopIdOf(target).c_str(), Rect{middle, middle}.Inset(-area.radius))
+                .activated)
+            ActivateOnSlide(view, target, middle);
+        if (!is_pointed_at) continue;
+        is_pointer_free = false;
+        ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+        if (target.kind == TargetKind::kMessage) view.ui.hovered_target = target;
+        if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) ||
+            ImGui::IsMouseClicked(ImGuiMouseButton_Right))
+            ActivateOnSlide(view, target, pointer);
     }
-    EndPanel();
+}
+
+// Draws the window's own views, for a cluster that does not fit the slide's picture. They can
+// scroll.
+void DrawViewsOnSlide(const View& view, const Rect& area) {
     if (DrawSlideContent(view, area)) return;
     const bool shows_ring = view.Shows(raft::sim::ScreenPart::kRing);
     const bool shows_logs = view.Shows(raft::sim::ScreenPart::kLogs);
@@ -128,20 +149,110 @@ void DrawSlidePicture(const View& view, Rect area) {
              {is_stacked ? Vec2{area.min.x, middle.y} : Vec2{middle.x, area.min.y}, area.max});
 }
 
-// Draws the narration strip with text that the back row can read.
-void DrawSlideQuestion(const View& view, const Rect& area) {
-    Theme theme = view.theme;
-    FontSizes& sizes = theme.font_size;
-    const float factor =
-        std::max(std::min(area.height() / 7, area.width() / 40) / sizes.large, 1.0F);
-    for (float* const size : {&sizes.small, &sizes.body, &sizes.large, &sizes.title})
-        *size *= factor;
-    const UiContext context{.theme = theme,
-                            .fonts = view.fonts,
-                            .shows_tooltips = view.shows_tooltips,
-                            .shows_controls = view.shows_controls};
-    DrawNarration({context, view.cluster, view.app_state, view.translator, view.ui, view.intents},
-                  area);
+// ---- Controls ----
+
+struct SlideControlsState {
+    bool was_tapped = false;
+};
+
+// Draws a bar of links over the top edge, but only while the pointer is there: the class should
+// not see it.
+void DrawSlideControls(const View& view, Vec2 screen) {
+    const Theme& theme = view.theme;
+    const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
+    const Rect bar{{}, {screen.x, std::round(2.2F * style.size)}};
+    const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
+    // A finger does not hover, so the bar stays after a tap there.
+    bool& was_tapped = view.ViewState<SlideControlsState>().was_tapped;
+    const Rect reach{bar.min, {bar.max.x, 2 * bar.max.y}};
+    const bool is_shown = view.ui.is_touch_input
+                              ? was_tapped
+                              : reach.Contains(pointer) && view.ui.tooltip_seconds_left > 0;
+    if (ImGui::IsMouseReleased(ImGuiMouseButton_Left)) was_tapped = reach.Contains(pointer);
+    if (!view.shows_controls || !is_shown) return;
+    BeginPanel("###slide-controls", bar, theme.card_fill);
+    ImguiCanvas canvas = WindowCanvas(view);
+    Vec2 at{bar.max.x, bar.center().y};
+    const auto link = [&](const char* id, const MsgId& label) {
+        at.x -= canvas.MeasureText(view.Say(label), style).x + theme.spacing.large;
+        return at.x > 0 && TextLink(view, id, view.Say(label), at, style).clicked;
+    };
+    if (link("###present", _("Exit"))) Perform(view, Action::kPresent);
+    if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
+    if (view.app_state.has_web_address && link("###qr-code", _("QR code")))
+        Perform(view, Action::kQrCode);
+    if (link("###slides-copy", _("Save a copy"))) Perform(view, Action::kSave);
+    if (view.app_state.can_write_pdf && link("###slides-pdf", _("Export PDF")))
+        view.PostIntent(SaveFigure{
+            {.is_slide_deck = true}, view.app_state.default_save_path(".pdf"), {".pdf"}});
+    EndPanel();
+}
+
+// A presenter without a keyboard taps the caption: its left third goes back.
+void AddCaptionButtons(const View& view, const Rect& area) {
+    const float middle = area.min.x + area.width() / 3;
+    if (PointerAreaAt("###tell-back", {area.min, {middle, area.max.y}}))
+        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
+    if (PointerAreaAt("###tell-on", {{middle, area.min.y}, area.max})) AdvanceNarration(view);
+}
+
+// ---- The overview ----
+
+struct OverviewState {
+    std::size_t selected_number = 0;
+    std::size_t first_number = 0;  // Of the slide in the top left corner.
+    // Slides before this one have been drawn. Preparing them all at once would stall the window.
+    std::size_t prepared_end = 0;
+};
+
+std::size_t FirstSlideNumber(const View& view) {
+    return view.app_state.is_lecture ? 0 : 1;
+}
+
+// Returns the number of the slide that the keys select, starting from `number`.
+std::size_t MoveInOverview(const View& view, std::size_t number, std::size_t column_count) {
+    const auto columns = static_cast<std::ptrdiff_t>(column_count);
+    const auto last = static_cast<std::ptrdiff_t>(view.app_state.narration.page_count);
+    const std::pair<ImGuiKey, std::ptrdiff_t> moves[] = {
+        {ImGuiKey_LeftArrow, -1}, {ImGuiKey_RightArrow, 1},     {ImGuiKey_PageUp, -1},
+        {ImGuiKey_PageDown, 1},   {ImGuiKey_UpArrow, -columns}, {ImGuiKey_DownArrow, columns},
+        {ImGuiKey_Home, -last},   {ImGuiKey_End, last}};
+    auto moved = static_cast<std::ptrdiff_t>(number);
+    for (const auto& [key, distance] : moves) moved += ImGui::IsKeyPressed(key) ? distance : 0;
+    moved -= static_cast<std::ptrdiff_t>(std::round(ImGui::GetIO().MouseWheel)) * columns;
+    return std::max(static_cast<std::size_t>(std::clamp<std::ptrdiff_t>(moved, 0, last)),
+                    FirstSlideNumber(view));
+}
+
+// Draws slide `number` and that number into `cell`. Returns whether it was clicked.
+bool DrawThumbnail(const View& view, std::size_t number, const Rect& cell, OverviewState& state) {
+    const Theme& theme = view.theme;
+    const std::string name = std::to_string(number);
+    // A window of its own has its own vertex buffer, whose indexes have only 16 bits.
+    BeginPanel(("###slide-" + name).c_str(), cell, Color{0, 0, 0, 0});
+    const bool is_clicked = PointerAreaAt("###thumbnail", cell);
+    const ImVec2 motion = ImGui::GetIO().MouseDelta;
+    if (ImGui::IsItemHovered() && std::abs(motion.x) + std::abs(motion.y) > 0)
+        state.selected_number = number;
+    const TextStyle style{theme.text, theme.font_size.tiny, FontKind::kSemiBold, Align::kCenter};
+    const SlideOnScreen on_screen =
+        FitSlideInto(Rect{cell.min, cell.max - Vec2{0, style.size}}.Inset(theme.spacing.tight));
+    const Rect box = on_screen(Rect{{}, on_screen.size});
+    ImguiCanvas canvas = WindowCanvas(view);
+    canvas.FillRect(box, 0, theme.panel_fill);
+    if (number == 0) {
+        DrawSlideOnScreen(view, {.title = view.translator.Say(view.app_state.title)}, on_screen);
+    } else if (number >= state.prepared_end && !view.ui.is_screenshot) {
+        view.ui.needs_another_frame = true;
+    } else if (const auto slide = view.app_state.slide_at(number)) {
+        DrawSlideOnScreen(view, *slide, on_screen);
+    }
+    canvas.StrokeRect(box.Inset(-1), 0,
+                      number == state.selected_number ? Stroke{theme.accent, theme.thick_stroke}
+                                                      : Stroke{theme.border, theme.thin_stroke});
+    if (number > 0) canvas.Text({box.center().x, box.max.y + 0.65F * style.size}, name, style);
+    EndPanel();
+    return is_clicked;
 }
 
 }  // namespace
@@ -180,56 +291,6 @@ void DrawExampleStrip(const View& view, Rect& area) {
     area.min.y = strip.max.y;
 }
 
-std::pair<std::string_view, std::string_view> SplitPoint(std::string_view point) {
-    constexpr std::size_t kHeadingBytesMax = 28;
-    for (const std::string_view colon : {": ", "："}) {
-        const std::size_t at = point.find(colon);
-        if (at > 0 && at <= kHeadingBytesMax)
-            return {point.substr(0, at), point.substr(at + colon.size())};
-    }
-    return {"", point};
-}
-
-void DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
-                     std::span<const std::string> points, const Rect& area) {
-    constexpr float kSizeMin = 6;
-    constexpr float kGapMin = 0.45F;  // Between rows, as multiples of the font size.
-    constexpr float kGapMax = 1.5F;
-    const Theme& theme = ui_context.theme;
-    const auto count = static_cast<float>(points.size());
-    const auto lay_out = [&](float size) {
-        return LayOutPoints(ui_context, canvas, points, area.width(), size);
-    };
-    PointsLayout layout = lay_out(std::max(area.width() / 31, theme.font_size.title));
-    while (layout.font_size > kSizeMin &&
-           (layout.height + count * kGapMin * layout.font_size > area.height() ||
-            layout.indent > area.width() / 2))
-        layout = lay_out(layout.font_size * 0.96F);
-    const float font_size = layout.font_size;
-    const float gap = std::min((area.height() - layout.height) / count, kGapMax * font_size);
-    float top = area.center().y - (layout.height + (count - 1) * gap) / 2;
-    for (const PointsLayout::Row& row : layout.rows) {
-        const Vec2 start{area.min.x, top + font_size * kPointLineSpacing / 2};
-        if (row.heading.empty()) {
-            canvas.Disc(start + Vec2{font_size * 0.35F, 0}, font_size * 0.13F, theme.accent);
-        } else {
-            DrawWithSubscripts(canvas, start, row.heading,
-                               {theme.accent, font_size, FontKind::kSemiBold});
-        }
-        for (const std::string_view line : row.lines) {
-            DrawWithSubscripts(
-                canvas, {area.min.x + layout.indent, top + font_size * kPointLineSpacing / 2}, line,
-                {theme.text, font_size});
-            top += font_size * kPointLineSpacing;
-        }
-        if (!row.heading.empty() && &row != &layout.rows.back()) {
-            canvas.Line({area.min.x, top + gap / 2}, {area.max.x, top + gap / 2},
-                        {theme.border, theme.thin_stroke});
-        }
-        top += gap;
-    }
-}
-
 bool DrawSlideContent(const View& view, const Rect& area) {
     const Narration::Slide& slide = view.app_state.narration.slide;
     const auto view_kind = FindViewById(slide.view_id);
@@ -264,33 +325,90 @@ bool DrawSlideContent(const View& view, const Rect& area) {
 
 void DrawSlidePage(const View& view, Vec2 screen) {
     const Narration& narration = view.app_state.narration;
-    // Only a question needs buttons. Without one in its example, the picture has more room.
-    const bool needs_buttons = narration.state != Narration::State::kWaiting &&
-                               narration.state != Narration::State::kAnimating &&
-                               !narration.in_side_run();
-    const bool shows_narration_strip = needs_buttons || !narration.feedback.empty();
-    const float title_bar_height = std::round(std::min(48 * view.theme.scale, screen.y * 0.1F));
-    const float caption_height = std::round(screen.y * 0.15F);
-    const float footer_height = shows_narration_strip || narration.example.has_question
-                                    ? std::round(screen.y * 0.33F)
-                                    : caption_height;
-    const Rect picture{{0, title_bar_height}, {screen.x, screen.y - footer_height}};
-    const Rect text_area{{0, picture.max.y}, screen};
-    DrawSlideTitleBar(view, {{0, 0}, {screen.x, title_bar_height}});
-    view.ViewState<LessonLayout>() = {picture};
-    DrawSlidePicture(view, picture);
-    DrawToast(view, picture, /*has_cluster=*/true);
-    if (shows_narration_strip) return DrawSlideQuestion(view, text_area);
-    const Vec2 margin{0, (footer_height - caption_height) / 2};
-    DrawCaption(view, {text_area.min + margin, text_area.max - margin});
-    // A presenter without a keyboard taps the caption: its left third goes back.
-    BeginPanel("###slide-foot", text_area, Color{0, 0, 0, 0});
-    const float back_area_width = text_area.width() / 3;
-    if (InvisibleButtonAt("###tell-back", {text_area.min, {back_area_width, text_area.max.y}}))
-        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
-    if (InvisibleButtonAt("###tell-on", {{back_area_width, text_area.min.y}, text_area.max}))
-        AdvanceNarration(view);
+    SlideContent slide = CurrentSlide(view);
+    // A task, an answer that is constructed and the feedback on an answer need buttons.
+    const bool needs_buttons =
+        slide.number > 0 && (narration.state == Narration::State::kTask ||
+                             narration.state == Narration::State::kTaskDone ||
+                             narration.build_command || !narration.feedback.empty());
+    const Rect area{{}, {screen.x, needs_buttons ? std::round(0.7F * screen.y) : screen.y}};
+    if (needs_buttons) slide.caption.clear();
+    BeginPanel("###slide", area, view.theme.panel_fill);
+    const SlideOnScreen on_screen = FitSlideInto(area);
+    const SlideLayout layout = DrawSlideOnScreen(view, slide, on_screen);
+    const Rect picture_box = on_screen(layout.picture_box);
+    LessonLayout& positions = view.ViewState<LessonLayout>() = {picture_box};
+    for (HitArea& hit_area : slide.picture.hit_areas) {
+        for (Vec2* const point : {&hit_area.from, &hit_area.to})
+            *point = on_screen(layout.picture_origin + *point * layout.picture_scale);
+        hit_area.radius *= layout.picture_scale * on_screen.scale;
+        if (hit_area.target.kind != TargetKind::kServer) continue;
+        std::vector<Vec2>& centers = positions.server_centers;
+        centers.resize(std::max<std::size_t>(centers.size(), hit_area.target.id + 1));
+        centers[hit_area.target.id] = hit_area.from;
+    }
+    if (slide.picture.drawing) HandleHitAreas(view, slide.picture.hit_areas, picture_box);
+    // The top of the title slide is left to the controls.
+    const float caption_top = std::max(on_screen(layout.caption_box).min.y, 0.2F * screen.y);
+    AddCaptionButtons(view, {{0, caption_top}, area.max});
     EndPanel();
+    if (slide.number > 0 && slide.bullet_points.empty() && !slide.picture.drawing)
+        DrawViewsOnSlide(view, picture_box);
+    if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
+    DrawToast(view, picture_box, /*has_cluster=*/true);
+    DrawSlideControls(view, screen);
+}
+
+void OpenSlideOverview(const View& view) {
+    const std::size_t number = view.ui.shows_title_slide ? 0 : view.app_state.narration.page;
+    view.ViewState<OverviewState>() = {.selected_number = number};
+    view.ui.Open(Dialog::kAllSlides);
+}
+
+void DrawSlideOverview(const View& view, Vec2 screen) {
+    constexpr float kCellWidthMin = 110;
+    const Theme& theme = view.theme;
+    if (!view.OnSlide()) return view.ui.Close(Dialog::kAllSlides);
+    OverviewState& state = view.ViewState<OverviewState>();
+    const Vec2 corner =
+        BeginTitledDialog(view, "###all-slides", view.Say(_("All slides")), {}, {}, screen);
+    const Rect area{corner, screen - Vec2{corner.x, theme.spacing.small}};
+    const std::size_t first = FirstSlideNumber(view);
+    const std::size_t end = view.app_state.narration.page_count + 1;
+    // The fewest columns with which all slides fit. If they would be too small, the rows scroll.
+    std::size_t columns = 1;
+    std::size_t rows = 1;
+    Vec2 cell;
+    for (;; ++columns) {
+        cell.x = area.width() / static_cast<float>(columns);
+        cell.y = std::max(cell.x * kSlideSize.y / kSlideSize.x + theme.font_size.tiny, 1.0F);
+        rows = static_cast<std::size_t>(std::max(area.height() / cell.y, 1.0F));
+        if ((rows * columns >= end - first && cell.y <= area.height()) ||
+            area.width() / static_cast<float>(columns + 1) < kCellWidthMin * theme.scale)
+            break;
+    }
+    const std::size_t selected = MoveInOverview(view, state.selected_number, columns);
+    state.selected_number = selected;
+    const std::size_t row = (selected - first) / columns;
+    const std::size_t top_row = std::clamp((std::max(state.first_number, first) - first) / columns,
+                                           row + 1 > rows ? row + 1 - rows : 0, row);
+    state.first_number = first + top_row * columns;
+    state.prepared_end = std::min(std::max(state.prepared_end, state.first_number) + 2, end);
+    std::optional<std::size_t> chosen_number;
+    if (ImGui::IsKeyPressed(ImGuiKey_Enter, false) ||
+        ImGui::IsKeyPressed(ImGuiKey_KeypadEnter, false))
+        chosen_number = selected;
+    for (std::size_t i = 0; i < rows * columns && state.first_number + i < end; ++i) {
+        const std::size_t cell_row = i / columns;
+        const Vec2 at = area.min + Vec2{cell.x * static_cast<float>(i % columns),
+                                        cell.y * static_cast<float>(cell_row)};
+        if (DrawThumbnail(view, state.first_number + i, {at, at + cell}, state))
+            chosen_number = state.first_number + i;
+    }
+    EndDialog();
+    if (!chosen_number) return;
+    view.ui.Close(Dialog::kAllSlides);
+    view.PostIntent(GoToSlide{*chosen_number});
 }
 
 void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area) {

@@ -312,7 +312,7 @@ std::string CaptionText(const View& view) {
 
 void DrawCaption(const View& view, const Rect& panel) {
     const Theme& theme = view.theme;
-    const Notice* notice = view.ui.slide || view.OnSlide() ? nullptr : NoticeInCaption(view);
+    const Notice* notice = view.ui.slide ? nullptr : NoticeInCaption(view);
     const bool is_error = notice != nullptr && notice->tone == Tone::kBad;
     const auto disruptive_server =
         view.shows_controls ? DisruptiveServer(view.cluster) : std::nullopt;

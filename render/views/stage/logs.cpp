@@ -928,9 +928,7 @@ class LogsWindow {
 
     void LayOutRows() {
         const bool is_projected = IsProjected();
-        const float font_size = EntryFontSize();
-        // A slide's caption refers to indexes and marks, so the back row must be able to read them.
-        layout_.font_size = view_.OnSlide() ? ProjectedFontSize(30) : font_size;
+        const float font_size = layout_.font_size = EntryFontSize();
         const auto rows = static_cast<float>(std::max<std::size_t>(ShownLogCount(view_), 1));
         const float header_height = layout_.font_size * (kIndexRowHeight + 0.25F);
         // Give up the foot if that saves the rows from scrolling.

@@ -74,6 +74,8 @@ const raft::sim::Event* FocusedMessageEvent(const View& view) {
     const raft::sim::Event* const focus = view.app_state.focused_event;
     // A comparison draws other clusters than the one that the focus belongs to.
     if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
+    // A slide has no room for a message's card.
+    if (view.OnSlide() && view.figure_panel != nullptr) return nullptr;
     // A lesson has no caption that would explain a lost message, or one delivered a while ago.
     const auto* const message_event =
         focus != nullptr ? std::get_if<raft::sim::MessageEvent>(&focus->body) : nullptr;
@@ -216,6 +218,7 @@ class Ring {
     void AddButtons() {
         if (!view_.shows_controls) return;
         AddTabStops();
+        if (view_.OnSlide()) return;
         if (CornerLink("###legend", _("Legend"), 0)) ui_.Open(Dialog::kLegend);
         if (view_.InLesson() || view_.cluster.is_draw_only()) return;
         if (view_.cluster.Knows(Knowledge::kReasons) && !ui_.in_present_mode &&
@@ -300,6 +303,7 @@ class Ring {
         for (const ShownLink& link : links) DrawLinkNote(link);
         DrawMessages(focused);
         MarkActionTargets();
+        if (view_.figure_panel != nullptr) AddHitAreas(view_.figure_panel->hit_areas);
         DrawHeaderAndCard(focused);
         if (ui_.cut_drag) {
             canvas_.Line(ui_.cut_drag->from, ui_.cut_drag->to,
@@ -348,6 +352,30 @@ class Ring {
                 add("###link-" + std::to_string(a + 1) + "-" + std::to_string(b + 1),
                     {TargetKind::kLink, a, b}, PointOn(LinkOf(base_layout_, a, b), 0.5F),
                     theme_.spacing.small);
+            }
+        }
+    }
+
+    // Records where the messages and the links of a figure are, in the order of `TargetAt`.
+    void AddHitAreas(std::vector<HitArea>& areas) const {
+        for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
+            if (one->has_ended) continue;
+            const float width = RelativeWidthOf(SymbolOf(view_, *one->message));
+            const Vec2 half{MessageSize() * (width - 1) / 2, 0};
+            const Vec2 at = PlaceOf(*one).center;
+            areas.push_back(
+                {{TargetKind::kMessage, one->id, 0}, at - half, at + half, MessageSize() * 0.6F});
+        }
+        for (Slot a = 0; a < servers_.size(); ++a) {
+            for (Slot b = a + 1; b < servers_.size(); ++b) {
+                if (!HasLink(a, b)) continue;
+                const Lane lane = LinkOf(base_layout_, a, b);
+                // The middle of a curved link is beside the straight line.
+                const Vec2 bend = (PointOn(lane, 0.5F) - Lerp(lane.from, lane.to, 0.5F)) * 0.7F;
+                areas.push_back({{TargetKind::kLink, a, b},
+                                 lane.from + bend,
+                                 lane.to + bend,
+                                 base_layout_.node_radius * 0.16F});
             }
         }
     }

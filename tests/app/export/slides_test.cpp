@@ -58,7 +58,7 @@ std::multimap<std::string, std::string> NamePositions(const exports::Slide& slid
 void CheckNothingMoves(const exports::Deck& deck, bool cluster, bool logs) {
     std::map<std::tuple<std::size_t, std::string, int>, std::set<std::string>> seen;
     for (const exports::Slide& slide : deck.slides) {
-        if (!slide.bullet_points.empty()) continue;
+        if (!slide.content.bullet_points.empty()) continue;
         std::map<std::string, int> times;
         for (const auto& [name, position] : NamePositions(slide)) {
             const int time = times[name]++;
@@ -105,9 +105,9 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
             if (!has("show disks") && !scenario.id.starts_with("lecture-"))
                 CheckNothingMoves(deck, ring_stays, rows_stay);
             for (const exports::Slide& slide : deck.slides) {
-                CHECK_FALSE(slide.title.ends_with("…"));
-                CHECK_FALSE(slide.caption.empty());
-                for (const std::string& paragraph : slide.caption) {
+                CHECK_FALSE(slide.content.title.ends_with("…"));
+                CHECK_FALSE(slide.content.caption.empty());
+                for (const std::string& paragraph : slide.content.caption) {
                     CHECK(Has(Joined(slide.speaker_notes), paragraph));
                     if (part.script.lesson_number.empty())
                         CHECK_FALSE(Has(paragraph, _("Try it:").In(language)));
@@ -175,7 +175,7 @@ TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") 
         DeckOf({ScriptOf("cluster 3\nsay \"Start.\"\ntimeout S1\nrun until leader\nsay \"" + first +
                          rest + "\"\n")});
     REQUIRE(deck.slides.size() == 2);
-    CHECK(deck.slides[1].caption == Lines{first});
+    CHECK(deck.slides[1].content.caption == Lines{first});
     CHECK(deck.slides[1].speaker_notes.front() == first + rest);
     CHECK(Has(Joined(deck.slides[1].speaker_notes), "Main events of this step: "));
     CHECK(Has(Joined(deck.slides[1].speaker_notes), "S1's election timeout elapsed"));
@@ -184,7 +184,7 @@ TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") 
 
 TEST_CASE("slides: a question shows its choices, and only the notes have the answer") {
     const auto slide = DeckOf(Builtin("lesson-04-log-replication", {{1, 1}})).slides.at(0);
-    CHECK(slide.caption.back() == "(A) S1  (B) S3  (C) Neither");
+    CHECK(slide.content.caption.back() == "(A) S1  (B) S3  (C) Neither");
     CHECK(std::ranges::count(slide.speaker_notes, "Answer: Neither") == 1);
 }
 
@@ -192,9 +192,10 @@ TEST_CASE("slides: a text that ends with a question has no title or mark that an
     const exports::Deck deck = DeckOf({ScriptOf(
         "cluster 3\ntimeout S1\nrun until commit 1\nisolate S1\nput x 1 to S1 no-session\n"
         "run 20ms\nsay \"S1 has x. Is it committed?\"\nsay \"No.\"\n")});
-    const auto asks = std::ranges::find(deck.slides, "Question", &exports::Slide::title);
+    const auto asks = std::ranges::find(
+        deck.slides, "Question", [](const exports::Slide& slide) { return slide.content.title; });
     REQUIRE(asks != deck.slides.end());
-    CHECK(asks->caption.back().ends_with("Is it committed?"));
+    CHECK(asks->content.caption.back().ends_with("Is it committed?"));
     for (const char* mark : {"known copies", "acknowledged", "Majority", "commitIndex", "solid"})
         CHECK_FALSE_MESSAGE(Has(exports::SvgOf(asks->figure), mark), mark);
     CHECK(Has(exports::SvgOf((asks + 1)->figure), "knows it is committed"));
@@ -209,7 +210,7 @@ TEST_CASE("slides: titles, text slides and speaker notes reach every format") {
               .slides.size() == 2);
     REQUIRE(deck.slides.size() == 2);
     CHECK(deck.slides[0].speaker_notes == Lines{"Text.", "Aside"});
-    CHECK(deck.slides[1].bullet_points.empty());
+    CHECK(deck.slides[1].content.bullet_points.empty());
     CHECK(Has(exports::SvgOf(exports::DrawDeckPages(deck, false).at(1)), ">a*b<"));
     for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
         CHECK(file.path != "slide-02.svg");
@@ -225,12 +226,13 @@ TEST_CASE("slides: each slide of the lectures has its own title, and all its tex
             CHECK(deck.warnings.empty());
             std::set<std::string> titles;
             for (const exports::Slide& slide : deck.slides) {
-                CAPTURE(slide.title);
-                CHECK(titles.insert(slide.title).second);
-                CHECK_FALSE(Has(slide.title + Joined(slide.caption), "…"));
+                CAPTURE(slide.content.title);
+                CHECK(titles.insert(slide.content.title).second);
+                CHECK_FALSE(Has(slide.content.title + Joined(slide.content.caption), "…"));
                 if (language != kChinese) continue;
-                CHECK(HasChinese(slide.title));
-                for (const std::string& point : slide.bullet_points) CHECK(HasChinese(point));
+                CHECK(HasChinese(slide.content.title));
+                for (const std::string& point : slide.content.bullet_points)
+                    CHECK(HasChinese(point));
             }
         }
     }
@@ -294,7 +296,7 @@ TEST_CASE("slides: bookmarks are the steps of a script without texts, with their
     const exports::Deck deck = DeckOf({ScriptOf(
         "cluster 3\nnote S2 \"waiting\"\nbookmark \"a\"\nrun until leader\nbookmark \"b\"\n")});
     REQUIRE(deck.slides.size() == 2);
-    CHECK(deck.slides[1].caption == Lines{"b"});
+    CHECK(deck.slides[1].content.caption == Lines{"b"});
     CHECK(Has(exports::SvgOf(deck.slides[0].figure), ">waiting<"));
     CHECK_FALSE(Has(exports::SvgOf(deck.slides[1].figure), ">waiting<"));
     CHECK(DeckOf({ScriptOf("cluster 3\nrun 1s\n")}).slides.size() == 1);
@@ -335,8 +337,8 @@ TEST_CASE("slides: no text acts as a directive, image option or shortcode, or br
         "footer: bg w:9 b58fc729- {{< env HOME >}} &#xFFFF; </script --!> " + invalid;
     exports::Deck deck = DeckOf({ScriptOf("cluster 3\nnote S1 \"a\xEF\xBF\xBF\"\nsay \"x\"\n")});
     exports::Slide& slide = deck.slides.at(0);
-    deck.title = slide.title = slide.figure.alt_text = text;
-    slide.caption = slide.speaker_notes = {text};
+    deck.title = slide.content.title = slide.figure.alt_text = text;
+    slide.content.caption = slide.speaker_notes = {text};
     for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
         CAPTURE(file.path);
         for (const raft::Utf8Char& one : raft::Utf8Chars(invalid))
