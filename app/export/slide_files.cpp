@@ -4,12 +4,15 @@
 #include "app/export/slide_files.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <filesystem>
+#include <numeric>
 #include <string_view>
 #include <utility>
 
 #include "app/export/figure_files.h"
+#include "app/export/zip_archive.h"
 #include "app/os/subprocess.h"
 #include "raft/base/text.h"
 #include "render/widgets/svg_canvas.h"
@@ -169,6 +172,15 @@ std::string SlideCss(const std::string& selector) {
                     "; font-size: 29px; line-height: 36px");
 }
 
+// The caption. On a text slide, which has no figure to hold them, the choices of a question follow.
+std::string MarkdownCaption(const Slide& slide) {
+    std::vector<std::string> paragraphs = slide.content.caption;
+    const std::vector<views::SlideChoice>& choices = slide.content.choices;
+    for (std::size_t i = 0; i < choices.size() && !slide.content.bullet_points.empty(); ++i)
+        paragraphs.push_back("(" + views::ChoiceLetter(i) + ") " + choices[i].text);
+    return MarkdownParagraphs(paragraphs);
+}
+
 // The items of a text slide, as a list whose headings are bold.
 std::string MarkdownPoints(const Slide& slide) {
     std::string text;
@@ -189,7 +201,7 @@ std::string CommonMarkSlide(const Deck& deck, std::size_t index) {
                                        SlideImageName(deck, index, ".svg") + ")\n\n"
                                  : CommonMarkSubscripts(MarkdownPoints(slide));
     return "## " + CommonMarkSubscripts(MarkdownText(slide.content.title)) + "\n\n" + body +
-           CommonMarkSubscripts(MarkdownParagraphs(slide.content.caption));
+           CommonMarkSubscripts(MarkdownCaption(slide));
 }
 
 std::string MarpMarkdown(const Deck& deck) {
@@ -278,35 +290,47 @@ std::string QuartoMarkdown(const Deck& deck) {
                                            "}\n\n"
                                      : PandocSubscripts(MarkdownPoints(slide));
         text += "## " + PandocSubscripts(MarkdownText(slide.content.title)) + " {.raftarium}\n\n" +
-                body + PandocSubscripts(MarkdownParagraphs(slide.content.caption)) +
-                PandocNotes(slide);
+                body + PandocSubscripts(MarkdownCaption(slide)) + PandocNotes(slide);
     }
     return text;
 }
 
 // ---- PowerPoint ----
 
-// One placeholder of a slide layout (ECMA-376, §19.3.1.36). `font_size` is in hundredths of a
+// Returns a length as an attribute's value. Pandoc's slides are 9,144,000 English Metric Units
+// wide.
+std::string PptxLength(float pixels) {
+    return '"' + std::to_string(static_cast<int>(pixels * (9'144'000 / kSlideSize.x))) + '"';
+}
+
+// Returns the attribute for the font size of a text with this line height, in hundredths of a
 // point.
-std::string PptxPlaceholder(int id, const std::string& kind, const render::Rect& box, int font_size,
-                            bool is_title, bool is_list = false) {
-    // Pandoc's slides are 9,144,000 English Metric Units wide.
-    const auto units = [](float pixels) {
-        return '"' + std::to_string(static_cast<int>(pixels * (9'144'000 / kSlideSize.x))) + '"';
-    };
+std::string PptxFontSize(float line_height) {
+    constexpr float kPointsPerPixel = 720 / kSlideSize.x;
+    constexpr float kEmsPerLine = 1.21F;
+    const long half_points = std::lround(2 * line_height * kPointsPerPixel / kEmsPerLine);
+    return " sz=\"" + std::to_string(50 * half_points) + '"';
+}
+
+std::string PptxPosition(const render::Rect& box) {
+    return "<a:off x=" + PptxLength(box.min.x) + " y=" + PptxLength(box.min.y) +
+           "/><a:ext cx=" + PptxLength(box.width()) + " cy=" + PptxLength(box.height()) + "/>";
+}
+
+// One placeholder of a slide layout (ECMA-376, §19.3.1.36). `font_size` is a line height.
+std::string PptxPlaceholder(int id, const std::string& kind, const render::Rect& box,
+                            float font_size, bool is_title, bool is_list = false) {
     return "<p:sp><p:nvSpPr><p:cNvPr id=\"" + std::to_string(id) + "\" name=\"Placeholder " +
            std::to_string(id) + "\"/><p:cNvSpPr/><p:nvPr><p:ph " + kind +
-           "/></p:nvPr></p:nvSpPr><p:spPr><a:xfrm><a:off x=" + units(box.min.x) +
-           " y=" + units(box.min.y) + "/><a:ext cx=" + units(box.width()) +
-           " cy=" + units(box.height()) +
-           R"(/></a:xfrm></p:spPr><p:txBody>)"
+           "/></p:nvPr></p:nvSpPr><p:spPr><a:xfrm>" + PptxPosition(box) +
+           R"(</a:xfrm></p:spPr><p:txBody>)"
            R"(<a:bodyPr lIns="0" tIns="0" rIns="0" bIns="0" anchor=)" +
            (is_title || is_list ? "\"ctr\"" : "\"t\"") + "><a:noAutofit/></a:bodyPr><a:lstStyle>" +
            (is_list ? R"(<a:lvl1pPr algn="l"><a:spcBef><a:spcPts val="1000"/></a:spcBef>)"
                     : R"(<a:lvl1pPr marL="0" indent="0" algn="l">)"
                       R"(<a:spcBef><a:spcPts val="0"/></a:spcBef><a:buNone/>)") +
-           R"(<a:defRPr sz=")" + std::to_string(font_size) + (is_title ? R"(" b="1)" : "") +
-           R"("><a:latin typeface="Arial"/></a:defRPr></a:lvl1pPr>)"
+           "<a:defRPr" + PptxFontSize(font_size) + (is_title ? R"( b="1")" : "") +
+           R"(><a:latin typeface="Arial"/></a:defRPr></a:lvl1pPr>)"
            R"(</a:lstStyle><a:p/></p:txBody></p:sp>)";
 }
 
@@ -323,11 +347,13 @@ std::string PptxLayout(bool has_two_columns) {
            std::string(has_two_columns ? "Two Content" : "Content with Caption") +
            R"("><p:spTree><p:nvGrpSpPr><p:cNvPr id="1" name=""/>)"
            R"(<p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr/>)" +
-           PptxPlaceholder(2, R"(type="title")", kSlideTitleBox, 2000, true) +
-           PptxPlaceholder(3, R"(idx="1")", boxes.figure, 1800, false, has_two_columns) +
+           PptxPlaceholder(2, R"(type="title")", kSlideTitleBox, views::kSlideTitleSize, true) +
+           PptxPlaceholder(3, R"(idx="1")", boxes.figure, views::kSlideLongCaptionSize, false,
+                           has_two_columns) +
            PptxPlaceholder(
                4, has_two_columns ? R"(sz="half" idx="2")" : R"(type="body" sz="half" idx="2")",
-               boxes.caption, 1500, false) +
+               boxes.caption, has_two_columns ? views::kSlideLongCaptionSize : kSlideCaptionSize,
+               false) +
            "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr></p:sldLayout>";
 }
 
@@ -352,9 +378,7 @@ std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& fol
         }
         // Without a paragraph, pandoc would choose another layout.
         const std::string caption =
-            slide.content.caption.empty()
-                ? "&nbsp;\n\n"
-                : PandocSubscripts(MarkdownParagraphs(slide.content.caption));
+            slide.content.caption.empty() ? "&nbsp;\n\n" : PandocSubscripts(MarkdownCaption(slide));
         text += "## " + PandocSubscripts(MarkdownText(slide.content.title)) + "\n\n";
         if (slide.content.has_long_caption || !slide.content.bullet_points.empty()) {
             text.append(":::: columns\n::: column\n").append(body).append(":::\n::: column\n");
@@ -366,6 +390,103 @@ std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& fol
     }
     files.push_back({folder.PathOf("deck.md"), text});
     return files;
+}
+
+// One cell of a table. `properties` are the attributes of its text.
+std::string PptxCell(std::string_view text, const std::string& properties, const char* color,
+                     bool is_ruled_off) {
+    const auto run = [&](const char* more_properties) {
+        return "<a:r><a:rPr" + properties + more_properties +
+               R"(><a:solidFill><a:schemeClr val=")" + color +
+               R"("/></a:solidFill><a:latin typeface="Arial"/></a:rPr><a:t>)";
+    };
+    const std::string end = "</a:t></a:r>";
+    std::string runs =
+        ReplaceAll(ReplaceAll(render::PrintableText(text), "&", "&amp;"), "<", "&lt;");
+    runs = ReplaceAll(std::move(runs), ">", "&gt;");
+    for (const std::string_view name : render::kSubscriptedNames) {
+        runs = ReplaceAll(
+            std::move(runs), name,
+            "C" + end + run(R"( baseline="-25000")").append(name.substr(2)) + end + run(""));
+    }
+    return "<a:tc><a:txBody><a:bodyPr/><a:lstStyle/><a:p>" + run("") + runs + end +
+           R"(</a:p></a:txBody><a:tcPr marL="0" marR="0" marT="0" marB="0" anchor="ctr">)"
+           "<a:lnL><a:noFill/></a:lnL><a:lnR><a:noFill/></a:lnR>" +
+           (is_ruled_off ? R"(<a:lnB w="6350"><a:solidFill><a:srgbClr val="D0D5DD"/></a:solidFill>)"
+                         : "<a:lnB><a:noFill/>") +
+           "</a:lnB></a:tcPr></a:tc>";
+}
+
+// The items of a text slide as a table with the sizes of the PDF (ECMA-376, §21.1.3). Pandoc's
+// tables have a fixed font size and row height.
+std::string PptxTable(const Slide& slide) {
+    const views::PointSizes& sizes = slide.layout.point_sizes;
+    const render::Rect& room = slide.layout.picture_box;
+    const float margin = (room.height() - std::accumulate(sizes.row_heights.begin(),
+                                                          sizes.row_heights.end(), 0.0F)) /
+                         2;
+    const std::string font_size = PptxFontSize(sizes.font_size);
+    std::string rows;
+    for (std::size_t i = 0; i < sizes.row_heights.size(); ++i) {
+        const auto [heading, text] = views::SplitPoint(slide.content.bullet_points[i]);
+        const bool is_ruled_off = i + 1 < sizes.row_heights.size();
+        rows.append("<a:tr h=" + PptxLength(sizes.row_heights[i]) + ">")
+            .append(PptxCell(heading, font_size + R"( b="1")", "accent1", is_ruled_off))
+            .append(PptxCell(text, font_size, "tx1", is_ruled_off))
+            .append("</a:tr>");
+    }
+    return R"(<p:graphicFrame><p:nvGraphicFramePr><p:cNvPr id="9" name="Table"/>)"
+           "<p:cNvGraphicFramePr/><p:nvPr/></p:nvGraphicFramePr><p:xfrm>" +
+           PptxPosition({room.min + render::Vec2{0, margin}, room.max - render::Vec2{0, margin}}) +
+           "</p:xfrm><a:graphic>"
+           R"(<a:graphicData uri="http://schemas.openxmlformats.org/drawingml/2006/table">)"
+           // The predefined style "No Style, No Grid".
+           "<a:tbl><a:tblPr><a:tableStyleId>{2D5ABB26-0587-4C30-8999-92F81FD0307C}"
+           "</a:tableStyleId></a:tblPr><a:tblGrid><a:gridCol w=" +
+           PptxLength(sizes.indent) + "/><a:gridCol w=" + PptxLength(room.width() - sizes.indent) +
+           "/></a:tblGrid>" + rows + "</a:tbl></a:graphicData></a:graphic></p:graphicFrame>";
+}
+
+// Corrects what pandoc cannot be told in the XML of `deck.slides[index]`. Its text shapes are the
+// title, the list if there is one, and the caption.
+void FinishPptxSlide(const Deck& deck, std::size_t index, std::string& xml) {
+    constexpr std::string_view kShape = "<p:sp>";
+    constexpr std::string_view kShapeEnd = "</p:sp>";
+    const Slide& slide = deck.slides[index];
+    const auto length_of_shape = [&](std::size_t at) {
+        return xml.find(kShapeEnd, at) + kShapeEnd.size() - at;
+    };
+    const auto shrink = [&](std::size_t at, float size, float usual_size) {
+        if (at == xml.npos || size >= usual_size) return;
+        xml.replace(at, length_of_shape(at),
+                    ReplaceAll(xml.substr(at, length_of_shape(at)), "<a:rPr",
+                               "<a:rPr" + PptxFontSize(size)));
+    };
+    shrink(xml.find(kShape), slide.layout.title_size, views::kSlideTitleSize);
+    shrink(xml.rfind(kShape), slide.layout.caption_size,
+           slide.content.has_long_caption ? views::kSlideLongCaptionSize : kSlideCaptionSize);
+    if (!slide.content.bullet_points.empty()) {
+        const std::size_t list = xml.find(kShape, xml.find(kShapeEnd));
+        if (list != xml.npos && views::IsTable(slide.content.bullet_points))
+            xml.replace(list, length_of_shape(list), PptxTable(slide));
+        return;
+    }
+    // Pandoc appends two line breaks and the file's name to the alternative text.
+    for (const char* const line_break : {"\n\n", "&#10;&#10;", "&#xA;&#xA;"})
+        xml = ReplaceAll(std::move(xml), line_break + SlideImageName(deck, index, ".png"), "");
+}
+
+// Returns nullopt if `bytes` is not a ZIP archive.
+std::optional<std::string> FinishPptx(const Deck& deck, std::string bytes) {
+    auto files = DecodeZip(std::move(bytes));
+    if (!files) return std::nullopt;
+    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
+        const std::string number = std::to_string(i + (deck.title.empty() ? 1 : 2));
+        const auto file =
+            std::ranges::find(*files, "ppt/slides/slide" + number + ".xml", &ZipEntry::name);
+        if (file != files->end()) FinishPptxSlide(deck, i, file->bytes);
+    }
+    return EncodeZip(*files);
 }
 
 }  // namespace
@@ -403,7 +524,12 @@ Result<std::string> EncodePptx(const Deck& deck, const std::function<bool()>& ca
         while ((pandoc.has_open_output_pipe() || !pandoc.exit_status()) && !cancelled())
             pandoc.Poll();
         const auto exit = pandoc.exit_status();
-        if ((exit ? *exit : pandoc.Kill()).ok()) return folder.Read("deck.pptx");
+        if ((exit ? *exit : pandoc.Kill()).ok()) {
+            auto bytes = folder.Read("deck.pptx");
+            if (!bytes.ok()) return bytes;
+            if (auto finished = FinishPptx(deck, std::move(bytes.value())))
+                return std::move(*finished);
+        }
         error_text = pandoc.stderr_buffer().substr(0, pandoc.stderr_buffer().find('\n'));
     }
     return Error{raft::FormatText(_("pandoc could not write the PowerPoint file: {why}"),

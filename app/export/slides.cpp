@@ -773,6 +773,9 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
         Slide& slide = deck.slides.emplace_back(
             Slide{.content = section.slides[i], .cluster_section_index = section_index});
         slide.content.number = deck.slides.size();
+        slide.layout =
+            views::DrawWholeSlide(slide_text.context(), *slide_text.NewDrawing(kSlideSize),
+                                  slide.content, options.language);
         if (slide.content.bullet_points.empty()) {
             const Rect box = FigureBoxOf(slide.content);
             slide.figure = slide_text.Blank(box.max - box.min);

@@ -35,6 +35,7 @@ struct DeckOptions {
 
 struct Slide {
     views::SlideContent content{};
+    views::SlideLayout layout{};               // As in the PDF.
     std::vector<std::string> speaker_notes{};  // Paragraphs. The first hold the step's full text.
     // All that is between the title and the caption, in the size of its box. A text slide has none.
     Figure figure{};

@@ -1,9 +1,14 @@
-// Lets minizip write to a string instead of a file.
+// Lets minizip use a string instead of a file.
 
 #include "app/export/zip_archive.h"
 
 #include <minizip/zip.h>
+#ifndef __EMSCRIPTEN__
+#include <minizip/unzip.h>
+#endif
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <utility>
 
@@ -18,7 +23,6 @@ struct ZipBuffer {
     std::size_t position = 0;
 };
 
-// A new archive is only written, with seeks from its start.
 zlib_filefunc_def CallbacksFor(ZipBuffer& output) {
     zlib_filefunc_def io{};
     io.opaque = &output;
@@ -29,12 +33,21 @@ zlib_filefunc_def CallbacksFor(ZipBuffer& output) {
         buffer.position += size;
         return size;
     };
+    io.zread_file = [](void* opaque, void* /*stream*/, void* data, uLong size) {
+        auto& buffer = *static_cast<ZipBuffer*>(opaque);
+        const std::size_t count = buffer.bytes.copy(static_cast<char*>(data), size,
+                                                    std::min(buffer.position, buffer.bytes.size()));
+        buffer.position += count;
+        return static_cast<uLong>(count);
+    };
     io.ztell_file = [](void* opaque, void* /*stream*/) {
         return static_cast<long>(static_cast<ZipBuffer*>(opaque)->position);
     };
     io.zseek_file = [](void* opaque, void* /*stream*/, uLong offset, int origin) {
-        RAFT_CHECK(origin == ZLIB_FILEFUNC_SEEK_SET);
-        static_cast<ZipBuffer*>(opaque)->position = offset;
+        auto& buffer = *static_cast<ZipBuffer*>(opaque);
+        buffer.position = offset + (origin == ZLIB_FILEFUNC_SEEK_END   ? buffer.bytes.size()
+                                    : origin == ZLIB_FILEFUNC_SEEK_CUR ? buffer.position
+                                                                       : 0);
         return 0L;
     };
     io.zclose_file = io.zerror_file = [](void* /*opaque*/, void* /*stream*/) { return 0; };
@@ -65,5 +78,32 @@ std::string EncodeZip(std::span<const ZipEntry> entries) {
     RAFT_CHECK(closed);
     return std::move(output.bytes);
 }
+
+#ifndef __EMSCRIPTEN__
+std::optional<std::vector<ZipEntry>> DecodeZip(std::string bytes) {
+    ZipBuffer input{std::move(bytes)};
+    zlib_filefunc_def io = CallbacksFor(input);
+    unzFile archive = unzOpen2("", &io);
+    if (archive == nullptr) return std::nullopt;
+    std::vector<ZipEntry> entries;
+    int status = unzGoToFirstFile(archive);
+    for (; status == UNZ_OK; status = unzGoToNextFile(archive)) {
+        unz_file_info info{};
+        std::array<char, 256> name{};
+        if (unzGetCurrentFileInfo(archive, &info, name.data(), static_cast<uLong>(name.size() - 1),
+                                  nullptr, 0, nullptr, 0) != UNZ_OK ||
+            unzOpenCurrentFile(archive) != UNZ_OK)
+            break;
+        ZipEntry& entry = entries.emplace_back(ZipEntry{name.data()});
+        entry.bytes.resize(info.uncompressed_size);
+        const int count = unzReadCurrentFile(archive, entry.bytes.data(),
+                                             static_cast<unsigned>(entry.bytes.size()));
+        if (unzCloseCurrentFile(archive) != UNZ_OK || count != std::ssize(entry.bytes)) break;
+    }
+    unzClose(archive);
+    if (status != UNZ_END_OF_LIST_OF_FILE) return std::nullopt;
+    return entries;
+}
+#endif
 
 }  // namespace app::exports

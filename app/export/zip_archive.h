@@ -1,8 +1,10 @@
-// Creates ZIP archives in memory.
+// Creates and reads ZIP archives in memory.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 namespace app::exports {
 
@@ -14,5 +16,11 @@ struct ZipEntry {
 // Returns the archive. Every file is dated 1980-01-01, so that the output is reproducible.
 // REQUIRES: there are fewer than 65,535 entries, and less than 2 GiB in all.
 [[nodiscard]] std::string EncodeZip(std::span<const ZipEntry> entries);
+
+#ifndef __EMSCRIPTEN__
+// Returns the files of the archive `bytes` in order, or nullopt if it is damaged. REQUIRES: the
+// archive is trusted, since the size of its contents is not limited.
+[[nodiscard]] std::optional<std::vector<ZipEntry>> DecodeZip(std::string bytes);
+#endif
 
 }  // namespace app::exports

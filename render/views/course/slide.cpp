@@ -213,8 +213,8 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
         DrawSlideChoices(ui_context, canvas, slide.choices, choices_box);
     }
     if (!slide.bullet_points.empty()) {
-        DrawSlidePoints(ui_context, canvas, slide.bullet_points,
-                        {free_box.min, free_box.max - Vec2{0, 14}});
+        layout.point_sizes = DrawSlidePoints(ui_context, canvas, slide.bullet_points,
+                                             {free_box.min, free_box.max - Vec2{0, 14}});
     } else if (slide.picture.drawing) {
         if (const Rect& bounds = slide.picture.bounds; is_upright) {
             layout.picture_scale = std::min(
@@ -229,7 +229,6 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
 SlideLayout DrawWholeSlide(const UiContext& ui_context, Canvas& canvas, const SlideContent& slide,
                            Language language, Vec2 size) {
     constexpr float kNumberWidth = 60;
-    constexpr float kLongCaptionSize = 38;
     if (slide.number == 0) {
         DrawTitleSlide(ui_context, canvas, slide.title, size);
         return {.picture_box = {{}, size}, .caption_box = {{}, size}};
@@ -254,11 +253,13 @@ SlideLayout DrawWholeSlide(const UiContext& ui_context, Canvas& canvas, const Sl
         title, style);
 
     SlideLayout layout = DrawSlideFigure(ui_context, canvas, slide, language, boxes.figure);
+    layout.title_size = style.size;
     const Rect& box = layout.caption_box = boxes.caption;
     canvas.Line({box.min.x, box.min.y - 8}, {box.max.x, box.min.y - 8}, {theme.border, 2});
-    style = {theme.text, slide.has_long_caption ? kLongCaptionSize : kSlideCaptionSize};
+    style = {theme.text, slide.has_long_caption ? kSlideLongCaptionSize : kSlideCaptionSize};
     const auto caption = FitParagraphs(ui_context, slide.caption, box, style);
     DrawSlideLines(canvas, box.min, caption, style);
+    layout.caption_size = style.size;
     return layout;
 }
 
@@ -277,8 +278,8 @@ std::pair<std::string_view, std::string_view> SplitPoint(std::string_view point)
     return {"", point};
 }
 
-void DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
-                     std::span<const std::string> points, const Rect& area) {
+PointSizes DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
+                           std::span<const std::string> points, const Rect& area) {
     constexpr float kSizeMin = 6;
     constexpr float kGapMin = 0.45F;  // Between rows, as multiples of the font size.
     constexpr float kGapMax = 1.5F;
@@ -296,6 +297,7 @@ void DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
         layout = lay_out(layout.font_size * 0.96F);
     const float font_size = layout.font_size;
     const float gap = std::min((area.height() - layout.height) / count, kGapMax * font_size);
+    PointSizes sizes{font_size, layout.indent};
     float top = area.center().y - (layout.height + (count - 1) * gap) / 2;
     for (const PointsLayout::Row& row : layout.rows) {
         const Vec2 start{area.min.x, top + font_size * kPointLineSpacing / 2};
@@ -316,7 +318,10 @@ void DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
                         {theme.border, theme.thin_stroke});
         }
         top += gap;
+        sizes.row_heights.push_back(
+            static_cast<float>(row.lines.size()) * font_size * kPointLineSpacing + gap);
     }
+    return sizes;
 }
 
 }  // namespace render::views

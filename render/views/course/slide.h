@@ -19,9 +19,10 @@ namespace render::views {
 
 inline constexpr Vec2 kSlideSize{1280, 720};
 inline constexpr Rect kSlideTitleBox{{48, 20}, {1232, 76}};
-// Line heights. A caption of up to three lines in the long box is a little larger.
+// Line heights. A text that does not fit its box is smaller.
 inline constexpr float kSlideTitleSize = 48;
 inline constexpr float kSlideCaptionSize = 34;
+inline constexpr float kSlideLongCaptionSize = 38;  // In the long box.
 struct SlideBoxes {
     Rect figure{};
     Rect caption{};
@@ -59,6 +60,13 @@ struct SlideContent {
     bool has_long_caption = true;
 };
 
+// The sizes with which the items of a text slide have been drawn.
+struct PointSizes {
+    float font_size = 0;               // A line height.
+    float indent = 0;                  // Of the texts, which follow the headings or bullets.
+    std::vector<float> row_heights{};  // Each with its share of the gaps.
+};
+
 // Where `DrawWholeSlide` has put the parts of a slide.
 struct SlideLayout {
     Rect picture_box{};  // The figure's box, without the label and the choices.
@@ -66,6 +74,9 @@ struct SlideLayout {
     // A point `p` of `SlidePicture::drawing` is at `picture_origin + p * picture_scale`.
     Vec2 picture_origin{};
     float picture_scale = 1;
+    float title_size = 0;  // Line heights.
+    float caption_size = 0;
+    PointSizes point_sizes{};
 };
 
 // Returns the content of the page that `narration` describes, without its picture.
@@ -85,8 +96,8 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
 [[nodiscard]] std::string ChoiceLetter(std::size_t index);
 
 // Draws the items of a text slide, as large as fits `area`.
-void DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
-                     std::span<const std::string> points, const Rect& area);
+PointSizes DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
+                           std::span<const std::string> points, const Rect& area);
 // Splits an item such as "Safety: nothing bad happens" at its colon. The first part is empty if the
 // item has no short heading.
 [[nodiscard]] std::pair<std::string_view, std::string_view> SplitPoint(std::string_view point);

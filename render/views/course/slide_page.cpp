@@ -317,8 +317,8 @@ bool DrawSlideContent(const View& view, const Rect& area) {
     ImguiCanvas canvas = WindowCanvas(view);
     const Vec2 margin{theme.spacing.huge, theme.spacing.tight};
     const Rect content{area.min + margin, area.max - margin};
-    points.empty() ? DrawSlideDiagram(theme, canvas, slide.view_id, view.ui.language, content)
-                   : DrawSlidePoints(view, canvas, points, content);
+    if (points.empty()) DrawSlideDiagram(theme, canvas, slide.view_id, view.ui.language, content);
+    if (!points.empty()) DrawSlidePoints(view, canvas, points, content);
     EndPanel();
     return true;
 }

@@ -94,6 +94,16 @@ if [ -n "${RAFTARIUM_FULL:-}" ]; then
     grep -q 'A Raft cluster' pptx/ppt/notesSlides/*.xml || fail "a.pptx has no notes"
     # The figure is 1184 of 1280 pixels wide, give or take rounding.
     grep -q '<a:ext cx="84[45]....' pptx/ppt/slides/slide2.xml || fail "the figure is small"
+    grep -q 'slide-02.png' pptx/ppt/slides/slide2.xml && fail "the alternative text has a file name"
+
+    printf '%s\n' 'cluster 3' 'slide "A"' 'point "Old: C_old & <b>"' 'point "New: x"' 'say "Rule."' >t.raft
+    "$program" slides t.raft --title Raft -o t.pptx >/dev/null || fail "no PowerPoint file with a table"
+    python3 -m zipfile -e t.pptx table
+    xmllint --noout table/ppt/slides/*.xml table/ppt/slideLayouts/*.xml || fail "a slide is not XML"
+    [ "$(grep -o '<a:tr ' table/ppt/slides/slide2.xml | wc -l)" = 2 ] || fail "the table lacks its rows"
+    grep -q '<a:t>old</a:t>' table/ppt/slides/slide2.xml || fail "the table has no subscript"
+    grep -q '<a:t>Rule.</a:t>' table/ppt/slides/slide2.xml || fail "the table has replaced the caption"
+    grep -q 'idx="2".*sz="1750"' table/ppt/slideLayouts/slideLayout4.xml || fail "the caption is small"
 fi
 
 exit $((failures > 0))
