@@ -1,4 +1,4 @@
-// Tests presenting a lecture, and the dialog that adds a question, with the mouse and the keyboard.
+// Tests the dialog that adds a question, with the mouse and the keyboard.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -10,37 +10,6 @@
 #include "tests/screen/input_driver.h"
 
 namespace app::authoring_screen_test {
-
-TEST_CASE("lecture: it opens in Present mode, and a clicker stops at its last slide") {
-    session::Session session{session::LoadScript("lecture-2").value()};
-    session.Narrate();
-    views::UiState ui;
-    InputDriver driver{session, ui};
-    REQUIRE(ui.in_present_mode);
-    session.GoToPage(session.narration().page_count);
-    driver.Press(ImGuiKey_PageDown);
-    CHECK(session.narration().slide.bullet_points.size() == 5);
-    driver.Press(ImGuiKey_Escape);
-    CHECK_FALSE(ui.in_present_mode);
-}
-
-TEST_CASE("lecture: the legend of the logs is large enough for the back row") {
-    session::Session session{session::LoadScript("lecture-2").value()};
-    session.Narrate();
-    views::UiState ui;
-    InputDriver driver{session, ui};
-    session.GoToPage(5);
-    for (int i = 0; i < 3; ++i) driver.DrawFrame();
-    const auto start = FindFrameText("numberinentry");
-    REQUIRE(start.has_value());
-    render::Rect legend{*start, *start};
-    for (const DrawnWord& word : ReadFrameText().words) {
-        if (word.box.min.y < start->y + 4 && word.box.max.y > start->y)
-            legend = render::Union(legend, word.box);
-    }
-    // It is about 155 pixels wide in the size that Present mode uses elsewhere.
-    CHECK(legend.width() > 180);
-}
 
 TEST_CASE("authoring: the menu leads to a question, whose link keeps it after it was answered") {
     session::Session session = PlayedToEnd("cluster 3\ngiven S1 term 2 log [1 2]\n");

@@ -11,6 +11,7 @@
 
 #include "app/session/scenarios.h"
 #include "imgui.h"
+#include "render/views/course/lesson.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 #include "tests/app/helpers.h"
@@ -23,6 +24,7 @@ namespace {
 
 using raft::course::Narration;
 using raft::sim::kMillisecond;
+using raft::sim::ScreenPart;
 
 // Returns the words of `frame` in the panel with this ImGui id.
 std::vector<DrawnWord> WordsIn(const FrameText& frame, std::string_view panel_id) {
@@ -132,12 +134,19 @@ class Reader {
         const FrameText frame = ReadFrameText();
         const bool rows_are_in_order = std::ranges::is_sorted(RowOrder(frame));
         CHECK(rows_are_in_order);
-        const Picture now{session_.history().restart_count(), session_.history().position(),
-                          narration, views::LastRingLayout(ui_)};
+        Picture now{session_.history().restart_count(), session_.history().position(), narration,
+                    views::LastRingLayout(ui_)};
+        // A slide's cluster is laid out offscreen.
+        if (const auto parts = narration.visible_parts.value_or(std::vector{ScreenPart::kRing});
+            ui_.in_present_mode && narration.slide.view_id.empty() &&
+            std::ranges::count(parts, ScreenPart::kRing) > 0)
+            now.ring.node_centers = ui_.view_state.Of<views::LessonLayout>().server_centers;
         const std::optional<Picture> before = std::exchange(last_picture_, now);
         if (!before) return;
         std::string mark;
-        for (const DrawnWord& word : WordsIn(frame, "###example")) mark += word.text;
+        for (const DrawnWord& word :
+             WordsIn(frame, ui_.in_present_mode ? "###slide" : "###example"))
+            mark += word.text;
         std::erase(mark, ' ');
         CAPTURE(mark);
         const bool says_new = mark.find("Newcluster") != std::string::npos;

@@ -1042,6 +1042,26 @@ testExtended('a notch of the wheel is one step', async () => {
   assert.deepEqual(steps, [-1, -1]);
 });
 
+testExtended('F5 does not reload a lecture, whose slides follow the keys', async () => {
+  const isTaken = async key => {
+    await run(() => addEventListener('keydown', event => {
+      window.wasTaken = event.defaultPrevented;
+      event.preventDefault();  // Keep the browser on this page.
+    }, {once: true}));
+    await press(key);
+    return run(() => wasTaken);
+  };
+  await visit(kMoment);
+  assert.equal(await isTaken('F5'), false);
+  await visit('#lecture-1');
+  assert.equal(await isTaken('F5'), true);
+  const serverCount = async () => JSON.parse(await ask('state')).servers.length;
+  await press('Escape', 'F5', '4', 'Enter');
+  await until('slide 4', async () => await serverCount() === 5);
+  await press('Home');
+  await until('the title slide', async () => await serverCount() === 3);
+});
+
 testExtended('browser shortcuts are not intercepted, and have alternatives', async () => {
   await visit(kMoment);
   await command('crash S1');

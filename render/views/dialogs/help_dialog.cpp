@@ -51,6 +51,7 @@ std::vector<HelpLine> HelpLines(const View& view) {
         }
         previous_spec = &spec;
         lines.push_back({ShortcutLabel(spec, view.ui.language), view.Say(spec.title)});
+        if (spec.id == Action::kAllSlides) add(_("12 Enter"), _("Go to slide 12"));
     }
     add(_("Tab"), _("Next control, server, entry or term"));
     add(_("Enter"), _("Use the outlined item"));

@@ -240,7 +240,7 @@ TEST_CASE("slides: each slide of the lectures has its own title, and all its tex
 
 TEST_CASE("slides: a lecture's page has its step's number, a large caption and no jargon") {
     const exports::Deck deck =
-        DeckOf({ScriptOf("# title: Deck\ncluster 3\nslide \"a\"\npoint \"Item\"\nsay \"Rule\"\n"
+        DeckOf({ScriptOf("# title: Deck\ncluster 3\nslide \"Topic\"\npoint \"Item\"\nsay \"Rule\"\n"
                          "break forget-vote\nslide \"b\"\nshow ring\nsay \"x\"\n")});
     const std::vector<exports::Figure> pages = exports::DrawDeckPages(deck, false);
     const std::string text_page = exports::SvgOf(pages.at(1));
@@ -250,6 +250,7 @@ TEST_CASE("slides: a lecture's page has its step's number, a large caption and n
     };
     CHECK(Has(text_page, ">1<"));
     CHECK(size_of(">Rule<") > size_of(">Item<"));
+    CHECK(size_of(">Rule<") < 0.8F * size_of(">Topic<"));
     const std::string picture_page = exports::SvgOf(pages.at(2));
     CHECK(Has(picture_page, "Not Raft"));
     CHECK_FALSE(Has(picture_page, ">Follower<"));

@@ -252,6 +252,7 @@ TEST_CASE("keys: escape closes one thing at a time, from the top, but never the 
     CHECK(fixture.ui.pointer_zoom == 1);
     CHECK(fixture.ui.in_present_mode);
     fixture.Press(ImGuiKey_Escape);
+    fixture.Press(ImGuiKey_Escape);
     CHECK_FALSE(fixture.ui.in_present_mode);
     CHECK(fixture.Press(ImGuiKey_Escape) == Intents{Select{}});
     CHECK(fixture.ui.fullscreen);

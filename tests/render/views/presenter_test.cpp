@@ -125,6 +125,7 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
     screen.Press(ImGuiKey_Escape);
+    screen.Press(ImGuiKey_Escape);
     CHECK_FALSE(screen.ui.in_present_mode);
 }
 

@@ -1,0 +1,301 @@
+// Tests slides in the window: that they are the exported ones, move and can be clicked, and the
+// keys that a lecturer knows from other presentation programs.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+#include <vector>
+
+#include "app/export/headless_imgui.h"
+#include "app/export/offscreen.h"
+#include "app/export/slides.h"
+#include "app/session/scenarios.h"
+#include "render/views/course/lesson.h"
+#include "tests/app/helpers.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
+#include "tests/translation_checks.h"
+
+namespace app::lecture_test {
+
+namespace {
+
+using raft::course::TargetKind;
+using raft::sim::kMillisecond;
+
+constexpr const char* kScript = R"(# title: Talk: Votes
+cluster 3
+set latency 10ms
+slide "Start"
+show ring terms
+say "Quiet."
+timeout S1
+run 5ms
+slide "Requests"
+say "Asking."
+run 50ms
+slide "Quiz"
+ask "Who leads?"
+choice "Nobody" wrong
+choice "First" right
+choice "Second" wrong
+slide "Logs"
+show logs terms
+say "One entry."
+slide "Summary"
+point "Rule: Majority"
+say "Done."
+)";
+
+struct Talk {
+    explicit Talk(render::Vec2 size = {1280, 720}) : driver(Narrated(session), ui, size) {}
+
+    static session::Session& Narrated(session::Session& opened) {
+        opened.Narrate();
+        return opened;
+    }
+
+    // Draws frames until the cluster has stopped moving.
+    void Wait() {
+        do {
+            driver.DrawFrame(300 * kMillisecond);
+        } while (session.playing());
+        driver.DrawFrame();
+    }
+    void Press(ImGuiKey key) {
+        driver.Press(key);
+        Wait();
+    }
+    void GoTo(const std::string& number) {
+        driver.Type(number + "\n");
+        Wait();
+    }
+    // The number of the slide on screen; 0 for the title slide.
+    [[nodiscard]] std::size_t number() const {
+        return ui.shows_title_slide ? 0 : session.narration().page;
+    }
+    [[nodiscard]] std::vector<views::HitArea> HitAreas(TargetKind kind) {
+        std::vector<views::HitArea> areas = exports::PresentedPicture(session, ui)->hit_areas;
+        std::erase_if(areas, [&](const views::HitArea& one) { return one.target.kind != kind; });
+        return areas;
+    }
+
+    session::Session session{ScriptOf(kScript)};
+    views::UiState ui{};
+    InputDriver driver;
+};
+
+bool Shows(const std::string& text) {
+    return FindFrameText(text).has_value();
+}
+
+// Returns each word of the last frame with its position.
+Lines PlacedWords() {
+    Lines words;
+    for (const DrawnWord& word : ReadFrameText().words) {
+        words.push_back(word.text + " " + std::to_string(std::lround(word.box.min.x)) + " " +
+                        std::to_string(std::lround(word.box.min.y)));
+    }
+    return words;
+}
+
+void CheckWindowShowsExport(const std::string& id, Language language) {
+    const session::LoadedScript script = session::LoadBuiltin(id).value();
+    const auto deck = exports::DrawDeck({{script}}, {.language = language});
+    const std::vector<exports::Figure> pages = exports::DrawDeckPages(deck.value(), false);
+    session::Session session(script);
+    session.Narrate();
+    views::UiState ui{.language = language};
+    exports::HeadlessImgui printer({1280, 720}, false);
+    exports::OffscreenRenderer window({1280, 720});
+    for (std::size_t number = 0; number < pages.size(); ++number) {
+        CAPTURE(number);
+        // Text is unreadable in a frame that repacks the font atlas, so each is drawn twice.
+        for (int i = 0; i < 2; ++i) {
+            printer.Frame([&] {
+                render::ImguiCanvas canvas(*ImGui::GetBackgroundDrawList(), printer.fonts());
+                pages[number].drawing->DrawOn(canvas);
+            });
+        }
+        const Lines printed = PlacedWords();
+        if (number > 0) session.GoToPage(number);
+        if (number > 0) ui.shows_title_slide = false;
+        for (int i = 0; i < 2; ++i) window.Frame(session, ui, 0.1F);
+        CHECK(printed.size() > 1);
+        CHECK(Joined(PlacedWords()) == Joined(printed));
+    }
+}
+
+}  // namespace
+
+TEST_CASE("lecture: the window shows each word of the exported slide in its place, and no other") {
+    CheckWindowShowsExport("lecture-1", Language::kEnglish);
+    CheckWindowShowsExport("lecture-2", kChinese);
+}
+
+TEST_CASE("lecture: it opens at its title slide, and a clicker stops at both ends") {
+    Talk talk;
+    REQUIRE(talk.ui.in_present_mode);
+    talk.Press(ImGuiKey_PageUp);
+    CHECK((Shows("Votes") && !Shows("Quiet")));
+    talk.Press(ImGuiKey_PageDown);
+    CHECK((talk.number() == 1 && Shows("Quiet")));
+    talk.Press(ImGuiKey_PageUp);
+    CHECK(talk.number() == 0);
+    for (int i = 0; i < 8; ++i) talk.Press(ImGuiKey_PageDown);
+    CHECK((talk.number() == 5 && Shows("Majority")));
+}
+
+TEST_CASE("lecture: Home, End, and a number with Enter go to a slide") {
+    Talk talk;
+    talk.Press(ImGuiKey_End);
+    CHECK(talk.number() == 5);
+    talk.GoTo("2");
+    CHECK((talk.number() == 2 && Shows("Asking")));
+    talk.GoTo("12");
+    CHECK((talk.number() == 2 && Shows("noslide12")));
+    talk.Press(ImGuiKey_4);
+    talk.Press(ImGuiKey_Escape);
+    talk.Press(ImGuiKey_Enter);
+    CHECK(talk.number() == 3);
+    talk.GoTo("4");  // On a question, a digit is not an answer.
+    CHECK(talk.number() == 4);
+    talk.Press(ImGuiKey_Home);
+    CHECK(talk.number() == 0);
+}
+
+TEST_CASE("lecture: the overview shows all slides, and goes to one by key or by click") {
+    Talk talk;
+    talk.Press(ImGuiKey_G);
+    talk.Wait();
+    for (const char* const title : {"Votes", "Start", "Requests", "Quiz", "Logs", "Summary"})
+        CHECK_MESSAGE(Shows(title), std::string(title));
+    talk.Press(ImGuiKey_RightArrow);
+    talk.Press(ImGuiKey_PageDown);
+    talk.Press(ImGuiKey_Enter);
+    CHECK((talk.number() == 2 && talk.ui.dialogs.empty()));
+    talk.Press(ImGuiKey_G);
+    talk.Wait();
+    talk.driver.Click(FindFrameText("Summary").value());
+    talk.Wait();
+    CHECK((talk.number() == 5 && talk.ui.dialogs.empty()));
+}
+
+TEST_CASE("lecture: a clicker's start button never leaves the slide, but Esc twice does") {
+    Talk talk;
+    talk.GoTo("2");
+    for (int round = 0; round < 3; ++round) {
+        talk.Press(ImGuiKey_F5);
+        if (round == 0) talk.driver.PressWith(ImGuiKey_LeftShift, ImGuiKey_F5);
+        talk.Press(ImGuiKey_Escape);
+        CHECK((talk.ui.in_present_mode && talk.number() == 2));
+    }
+    CHECK(Shows("Escagain"));
+    // The request expires, so that a much later Esc is a first one again.
+    for (int i = 0; i < 5; ++i) talk.driver.DrawFrame(1000 * kMillisecond);
+    CHECK_FALSE(Shows("Escagain"));
+    talk.Press(ImGuiKey_Escape);
+    CHECK(talk.ui.in_present_mode);
+    talk.Press(ImGuiKey_Escape);
+    CHECK_FALSE(talk.ui.in_present_mode);
+    talk.Press(ImGuiKey_F5);
+    CHECK((talk.ui.in_present_mode && talk.number() == 2));
+    talk.Press(ImGuiKey_Period);
+    CHECK(talk.ui.is_screen_blank);
+}
+
+TEST_CASE("lecture: F5 starts it again after it was read to its end outside Present mode") {
+    Talk talk;
+    talk.Press(ImGuiKey_End);
+    talk.Press(ImGuiKey_F);
+    talk.Press(ImGuiKey_PageDown);
+    REQUIRE(talk.session.narration().page_count == 0);
+    talk.Press(ImGuiKey_F5);
+    CHECK((talk.ui.in_present_mode && talk.session.narration().page == 1));
+}
+
+TEST_CASE("lecture: choices have a letter and a line each, and the next press marks the answer") {
+    Talk talk;
+    talk.GoTo("3");
+    const auto marked = [&] {
+        Lines texts;
+        for (const auto& choice : views::SlideContentOf(talk.session.narration(), {}).choices) {
+            if (choice.is_marked) texts.push_back(choice.text);
+        }
+        return texts;
+    };
+    const render::Vec2 first = FindFrameText("ANobody").value();
+    const render::Vec2 second = FindFrameText("BFirst").value();
+    CHECK((std::abs(second.x - first.x) < 8 && second.y > first.y + 40));
+    CHECK(marked().empty());
+    talk.Press(ImGuiKey_PageDown);
+    CHECK((talk.number() == 3 && marked() == Lines{"First"}));
+    talk.Press(ImGuiKey_PageUp);
+    CHECK((talk.number() == 3 && marked().empty()));
+    talk.Press(ImGuiKey_PageDown);
+    talk.Press(ImGuiKey_PageDown);
+    CHECK(talk.number() == 4);
+    talk.GoTo("3");
+    CHECK((talk.number() == 3 && marked().empty()));
+}
+
+TEST_CASE("lecture: the links appear only while the pointer is at the top edge") {
+    Talk talk;
+    talk.driver.MoveTo({640, 400});
+    talk.GoTo("1");
+    CHECK_FALSE((Shows("Exit") || Shows("ExportPDF") || Shows("Legend")));
+    talk.driver.MoveTo({640, 10});
+    talk.Wait();
+    CHECK(Shows("ExportPDF"));
+    talk.driver.Click(FindFrameText("Exit").value());
+    talk.Wait();
+    CHECK_FALSE(talk.ui.in_present_mode);
+}
+
+TEST_CASE("lecture: on the way to a slide, messages move and servers stay") {
+    Talk talk;
+    talk.GoTo("2");
+    const render::Vec2 server = talk.HitAreas(TargetKind::kServer).at(1).from;
+    render::Vec2 message = talk.HitAreas(TargetKind::kMessage).at(0).from;
+    talk.driver.Press(ImGuiKey_PageDown);
+    for (int frame = 0; frame < 2; ++frame) {
+        talk.driver.DrawFrame(50 * kMillisecond);
+        REQUIRE(talk.session.playing());
+        CHECK(talk.HitAreas(TargetKind::kServer).at(1).from == server);
+        const render::Vec2 moved = talk.HitAreas(TargetKind::kMessage).at(0).from;
+        CHECK(Distance(std::exchange(message, moved), moved) > 1);
+    }
+}
+
+TEST_CASE("lecture: a click opens the menu of a server, a link, a message or a log") {
+    for (const render::Vec2 size : {render::Vec2{1280, 720}, {1024, 768}, {390, 844}}) {
+        CAPTURE(size.x);
+        Talk talk(size);
+        const auto click = [&](render::Vec2 at) {
+            talk.driver.Click(at);
+            talk.Wait();
+            const raft::course::Target target = talk.ui.menu_target;
+            talk.Press(ImGuiKey_Escape);
+            return target;
+        };
+        const auto centers = [&] {
+            return talk.ui.view_state.Of<views::LessonLayout>().server_centers;
+        };
+        talk.GoTo("2");
+        const auto servers = talk.HitAreas(TargetKind::kServer);
+        const float scale =
+            Distance(centers().at(0), centers().at(1)) / Distance(servers[0].from, servers[1].from);
+        const views::HitArea message = talk.HitAreas(TargetKind::kMessage).at(0);
+        CHECK(click(centers()[0] + (message.from - servers[0].from) * scale) == message.target);
+        CHECK(click(Lerp(centers()[1], centers()[2], 0.5F)) ==
+              raft::course::Target{TargetKind::kLink, 1, 2});
+        for (const char* const number : {"2", "4"}) {
+            talk.GoTo(number);
+            CHECK(click(FindFrameText("S3").value()) ==
+                  raft::course::Target{TargetKind::kServer, 2, 0});
+        }
+    }
+}
+
+}  // namespace app::lecture_test
