@@ -189,8 +189,9 @@ std::vector<views::HitArea> HitAreasOf(const views::FigurePanel& panel) {
                          anchor.box.center() + half,
                          radius});
     }
-    std::ranges::stable_partition(
-        areas, [](const views::HitArea& area) { return area.target.kind == TargetKind::kEntry; });
+    std::stable_partition(areas.begin(), areas.end(), [](const views::HitArea& area) {
+        return area.target.kind == TargetKind::kEntry;
+    });
     areas.insert(areas.end(), panel.hit_areas.begin(), panel.hit_areas.end());
     return areas;
 }

@@ -648,6 +648,7 @@ struct Section {
     std::vector<views::SlideContent> slides{};  // Not numbered yet.
     std::vector<std::string> alt_texts{};       // Of their pictures.
     std::vector<raft::LocalizedText> warnings{};
+    bool shows_ring = false;
     // If the pictures show the cluster, these draw its other states.
     std::optional<PictureComposer> composer{};
     decltype(FigureSteps::draw_other_state) draw_other_state{};
@@ -699,6 +700,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         section.slides[i].picture = composer.Compose(drawn_steps[i], hides_logs, slide_text);
         section.alt_texts[i] = drawn_steps[i].alt_text;
     }
+    section.shows_ring = std::ranges::count(figure_options.views, views::ViewById("ring")) > 0;
     section.draw_other_state = drawn.value().draw_other_state;
     return Done{};
 }
@@ -894,18 +896,20 @@ class SlideShow {
         if (!pages_.contains(number)) moving_section_ = LayOutSection(number);
         const Page& page = pages_[number];
         if (!page.slide) return nullptr;
-        const bool is_as_written = !is_moving && !narration.in_sandbox &&
+        const bool is_as_written = !is_moving &&
                                    session.cluster().last_event() == page.last_event &&
                                    session.cluster().now() == page.time;
-        if (is_as_written || !page.shows_cluster) {
+        if (!narration.in_side_run() && (is_as_written || !page.shows_cluster)) {
             moving_composer_.reset();
             return {page.slide, &page.slide->picture};
         }
-        if (!moving_section_ || !moving_section_->Has(number)) {
-            moving_section_ = LayOutSection(number);
+        const bool adds_ring = narration.in_side_run() && !page.shows_ring;
+        if (!moving_section_ || !moving_section_->Has(number) ||
+            moving_section_->adds_ring != adds_ring) {
+            moving_section_ = adds_ring ? LayOutSideRun(number) : LayOutSection(number);
             moving_composer_.reset();
         }
-        if (!moving_section_) return nullptr;
+        if (!moving_section_ || !moving_section_->section.composer) return nullptr;
         const Section& section = moving_section_->section;
         const auto step = section.draw_other_state(session);
         if (!step.ok()) return nullptr;
@@ -920,12 +924,14 @@ class SlideShow {
     struct Page {
         std::shared_ptr<const views::SlideContent> slide{};  // Null if it cannot be drawn.
         bool shows_cluster = false;
+        bool shows_ring = false;
         raft::sim::EventId last_event = 0;  // The state of the cluster that the slide shows.
         raft::sim::Micros time = 0;
     };
     struct NumberedSection {
         std::size_t first_number = 0;
         Section section{};
+        bool adds_ring = false;  // It is the layout of a side run.
 
         [[nodiscard]] bool Has(std::size_t number) const {
             return number >= first_number && number - first_number < section.slides.size();
@@ -967,11 +973,24 @@ class SlideShow {
             if (!drawn.ok()) continue;
             drawn.value().slides[i].number = first_number + i;
             page = {std::make_shared<views::SlideContent>(drawn.value().slides[i]),
-                    drawn.value().composer.has_value(), steps[i].session->cluster().last_event(),
-                    steps[i].session->cluster().now()};
+                    drawn.value().composer.has_value(), drawn.value().shows_ring,
+                    steps[i].session->cluster().last_event(), steps[i].session->cluster().now()};
         }
         if (!drawn.ok()) return std::nullopt;
         return NumberedSection{first_number, std::move(drawn.value())};
+    }
+
+    // A side run shows the servers and their messages, also if its slide does not. The section has
+    // no composer if that cannot be drawn.
+    NumberedSection LayOutSideRun(std::size_t number) {
+        NumberedSection side_run{number, {.slides = std::vector<views::SlideContent>(1)}, true};
+        auto step = StepAt(number);
+        if (!step) return side_run;
+        step->session->Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+        step->first_line = step->end_line;  // The annotations no longer apply.
+        auto drawn = DrawSection({&*step, 1}, part_, options_, slide_text_);
+        if (drawn.ok()) side_run.section = std::move(drawn.value());
+        return side_run;
     }
 
     DeckPart part_;

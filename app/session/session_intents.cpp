@@ -133,6 +133,7 @@ struct Session::IntentHandler {
         session.KeepClosedScenes();
     }
     void operator()(const views::GoToSlide& jump) const {
+        lesson.EndSideRun();
         session.LeaveScenes();
         session.GoToPage(std::max<std::size_t>(jump.number, 1));
     }

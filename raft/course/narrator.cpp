@@ -1068,7 +1068,8 @@ Narration Narrator::CurrentNarration() const {
     narration.example = CurrentExample();
     if (!ended_) narration.slide = SlideAt(script_, line);
     narration.page = std::min(page_index_ + 1, page_count_);
-    narration.can_go_back = page_index_ > 0 || animation_ || !feedback_.empty() || page.is_answer_marked;
+    narration.can_go_back =
+        page_index_ > 0 || animation_ || !feedback_.empty() || page.is_answer_marked;
     if (side_run_) {
         if (narration.visible_parts) AdaptToSideRun(*narration.visible_parts);
         return narration;

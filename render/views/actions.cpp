@@ -626,7 +626,8 @@ MsgId NameOf(ActionGroup group) {
 MsgId DisabledReason(const View& view, const ActionSpec& spec) {
     if (view.InLesson() && spec.scope == ActionScope::kSandbox) {
         if (!view.OnSlide()) return _("Not available during a lesson.");
-        if (spec.id != Action::kPresent && spec.id != Action::kSave && spec.id != Action::kStartPresenting && spec.id != Action::kAllSlides)
+        if (spec.id != Action::kPresent && spec.id != Action::kSave &&
+            spec.id != Action::kStartPresenting && spec.id != Action::kAllSlides)
             return _("Not available in Present mode.");
     }
     if (view.InLesson() && spec.scope == ActionScope::kTasks && !view.StudentHasControl()) {

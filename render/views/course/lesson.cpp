@@ -1292,10 +1292,9 @@ void AdvanceNarration(const View& view) {
     view.ui.toast_text.clear();
     if (view.InLesson()) view.ui.selected_target = {};  // The selection belonged to the task.
     const Narration& narration = view.app_state.narration;
-    if (view.OnSlide() && !view.ui.shows_title_slide &&
-               narration.page == narration.page_count &&
-               (narration.state == State::kWaiting ||
-                std::ranges::any_of(narration.choices, &Narration::Choice::is_correct))) {
+    if (view.OnSlide() && !view.ui.shows_title_slide && narration.page == narration.page_count &&
+        (narration.state == State::kWaiting ||
+         std::ranges::any_of(narration.choices, &Narration::Choice::is_correct))) {
         // One press too many must not end the presentation.
         view.ui.toast_text = view.Say(_("This is the last slide."));
     } else if (narration.state != State::kEnded || narration.is_scene) {

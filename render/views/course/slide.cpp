@@ -163,6 +163,8 @@ SlideContent SlideContentOf(const Narration& narration, Language language) {
     // The text describes the cluster at the end of the way.
     if (is_moving) return slide;
     slide.caption = {narration.text.In(language), narration.prompt.In(language)};
+    if (narration.requested_action && narration.text.empty())
+        slide.caption = {narration.requested_action->prompt.In(language)};
     if (narration.state == Narration::State::kQuestion && !narration.build_command) {
         for (const Narration::Choice& choice : narration.choices)
             slide.choices.push_back({choice.text.In(language), choice.is_correct});

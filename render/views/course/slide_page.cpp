@@ -66,6 +66,7 @@ SlideContent CurrentSlide(const View& view) {
     for (std::string& text : slide.bullet_points) text = view.translator.Relabel(text);
     for (std::string& text : slide.caption) text = view.translator.Relabel(text);
     for (SlideChoice& choice : slide.choices) choice.text = view.translator.Relabel(choice.text);
+    if (app_state.narration.in_side_run()) slide.caption = {CaptionText(view)};
     const auto picture = slide.bullet_points.empty() ? app_state.slide_picture() : nullptr;
     if (picture) slide.picture = *picture;
     return slide;
@@ -109,20 +110,23 @@ void HandleHitAreas(const View& view, std::span<const HitArea> areas, const Rect
     bool is_pointer_free = ImGui::IsItemHovered();
     for (const HitArea& area : areas) {
         const Target& target = area.target;
-        if (view.AsksForTarget() && !view.AsksFor(target.kind)) continue;
+        const Vec2 middle = Lerp(area.from, area.to, 0.5F);
+        const Vec2 center = target.kind == TargetKind::kServer ? area.from : middle;
+        const Rect handle = Rect{center, center}.Inset(-1.3F * area.radius);
+        MarkIfActionTarget(view, target, handle);
         // An entry has no menu, so a click on it is one on its server.
-        if (!view.AsksForTarget() && target.kind == TargetKind::kEntry) continue;
+        if (view.AsksForTarget() ? !view.AsksFor(target.kind)
+                                 : !view.AcceptsActions() || target.kind == TargetKind::kEntry)
+            continue;
         const bool is_pointed_at =
             is_pointer_free &&
             DistanceToSegment(pointer, area.from, area.to) <= std::max(area.radius, touch_radius);
-        if (is_pointed_at || target == view.ui.menu_target ||
+        if (is_pointed_at || target == view.ui.menu_target || target == view.ui.selected_target ||
             std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
             DrawHitArea(view, area);
-        const Vec2 middle = Lerp(area.from, area.to, 0.5F);
         if (view.shows_controls && target.kind != TargetKind::kEntry &&
-            AddTabStop(TabStopIdOf(target).c_str(), Rect{middle, middle}.Inset(-area.radius))
-                .activated)
-            ActivateOnSlide(view, target, middle);
+            AddTabStop(TabStopIdOf(target).c_str(), handle).activated)
+            ActivateOnSlide(view, target, center);
         if (!is_pointed_at) continue;
         is_pointer_free = false;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
