@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -34,6 +35,9 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
 #include "render/views/actions.h"
+
+// Dear ImGui's GLFW backend exports this function, but does not declare it in its header.
+ImGuiKey ImGui_ImplGlfw_KeyToImGuiKey(int keycode, int scancode);
 
 namespace app::desktop {
 
@@ -164,22 +168,59 @@ session::Surface SurfaceOf(GLFWwindow* window) {
             .density = std::clamp(content_scale / std::max(system_scale, 0.5F), 0.75F, 4.0F)};
 }
 
-GLFWmonitor* MonitorOf(const Area& window) {
+std::span<GLFWmonitor*> Monitors() {
     int count = 0;
     GLFWmonitor** monitors = glfwGetMonitors(&count);
+    return {monitors, static_cast<std::size_t>(count)};
+}
+
+// Returns an empty area if the monitor has no video mode.
+Area AreaOf(GLFWmonitor* monitor) {
+    const GLFWvidmode* mode = glfwGetVideoMode(monitor);
+    if (mode == nullptr) return {};
+    Area area{0, 0, mode->width, mode->height};
+    glfwGetMonitorPos(monitor, &area.x, &area.y);
+    return area;
+}
+
+Area AreaOf(GLFWwindow* window) {
+    Area area;
+    glfwGetWindowPos(window, &area.x, &area.y);
+    glfwGetWindowSize(window, &area.width, &area.height);
+    return area;
+}
+
+// Returns the monitor that shows most of `window`; null if there is no monitor.
+GLFWmonitor* MonitorOf(GLFWwindow* window) {
+    if (GLFWmonitor* const filled = glfwGetWindowMonitor(window)) return filled;
+    const Area area = AreaOf(window);
     GLFWmonitor* best = glfwGetPrimaryMonitor();
     long largest_overlap = 0;
-    for (int i = 0; i < count; ++i) {
-        const GLFWvidmode* mode = glfwGetVideoMode(monitors[i]);
-        if (mode == nullptr) continue;
-        Area monitor_area{0, 0, mode->width, mode->height};
-        glfwGetMonitorPos(monitors[i], &monitor_area.x, &monitor_area.y);
-        const long overlap = Overlap(window, monitor_area);
+    for (GLFWmonitor* const monitor : Monitors()) {
+        const long overlap = Overlap(area, AreaOf(monitor));
         if (overlap <= largest_overlap) continue;
         largest_overlap = overlap;
-        best = monitors[i];
+        best = monitor;
     }
     return best;
+}
+
+// Returns a monitor that neither shows `window` nor mirrors the one that does; null if none.
+GLFWmonitor* OtherMonitor(GLFWwindow* window) {
+    if (Monitors().size() < 2) return nullptr;
+    const Area own_area = AreaOf(MonitorOf(window));
+    for (GLFWmonitor* const monitor : Monitors()) {
+        const Area area = AreaOf(monitor);
+        if (area.width > 0 && Overlap(area, own_area) == 0) return monitor;
+    }
+    return nullptr;
+}
+
+// Makes `window` full screen on `monitor`, in its current video mode. Does nothing for null.
+void FillMonitor(GLFWwindow* window, GLFWmonitor* monitor) {
+    const GLFWvidmode* mode = monitor != nullptr ? glfwGetVideoMode(monitor) : nullptr;
+    if (mode == nullptr) return;
+    glfwSetWindowMonitor(window, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
 }
 
 // The window's user pointer is the `MainLoop`.
@@ -201,6 +242,12 @@ void TakeDropped(GLFWwindow* window, int count, const char** paths) {
     for (int i = 0; loop != nullptr && i < count; ++i) loop->QueueDroppedFile(paths[i]);
 }
 
+void NotifyKey(GLFWwindow* window, int action) {
+    NotifyInput(window, action == GLFW_PRESS    ? &session::InputSequencer::BeforePress
+                        : action == GLFW_REPEAT ? &session::InputSequencer::OnKeyRepeat
+                                                : &session::InputSequencer::BeforeRelease);
+}
+
 // REQUIRES: called before ImGui installs its callbacks, which chain to these.
 void ListenForInput(GLFWwindow* window) {
     glfwSetCursorPosCallback(window, [](GLFWwindow* w, double, double) {
@@ -213,11 +260,8 @@ void ListenForInput(GLFWwindow* window) {
     glfwSetScrollCallback(window, [](GLFWwindow* w, double, double) {
         NotifyInput(w, &session::InputSequencer::OnPointerMoved);
     });
-    glfwSetKeyCallback(window, [](GLFWwindow* w, int, int, int action, int) {
-        NotifyInput(w, action == GLFW_PRESS    ? &session::InputSequencer::BeforePress
-                       : action == GLFW_REPEAT ? &session::InputSequencer::OnKeyRepeat
-                                               : &session::InputSequencer::BeforeRelease);
-    });
+    glfwSetKeyCallback(window,
+                       [](GLFWwindow* w, int, int, int action, int) { NotifyKey(w, action); });
     glfwSetCharCallback(window, [](GLFWwindow* w, unsigned) { Wake(w); });
     glfwSetWindowFocusCallback(window, [](GLFWwindow* w, int) { Wake(w); });
     glfwSetWindowRefreshCallback(window, [](GLFWwindow* w) { Wake(w); });
@@ -226,35 +270,137 @@ void ListenForInput(GLFWwindow* window) {
     glfwSetDropCallback(window, TakeDropped);
 }
 
+bool IsEmpty(GLFWwindow* window) {
+    int width = 0;
+    int height = 0;
+    glfwGetFramebufferSize(window, &width, &height);
+    return width == 0 || height == 0;
+}
+
 class FullScreen {
   public:
-    // Enters or leaves full-screen mode to match `fullscreen`.
+    // Enters or leaves full-screen mode to match `fullscreen`. GLFW leaves it when the monitor is
+    // unplugged; the window then fills another one.
     void Follow(GLFWwindow* window, bool fullscreen) {
-        if (fullscreen == is_full_screen_) return;
-        if (!fullscreen) {
-            glfwSetWindowMonitor(window, nullptr, windowed_area_.x, windowed_area_.y,
-                                 windowed_area_.width, windowed_area_.height, GLFW_DONT_CARE);
-            is_full_screen_ = false;
-            return;
-        }
-        glfwGetWindowPos(window, &windowed_area_.x, &windowed_area_.y);
-        glfwGetWindowSize(window, &windowed_area_.width, &windowed_area_.height);
-        GLFWmonitor* monitor = MonitorOf(windowed_area_);
-        const GLFWvidmode* mode = monitor != nullptr ? glfwGetVideoMode(monitor) : nullptr;
-        if (mode == nullptr) return;
-        glfwSetWindowMonitor(window, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
-        is_full_screen_ = true;
+        if (fullscreen == (glfwGetWindowMonitor(window) != nullptr)) return;
+        if (fullscreen) return Enter(window, MonitorOf(window));
+        glfwSetWindowMonitor(window, nullptr, windowed_area_.x, windowed_area_.y,
+                             windowed_area_.width, windowed_area_.height, GLFW_DONT_CARE);
+    }
+    void Enter(GLFWwindow* window, GLFWmonitor* monitor) {
+        if (glfwGetWindowMonitor(window) == nullptr) windowed_area_ = AreaOf(window);
+        FillMonitor(window, monitor);
     }
 
   private:
-    bool is_full_screen_ = false;
     Area windowed_area_{};
 };
 
+// The second window of the presenter view. It fills another monitor as soon as there is one, and
+// passes its keys on to the main window, whose OpenGL context is current between calls.
+class ProjectorWindow {
+  public:
+    ProjectorWindow(GLFWwindow* main_window, session::MainLoop& loop, views::UiState& ui)
+        : main_window_(main_window), loop_(loop), ui_(ui) {}
+    ~ProjectorWindow() { Close(); }
+    ProjectorWindow(const ProjectorWindow&) = delete;
+    ProjectorWindow& operator=(const ProjectorWindow&) = delete;
+
+    [[nodiscard]] bool is_open() const { return window_ != nullptr; }
+
+    // Opens or closes the window to match the UI state. If either window has been closed or the
+    // projector is gone, the presenter view ends, and the main window shows the slide.
+    void Follow(FullScreen& full_screen) {
+        if (!views::ShowsPresenterView(ui_)) return Close();
+        if (!is_open() && !Open()) return End(_("Cannot open a second window."));
+        GLFWmonitor* const monitor = glfwGetWindowMonitor(window_);
+        if (glfwWindowShouldClose(window_) == GLFW_TRUE || (fills_monitor_ && monitor == nullptr))
+            return End(_("The projector's window has closed. Press {key} to open it again."));
+        if (glfwWindowShouldClose(main_window_) == GLFW_TRUE) {
+            // The main window has the session's input, so it takes the other one's place.
+            glfwSetWindowShouldClose(main_window_, GLFW_FALSE);
+            End({});
+            if (monitor == nullptr) return;
+            ui_.fullscreen = true;
+            return full_screen.Enter(main_window_, monitor);
+        }
+        GLFWmonitor* const other_monitor = fills_monitor_ ? nullptr : OtherMonitor(main_window_);
+        if (other_monitor == nullptr) return;
+        FillMonitor(window_, other_monitor);
+        fills_monitor_ = true;
+        glfwFocusWindow(main_window_);
+    }
+
+    void Draw() {
+        if (!is_open() || IsEmpty(window_)) return;
+        glfwMakeContextCurrent(window_);
+        loop_.DrawProjector(*projector_, SurfaceOf(window_).framebuffer_size);
+        glfwSwapBuffers(window_);
+        glfwMakeContextCurrent(main_window_);
+    }
+
+  private:
+    static void PassKeyOn(GLFWwindow* window, int key, int scancode, int action, int modifiers) {
+        NotifyKey(window, action);
+        ImGuiIO& io = ImGui::GetIO();
+        io.AddKeyEvent(ImGuiMod_Ctrl, (modifiers & GLFW_MOD_CONTROL) != 0);
+        io.AddKeyEvent(ImGuiMod_Shift, (modifiers & GLFW_MOD_SHIFT) != 0);
+        io.AddKeyEvent(ImGuiMod_Alt, (modifiers & GLFW_MOD_ALT) != 0);
+        io.AddKeyEvent(ImGuiMod_Super, (modifiers & GLFW_MOD_SUPER) != 0);
+        io.AddKeyEvent(ImGui_ImplGlfw_KeyToImGuiKey(key, scancode), action != GLFW_RELEASE);
+    }
+
+    bool Open() {
+        glfwWindowHint(GLFW_VISIBLE, GLFW_TRUE);
+        // A full-screen window would otherwise be minimized when the other one gets the focus.
+        glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
+        const char* const title = _("Raftarium: projector").In(ui_.language);
+        window_ = glfwCreateWindow(960, 540, title, nullptr, nullptr);
+        if (window_ == nullptr) return false;
+        glfwSetWindowAttrib(main_window_, GLFW_AUTO_ICONIFY, GLFW_FALSE);
+        glfwSetWindowUserPointer(window_, &loop_);
+        glfwSetKeyCallback(window_, PassKeyOn);
+        glfwSetCharCallback(window_, [](GLFWwindow*, unsigned character) {
+            ImGui::GetIO().AddInputCharacter(character);
+        });
+        glfwSetWindowRefreshCallback(window_, Wake);
+        glfwMakeContextCurrent(window_);
+        glfwSwapInterval(0);  // Waiting for both monitors would halve the frame rate.
+        const bool ok = projector_.emplace().gui().ok();
+        glfwMakeContextCurrent(main_window_);
+        return ok;
+    }
+
+    void Close() {
+        if (!is_open()) return;
+        glfwMakeContextCurrent(window_);
+        projector_.reset();
+        glfwMakeContextCurrent(main_window_);
+        glfwDestroyWindow(std::exchange(window_, nullptr));
+        fills_monitor_ = false;
+        glfwSetWindowAttrib(main_window_, GLFW_AUTO_ICONIFY, GLFW_TRUE);
+        glfwFocusWindow(main_window_);
+        ImGui::GetIO().ClearInputKeys();  // That window cannot report their release any more.
+        loop_.Wake();
+    }
+
+    void End(const raft::MsgId& message) {
+        Close();
+        session::EndPresenterView(ui_, message);
+    }
+
+    GLFWwindow* main_window_;
+    session::MainLoop& loop_;
+    views::UiState& ui_;
+    GLFWwindow* window_ = nullptr;
+    std::optional<session::Projector> projector_{};  // Set while the window is open.
+    bool fills_monitor_ = false;
+};
+
 // Blocks until input arrives or the next frame is due.
-void Wait(GLFWwindow* window, const session::MainLoop& loop, bool watches_file) {
+void Wait(const session::MainLoop& loop, bool is_visible, bool watches_file) {
     constexpr Micros kFrameInterval = raft::sim::kSecond / 60;
-    if (loop.is_animating() && glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_FALSE) {
+    if (loop.is_animating() && is_visible) {
         // Limit the rate to 60 frames per second, in case vsync does not.
         const Micros time_left = kFrameInterval - loop.time_since_frame();
         if (time_left <= 0) return glfwPollEvents();
@@ -318,13 +464,6 @@ class ScriptReloader {
     session::Stopwatch clock_{};
 };
 
-bool IsEmpty(GLFWwindow* window) {
-    int width = 0;
-    int height = 0;
-    glfwGetFramebufferSize(window, &width, &height);
-    return width == 0 || height == 0;
-}
-
 // Returns the desktop's services, including the recording of `window`.
 session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& recorder) {
     const auto framebuffer_size = [window] {
@@ -365,12 +504,15 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Session& sess
              const TerminationSignals& signals) {
     constexpr double kMinimizedWaitSeconds = 0.5;
     FullScreen full_screen;
+    ProjectorWindow projector(window, loop, ui);
     ScriptReloader reloader(session, ui);
     glfwSetWindowUserPointer(window, &loop);
     while (glfwWindowShouldClose(window) == GLFW_FALSE && !session.quit_requested() &&
            !signals.received()) {
         const bool watches_file = reloader.watches_file();
-        Wait(window, loop, watches_file);
+        const bool is_minimized = glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_TRUE;
+        Wait(loop, !is_minimized || projector.is_open(), watches_file);
+        projector.Follow(full_screen);
         if (reloader.PollFile()) loop.Wake();
         if (recorder.Follow(ui)) loop.Wake();
         // Do not redraw after waking only to poll the file.
@@ -383,6 +525,7 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Session& sess
         }
         full_screen.Follow(window, ui.fullscreen);
         loop.Draw();
+        projector.Draw();
         glfwSwapBuffers(window);
         loop.Save();
     }

@@ -636,12 +636,12 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
     // All steps share one time axis, except in the sequence diagram, which follows the step.
     session::ResolvedTimeRange range;
     if (std::ranges::count(options.views, views::ViewById("diagram")) == 0) range.to = last_time;
-    const ImguiContextScope scope;
+    const session::ImguiContextScope scope;
     auto drawn =
         state->layout.emplace(shots, state->ui, state->options, range, true).DrawSteps(logs_size);
     if (!drawn.ok()) return drawn;
     drawn.value().draw_other_state = [state](session::Session& session) {
-        const ImguiContextScope inner_scope;
+        const session::ImguiContextScope inner_scope;
         return state->layout->DrawOtherState(session);
     };
     return drawn;

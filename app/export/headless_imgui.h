@@ -14,18 +14,6 @@ namespace app::exports {
 // to it, because ImGui writes only to regions that no triangle has used.
 void AcknowledgeTextures();
 
-// Makes the ImGui context that is current now current again at the end of the scope.
-class ImguiContextScope {
-  public:
-    ImguiContextScope() = default;
-    ~ImguiContextScope() { ImGui::SetCurrentContext(context_); }
-    ImguiContextScope(const ImguiContextScope&) = delete;
-    ImguiContextScope& operator=(const ImguiContextScope&) = delete;
-
-  private:
-    ImGuiContext* context_ = ImGui::GetCurrentContext();
-};
-
 // Owns an ImGui context, which the constructor and `Frame` make current. If it is still current in
 // the destructor, the previous one is restored.
 class HeadlessImgui {

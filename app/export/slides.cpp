@@ -16,6 +16,7 @@
 
 #include "app/export/headless_imgui.h"
 #include "app/session/authoring.h"
+#include "app/session/frame.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/figure_commands.h"
@@ -1101,13 +1102,13 @@ Figure DrawDeckOverview(const Deck& deck) {
 
 std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Session& session,
                                                             views::UiState& ui) {
-    const ImguiContextScope scope;
+    const session::ImguiContextScope scope;
     return SlideShowOf(session, ui).PictureOf(session);
 }
 
 std::shared_ptr<const views::SlideContent> PresentedSlide(session::Session& session,
                                                           views::UiState& ui, std::size_t number) {
-    const ImguiContextScope scope;
+    const session::ImguiContextScope scope;
     return SlideShowOf(session, ui).SlideAt(number);
 }
 

@@ -501,9 +501,9 @@ render::UiFonts LoadFonts(float scale, bool serif) {
 }
 
 Gui::Gui(float scale, SoftwareRenderer software_renderer)
-    : software_renderer_(std::move(software_renderer)) {
+    : software_renderer_(std::move(software_renderer)), context_(ImGui::CreateContext()) {
     IMGUI_CHECKVERSION();
-    ImGui::CreateContext();
+    const ImguiContextScope scope(context_);
     ImGuiIO& io = ImGui::GetIO();
     io.IniFilename = nullptr;  // Do not write imgui.ini into the user's directory.
     io.LogFilename = nullptr;
@@ -516,8 +516,11 @@ Gui::Gui(float scale, SoftwareRenderer software_renderer)
 }
 
 Gui::~Gui() {
-    if (ok_ && !software_renderer_) ImGui_ImplOpenGL3_Shutdown();
-    ImGui::DestroyContext();
+    if (ok_ && !software_renderer_) {
+        const ImguiContextScope scope(context_);
+        ImGui_ImplOpenGL3_Shutdown();
+    }
+    ImGui::DestroyContext(context_);
 }
 
 void Gui::NewFrame() {
@@ -583,6 +586,19 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     for (const views::AnyIntent& intent : intents)
         std::visit(Dispatcher{session, ui, platform}, intent);
     CheckTitleSlide(session, ui);
+}
+
+void DrawForAudience(Session& session, views::UiState& ui, views::UiState& lecturer_ui,
+                     const render::UiFonts& fonts, const Platform& platform) {
+    const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
+    render::ApplyStyle(theme);
+    views::AppState app_state = AppStateOf(session.visible_session(), ui, platform);
+    AddFigureCommands(session.visible_session(), ui, app_state);
+    AddSlides(session, lecturer_ui, platform, app_state);
+    app_state.analyses = session.analyses().jobs();
+    if (app_state.notice.is_user_response) app_state.notice = {};
+    static_cast<void>(views::DrawScreen({.theme = theme, .fonts = fonts, .shows_controls = false},
+                                        app_state, ui));
 }
 
 std::string CaptionOf(Session& session, views::UiState& ui, const raft::sim::Event* focus) {

@@ -30,7 +30,21 @@ void SetFallbackGlyphs(MergeGlyphs merge);
 // answers ImGui's texture requests. The textures have one alpha byte per pixel.
 using SoftwareRenderer = std::function<void(int width, int height)>;
 
-// Owns an ImGui context, its fonts and its renderer.
+// Makes `context` current, and the one that is current now current again at the end of the scope.
+class ImguiContextScope {
+  public:
+    explicit ImguiContextScope(ImGuiContext* context = ImGui::GetCurrentContext()) {
+        ImGui::SetCurrentContext(context);
+    }
+    ~ImguiContextScope() { ImGui::SetCurrentContext(previous_context_); }
+    ImguiContextScope(const ImguiContextScope&) = delete;
+    ImguiContextScope& operator=(const ImguiContextScope&) = delete;
+
+  private:
+    ImGuiContext* previous_context_ = ImGui::GetCurrentContext();
+};
+
+// Owns an ImGui context, its fonts and its renderer. The context becomes current if no other is.
 class Gui {
   public:
     // Draws with `software_renderer`, or with OpenGL if that is empty.
@@ -43,7 +57,9 @@ class Gui {
     // Whether the renderer was initialized. If not, no other method may be called.
     [[nodiscard]] bool ok() const { return ok_; }
     [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
+    [[nodiscard]] ImGuiContext* context() const { return context_; }
 
+    // This and `Draw` require that the context is current.
     void NewFrame();
     // Replaces the contents of the current framebuffer with the frame. `width` and `height` are in
     // pixels. REQUIRES: `ImGui::Render` has been called.
@@ -51,6 +67,7 @@ class Gui {
 
   private:
     SoftwareRenderer software_renderer_;
+    ImGuiContext* context_;
     render::UiFonts fonts_{};
     bool ok_ = false;
 };
@@ -63,6 +80,11 @@ class Gui {
 // builds the whole UI and applies the intents. Call it between ImGui's `NewFrame` and `Render`.
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros elapsed);
+
+// Like `RunFrame`, but builds the screen without its controls, and changes nothing in the session.
+// It uses the slides that `RunFrame` has laid out and kept in `lecturer_ui`.
+void DrawForAudience(Session& session, views::UiState& ui, views::UiState& lecturer_ui,
+                     const render::UiFonts& fonts, const Platform& platform);
 
 // Returns the caption that the next frame would show, with `focus` as the event in focus unless it
 // is null. Needs no ImGui context.

@@ -9,6 +9,7 @@
 
 #include "app/session/learning.h"
 #include "imgui.h"
+#include "imgui_internal.h"
 #include "render/views/layout.h"
 
 namespace app::session {
@@ -100,6 +101,29 @@ using raft::sim::Micros;
 // takes one to open and one to be measured, and animations take a few more.
 constexpr int kSettleFrames = 12;
 
+// Adds `offset` to the queued pointer positions, from the event `first_event_id` on. Returns the id
+// of the next event.
+unsigned MovePointerEvents(unsigned first_event_id, render::Vec2 offset) {
+    ImGuiContext& context = *ImGui::GetCurrentContext();
+    for (ImGuiInputEvent& event : context.InputEventsQueue) {
+        if (event.Type != ImGuiInputEventType_MousePos || event.EventId < first_event_id) continue;
+        event.MousePos.PosX += offset.x;
+        event.MousePos.PosY += offset.y;
+    }
+    return context.InputEventsNextEventId;
+}
+
+// Makes text sharp at `zoom`. Call it before `NewFrame`, once the framebuffer's scale is set.
+void SetFontDensity(const Zoom& zoom) {
+    ImGuiIO& io = ImGui::GetIO();
+    io.DisplayFramebufferScale.x *= zoom.font_density();
+    io.DisplayFramebufferScale.y *= zoom.font_density();
+    // ImGui sets this only on pushed fonts, but the canvas draws with the others too.
+    for (ImFont* font : io.Fonts->Fonts) {
+        font->CurrentRasterizerDensity = io.DisplayFramebufferScale.x;
+    }
+}
+
 }  // namespace
 
 float ScaleOf(const Surface& surface) {
@@ -160,6 +184,8 @@ std::optional<double> MainLoop::seconds_until_frame() const {
     if (session_file_.has_unsaved_changes(session_) || settings_.has_unsaved_changes(ui_)) {
         return session_.save_error().empty() ? kSaveDelaySeconds : kSaveRetrySeconds;
     }
+    constexpr double kClockSeconds = 0.5;
+    if (views::ShowsPresenterView(ui_)) return kClockSeconds;
     if (ui_.tooltip_seconds_left > 0) return static_cast<double>(ui_.tooltip_seconds_left);
     return std::nullopt;
 }
@@ -197,17 +223,22 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     }
     surface_ = begin_frame_();
     ui_.scale = ScaleOf(surface_) * ui_.user_ui_scale;
-    ImGuiIO& io = ImGui::GetIO();
-    if (seconds > 0) io.DeltaTime = seconds;
-    io.DisplayFramebufferScale.x *= zoom_.font_density();
-    io.DisplayFramebufferScale.y *= zoom_.font_density();
-    // ImGui sets this only on pushed fonts, but the canvas draws with the others too.
-    for (ImFont* font : io.Fonts->Fonts) {
-        font->CurrentRasterizerDensity = io.DisplayFramebufferScale.x;
-    }
+    if (seconds > 0) ImGui::GetIO().DeltaTime = seconds;
+    SetFontDensity(zoom_);
+    const bool shows_presenter_view = views::ShowsPresenterView(ui_);
+    const views::PresenterLayout layout = views::LayOutPresenterView(surface_.size);
+    window_ = shows_presenter_view ? layout.window : render::Rect{{}, surface_.size};
+    next_event_id_ = MovePointerEvents(next_event_id_, window_.min);
     gui_.NewFrame();
     ui_.today = Today();
-    RunFrame(session_, ui_, gui_.fonts(), platform_, elapsed);
+    if (shows_presenter_view) {
+        if (!lecture_stopwatch_) lecture_stopwatch_.emplace();
+        if (RunPresenterFrame(session_, ui_, gui_.fonts(), platform_, elapsed, layout,
+                              lecture_stopwatch_->SinceLap()))
+            lecture_stopwatch_->Lap();
+    } else {
+        RunFrame(session_, ui_, gui_.fonts(), platform_, elapsed);
+    }
     ImGui::Render();
 }
 
@@ -219,16 +250,35 @@ void MainLoop::Draw() {
     zoom_.AnimateTowards(ui_.pointer_zoom, static_cast<float>(elapsed) / 1e6F, ui_.reduced_motion);
     Frame(elapsed, 0);
     input_sequencer_.OnFrameDrawn();
-    if (zoom_.factor() > 1) {
-        // If the pointer has left the window, use its last position.
-        const ImGuiIO& io = ImGui::GetIO();
-        if (ImGui::IsMousePosValid()) pointer_ = {io.MousePos.x, io.MousePos.y};
-        ApplyZoom(*ImGui::GetDrawData(),
-                  ZoomedRegion({io.DisplaySize.x, io.DisplaySize.y}, pointer_, zoom_.factor()),
+    // If the pointer has left the window, use its last position.
+    if (ImGui::IsMousePosValid()) pointer_ = render::FromImgui(ImGui::GetIO().MousePos);
+    if (zoom_.factor() > 1 || window_.min.x < 0) {
+        const render::Rect region =
+            ZoomedRegion(surface_.size, pointer_ - window_.min, zoom_.factor());
+        ApplyZoom(*ImGui::GetDrawData(), {region.min + window_.min, region.max + window_.min},
                   surface_.framebuffer_size);
     }
     gui_.Draw(static_cast<int>(surface_.framebuffer_size.x),
               static_cast<int>(surface_.framebuffer_size.y));
+}
+
+void MainLoop::DrawProjector(Projector& projector, render::Vec2 size) {
+    const float seconds = ImGui::GetIO().DeltaTime;
+    const ImguiContextScope scope(projector.gui().context());
+    ImGuiIO& io = ImGui::GetIO();
+    io.DisplaySize = render::ToImgui(size);
+    io.DisplayFramebufferScale = {1, 1};
+    io.DeltaTime = seconds;
+    SetFontDensity(zoom_);
+    projector.gui().NewFrame();
+    projector.RunFrame(session_, ui_, platform_);
+    ImGui::Render();
+    if (zoom_.factor() > 1) {
+        const render::Vec2 slide = views::LayOutPresenterView(surface_.size).slide.max;
+        const render::Vec2 pointer{pointer_.x * size.x / slide.x, pointer_.y * size.y / slide.y};
+        ApplyZoom(*ImGui::GetDrawData(), ZoomedRegion(size, pointer, zoom_.factor()), size);
+    }
+    projector.gui().Draw(static_cast<int>(size.x), static_cast<int>(size.y));
 }
 
 }  // namespace app::session

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "app/session/frame.h"
+#include "app/session/presenter.h"
 #include "app/session/session.h"
 #include "app/session/session_file.h"
 #include "app/session/settings.h"
@@ -118,6 +119,9 @@ class MainLoop {
 
     // Runs one frame and draws it into the current framebuffer.
     void Draw();
+    // Draws the class's picture into the current framebuffer, that of the projector's window. Call
+    // it after `Draw` while `views::ShowsPresenterView` holds. `size` is in pixels, and positive.
+    void DrawProjector(Projector& projector, render::Vec2 size);
     // Autosaves changes if the save interval has passed.
     void Save();
     // Saves all changes now and waits for the writes.
@@ -148,6 +152,11 @@ class MainLoop {
     Surface surface_{};
     Zoom zoom_{};
     render::Vec2 pointer_{};
+    // Runs from the first use of the presenter view, so that it survives a lost projector.
+    std::optional<Stopwatch> lecture_stopwatch_{};
+    // The window in ImGui's coordinates, whose origin is the corner of the presenter view's slide.
+    render::Rect window_{};
+    unsigned next_event_id_ = 0;  // ImGui's earlier input events are in these coordinates.
 };
 
 }  // namespace app::session

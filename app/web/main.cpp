@@ -132,6 +132,9 @@ struct WebApp {
     std::unique_ptr<app::session::Gui> gui{};
     std::unique_ptr<app::session::MainLoop> loop{};
     std::optional<app::exports::Rasterizer> rasterizer{};  // Without a GPU: what the canvas shows.
+    // While the projector's window is open. It is always drawn in software.
+    std::optional<app::session::Projector> projector{};
+    std::optional<app::exports::Rasterizer> projector_rasterizer{};
     app::session::Surface surface{{1280, 720}, {1280, 720}, 1};
     app::session::Stopwatch clock{};
     std::string clipboard{};
@@ -223,21 +226,47 @@ EM_JS(void, TellCopied, (const char* text), { Module.page.copied(UTF8ToString(te
 EM_JS(void, FetchStandalonePage, (), { Module.page.fetchStandalonePage(); });
 EM_JS(bool, HasGpu, (), { return Module.page.hasGpu; });
 // clang-format off
-EM_JS(void, ShowPixels, (const app::exports::Rgb* pixels, int width, int height,
+EM_JS(bool, ShowProjector, (bool wanted, const char* title), {
+    return Module.page.showProjector(wanted, UTF8ToString(title));
+});
+EM_JS(void, ShowPixels, (bool on_projector, const app::exports::Rgb* pixels, int width, int height,
                          const app::exports::PixelRect* damage, std::size_t count), {
-    Module.page.showPixels(HEAP32.subarray(pixels / 4), width, height,
+    Module.page.showPixels(on_projector, HEAP32.subarray(pixels / 4), width, height,
                            HEAP32.subarray(damage / 4, damage / 4 + 4 * count));
 });
 // clang-format on
 
-// Redraws the parts of the frame that have changed, and copies them to the canvas.
+// Redraws the parts of the frame that have changed, and copies them to the canvas of this page or
+// of the projector's window.
+template <bool kOnProjector>
 void DrawInSoftware(int width, int height) {
-    std::optional<app::exports::Rasterizer>& rasterizer = web_app->rasterizer;
-    if (!rasterizer) rasterizer.emplace(app::exports::PixelSize{width, height});
+    std::optional<app::exports::Rasterizer>& rasterizer =
+        kOnProjector ? web_app->projector_rasterizer : web_app->rasterizer;
+    if (!rasterizer || rasterizer->image().size.width != width ||
+        rasterizer->image().size.height != height)
+        rasterizer.emplace(app::exports::PixelSize{width, height});
     app::exports::AcknowledgeTextures();
     rasterizer->Draw(*ImGui::GetDrawData());
-    ShowPixels(rasterizer->image().pixels.data(), width, height, rasterizer->damaged_rects().data(),
-               rasterizer->damaged_rects().size());
+    ShowPixels(kOnProjector, rasterizer->image().pixels.data(), width, height,
+               rasterizer->damaged_rects().data(), rasterizer->damaged_rects().size());
+}
+
+// Opens or closes the projector's window to match the UI state.
+void FollowPresenterView() {
+    using raft::_;  // NOLINT(bugprone-reserved-identifier)
+    render::views::UiState& ui = web_app->ui;
+    const bool is_wanted = ShowsPresenterView(ui);
+    if (is_wanted == web_app->projector.has_value()) return;
+    web_app->loop->Wake();
+    web_app->projector.reset();
+    web_app->projector_rasterizer.reset();
+    ImGui::GetIO().ClearInputKeys();  // Their release may go to the other window.
+    if (!ShowProjector(is_wanted, _("Raftarium: projector").In(ui.language)))
+        return app::session::EndPresenterView(ui, {});
+    if (!is_wanted) return;
+    web_app->projector.emplace(&DrawInSoftware<true>);
+    ui.toast_text =
+        _("Drag the new window to the projector, and click it for full screen.").In(ui.language);
 }
 
 // Uses the WebGL 2 context that app/web/load.js has already requested.
@@ -309,7 +338,7 @@ void WebApp::Begin() {
     };
     app::session::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
     if (HasGpu()) UseWebGl();
-    gui = std::make_unique<app::session::Gui>(1.0F, HasGpu() ? nullptr : DrawInSoftware);
+    gui = std::make_unique<app::session::Gui>(1.0F, HasGpu() ? nullptr : &DrawInSoftware<false>);
     UseBrowsersClipboard();
     loop = std::make_unique<app::session::MainLoop>(BeginFrame, *gui, session, ui, file, settings,
                                                     std::move(platform));
@@ -393,6 +422,7 @@ EMSCRIPTEN_KEEPALIVE void draw_only() {
 EMSCRIPTEN_KEEPALIVE double draw_frame() {
     web_app->loop->Draw();
     ShowCursor();
+    FollowPresenterView();
     FillScreen(web_app->ui.fullscreen ? 1 : 0);
     web_app->loop->Save();
     if (web_app->session.quit_requested()) {
@@ -402,6 +432,25 @@ EMSCRIPTEN_KEEPALIVE double draw_frame() {
     }
     if (web_app->loop->is_animating()) return 0;
     return web_app->loop->seconds_until_frame().value_or(-1);
+}
+
+// Draws the slide in the projector's window. REQUIRES: it is open, and both lengths are positive.
+EMSCRIPTEN_KEEPALIVE void draw_projector(float pixels_wide, float pixels_tall) {
+    web_app->loop->DrawProjector(*web_app->projector, {pixels_wide, pixels_tall});
+}
+
+// The user has closed the projector's window.
+EMSCRIPTEN_KEEPALIVE void projector_closed() {
+    web_app->projector.reset();
+    app::session::EndPresenterView(
+        web_app->ui, raft::_("The projector's window has closed. Press {key} to open it again."));
+    web_app->loop->Wake();
+}
+
+// Returns the result of `LinkToSlide`. Valid until another string is returned.
+EMSCRIPTEN_KEEPALIVE const char* link_to_slide() {
+    web_app->returned_string = app::session::LinkToSlide(web_app->session, web_app->ui);
+    return web_app->returned_string.c_str();
 }
 
 EMSCRIPTEN_KEEPALIVE void pointer(float x, float y, int touch) {

@@ -96,7 +96,8 @@ def defer_texts(first, rest):
 
 def script():
     """Returns the program's JavaScript, without our indentation and comment lines."""
-    ours = b"".join((sources / f"{name}.js").read_bytes() for name in ("storage", "package", "page"))
+    names = "storage", "package", "projector", "page"
+    ours = b"".join((sources / f"{name}.js").read_bytes() for name in names)
     return b"\n".join((b"'use strict';", (build / "raftarium.js").read_bytes(),
                        re.sub(rb"(?m)^ *(//.*)?", b"", ours)))
 

@@ -33,6 +33,7 @@ aside.querySelector('button').addEventListener('click', () => {
 // ---- Frames ----
 
 let frameRequest = 0;  // The pending animation frame, or 0.
+let frameWindow = window;  // The window that has that request.
 let sleepTimer = 0;
 let drawsFrames = !hosted;
 let shownSize = [960, 540];  // In CSS pixels, when the canvas was last part of the layout.
@@ -40,15 +41,22 @@ let hostScale = 1;  // The factor by which the embedding page magnifies this one
 
 function wake() {
   clearTimeout(sleepTimer);
-  if (!frameRequest) frameRequest = requestAnimationFrame(draw);
+  // A hidden page gets no animation frames, but the projector's window must go on.
+  const visibleWindow = document.hidden && projector ? projector.window : window;
+  if (frameRequest && frameWindow === visibleWindow) return;
+  frameWindow.cancelAnimationFrame(frameRequest);
+  frameWindow = visibleWindow;
+  frameRequest = frameWindow.requestAnimationFrame(draw);
 }
+document.addEventListener('visibilitychange', () => projector && wake());
 
 function draw() {
-  cancelAnimationFrame(frameRequest);
+  frameWindow.cancelAnimationFrame(frameRequest);
   clearTimeout(sleepTimer);
   frameRequest = 0;
   if (!isRunning || !drawsFrames || canvas.hidden) return;
   const seconds = program._draw_frame();
+  drawProjector();
   updateTextFocus();
   updateLanguage();
   pushHistoryGuard();
@@ -89,42 +97,48 @@ canvas.addEventListener('webglcontextlost', () => {
 
 // ---- Drawing without a GPU ----
 
-// `willReadFrequently` keeps the canvas in main memory, and away from an emulated GPU.
-const context2d = webgl ? null : canvas.getContext('2d', {alpha: false, willReadFrequently: true});
-let frameImage = null;  // A copy of the program's image, in the canvas's pixel format.
+// Shows the program's images on a canvas.
+class PixelCanvas {
+  constructor(element) {
+    // `willReadFrequently` keeps the canvas in main memory, and away from an emulated GPU.
+    this.context = element.getContext('2d', {alpha: false, willReadFrequently: true});
+    this.image = null;  // A copy of the program's image, in the canvas's pixel format.
+    // A restored canvas is blank.
+    element.addEventListener('contextrestored', () => {
+      if (this.image) this.context.putImageData(this.image, 0, 0);
+    });
+  }
 
-// Updates the canvas from `pixels`, an image of 0xRRGGBB values. `damage` has the left, top, right
-// and bottom of each rectangle that has changed, from top to bottom.
-function showPixels(pixels, width, height, damage) {
-  if (frameImage?.width !== width || frameImage.height !== height) {
-    frameImage = new ImageData(width, height);
-  }
-  const converted = new Int32Array(frameImage.data.buffer);
-  let minX = width, maxX = 0;
-  for (let i = 0; i < damage.length; i += 4) {
-    const left = damage[i], right = damage[i + 2];
-    for (let y = damage[i + 1]; y < damage[i + 3]; ++y) {
-      for (let at = y * width + left, end = y * width + right; at < end; ++at) {
-        const rgb = pixels[at];
-        converted[at] = 0xFF000000 | (rgb & 0xFF) << 16 | rgb & 0xFF00 | rgb >> 16;
-      }
+  // Updates the canvas from `pixels`, an image of 0xRRGGBB values. `damage` has the left, top, right
+  // and bottom of each rectangle that has changed, from top to bottom.
+  show(pixels, width, height, damage) {
+    if (this.image?.width !== width || this.image.height !== height) {
+      this.image = new ImageData(width, height);
     }
-    minX = Math.min(minX, left);
-    maxX = Math.max(maxX, right);
-  }
-  if (damage.length) {
-    const minY = damage[1], maxY = damage.at(-1);
-    context2d.putImageData(frameImage, 0, 0, minX, minY, maxX - minX, maxY - minY);
-  } else if (recorder?.state === 'recording') {
-    // A recording gets a frame only when the canvas is drawn on.
-    context2d.putImageData(frameImage, 0, 0, 0, 0, 1, 1);
+    const converted = new Int32Array(this.image.data.buffer);
+    let minX = width, maxX = 0;
+    for (let i = 0; i < damage.length; i += 4) {
+      const left = damage[i], right = damage[i + 2];
+      for (let y = damage[i + 1]; y < damage[i + 3]; ++y) {
+        for (let at = y * width + left, end = y * width + right; at < end; ++at) {
+          const rgb = pixels[at];
+          converted[at] = 0xFF000000 | (rgb & 0xFF) << 16 | rgb & 0xFF00 | rgb >> 16;
+        }
+      }
+      minX = Math.min(minX, left);
+      maxX = Math.max(maxX, right);
+    }
+    if (damage.length) {
+      const minY = damage[1], maxY = damage.at(-1);
+      this.context.putImageData(this.image, 0, 0, minX, minY, maxX - minX, maxY - minY);
+    } else if (recorder?.state === 'recording') {
+      // A recording gets a frame only when the canvas is drawn on.
+      this.context.putImageData(this.image, 0, 0, 0, 0, 1, 1);
+    }
   }
 }
 
-// A restored canvas is blank.
-canvas.addEventListener('contextrestored', () => {
-  if (frameImage) context2d.putImageData(frameImage, 0, 0);
-});
+const pixelCanvas = webgl ? null : new PixelCanvas(canvas);
 
 // ---- Glyphs that the embedded fonts lack (browser_glyphs.cpp) ----
 
@@ -650,7 +664,8 @@ document.addEventListener('fullscreenchange', () => {
 
 const page = {
   hasGpu: webgl !== null,
-  showPixels,
+  showPixels: (onProjector, ...image) => (onProjector ? projector.pixels : pixelCanvas).show(...image),
+  showProjector,
   measureLetter,
   paintLetter,
   fillScreen(number) {

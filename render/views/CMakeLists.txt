@@ -9,6 +9,7 @@ raftarium_library(render_views
     layout.cpp
     log_row.cpp
     presenter.cpp
+    presenter_view.cpp
     screen.cpp
     shapes.cpp
     symbols.cpp

@@ -403,6 +403,23 @@ void StartPresenting(const View& view) {
         view.PostIntent(Restart{});
 }
 
+ActionSpec PresenterViewAction() {
+    const auto toggle = [](const View& view) {
+        view.ui.uses_presenter_view = !ShowsPresenterView(view.ui);
+        StartPresenting(view);
+    };
+    const auto disabled_reason = [](const View& view) {
+        return view.app_state.narration.lesson_number.empty() ? MsgId()
+                                                              : _("Not available during a lesson.");
+    };
+    return WithScope(
+        ActionScope::kEverywhere,
+        WithId(Action::kPresenterView,
+               MakeAction(_("Presenter view"),
+                          _("Show the slide in a second window, and your notes in this one."),
+                          {ImGuiKey_V}, toggle, disabled_reason, ShowsPresenterView)));
+}
+
 std::vector<ActionSpec> ViewActions() {
     ActionSpec all_slides =
         DialogAction(_("All slides"), _("Show an overview of the slides, and go to one of them."),
@@ -419,6 +436,7 @@ std::vector<ActionSpec> ViewActions() {
                           _("Enter Present mode, at the current slide of a lecture."),
                           {ImGuiKey_F5, kShift | ImGuiKey_F5}, StartPresenting)),
         all_slides,
+        PresenterViewAction(),
         WithId(Action::kDetails,
                Panel(_("Timeline details"),
                      _("Show each server's messages over time, with branches and bookmarks."),

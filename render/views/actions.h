@@ -76,6 +76,7 @@ enum class Action : std::uint8_t {
     kPresent,
     kStartPresenting,
     kAllSlides,
+    kPresenterView,
     kDetails,
     kNextTheme,
     kLanguage,

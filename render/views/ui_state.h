@@ -216,11 +216,12 @@ struct UiState {
 
     float scale = 1;               // Overall scale, such as 2 on a HiDPI display. Set by the app.
     bool in_present_mode = false;  // Present mode: only the cluster, the logs and a large caption.
-    bool fullscreen = false;       // The requested state, which the app applies.
-    float pointer_zoom = 1;        // Magnification around the pointer, which the app applies.
-    raft::course::MockExam mock_exam{};   // It has no questions until it is first opened.
-    bool shows_all_panels = false;        // Show all panels while experimenting within a lesson.
-    raft::course::Day today = 0;          // Set by the app.
+    bool uses_presenter_view = false;    // In Present mode; see `ShowsPresenterView`.
+    bool fullscreen = false;             // The requested state, which the app applies.
+    float pointer_zoom = 1;              // Magnification around the pointer, which the app applies.
+    raft::course::MockExam mock_exam{};  // It has no questions until it is first opened.
+    bool shows_all_panels = false;       // Show all panels while experimenting within a lesson.
+    raft::course::Day today = 0;         // Set by the app.
     std::array<char, 64> student_name{};  // The name on the exported review page; NUL-terminated.
     std::string palette_initial_text{};   // The text with which the palette opens.
     std::string toast_text{};  // A brief message, such as why a key did nothing; empty if none.
@@ -277,6 +278,11 @@ struct UiState {
 // Returns whether `ui` shows a link's bare view.
 [[nodiscard]] inline bool IsInteractiveSlide(const UiState& ui) {
     return ui.slide && ui.slide->is_interactive;
+}
+// Returns whether the app should show the slide in a second window, and the presenter view in the
+// main one. It clears `uses_presenter_view` if that window cannot be opened or is gone.
+[[nodiscard]] inline bool ShowsPresenterView(const UiState& ui) {
+    return ui.in_present_mode && ui.uses_presenter_view;
 }
 // Returns the view in `ScreenLayout::logs`: the logs, or the cluster while the logs are enlarged.
 [[nodiscard]] ViewKind UpperSideView(const UiState& ui);

@@ -3,8 +3,17 @@
 # Requires $program, the path of raftarium. Starts Xvfb and gives the program a temporary home under
 # $folder. Skips the test if a tool is missing. RAFTARIUM_PICTURES names a folder for the
 # screenshots that `picture` takes.
+#
+# With $has_projector set, the display has a second monitor, which `set_monitor` turns on. Xvfb
+# has only one RandR output, and GLFW counts outputs, so Xorg with its dummy driver is used then.
 . tests/skip.sh
 require Xvfb xdotool
+xorg=/usr/lib/xorg/Xorg  # Not the wrapper in the PATH, which admits only users at the console.
+if [ -n "${has_projector:-}" ]; then
+    require xrandr import python3
+    [ -x $xorg ] && [ -f /usr/lib/xorg/modules/drivers/dummy_drv.so ] ||
+        skip "Xorg's dummy video driver is not installed"
+fi
 program=$(realpath "$program")
 locate_text=$(dirname "$program")/locate_text
 folder=$(mktemp -d)
@@ -17,11 +26,16 @@ window=
 mkdir -p "$folder/config/raftarium"
 
 # Without -noreset, Xvfb rejects a client that connects right after the last one has left.
-Xvfb -noreset -displayfd 3 -screen 0 1920x1080x24 3>"$folder/display" 2>/dev/null &
+if [ -n "${has_projector:-}" ]; then
+    "$xorg" -noreset -displayfd 3 -config "$PWD/tests/screen/two_monitors.conf" -novtswitch -sharevts \
+        -logfile "$folder/xorg.log" 3>"$folder/display" 2>/dev/null &
+else
+    Xvfb -noreset -displayfd 3 -screen 0 1920x1080x24 3>"$folder/display" 2>/dev/null &
+fi
 server=$!
 trap 'kill $window $server 2>/dev/null; rm -rf "$folder"' EXIT
 for _ in $(seq 100); do [ -s "$folder/display" ] && break; sleep 0.1; done
-[ -s "$folder/display" ] || { echo "Xvfb does not start"; exit 1; }
+[ -s "$folder/display" ] || { echo "the X server does not start"; exit 1; }
 DISPLAY=:$(cat "$folder/display")
 export DISPLAY
 unset WAYLAND_DISPLAY
@@ -102,4 +116,24 @@ end_by() {
     local code=$?
     [ $code = 0 ] || fail "SIG$1 ended the program with exit code $code"
     kept '^restart S4$' || fail "SIG$1 lost what was done right before it"
+}
+# set_monitor OUTPUT WIDTH HEIGHT X : turns an output on. Requires $has_projector.
+set_monitor() {
+    xrandr --newmode "$1-$2" 100 "$2" "$2" "$2" "$2" "$3" "$3" "$3" "$3" 2>/dev/null
+    xrandr --addmode "$1" "$1-$2" &&
+        xrandr --output "$1" --mode "$1-$2" --pos "$4x0" || fail "xrandr cannot turn on $1"
+}
+# close_window ID : asks a window to close, as its close button would. There is no window manager.
+close_window() {
+    python3 - "$1" <<'END'
+import ctypes, struct, sys
+x11 = ctypes.CDLL("libX11.so.6")
+x11.XOpenDisplay.restype = ctypes.c_void_p
+display, window = ctypes.c_void_p(x11.XOpenDisplay(None)), int(sys.argv[1])
+protocols, delete = (x11.XInternAtom(display, name, 0) for name in (b"WM_PROTOCOLS", b"WM_DELETE_WINDOW"))
+CLIENT_MESSAGE = 33
+event = struct.pack("iLiPLLil", CLIENT_MESSAGE, 0, 1, 0, window, protocols, 32, delete)
+x11.XSendEvent(display, ctypes.c_ulong(window), 0, ctypes.c_long(0), event.ljust(192, b"\0"))
+x11.XCloseDisplay(display)
+END
 }

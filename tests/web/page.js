@@ -237,6 +237,62 @@ testExtended('a demonstration is read aloud once', async () => {
   assert.equal((await run(() => heard)).filter(line => line === texts[1][1]).length, 1);
 });
 
+// ---- The presenter view ----
+
+const slideLink = () => run(() => read('link_to_slide'));
+const waitForSlide = number =>
+    until(`slide ${number}`, async () => (await slideLink()).includes(`page=${number}&`));
+const switchTo = handle => browser.send('/window', {handle});
+
+// Opens the projector's window, and returns its handle once it shows a slide.
+async function openProjector() {
+  const before = await browser.send('/window/handles');
+  await press('v');
+  await waitInPage('a slide on the projector', () => projector.pixels.image.data.includes(255));
+  return (await browser.send('/window/handles')).find(handle => !before.includes(handle));
+}
+
+const closeWindow = () => browser.send('/window', undefined, 'DELETE');
+
+if (name === 'chromium') {
+  testAll('the presenter view survives a pop-up blocker, and the loss of either window', async () => {
+    await visit('#lecture-1&page=2', {size: [640, 360], gpu: true});
+    const main = await browser.send('/window');
+    await run(() => { [window.realOpen, window.open] = [window.open, () => null]; });
+    await press('v');
+    await waitForText('Allow pop-ups');
+    await run(() => { window.open = window.realOpen; });
+
+    const projected = () => run(() => projector.canvas.toDataURL());
+    const popup = await openProjector();
+    const second = await projected();
+    await switchTo(popup);
+    await browser.press('PageDown');
+    await switchTo(main);
+    await waitForSlide(3);
+    await until('the projector to follow', async () => await projected() !== second);
+    await click('mouse', [50, 281]);  // Previous.
+    await waitForSlide(2);
+    await until('the projector to go back', async () => await projected() === second);
+
+    await switchTo(popup);
+    await closeWindow();
+    await switchTo(main);
+    await waitInPage('the presenter view to end', () => projector === null);
+    await press('PageDown');
+    await waitForSlide(3);
+
+    const secondPopup = await openProjector();
+    await closeWindow();
+    await switchTo(secondPopup);
+    await waitForStart();
+    await waitForSlide(3);
+    // The other cases expect a browser with its usual window.
+    await browser.close();
+    browser = await Browser.open(name);
+  });
+}
+
 // ---- Returning to the page ----
 
 // A WebDriver request can be lost during a navigation that the page starts, so the page signals
@@ -865,9 +921,9 @@ if (name !== 'webkit') {
     await waitForIdle();
     const [calls, updated, redrawn] = await run(() => {
       let count = 0;
-      const put = context2d.putImageData.bind(context2d);
+      const put = pixelCanvas.context.putImageData.bind(pixelCanvas.context);
       draw();
-      context2d.putImageData = (...all) => { count += 1; put(...all); };
+      pixelCanvas.context.putImageData = (...all) => { count += 1; put(...all); };
       program._draw_only();
       const seen = [count, canvas.toDataURL()];
       fit(program);
@@ -905,7 +961,7 @@ testExtended('a lost WebGL context is reported, and a restored 2D context is red
   await visit(kMoment);
   await waitForIdle();
   const before = await canvasImage();
-  await run(() => { context2d.reset(); canvas.dispatchEvent(new Event('contextrestored')); });
+  await run(() => { pixelCanvas.context.reset(); canvas.dispatchEvent(new Event('contextrestored')); });
   assert.ok(await canvasImage() === before);
 });
 

@@ -183,6 +183,8 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     };
     if (link("###present", _("Exit"))) Perform(view, Action::kPresent);
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
+    if (!view.ui.is_touch_input && link("###presenter-view", _("Presenter view")))
+        Perform(view, Action::kPresenterView);
     if (view.app_state.has_web_address && link("###qr-code", _("QR code")))
         Perform(view, Action::kQrCode);
     if (link("###slides-copy", _("Save a copy"))) Perform(view, Action::kSave);

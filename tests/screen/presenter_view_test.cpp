@@ -1,0 +1,163 @@
+// Tests what the presenter view and the projector show, through the main loop but without windows.
+#include <doctest/doctest.h>
+
+#include <string>
+
+#include "app/export/figure_files.h"
+#include "app/export/headless_imgui.h"
+#include "app/session/link.h"
+#include "app/session/main_loop.h"
+#include "tests/screen/frame_text.h"
+
+namespace app::presenter_view_test {
+
+namespace views = render::views;
+
+namespace {
+
+constexpr const char* kTalk = R"(# title: Majorities
+cluster 3
+slide "Alpha"
+show ring
+speaker-note "Whisper"
+say "Three servers."
+slide "Bravo"
+speaker-note "Wait"
+ask "How many may fail?"
+choice "One" right
+choice "Two" wrong
+slide "Charlie"
+point "Goodbye"
+say "The end."
+)";
+
+// Returns a renderer that stores the text of each frame, without spaces, in `text`.
+session::SoftwareRenderer Reader(std::string& text) {
+    return [&text](int /*width*/, int /*height*/) {
+        exports::AcknowledgeTextures();
+        text.clear();
+        for (const DrawnWord& word : ReadFrameText().words) text += word.text;
+        std::erase(text, ' ');
+    };
+}
+
+// A lecture in the presenter view of 1280x720, with a projector of 1920x1080.
+struct TwoScreens {
+    TwoScreens() {
+        session.Narrate();
+        Draw();
+        Press(ImGuiKey_V);
+    }
+
+    static session::Surface BeginFrame() {
+        ImGui::GetIO().DisplaySize = {1280, 720};
+        return {{1280, 720}, {1280, 720}};
+    }
+    void Draw() {
+        for (int i = 0; i < 5; ++i) {
+            loop.Draw();
+            if (ShowsPresenterView(ui)) loop.DrawProjector(projector, {1920, 1080});
+        }
+    }
+    void Press(ImGuiKey key) {
+        for (const bool down : {true, false}) ImGui::GetIO().AddKeyEvent(key, down);
+        Draw();
+    }
+    // Clicks where the main window shows `text`, in the coordinates that a platform reports.
+    void Click(const std::string& text) {
+        const auto found = FindFrameText(text);
+        REQUIRE_MESSAGE(found, text);
+        const render::Vec2 at = *found - render::FromImgui(ImGui::GetDrawData()->DisplayPos);
+        ImGui::GetIO().AddMousePosEvent(at.x, at.y);
+        for (const bool down : {true, false}) ImGui::GetIO().AddMouseButtonEvent(0, down);
+        Draw();
+        Draw();
+    }
+    [[nodiscard]] bool LecturerSees(const char* text) const {
+        return lecturer_text.find(text) != std::string::npos;
+    }
+    [[nodiscard]] bool ClassSees(const char* text) const {
+        return class_text.find(text) != std::string::npos;
+    }
+
+    std::string lecturer_text{};
+    std::string class_text{};
+    session::Session session{session::LoadScriptText("talk.raft", kTalk).value()};
+    views::UiState ui{};
+    session::SessionFile file{""};
+    session::SettingsFile settings{""};
+    session::Gui gui{1, Reader(lecturer_text)};
+    session::MainLoop loop{
+        BeginFrame, gui, session, ui, file, settings, exports::DesktopPlatform()};
+    session::Projector projector{Reader(class_text)};
+};
+
+}  // namespace
+
+TEST_CASE("presenter view: only the lecturer sees the number, the notes and the next slide") {
+    TwoScreens screens;
+    CHECK(screens.ClassSees("Majorities"));
+    CHECK(screens.LecturerSees("Alpha"));
+    CHECK_FALSE(screens.LecturerSees("Whisper"));
+
+    screens.Click("Next");
+    CHECK(screens.ClassSees("Alpha"));
+    for (const char* text : {"1of3", "Whisper", "Bravo", "elapsed"}) {
+        CAPTURE(text);
+        CHECK(screens.LecturerSees(text));
+        CHECK_FALSE(screens.ClassSees(text));
+    }
+
+    screens.Press(ImGuiKey_PageDown);
+    CHECK(screens.ClassSees("Bravo"));
+    CHECK(screens.LecturerSees("WaitAnswer:One"));
+    CHECK_FALSE(screens.LecturerSees("Whisper"));
+    CHECK_FALSE(screens.ClassSees("Answer"));
+
+    screens.Click("Allslides");
+    CHECK(screens.ui.IsOpen(views::Dialog::kAllSlides));
+    CHECK_FALSE(screens.ClassSees("Goodbye"));
+    screens.Press(ImGuiKey_End);
+    screens.Press(ImGuiKey_Enter);
+    CHECK(screens.ClassSees("Goodbye"));
+    CHECK(screens.LecturerSees("Thisisthelastslide."));
+    CHECK_FALSE(screens.LecturerSees("Answer"));
+}
+
+TEST_CASE("presenter view: the class sees the lecturer's action, but not the menu") {
+    TwoScreens screens;
+    screens.Press(ImGuiKey_PageDown);
+    const std::string as_written = screens.class_text;
+    screens.Click("S2");
+    CHECK(screens.LecturerSees("Crash"));
+    CHECK(screens.class_text == as_written);
+    screens.Click("Crash");
+    CHECK_FALSE(screens.session.cluster().servers()[1].up());
+    CHECK(screens.class_text != as_written);
+    CHECK(screens.LecturerSees("Whisper"));
+    screens.Press(ImGuiKey_Escape);
+    CHECK(screens.class_text == as_written);
+}
+
+TEST_CASE("presenter view: Blank hides the slide but not the notes, and a second click ends it") {
+    TwoScreens screens;
+    screens.Press(ImGuiKey_PageDown);
+    screens.Click("Blank");
+    CHECK(screens.class_text.empty());
+    CHECK(screens.LecturerSees("Whisper"));
+    screens.Click("Blank");
+    CHECK(screens.ClassSees("Alpha"));
+}
+
+TEST_CASE("presenter view: the link with which the projector goes on alone opens the same slide") {
+    TwoScreens screens;
+    screens.Press(ImGuiKey_End);
+    screens.ui.theme = render::ThemeKind::kDark;
+    const session::Link link =
+        session::ParseLink(session::LinkToSlide(screens.session, screens.ui)).value();
+    CHECK(link.theme == render::ThemeKind::kDark);
+    const auto opened = session::LinkNavigator::At(link, session::ScriptOf(link).value());
+    CHECK(opened.value().narration().slide.title.english() == "Charlie");
+}
+
+}  // namespace app::presenter_view_test
