@@ -161,6 +161,23 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
                      "ones"));
 }
 
+// Returns nullopt if the script has no such page.
+std::optional<SlideStep> StepOfPage(const session::LoadedScript& script, std::size_t number,
+                                    raft::Language language) {
+    constexpr std::size_t kHistoryShare = 16;  // A section keeps a session for each slide.
+    raft::sim::HistoryLimits limits;
+    limits.max_bytes /= kHistoryShare;
+    SlideStep step{std::make_unique<session::Session>(script, limits)};
+    step.session->GoToPage(number);
+    const raft::course::Narration narration = step.session->narration();
+    if (number == 0 || narration.page != number) return std::nullopt;
+    step.first_line = step.session->lesson().narrator().page_start_line();
+    step.end_line = step.session->lesson().narrator().page_end_line();
+    step.text = narration.text.In(language);
+    step.example = narration.example;
+    return step;
+}
+
 // ---- Captions and notes ----
 
 // Measures and draws the text of slides.
@@ -655,6 +672,15 @@ struct Section {
     decltype(FigureSteps::draw_other_state) draw_other_state{};
 };
 
+views::UiState SlideUiState(const DeckPart& part, const DeckOptions& options) {
+    views::UiState ui;
+    ui.theme = options.theme;
+    ui.scale = 1 / render::MakeTheme(ui.theme).scale;
+    ui.language = options.language;
+    ui.uses_classroom_names = part.script.use_student_names;
+    return ui;
+}
+
 // Adds the pictures of the cluster to the slides of `section`, one per step.
 Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPart& part,
                                  const DeckOptions& options, SectionLayout layout,
@@ -662,11 +688,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
     std::vector<FigureStep> wanted;
     for (const SlideStep& step : steps)
         wanted.push_back({step.session.get(), step.first_line, step.end_line});
-    views::UiState ui;
-    ui.theme = options.theme;
-    ui.scale = 1 / render::MakeTheme(ui.theme).scale;
-    ui.language = options.language;
-    ui.uses_classroom_names = part.script.use_student_names;
+    const views::UiState ui = SlideUiState(part, options);
     FigureOptions figure_options = FigureOptionsOf(steps, part, layout.has_slide_title, options);
     if (layout.has_slide_title && figure_options.views.size() == 1) {
         // As large as five logs, or the names of the roles, allow.
@@ -703,6 +725,69 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
     }
     section.shows_ring = std::ranges::count(figure_options.views, views::ViewById("ring")) > 0;
     section.draw_other_state = drawn.value().draw_other_state;
+    return Done{};
+}
+
+// Returns the pages before `recap` that have a picture of the same cluster: the last six at most,
+// since more would be too small to read.
+std::vector<SlideStep> StepsToRecap(const SlideStep& recap, raft::Language language) {
+    constexpr std::size_t kStepsMax = 6;
+    const session::LoadedScript& script = recap.session->script();
+    const auto cluster_count = ClusterCountAt(script.script, recap.end_line);
+    std::vector<SlideStep> steps;
+    for (std::size_t page = recap.session->narration().page;
+         page > 1 && steps.size() < kStepsMax;) {
+        auto step = StepOfPage(script, --page, language);
+        if (!step || ClusterCountAt(script.script, step->end_line) != cluster_count) break;
+        const raft::course::Narration::Slide slide = step->session->narration().slide;
+        if (slide.bullet_points.empty() && slide.view_id.empty())
+            steps.insert(steps.begin(), std::move(*step));
+    }
+    return steps;
+}
+
+// Gives the slides of `section` the logs of `steps` side by side, each below its slide's title, in
+// a picture of `size` pixels. REQUIRES: `steps` is not empty.
+Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
+                       const DeckOptions& options, Vec2 size, SlideText& slide_text,
+                       Section& section) {
+    constexpr float kLogsScale = 1.5F;
+    constexpr float kGap = 20;
+    constexpr float kTextSize = 30;
+    constexpr float kTitleHeight = 3.5F * kTextSize;  // A heading, two lines and a gap.
+    const render::Theme& theme = slide_text.theme();
+    const float pitch = (size.x + kGap) / static_cast<float>(steps.size());
+    const Vec2 room{pitch - kGap, size.y - kTitleHeight - kGap};
+    std::vector<FigureStep> wanted;  // Without the annotations, for which there is no room.
+    for (const SlideStep& step : steps) wanted.push_back({step.session.get()});
+    const FigureOptions figure_options{.views = {views::ViewById("logs")},
+                                       .hidden_parts = options.hidden_parts};
+    const auto drawn = DrawFigureSteps(wanted, SlideUiState(part, options), figure_options,
+                                       room * (1 / kLogsScale));
+    if (!drawn.ok()) return ErrorIn(part.script, drawn.error());
+    const Rect bounds = BoundsAtAllSteps(drawn.value().steps, 0);
+    const float scale = std::min(room.x / bounds.width(), room.y / bounds.height());
+    const auto drawing = slide_text.NewDrawing(size);
+    std::string alt_text;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const Vec2 corner{pitch * static_cast<float>(i), kGap / 2};
+        const std::string title = steps[i].session->narration().slide.title.In(options.language);
+        const auto [heading, topic] = views::SplitPoint(title);
+        render::DrawEllipsized(*drawing, corner + Vec2{0, kTextSize / 2}, heading,
+                               {theme.accent, kTextSize, render::FontKind::kSemiBold}, room.x);
+        const render::TextStyle style{theme.text, kTextSize};
+        slide_text.Draw(*drawing, corner + Vec2{0, kTextSize},
+                        slide_text.Shorten(std::string(topic), style, room.x, 2), style, room.x);
+        const FigureSteps::Step& step = drawn.value().steps[i];
+        step.views[0]->DrawOn(*drawing, corner + Vec2{0, kTitleHeight} - bounds.min * scale, scale);
+        if (i > 0) {
+            const float x = corner.x - kGap / 2;
+            drawing->Line({x, corner.y}, {x, size.y - kGap / 2}, {theme.border, 2});
+        }
+        alt_text += (i > 0 ? " " : "") + title + ". " + step.alt_text;
+    }
+    for (views::SlideContent& slide : section.slides) slide.picture = {drawing, drawing->area()};
+    std::ranges::fill(section.alt_texts, alt_text);
     return Done{};
 }
 
@@ -758,7 +843,15 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     }
     for (std::size_t i = 0; i < steps.size(); ++i) section.slides[i].example = steps[i].example;
     if (steps.front().example.is_numbered) layout.figure_size.y -= views::kExampleLabelHeight;
-    const auto drawn = DrawClusterPictures(steps, part, options, layout, slide_text, section);
+    const bool is_recap = first.view_id == NameOf(raft::sim::SlideTitle::View::kRecap) &&
+                          part.views.empty() && !steps.front().session->narration().in_side_run();
+    const std::vector<SlideStep> earlier_steps =
+        is_recap ? StepsToRecap(steps.front(), options.language) : std::vector<SlideStep>();
+    const auto drawn =
+        earlier_steps.empty()
+            ? DrawClusterPictures(steps, part, options, layout, slide_text, section)
+            : DrawRecap(earlier_steps, part, options,
+                        layout.figure_size - Vec2{layout.choices_width, 0}, slide_text, section);
     if (!drawn.ok()) return Error{drawn.error()};
     return section;
 }
@@ -939,20 +1032,8 @@ class SlideShow {
         }
     };
 
-    // Returns nullopt if the script has no such page.
     [[nodiscard]] std::optional<SlideStep> StepAt(std::size_t number) const {
-        constexpr std::size_t kHistoryShare = 16;  // A section keeps a session for each slide.
-        raft::sim::HistoryLimits limits;
-        limits.max_bytes /= kHistoryShare;
-        SlideStep step{std::make_unique<session::Session>(part_.script, limits)};
-        step.session->GoToPage(number);
-        const raft::course::Narration narration = step.session->narration();
-        if (number == 0 || narration.page != number) return std::nullopt;
-        step.first_line = step.session->lesson().narrator().page_start_line();
-        step.end_line = step.session->lesson().narrator().page_end_line();
-        step.text = narration.text.In(options_.language);
-        step.example = narration.example;
-        return step;
+        return StepOfPage(part_.script, number, options_.language);
     }
 
     // Adds the section with page `number` to `pages_`. Returns nullopt if it cannot be drawn.

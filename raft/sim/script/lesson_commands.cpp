@@ -127,12 +127,14 @@ const char* NameOf(SlideTitle::View view) {
             return "architecture";
         case SlideTitle::View::kJointConsensus:
             return "joint-consensus";
+        case SlideTitle::View::kRecap:
+            return "recap";
     }
     return nullptr;
 }
 
 constexpr auto kSlideViewArg =
-    EnumArg<SlideTitle::View>("roles|terms|members|architecture|joint-consensus");
+    EnumArg<SlideTitle::View>("roles|terms|members|architecture|joint-consensus|recap");
 
 static Arguments SlideArguments(SlideTitle& slide) {
     return {Required(slide.text, kLocalizedArg), Optional("view", slide.view, kSlideViewArg)};
@@ -145,7 +147,8 @@ constexpr CommandSpec kSlideCommand{
     .example = "slide \"Leader election\"",
     .details =
         _("In exported slides and in Present mode, these steps show only the parts that "
-          "show names.\nWith view, they show that view instead of the cluster and the logs."),
+          "show names.\nWith view, they show that view instead of the cluster and the logs."
+          "\nrecap shows the logs of up to six earlier slides of this cluster, side by side."),
     .forms = {Form<SlideArguments>()},
 };
 

@@ -61,7 +61,15 @@ struct LessonLink {
 // `slide "TITLE" [view VIEW]`: the title of the pages up to the next `slide`.
 struct SlideTitle {
     // The views, and the two schematic diagrams, that can replace the cluster and the logs.
-    enum class View : std::uint8_t { kRoles, kTerms, kMembers, kArchitecture, kJointConsensus };
+    // `kRecap` has the logs of the cluster's earlier slides, side by side.
+    enum class View : std::uint8_t {
+        kRoles,
+        kTerms,
+        kMembers,
+        kArchitecture,
+        kJointConsensus,
+        kRecap
+    };
 
     LocalizedText text{};
     std::optional<View> view{};

@@ -147,7 +147,8 @@ class SlideDiagram {
 }  // namespace
 
 bool IsSlideDiagram(std::string_view view_id) {
-    return !view_id.empty() && !FindViewById(view_id);
+    using Kind = raft::sim::SlideTitle::View;
+    return view_id == NameOf(Kind::kArchitecture) || view_id == NameOf(Kind::kJointConsensus);
 }
 
 void DrawSlideDiagram(const Theme& theme, Canvas& canvas, std::string_view view_id,

@@ -300,7 +300,7 @@ void DrawExampleStrip(const View& view, Rect& area) {
 bool DrawSlideContent(const View& view, const Rect& area) {
     const Narration::Slide& slide = view.app_state.narration.slide;
     const auto view_kind = FindViewById(slide.view_id);
-    if (slide.bullet_points.empty() && slide.view_id.empty()) return false;
+    if (slide.bullet_points.empty() && !view_kind && !IsSlideDiagram(slide.view_id)) return false;
     const Theme& theme = view.theme;
     if (slide.bullet_points.empty() && view_kind) {
         // These views are made for a panel, so their text must be enlarged.

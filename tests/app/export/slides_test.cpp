@@ -269,6 +269,25 @@ TEST_CASE("slides: each diagram is drawn within its slide, in both languages") {
     }
 }
 
+TEST_CASE("slides: a recap has the logs of its cluster's earlier slides, also of other branches") {
+    const exports::Deck deck = DeckOf({ScriptOf(
+        "cluster 1\nshow logs terms\nhide commands\nslide \"Other\"\nsay \"x\"\n"
+        "cluster 1\ngiven S1 term 40 log [30]\nhold timers\nslide \"Lone\" view recap\nsay \"x\"\n"
+        "bookmark \"start\"\ntimeout S1\nrun 9ms\nslide \"(a): Elected\"\nsay \"x\"\n"
+        "slide \"Text\"\npoint \"p\"\nsay \"x\"\n"
+        "goto \"start\"\ncrash S1\nslide \"(b): Crashed\"\nsay \"x\"\n"
+        "slide \"Both\" view recap\nsay \"x\"\n")});
+    REQUIRE(deck.slides.size() == 6);
+    // Without earlier slides, it shows the cluster as it is.
+    CHECK(Has(exports::SvgOf(deck.slides[1].figure), ">30<"));
+    CHECK_FALSE(Has(exports::SvgOf(deck.slides[4].figure), ">41<"));
+    const std::string recap = exports::SvgOf(deck.slides[5].figure);
+    CHECK(Has(recap, ">41<"));
+    CHECK(recap.find(">Elected<") < recap.find(">Crashed<"));
+    CHECK(NamePositions(deck.slides[5]).count("S1") == 2);
+    for (const char* const title : {">Other<", ">Lone<", ">Text<"}) CHECK_FALSE(Has(recap, title));
+}
+
 TEST_CASE("slides: the names of configurations have subscripts in every format") {
     const exports::Deck deck = DeckOf({ScriptOf(
         "cluster 3\nslide \"a\"\ngroup S1 S2 \"C_new\"\nsay \"C_old,new, C_old and C_x\"\n")});
