@@ -303,7 +303,7 @@ TEST_CASE("learning: terms, fields and checks are drawn only once a lesson has i
 
 TEST_CASE("learning: a scene keeps its lesson's choice of fields") {
     Student student("lesson-02-split-votes");
-    student.ReadUpTo("S3 will hear from S1 first");
+    student.ReadUpTo("S4 will hear from S2 first");
     student.session.Apply(views::GiveAnswer{0});
     student.ReadUpTo("S1 needs S4's vote");
     CHECK(Student::Sees("voteGranted=false"));
@@ -322,7 +322,7 @@ TEST_CASE("learning: a question hides what would give away its answer") {
 TEST_CASE("learning: a matchIndex of 0 is drawn, although it has no column") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, kSmallPhone}) {
         Student student("lesson-07-log-repair", size);
-        student.ReadUpTo("For each follower");
+        student.ReadUpTo("Can the wrong nextIndex");
         CHECK(Student::Sees("matchIndex = 0"));
         CHECK(Student::Sees("nextIndex"));
     }
@@ -356,7 +356,11 @@ TEST_CASE("learning: wrong results, warning signs and runs that are not Raft are
 }
 
 TEST_CASE("learning: on a question about entries, Tab and Enter pick an entry") {
-    Student student("lesson-05-fault-tolerance");
+    Student student(
+        LessonOf("cluster 3\ngiven S1 term 1 vote S1 role leader log [1:x=1 1:y=2]\n"
+                 "given S2 term 1 vote S1 log [1:x=1 1:y=2]\nshow logs terms commit\n"
+                 "ask \"Which entry can S1 commit last?\"\nchoice log S1 2 right\n"
+                 "choice log S1 1 half says \"So can a later one.\"\n"));
     for (const ImGuiKey key : {ImGuiKey_Tab, ImGuiKey_Enter}) {
         student.driver.Press(key);
         student.Wait(0);
@@ -367,7 +371,7 @@ TEST_CASE("learning: on a question about entries, Tab and Enter pick an entry") 
 
 TEST_CASE("learning: the outline of a group does not run through the notes of the logs") {
     Student student("lesson-09-leader-completeness");
-    student.ReadUpTo("Only S2 and S3 can");
+    student.ReadUpTo("Only S1 and S3 can");
     CHECK(Student::Sees("votes that S5 needs"));
     CHECK_FALSE(Student::Sees("voted for S5"));
 }
@@ -376,9 +380,9 @@ TEST_CASE("learning: a lesson's text keeps its proportion in a large window") {
     const auto relative_width = [](render::Vec2 size) {
         Student student("lesson-07-log-repair", size);
         student.ui.scale = views::SuggestedScale(size);
-        student.ReadUpTo("For each follower");
+        student.ReadUpTo("Can the wrong nextIndex");
         student.Wait(3);
-        return (Student::PlaceOf("tosend").x - Student::PlaceOf("Foreach").x) / size.x;
+        return (Student::PlaceOf("Foreach").x - Student::PlaceOf("Thepartitionheals").x) / size.x;
     };
     CHECK(relative_width({1920, 1080}) ==
           doctest::Approx(relative_width({1280, 720})).scale(0).epsilon(0.06));
@@ -390,14 +394,16 @@ TEST_CASE("learning: on a phone, the things that a text mentions are visible") {
         student.ReadUpTo("S1 returned the latest value");
         CHECK(ClippedWords(ReadFrameText()).empty());
     }
-    Student student("lesson-07-log-repair", {390, 844});
-    student.ReadUpTo("Here S2's log diverges");
+    Student student(LessonOf("cluster 3\ngiven S1 term 8 log [1 1 1 4 4 5 5 6 6 6]\n"
+                             "given S2 term 8 log [1 1 1 2 2 2 3 3 3 3 3]\nshow logs terms\n"
+                             "box log S2 4..11\nsay \"The logs diverge at index 4.\"\n"),
+                    {390, 844});
     CHECK(Student::Sees("1 2 3 4 5 6 7 8 9 10"));
 }
 
 TEST_CASE("learning: a task says what is missing, after a while") {
     Student student("lesson-10-figure-8");
-    student.ReadUpTo("Crash S1");
+    student.ReadUpTo("Crash S1 and get");
     student.session.Apply(views::RunCommandText{"crash S1"});
     student.Wait(10);
     CHECK(student.now().unmet_goal_text.empty());

@@ -184,20 +184,18 @@ function withEachRenderer(register, title, body) {
 const kStartCourse = [90, 165];
 const kOn = [170, 525], kS3 = [230, 196], kS5 = [90, 125];
 const kSteps = [
-  {text: 'One server, the leader'},
-  {text: 'The leader fails'},
   {text: 'Here is a cluster of five'},
   {text: 'Which server will time out first?', clicks: [kS3], keys: ['3']},
+  {text: 'S3 has the least time left', keys: ['3', 't']},
   {text: 'S3 times out first'},
   {text: 'How many of the five', clicks: [[180, 442]], keys: ['3']},
+  {text: 'S3 needs three'},
   {text: 'Three votes are a majority'},
-  // The reminder appears after a while, and moves the cluster up.
-  {text: 'Now crash the leader', reminder: 'S3 is still running', clicks: [kS3, [200, 246]],
-   keys: ['3', 'c']},
-  {text: 'Task complete.'},
+  {text: 'Now crash the leader', clicks: [kS3, [200, 246]], keys: ['3', 'c']},
   {text: 'Who tells the other servers?', clicks: [[92, 408]], keys: ['3']},
   {text: 'The heartbeats simply stop'},
-  {text: 'Make S5 the leader', clicks: [kS5, [150, 205]], keys: ['5', 't']},
+  {text: 'Make S5 the leader', reminder: 'S5 is not the leader yet',
+   clicks: [kS5, [150, 205]], keys: ['5', 't']},
   {text: 'Task complete.'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
@@ -376,11 +374,11 @@ testAll('an unresponsive database neither blocks startup nor is overwritten', as
 testAll('a lesson resumes after a reload', async () => {
   await visit(kLesson, {also: speedUpClock});
   await press('PageDown');
-  await waitForAnnouncement('The server fails');
+  await waitForAnnouncement('S1 has forwarded');
   await run(() => { program._save_now(); draw(); });
   await waitUntilStored('lesson-00');
   await reload();
-  await waitForAnnouncement('The server fails');
+  await waitForAnnouncement('S1 has forwarded');
 });
 
 testAll('Back closes a dialog, then opens the start page, then leaves', async () => {
@@ -390,7 +388,7 @@ testAll('Back closes a dialog, then opens the start page, then leaves', async ()
   await browser.go(url);
   await waitForStart();
   await click('mouse', kStartCourse);
-  await waitForAnnouncement('A single server');
+  await waitForAnnouncement('A key-value store is kept');
   await press('Control+k');
   await waitInPage('the palette', () => program._wants_text());
   await run(() => { heard.length = 0; history.back(); });
@@ -803,7 +801,7 @@ testAll('the QR code in present mode decodes to the link, up to the longest', as
 
 testExtended('the app runs from a file: URL', async () => {
   await browser.go(`${pathToFileURL(`${folder}/index.html`)}${kLesson}&lang=zh`);
-  await waitForText('一台服务器');
+  await waitForText('键值存储');
 });
 
 testExtended('a sandboxed frame runs the app or names the missing permission', async () => {
@@ -812,7 +810,7 @@ testExtended('a sandboxed frame runs the app or names the missing permission', a
       'onmessage = ({data}) => heard.push(data.raftarium.announcement ?? "")</script>';
   const {url} = await site({files: {'a.html': frame('allow-scripts'), 'b.html': frame('')}});
   await browser.go(url + 'a.html');
-  await waitForAnnouncement('A single server');
+  await waitForAnnouncement('A key-value store is kept');
   await browser.go(url + 'b.html');
   await browser.send('/frame', {id: 0});
   await waitForText('add allow-scripts').finally(() => browser.send('/frame', {id: null}));
@@ -845,7 +843,7 @@ testAll('the app runs without WebGL', async () => {
       return kind === '2d' ? getContext.call(this, kind, options) : null;
     };
   }});
-  await waitForAnnouncement('A single server');
+  await waitForAnnouncement('A key-value store is kept');
   assert.ok(new Set(await pixels(0, 0, 360, 560)).size > 100, 'the canvas is blank');
 });
 
@@ -864,7 +862,7 @@ testExtended('the splash screen covers the canvas during the download', async ()
 
 withEachRenderer(testExtended, 'the first frame needs under 0.7 MB, and a click on it is queued', async renderer => {
   const kFirstMost = 500_000;
-  for (const [language, text] of [['en-US', 'A single server'], ['zh-CN', '一台服务器']]) {
+  for (const [language, text] of [['en-US', 'A key-value store is kept'], ['zh-CN', '键值存储']]) {
     const bytes = readFileSync(`${folder}/program.bin`);
     let sendRest;
     const there = await site({...renderer, language, files: {'program.bin'(response) {
@@ -1060,10 +1058,10 @@ testExtended('buttons do not overlap at a width of 360 pixels', async () => {
   await visit('', {still: true});
   await expectGap(152, 34);  // Above the labels.
   await press('Enter');
-  await waitForAnnouncement('A single server');
+  await waitForAnnouncement('A key-value store is kept');
   await waitForFrames();
   await expectGap(514, 30);
-  await run(link => { location.hash = link; }, `${kElectionLesson}&page=6`);
+  await run(link => { location.hash = link; }, `${kElectionLesson}&page=5`);
   await waitForAnnouncement('How many of the five');
   await waitForFrames();
   assert.equal(await borders(280, 512, 560), 0, 'an answer overlaps the footer');

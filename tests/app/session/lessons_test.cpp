@@ -480,13 +480,13 @@ TEST_CASE("lessons: a text waits for the reader") {
 
 TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer") {
     session::Session session = Told("lesson-01-leader-election");
-    session.GoToPage(4);
+    session.GoToPage(2);
     REQUIRE(session.narration().state == State::kQuestion);
     session.Apply(NarratorRequest{Navigation::kNext});
     CHECK(session.narration().voting_closed);
-    CHECK(session.narration().page == 4);
+    CHECK(session.narration().page == 2);
     Want(session, Navigation::kNext);
-    CHECK(session.narration().page == 5);
+    CHECK(session.narration().page == 3);
 }
 
 TEST_CASE("lessons: playing a server, the student is asked once about each timer outcome") {
