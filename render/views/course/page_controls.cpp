@@ -43,7 +43,7 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
 void DrawReturnButton(const View& view) {
     const Theme& theme = view.theme;
     std::string label = view.Say(ReturnLabel(view.app_state.narration));
-    if (ShowsKeyHints()) label += " (Esc)";
+    if (!view.ui.is_touch_input) label += " (Esc)";
     const TextStyle style{theme.text, theme.font_size.small, FontKind::kSemiBold};
     const Vec2 size{WindowCanvas(view).MeasureText(label, style).x + 2 * theme.spacing.medium,
                     2 * style.size};

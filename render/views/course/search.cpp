@@ -103,7 +103,7 @@ void PutLessonOnSubjectFirst(std::string_view query, std::vector<SearchResult>& 
     });
     if (lesson == results.end()) return;
     std::rotate(results.begin(), lesson, lesson + 1);
-    std::ranges::stable_partition(results, [&](const SearchResult& result) {
+    std::stable_partition(results.begin(), results.end(), [&](const SearchResult& result) {
         return result.is_script() ? result.scenario->id == query && query.find('-') != query.npos
                                   : result.kind == ResultKind::kAction && IsNamedBy(result, query);
     });

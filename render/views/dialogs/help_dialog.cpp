@@ -127,14 +127,15 @@ struct LegendRow {
 // Returns the rows for the symbols that `view` can show. A lesson introduces them one by one.
 std::vector<LegendRow> LegendRows(const View& view) {
     using enum raft::MessageType;
-    using Part = raft::sim::ScreenPart;
+    using raft::sim::ScreenPart;
     const raft::Term term = ColorTermOf(view, 2);
     const auto replies = [&](raft::MessageType type) {
         return std::vector<MessageSymbol>{{type, term}, {type, term, false}};
     };
     const MessageSymbol vote{kRequestVote, term};
     std::vector<LegendRow> rows;
-    const auto add = [&](std::initializer_list<LegendRow> more, std::optional<Part> part = {}) {
+    const auto add = [&](std::initializer_list<LegendRow> more,
+                         std::optional<ScreenPart> part = {}) {
         if (!part || !view.InLesson() || view.Shows(*part)) rows.insert(rows.end(), more);
     };
     add({{_("RequestVote"), {vote}},
@@ -143,7 +144,7 @@ std::vector<LegendRow> LegendRows(const View& view) {
     add({{_("AppendEntries, with its entries"), {{.term = 2, .cells = {{1, true}, {2, false}}}}},
          {_("Entries accepted, entries rejected"), replies(kAppendEntriesReply)},
          {_("Acknowledgements of an uncommitted entry"), {}, {}, MarkShape::kCircle}},
-        Part::kTerms);
+        ScreenPart::kTerms);
     add({{_("Heartbeat, and its reply"),
           {{kAppendEntries, term, true, true}, {kAppendEntriesReply, term, true, true}}},
          {_("The message in focus; the line leads to its sender"), {vote}, {}, {}, true}});
@@ -153,15 +154,16 @@ std::vector<LegendRow> LegendRows(const View& view) {
           {{kInstallSnapshot, 2}, {kInstallSnapshotReply}, {kInstallSnapshotReply, 2, false}}},
          {_("ReadIndex, and its reply"), {{kReadIndex, 2}, {kReadIndexReply}}},
          {_("TimeoutNow: a leadership transfer"), {{kTimeoutNow, 2}}}},
-        Part::kTerms);
+        ScreenPart::kTerms);
     add({{_("A lost message"), {vote}, {.fade_fraction = 0.4F, .lost = true}},
          {_("A held message"), {vote}, {.held = true}}});
-    add({{_("A color is a term. A solid server is a leader.")}}, Part::kTerms);
-    add({{_("The arc around a server is the time left on its election timer.")}}, Part::kTimers);
+    add({{_("A color is a term. A solid server is a leader.")}}, ScreenPart::kTerms);
+    add({{_("The arc around a server is the time left on its election timer.")}},
+        ScreenPart::kTimers);
     add({{_("A gray halo marks the server at which the latest event happened.")}});
     add({{_("An entry is dashed until its server knows that it is committed.")},
          {_("A green band behind the logs marks the committed entries.")}},
-        Part::kCommit);
+        ScreenPart::kCommit);
     add({{_("A red zigzag is a partition, or a cut link.")},
          {_("C1 and C2 are clients, each beside the server that it has asked.")}});
     return rows;
