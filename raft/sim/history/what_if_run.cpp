@@ -11,6 +11,7 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/history/history_script.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/message_commands.h"
@@ -33,6 +34,27 @@ std::vector<std::string> CommittedWrites(const Cluster& cluster) {
             writes.push_back(PrintOperation(write->operation));
     }
     return writes;
+}
+
+// Returns whether two runs have led to the same roles, terms, logs and committed writes.
+bool HaveSameOutcome(const Cluster& a, const Cluster& b) {
+    const auto summary = [](const Server& server) {
+        const Node& node = server.node();
+        return std::tuple(server.up(), node.role(), node.current_term(), node.log().last());
+    };
+    return std::ranges::equal(a.servers(), b.servers(), {}, summary, summary) &&
+           a.violations().size() == b.violations().size() &&
+           CommittedWrites(a) == CommittedWrites(b);
+}
+
+// Returns the actions from `cursor` to the end of its branch.
+std::deque<HistoryAction> ActionsAfter(const History& history, const HistoryCursor& cursor) {
+    std::deque<HistoryAction> actions;
+    const Position end = history.branches()[cursor.branch].end_position;
+    for (const HistoryAction* action : ActionsTo(history, {cursor.branch, end})) {
+        if (action->position >= cursor.position) actions.push_back(*action);
+    }
+    return actions;
 }
 
 }  // namespace
@@ -108,19 +130,33 @@ Status WhatIfRun::Fork() {
     for (int number = 2; alternative_.Find(name); ++number)
         name = "what-if-" + std::to_string(number);
     RAFT_RETURN_IF_ERROR(alternative_.Do(MakeBranch{name}));
-    // The alternative repeats this release like any other action. An earlier one would make the
-    // runs differ for another reason than the user's action.
+    if (alternative_.cluster().has_held_timers() && ReleaseTimersAtFork()) return Status::Ok();
+    // The alternative repeats this release like any other action. An earlier one in the alternative
+    // alone would make the runs differ for another reason than the user's action.
     original_.Go({fork_cursor_.branch, original_.branches()[fork_cursor_.branch].end_position});
     if (original_.cluster().has_held_timers()) static_cast<void>(original_.Do(ReleaseTimers{}));
     original_.Go(fork_cursor_);
-    for (const BranchId ancestor : original_.PathTo(fork_cursor_.branch)) {
-        const Position end = original_.EndPositionOn(ancestor, fork_cursor_.branch);
-        for (const HistoryAction& action : original_.branches()[ancestor].actions) {
-            if (action.position >= fork_cursor_.position && action.position_after <= end)
-                future_actions_.push_back(action);
-        }
-    }
+    future_actions_ = ActionsAfter(original_, fork_cursor_);
     return Status::Ok();
+}
+
+bool WhatIfRun::ReleaseTimersAtFork() {
+    constexpr EventId kReplayedEventsMax = 20'000;  // The replay must fit into a frame.
+    const Branch& recorded = original_.branches()[fork_cursor_.branch];
+    if (recorded.end_event - original_.cluster().last_event() > kReplayedEventsMax) return false;
+    const Position end = recorded.end_position;
+    WhatIfRun trial = *this;
+    if (!trial.alternative_.Do(ReleaseTimers{}).ok()) return false;
+    const HistoryCursor released = trial.alternative_.cursor();
+    trial.future_actions_ = ActionsAfter(original_, fork_cursor_);
+    std::erase_if(trial.future_actions_,
+                  [](const HistoryAction& action) { return action.command.Is<HoldTimers>(); });
+    trial.RunUntil(end.at);
+    if (!HaveSameOutcome(trial.original_.cluster(), trial.alternative_.cluster())) return false;
+    original_.ReplaceWith(std::move(trial.alternative_));
+    original_.Go(released);
+    future_actions_ = ActionsAfter(original_, released);
+    return alternative_.Do(ReleaseTimers{}).ok();
 }
 
 bool WhatIfRun::Matches(const History& source) const {

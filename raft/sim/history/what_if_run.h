@@ -20,7 +20,8 @@ namespace raft::sim {
 class WhatIfRun {
   public:
     // Both runs start at the cursor of `history`, and are the same until the first `Do`. That
-    // releases held timers in both runs, at the end of the recorded branch.
+    // releases held timers in both runs: at once, or else, if the recorded run would then end
+    // differently, at its end.
     explicit WhatIfRun(const History& history);
     // Plays two existing branches from the point where they diverge. Past its end, a branch
     // continues without further actions.
@@ -112,6 +113,9 @@ class WhatIfRun {
     void TakeEvents();
     // Starts the branch for the alternative run at the cursor of `original_`.
     Status Fork();
+    // Replaces the original's future by one with running timers, and releases those of the
+    // alternative. Returns false, and changes nothing, if that future has another outcome.
+    bool ReleaseTimersAtFork();
     void ReturnToFork();
     // Repeats the actions in `future_actions_` that were executed at time `at`.
     void RepeatActionsAt(Micros at);

@@ -340,8 +340,12 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
         return page.difference_text + page.write_differences.value_or("");
     }
     if (runs.diverged()) {
-        if (runs.awaits_prediction())
-            return view.Say(_("Predict: how will the two runs differ? Then press → to find out."));
+        if (runs.awaits_prediction()) {
+            std::string text =
+                view.Say(_("Predict: how will the two runs differ? Then press → to find out."));
+            if (!view.cluster.has_held_timers()) return text;
+            return text + "\n" + view.Say(_("Timers stay held until the recorded run ends."));
+        }
         if (runs.finished())
             return WhatIfVerdict(view, runs.original_history().cluster()) + *page.write_differences;
         if (!runs.playing()) return StepCaption(view, runs);

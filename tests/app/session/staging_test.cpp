@@ -68,7 +68,7 @@ TEST_CASE("staging: Figure 8 has the paper's five steps, and no partition") {
     CHECK(labels == "abcde");
 }
 
-TEST_CASE("staging: Experiment releases the timers, and the lesson keeps them held") {
+TEST_CASE("staging: a side run releases the timers, and the lesson keeps them held") {
     session::Session session = Told(std::string("# lesson: 1\n") + kStaged);
     session.Apply(views::NarratorRequest{Navigation::kBeginSideRun});
     CHECK_FALSE(session.cluster().has_held_timers());
@@ -123,6 +123,26 @@ TEST_CASE("staging: a what-if election takes a normal time, and both runs have r
     CHECK_FALSE(runs.original_history().cluster().has_held_timers());
     CHECK(runs.original_history().cluster().highest_term() == 1);
     CHECK(session.cluster().has_held_timers());
+}
+
+TEST_CASE("staging: an earlier what-if has running timers, unless the story needs them held") {
+    for (const bool needs_held_timers : {false, true}) {
+        session::Session session = PlayedToEnd(
+            std::string(kStaged) + (needs_held_timers ? "crash S1\n" : "put x 1\n") + "run 2s\n");
+        session.history().SeekToTime(200 * raft::kMillisecond);
+        sim::WhatIfRun runs(session.history());
+        // The second time, the first action has been taken back.
+        for (int i = 0; i < 2; ++i) {
+            REQUIRE(runs.Do(sim::Isolate{raft::NodeId{1}}).ok());
+            runs.RunUntil(raft::kSecond);
+            CHECK((runs.alternative_cluster().highest_term() > 1) != needs_held_timers);
+            runs.RunUntil(3 * raft::kSecond);
+            const sim::Cluster& original = runs.original_history().cluster();
+            CHECK(original.highest_term() == 1);
+            CHECK(original.requests().empty() == needs_held_timers);
+            runs.Back({});
+        }
+    }
 }
 
 }  // namespace app::staging_test
