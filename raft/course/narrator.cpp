@@ -1247,8 +1247,10 @@ bool Narrator::BeginSideRun(Run run) {
     if (!solution_steps_.empty()) EndSolutionPlayback(run);
     SideRun side_run{.page_cluster = {history, runner}};
     runner = sim::ScriptRunner();
-    BranchOff(history, "try-");
+    // The first branch is what happens without the user's actions, for a fair comparison.
+    BranchOff(history, "unchanged-");
     if (history.cluster().has_held_timers()) static_cast<void>(history.Do(sim::ReleaseTimers{}));
+    BranchOff(history, "what-if-");
     side_run.start = history.position();
     side_run_ = std::make_shared<const SideRun>(std::move(side_run));
     task_running_ = false;

@@ -353,6 +353,16 @@ std::vector<ActionSpec> ToolActions() {
     ActionSpec what_if =
         PageAction(_("What if…?"), _("Change one action and compare the two runs side by side."),
                    {ImGuiKey_W}, Page::kWhatIf, Action::kWhatIf);
+    // A side run already has its action, and is compared with the run that lacks it.
+    what_if.handler = [toggle = what_if.handler](const View& view) {
+        const sim::History& history = view.app_state.history;
+        const sim::Branch& branch = history.branches()[history.branch()];
+        if (!view.app_state.narration.in_side_run() || !view.InLesson() || !branch.parent ||
+            branch.actions.empty() || view.ui.page == Page::kWhatIf)
+            return toggle(view);
+        view.PostIntent(Pause{});
+        view.PostIntent(CompareBranches{history.branches()[*branch.parent].name, branch.name});
+    };
     what_if.disabled_reason = [](const View& view) {
         const bool faults_are_scored =
             view.app_state.game.kind == Game::Kind::kMissing && view.ui.page != Page::kWhatIf;
