@@ -265,6 +265,8 @@ struct Student {
                        !(page.build_command &&
                          page.judged_answer.verdict == Narration::Verdict::kRight)) {
                 Answer();
+            } else if (page.requested_action) {
+                Use(Find("###action-mark-1") ? "###action-mark-1" : "###action-button");
             } else {
                 GoOn();
             }

@@ -450,16 +450,13 @@ TEST_CASE("learning: a server's menu is short, and stays above the task") {
     CHECK_FALSE(Student::Sees("Force an election timeout"));
 }
 
-TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on request") {
+TEST_CASE("learning: a side run keeps the lesson's plain layout; panels appear on request") {
     Student student("lesson-04-log-replication");
     student.ReadUpTo("S2 stores the entry");
-    student.Click("Experiment");
-    CHECK(Student::Sees("arrives"));
+    student.driver.Press(ImGuiKey_C);
+    student.Wait(0);
+    CHECK(Student::Sees("This is your own run."));
     CHECK_FALSE(Student::Sees("Events"));
-    student.Click("Tryit");
-    CHECK(student.session.document().last_command().starts_with("crash"));
-    CHECK(student.session.playing());
-    CHECK_FALSE(Student::Sees("arrives"));
     student.Click("Openinsandbox");
     CHECK(Student::Sees("Events"));
     student.driver.Click({24, 24});

@@ -1,0 +1,195 @@
+// Tests, through the pointer and the keys, the marks of an `act` step and the side runs of lessons
+// and slides.
+#include <doctest/doctest.h>
+
+#include <optional>
+#include <string>
+
+#include "imgui_internal.h"
+#include "render/views/course/lesson.h"
+#include "tests/app/helpers.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
+
+namespace app::acting_test {
+
+namespace {
+
+using raft::course::Narration;
+using render::Vec2;
+
+// S1 leads, and its heartbeats are on their way to S2 and S3.
+constexpr const char* kCluster =
+    "cluster 3\nset latency 10ms\nhold timers\ntimeout S1\nrun until leader\nrun until idle\n"
+    "heartbeat S1\nrun 5ms\n";
+
+struct Window {
+    session::Session session;
+    views::UiState ui{.reduced_motion = true};
+    InputDriver driver;
+
+    explicit Window(const std::string& script, Vec2 size = {1280, 720})
+        : session(ScriptOf(script)), driver(session, ui, size) {
+        session.Narrate();
+        Look();
+    }
+    [[nodiscard]] Narration page() const { return session.narration(); }
+    // Draws until the way to the next page has been played.
+    void Look() {
+        for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
+        if (page().state != Narration::State::kAnimating) return;
+        session.Advance(4 * raft::kSecond);
+        Look();
+    }
+    void Press(ImGuiKey key) {
+        driver.Press(key);
+        Look();
+    }
+    void Click(Vec2 at, int button = 0) {
+        driver.Click(at, button);
+        Look();
+    }
+    void Click(const std::string& text) {
+        const auto at = FindFrameText(text);
+        REQUIRE_MESSAGE(at.has_value(), text);
+        Click(*at);
+    }
+    static bool Sees(const std::string& text) { return FindFrameText(text).has_value(); }
+    [[nodiscard]] Vec2 ServerCenter(std::size_t number) {
+        return ui.view_state.Of<views::LessonLayout>().server_centers.at(number - 1);
+    }
+    [[nodiscard]] std::optional<render::KeyboardFocus::Stop> Find(const char* id) const {
+        for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
+            for (const auto& stop : ui.keyboard_focus.stops()) {
+                if (stop.id == ImHashStr(id, 0, window->ID)) return stop;
+            }
+        }
+        return std::nullopt;
+    }
+};
+
+std::string LessonWith(const std::string& parts, const std::string& action) {
+    return std::string("# lesson: 1\n") + kCluster + "show " + parts +
+           "\nsay \"Calm.\"\nact \"Go.\"\n" + action + "\nrun 20ms\nsay \"Done.\"\n";
+}
+
+}  // namespace
+
+TEST_CASE("acting: a click, a tap or Enter on each kind of target performs the step") {
+    struct Case {
+        const char* parts;
+        const char* action;
+        const char* control;
+    };
+    for (const Case& one : {Case{"ring logs", "crash S2", "###action-mark-1"},
+                            Case{"logs", "crash S2", "###action-mark-1"},
+                            Case{"ring timers", "timeout S3", "###action-mark-1"},
+                            Case{"ring", "drop -> S3", "###action-mark-1"},
+                            Case{"ring", "deliver all", "###action-mark-2"},
+                            Case{"ring", "cut S1 S2", "###action-mark-1"},
+                            Case{"logs", "drop -> S3", "###action-button"},
+                            Case{"ring", "put y 1", "###action-button"},
+                            Case{"ring", "partition {S1} {S2 S3}", "###action-button"}}) {
+        for (const std::string device : {"mouse", "touch", "keys"}) {
+            INFO(std::string(one.action), " with ", std::string(one.parts), " by ", device);
+            Window window(LessonWith(one.parts, one.action),
+                          device == "touch" ? Vec2{390, 664} : Vec2{1280, 720});
+            const auto control = window.Find(one.control);
+            REQUIRE(control.has_value());
+            if (device == "touch") ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
+            for (int i = 0; device == "keys" && window.ui.keyboard_focus.current() != control->id;
+                 ++i) {
+                REQUIRE(i < 30);
+                window.driver.Press(ImGuiKey_Tab);
+            }
+            device == "keys" ? window.Press(ImGuiKey_Enter)
+                             : window.Click(control->bounds.center());
+            CHECK(window.page().text.english() == "Done.");
+            CHECK_FALSE(window.Find(one.control).has_value());
+        }
+    }
+}
+
+TEST_CASE("acting: the marks are on the server and on the link that the step names") {
+    {
+        Window window(LessonWith("ring", "crash S2"));
+        window.Click(window.ServerCenter(2));
+        CHECK(window.page().text.english() == "Done.");
+    }
+    Window window(LessonWith("ring", "cut S2 S3"));
+    window.Click(Lerp(window.ServerCenter(2), window.ServerCenter(3), 0.5F));
+    CHECK(window.page().text.english() == "Done.");
+}
+
+TEST_CASE("acting: the action's key and its menu entry perform the step") {
+    for (const auto& [action, key] :
+         {std::pair{"crash S2", ImGuiKey_C}, std::pair{"timeout S3", ImGuiKey_T},
+          std::pair{"put y 1", ImGuiKey_P}}) {
+        Window window(LessonWith("ring", action));
+        window.Press(key);
+        CHECK(window.page().text.english() == "Done.");
+    }
+    Window window(LessonWith("ring", "heartbeat S1"));
+    window.Click(window.ServerCenter(1), ImGuiMouseButton_Right);
+    window.Click("Sendheartbeats");
+    CHECK(window.page().text.english() == "Done.");
+}
+
+TEST_CASE("acting: another action replaces the page's text, and a button or Esc returns") {
+    Window window(LessonWith("ring", "crash S2"));
+    for (const bool uses_key : {false, true}) {
+        window.Click(window.ServerCenter(1));
+        window.Click("Isolate");
+        CHECK(Window::Sees("yourownrun"));
+        CHECK_FALSE(Window::Sees("Calm."));
+        CHECK_FALSE(window.Find("###action-mark-1").has_value());
+        CHECK(window.session.playing());
+        window.Press(ImGuiKey_Space);
+        CHECK_FALSE(window.session.playing());
+        uses_key ? window.Press(ImGuiKey_Escape) : window.Click("Backtothelesson");
+        CHECK(Window::Sees("Calm."));
+        CHECK(window.Find("###action-mark-1").has_value());
+    }
+}
+
+TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it was drawn") {
+    Window window(std::string(kCluster) +
+                  "slide \"Heartbeats\"\nshow ring\nnote S1 \"boss\"\nsay \"Calm.\"\nrun 20ms\n"
+                  "say \"Done.\"\n");
+    REQUIRE(window.ui.in_present_mode);
+    const Vec2 corner{2, 2};
+    window.driver.MoveTo(corner);
+    window.Look();
+    const std::string slide = ScreenAsText();
+    REQUIRE(Window::Sees("boss"));
+    window.Click(window.ServerCenter(1));
+    window.Click("Crash");
+    CHECK(Window::Sees("Whatif:crashS1"));
+    for (int i = 0; !window.session.cluster().leader(); ++i) {
+        REQUIRE(i < 10);
+        for (const char* const old_text : {"Heartbeats", "boss", "Calm."})
+            CHECK_FALSE(Window::Sees(old_text));
+        window.Press(ImGuiKey_PageDown);
+    }
+    window.Press(ImGuiKey_W);
+    CHECK(Window::Sees("unchanged-1:noactions.what-if-1:crashS1."));
+    window.Press(ImGuiKey_Escape);
+    window.Press(ImGuiKey_PageUp);
+    CHECK_FALSE(window.session.cluster().leader().has_value());
+    window.Press(ImGuiKey_Escape);
+    window.driver.MoveTo(corner);
+    window.Look();
+    CHECK(window.ui.in_present_mode);
+    CHECK(ScreenAsText() == slide);
+
+    // The same among the panels.
+    window.Press(ImGuiKey_F);
+    window.Press(ImGuiKey_C);
+    window.Press(ImGuiKey_Space);
+    CHECK(window.session.playing());
+    window.Press(ImGuiKey_F);
+    CHECK(window.session.cluster().servers()[0].up());
+    CHECK(Window::Sees("Calm."));
+}
+
+}  // namespace app::acting_test
