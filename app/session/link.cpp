@@ -119,7 +119,7 @@ constexpr std::array<LinkParameter, 13> kLinkParameters{
           if (value == "end") link.page = kLinkLastPage;
           return value == "end" || (AssignIfPresent(CountIn(value), link.page) && link.page > 0);
       }},
-     {"freely", "", "Leave that page to experiment with its cluster.",
+     {"freely", "", "Start a run of your own from that page.",
       [](const std::string& value, Link& link) {
           link.in_sandbox = true;
           return value.empty();
