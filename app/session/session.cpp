@@ -122,6 +122,10 @@ void Session::Act(const Command& command) {
     const bool is_redo = command.Is<raft::sim::Redo>();
     const bool undo_or_redo = is_redo || command.Is<raft::sim::Undo>();
     if (undo_or_redo && CanSwapRuns(is_redo)) return SwapRuns(is_redo);
+    // A slide that is still moving already has the next one's title, so a what-if starts there.
+    if (KindOf(command) != raft::sim::CommandKind::kQuestion && !lesson_->InLesson() &&
+        lesson_->ProtectsPages() && lesson_->narrator().animation_end_position())
+        lesson_->NextPage();
     if (lesson_->narrator().IsRequestedAction(command, cluster())) return lesson_->NextPage();
     if (auto error = lesson_->RejectionReason(command); !error.empty())
         return document_->ReportError(std::move(error));

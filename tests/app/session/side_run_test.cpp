@@ -295,7 +295,6 @@ TEST_CASE("side run: on a slide, forward and back step through it and then retur
     CHECK(session.playing());
     Request(session, Navigation::kReturn);
     Request(session, Navigation::kNext);
-    FinishAnimation(session);
     Type(session, "crash S1");
     CHECK(session.narration().text.english() == "No cluster.");
     CHECK(session.cluster().servers()[0].up());
