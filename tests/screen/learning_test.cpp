@@ -313,10 +313,10 @@ TEST_CASE("learning: a scene keeps its lesson's choice of fields") {
 
 TEST_CASE("learning: a question hides what would give away its answer") {
     Student student("lesson-25-non-voters");
-    student.ReadUpTo("Which crash could the cluster survive");
-    CHECK_FALSE(Student::Sees("{1 2}"));
-    student.ReadUpTo("Only that of S3. S1");
-    CHECK(Student::Sees("{1 2}"));
+    student.ReadUpTo("If S1 crashes now");
+    CHECK_FALSE(Student::Sees("Learner"));
+    student.ReadUpTo("A minute passes");
+    CHECK(Student::Sees("Learner"));
 }
 
 TEST_CASE("learning: a matchIndex of 0 is drawn, although it has no column") {
