@@ -589,7 +589,6 @@ class PictureComposer {
 
     // Moves and shrinks the views, but only if those of `step` would extend beyond the picture.
     void MakeRoomFor(const FigureSteps::Step& step) {
-        constexpr float kOverhangMax = 12;
         bool fits = true;
         for (std::size_t view = 0; view < placements_.size(); ++view) {
             ViewPlacement& placement = placements_[view];
@@ -631,10 +630,15 @@ class PictureComposer {
         }
         DrawSmall(*drawing, *step.bug_banner, 0, size.y);
         picture.bounds = render::Union(bounds.value_or(Rect()), drawing->Bounds());
+        picture.has_room_for_choices =
+            layout_.choices_width > 0 &&
+            drawing->Bounds().max.x <= size.x - layout_.choices_width + kOverhangMax;
         return picture;
     }
 
   private:
+    static constexpr float kOverhangMax = 12;  // Into a margin or a gap.
+
     void Place(float width) {
         // Short logs that have a slide to themselves are enlarged to fill it.
         const bool may_enlarge = layout_.has_slide_title && placements_.size() == 1;

@@ -240,6 +240,19 @@ TEST_CASE("lecture: choices have a letter and a line each, and the next press ma
     CHECK((talk.number() == 3 && marked().empty()));
 }
 
+TEST_CASE("lecture: the slide after a question keeps its choices, unless its notes need the room") {
+    for (const std::string note : {"", "brace S1 S2 \"a long note on the right\"\n"}) {
+        const auto deck = exports::DrawDeck(
+            {{ScriptOf(
+                "cluster 2\ngiven S1 term 1 log [1 1 1 1 1 1]\nslide \"a\"\nshow logs terms\n"
+                "ask \"b\"\nchoice \"Yes\" right\nslide \"c\"\n" +
+                note + "say \"d\"\n")}},
+            {});
+        const std::string svg = exports::SvgOf(deck.value().slides.at(1).figure);
+        CHECK((svg.find(">Yes<") != svg.npos) == note.empty());
+    }
+}
+
 TEST_CASE("lecture: the links appear only while the pointer is at the top edge") {
     Talk talk;
     talk.driver.MoveTo({640, 400});

@@ -160,6 +160,10 @@ SlideContent SlideContentOf(const Narration& narration, Language language) {
         .example = narration.example};
     for (const raft::LocalizedText& point : narration.slide.bullet_points)
         slide.bullet_points.push_back(point.In(language));
+    if (narration.judged_answer.verdict != Narration::Verdict::kNone) {
+        for (const Narration::Choice& choice : narration.judged_answer.choices)
+            slide.answered_choices.push_back({choice.text.In(language), choice.is_correct});
+    }
     // The text describes the cluster at the end of the way.
     if (is_moving) return slide;
     slide.caption = {narration.text.In(language), narration.prompt.In(language)};
@@ -204,15 +208,18 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
     }
     layout.picture_origin = free_box.min;
     const bool is_upright = box.width() < kSlideTitleBox.width();
-    if (!slide.choices.empty()) {
+    const bool repeats_answer = slide.choices.empty() && slide.picture.has_room_for_choices;
+    const std::vector<SlideChoice>& choices =
+        repeats_answer ? slide.answered_choices : slide.choices;
+    if (!choices.empty()) {
         Rect choices_box = free_box;
         if (is_upright) {
             choices_box.min.y = free_box.max.y = free_box.center().y;
         } else {
-            free_box.max.x -= WidthOfChoices(canvas, slide.choices);
+            free_box.max.x -= WidthOfChoices(canvas, choices);
             choices_box.min.x = free_box.max.x + kChoicesGap;
         }
-        DrawSlideChoices(ui_context, canvas, slide.choices, choices_box);
+        DrawSlideChoices(ui_context, canvas, choices, choices_box);
     }
     if (!slide.bullet_points.empty()) {
         layout.point_sizes = DrawSlidePoints(ui_context, canvas, slide.bullet_points,

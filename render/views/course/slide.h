@@ -40,7 +40,8 @@ struct SlidePicture {
     std::shared_ptr<const DisplayList> drawing{};
     // The part of that area that this slide and its neighbors with the same layout draw in.
     Rect bounds{};
-    std::vector<HitArea> hit_areas{};  // Where they overlap, the first one counts.
+    std::vector<HitArea> hit_areas{};   // Where they overlap, the first one counts.
+    bool has_room_for_choices = false;  // It leaves free what a neighbor's choices take.
 };
 
 struct SlideChoice {
@@ -56,6 +57,8 @@ struct SlideContent {
     raft::course::Example example{};
     SlidePicture picture{};
     std::vector<SlideChoice> choices{};  // Of a question: lettered, and right of the picture.
+    // Those of the question that this slide explains. They stay if the picture has room for them.
+    std::vector<SlideChoice> answered_choices{};
     std::vector<std::string> caption{};  // Paragraphs.
     bool has_long_caption = true;
 };

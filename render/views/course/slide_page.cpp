@@ -62,10 +62,15 @@ SlideContent CurrentSlide(const View& view) {
     if (view.ui.shows_title_slide) return {.title = view.translator.Say(app_state.title)};
     SlideContent slide = SlideContentOf(app_state.narration, view.ui.language);
     if (view.ui.slide && view.ui.slide->caption) slide.caption = {*view.ui.slide->caption};
-    slide.title = view.translator.Relabel(slide.title);
-    for (std::string& text : slide.bullet_points) text = view.translator.Relabel(text);
-    for (std::string& text : slide.caption) text = view.translator.Relabel(text);
-    for (SlideChoice& choice : slide.choices) choice.text = view.translator.Relabel(choice.text);
+    // As in an exported deck, the names that a script gives its servers apply only to the picture.
+    const Translator translator(view.ui.language, view.ui.uses_classroom_names);
+    slide.title = translator.Relabel(slide.title);
+    for (auto* const texts : {&slide.bullet_points, &slide.caption}) {
+        for (std::string& text : *texts) text = translator.Relabel(text);
+    }
+    for (auto* const choices : {&slide.choices, &slide.answered_choices}) {
+        for (SlideChoice& choice : *choices) choice.text = translator.Relabel(choice.text);
+    }
     if (app_state.narration.in_side_run()) slide.caption = {CaptionText(view)};
     const auto picture = slide.bullet_points.empty() ? app_state.slide_picture() : nullptr;
     if (picture) slide.picture = *picture;
