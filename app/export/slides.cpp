@@ -630,6 +630,7 @@ class PictureComposer {
         }
         DrawSmall(*drawing, *step.bug_banner, 0, size.y);
         picture.bounds = render::Union(bounds.value_or(Rect()), drawing->Bounds());
+        picture.choices_width = layout_.choices_width;
         picture.has_room_for_choices =
             layout_.choices_width > 0 &&
             drawing->Bounds().max.x <= size.x - layout_.choices_width + kOverhangMax;

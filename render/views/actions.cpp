@@ -832,6 +832,7 @@ static bool HandleSlideKeys(const View& view) {
         number = typed.number;
     if (!number) return false;
     toast.clear();
+    view.ui.selected_target = {};
     if (*number <= narration.page_count) {
         view.PostIntent(GoToSlide{*number});
     } else {
@@ -911,7 +912,8 @@ void HandleKeys(const View& view) {
     // Digits select servers.
     for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
         if (!IsPressed(ImGuiKey_1 + static_cast<int>(slot))) continue;
-        view.ui.toast_text.clear();
+        // On a slide, the toast holds the number that is being typed.
+        if (!view.OnSlide()) view.ui.toast_text.clear();
         view.PostIntent(Select{{TargetKind::kServer, slot, 0}});
     }
 }

@@ -281,6 +281,39 @@ TEST_CASE("lecture: on the way to a slide, messages move and servers stay") {
     }
 }
 
+TEST_CASE("lecture: a side run keeps the servers in place, and a slide's number ends it") {
+    Talk talk;
+    talk.GoTo("2");
+    const render::Vec2 server = talk.HitAreas(TargetKind::kServer).at(1).from;
+    talk.session.Apply(ScriptOf("crash S3").script.lines.back().command);
+    talk.Wait();
+    REQUIRE(talk.session.narration().in_side_run());
+    CHECK(Shows("Crashed"));
+    CHECK(talk.HitAreas(TargetKind::kServer).at(1).from == server);
+    talk.GoTo("12");
+    CHECK(Shows("noslide12"));
+    talk.GoTo("4");
+    CHECK((talk.number() == 4 && talk.session.cluster().servers()[2].up()));
+    // A slide of logs gains the cluster, in which the messages can be seen.
+    CHECK(talk.HitAreas(TargetKind::kLink).empty());
+    talk.session.Apply(ScriptOf("crash S3").script.lines.back().command);
+    talk.Wait();
+    CHECK(talk.HitAreas(TargetKind::kServer).size() == 6);
+}
+
+TEST_CASE("lecture: logs that outgrow the slide in a side run are still shown") {
+    Talk talk;
+    talk.GoTo("4");
+    for (int i = 0; i < 60; ++i) {
+        talk.session.Apply(ScriptOf("put x 1 to S1 no-session\n").script.lines.back().command);
+        talk.session.Apply(ScriptOf("run 30ms").script.lines.back().command);
+    }
+    talk.session.FinishWork();
+    talk.Wait();
+    REQUIRE(exports::PresentedPicture(talk.session, talk.ui) == nullptr);
+    CHECK(Shows("61"));
+}
+
 TEST_CASE("lecture: a click opens the menu of a server, a link, a message or a log") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, {1024, 768}, {390, 844}}) {
         CAPTURE(size.x);

@@ -216,7 +216,9 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
         if (is_upright) {
             choices_box.min.y = free_box.max.y = free_box.center().y;
         } else {
-            free_box.max.x -= WidthOfChoices(canvas, choices);
+            const float room = slide.picture.choices_width;
+            const float width = WidthOfChoices(canvas, choices);
+            free_box.max.x -= room > 0 ? std::min(width, room) : width;
             choices_box.min.x = free_box.max.x + kChoicesGap;
         }
         DrawSlideChoices(ui_context, canvas, choices, choices_box);
@@ -240,7 +242,8 @@ SlideLayout DrawWholeSlide(const UiContext& ui_context, Canvas& canvas, const Sl
     constexpr float kNumberWidth = 60;
     if (slide.number == 0) {
         DrawTitleSlide(ui_context, canvas, slide.title, size);
-        return {.picture_box = {{}, size}, .caption_box = {{}, size}};
+        return {.picture_box = Rect{{}, size}.Inset(kSlideTitleBox.max.y),
+                .caption_box = {{}, size}};
     }
     const Theme& theme = ui_context.theme;
     Rect title_box = kSlideTitleBox;

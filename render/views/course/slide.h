@@ -40,8 +40,10 @@ struct SlidePicture {
     std::shared_ptr<const DisplayList> drawing{};
     // The part of that area that this slide and its neighbors with the same layout draw in.
     Rect bounds{};
-    std::vector<HitArea> hit_areas{};   // Where they overlap, the first one counts.
-    bool has_room_for_choices = false;  // It leaves free what a neighbor's choices take.
+    std::vector<HitArea> hit_areas{};  // Where they overlap, the first one counts.
+    // The width on the right that its layout leaves for the choices of a question; 0 if none.
+    float choices_width = 0;
+    bool has_room_for_choices = false;  // This slide's annotations do not use that width.
 };
 
 struct SlideChoice {

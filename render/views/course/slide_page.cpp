@@ -179,12 +179,16 @@ void DrawSlideControls(const View& view, Vec2 screen) {
                               : reach.Contains(pointer) && view.ui.tooltip_seconds_left > 0;
     if (ImGui::IsMouseReleased(ImGuiMouseButton_Left)) was_tapped = reach.Contains(pointer);
     if (!view.shows_controls || !is_shown) return;
-    BeginPanel("###slide-controls", bar, theme.card_fill);
+    BeginPanel("###slide-controls", bar, Color{0, 0, 0, 0});
     ImguiCanvas canvas = WindowCanvas(view);
     Vec2 at{bar.max.x, bar.center().y};
     const auto link = [&](const char* id, const MsgId& label) {
+        const float right = at.x;
         at.x -= canvas.MeasureText(view.Say(label), style).x + theme.spacing.large;
-        return at.x > 0 && TextLink(view, id, view.Say(label), at, style).clicked;
+        if (at.x < 0) return false;
+        canvas.FillRect({{at.x, bar.min.y}, {right, bar.max.y}}, 0, theme.card_fill);
+        return TextLink(view, id, view.Say(label), at + Vec2{theme.spacing.large / 2, 0}, style)
+            .clicked;
     };
     if (link("###present", _("Exit"))) Perform(view, Action::kPresent);
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
@@ -348,7 +352,11 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     const SlideOnScreen on_screen = FitSlideInto(area);
     const SlideLayout layout = DrawSlideOnScreen(view, slide, on_screen);
     const Rect picture_box = on_screen(layout.picture_box);
-    LessonLayout& positions = view.ViewState<LessonLayout>() = {picture_box};
+    // A toast and the way back from a side run go beside the example's label, above the picture.
+    const Rect overlay_area = on_screen(
+        Rect{{layout.picture_box.min.x, layout.picture_box.min.y - 1.4F * kExampleLabelHeight},
+             {layout.caption_box.max.x, layout.picture_box.max.y}});
+    LessonLayout& positions = view.ViewState<LessonLayout>() = {overlay_area};
     for (HitArea& hit_area : slide.picture.hit_areas) {
         for (Vec2* const point : {&hit_area.from, &hit_area.to})
             *point = on_screen(layout.picture_origin + *point * layout.picture_scale);
@@ -366,7 +374,7 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     if (slide.number > 0 && slide.bullet_points.empty() && !slide.picture.drawing)
         DrawViewsOnSlide(view, picture_box);
     if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
-    DrawToast(view, picture_box, /*has_cluster=*/true);
+    DrawToast(view, overlay_area, /*has_cluster=*/true);
     DrawSlideControls(view, screen);
 }
 
@@ -381,8 +389,11 @@ void DrawSlideOverview(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     if (!view.OnSlide()) return view.ui.Close(Dialog::kAllSlides);
     OverviewState& state = view.ViewState<OverviewState>();
-    const Vec2 corner =
-        BeginTitledDialog(view, "###all-slides", view.Say(_("All slides")), {}, {}, screen);
+    // The titles in the small slides may not be legible.
+    std::string heading = view.Say(_("All slides"));
+    if (const auto slide = view.app_state.slide_at(state.selected_number))
+        heading += " · " + std::to_string(slide->number) + " " + slide->title;
+    const Vec2 corner = BeginTitledDialog(view, "###all-slides", heading, {}, {}, screen);
     const Rect area{corner, screen - Vec2{corner.x, theme.spacing.small}};
     const std::size_t first = FirstSlideNumber(view);
     const std::size_t end = view.app_state.narration.page_count + 1;
