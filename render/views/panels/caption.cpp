@@ -220,7 +220,15 @@ std::string FocusSentence(const View& view) {
 const Notice* NoticeInCaption(const View& view) {
     const Notice& notice = view.app_state.notice;
     // Narration that has a strip of its own is not repeated.
-    const bool repeats_narration = notice.text == view.app_state.narration.text;
+    // A side run has left the script's texts behind, though going back restores them as notices.
+    const auto is_its_text = [&](const raft::sim::Event& event) {
+        const auto* const say = std::get_if<raft::sim::SayEvent>(&event.body);
+        return say != nullptr && say->text == notice.text;
+    };
+    const bool repeats_narration =
+        view.app_state.narration.in_side_run()
+            ? std::ranges::any_of(view.app_state.story.major_events(), is_its_text)
+            : notice.text == view.app_state.narration.text;
     const bool is_hidden = notice.is_outdated || notice.may_contain_path || repeats_narration;
     return notice.text.empty() || is_hidden ? nullptr : &notice;
 }

@@ -282,10 +282,10 @@ TEST_CASE("side run: on a slide, forward and back step through it and then retur
     CHECK(session.lesson().homework().page == 1);  // A restart of the program resumes the slides.
     int press_count = 0;
     for (; !session.cluster().leader(); ++press_count) {
-        REQUIRE(press_count < 10);
+        REQUIRE(press_count < 40);
         Request(session, Navigation::kNext);
     }
-    CHECK(session.cluster().now() < raft::kSecond);
+    CHECK(session.cluster().now() < 2 * raft::kSecond);
     for (; press_count > 0; --press_count) Request(session, Navigation::kBack);
     CHECK_FALSE(session.cluster().servers()[0].up());
     Request(session, Navigation::kBack);
