@@ -148,6 +148,8 @@ struct Narration {
     std::optional<sim::Goal> why_not_goal{};    // The "why not" goal explained beside the text.
     std::size_t page = 0;                       // The current page number, from 1.
     std::size_t page_count = 0;
+    // The simulated time of the previous page, if this one continues its run.
+    std::optional<Micros> previous_page_time{};
     bool can_go_back = false;
     // The simulation has been run ahead to the next page, so the student has not yet seen the
     // history after the current time.

@@ -1075,6 +1075,9 @@ Narration Narrator::CurrentNarration() const {
         return narration;
     }
     narration.allows_side_run = AllowsSideRun();
+    if (!ended_ && page_index_ > 0 && page.example.change == Example::Change::kNone &&
+        pages_[page_index_ - 1].cluster_index == page.cluster_index)
+        narration.previous_page_time = pages_[page_index_ - 1].cursor.position.at;
     // The text above a task describes the state before it.
     if (page.kind != Page::Kind::kTask || !page.is_finished) narration.text = page.text;
     using State = Narration::State;
@@ -1100,7 +1103,8 @@ Narration Narrator::CurrentNarration() const {
                 !question_page.choices[i].feedback.empty())
                 narration.judged_answer.verdict = Narration::Verdict::kShown;
         }
-        if (page.kind != Page::Kind::kText) narration.judged_answer.choices.clear();
+        if (page.kind != Page::Kind::kText || page.requested_action)
+            narration.judged_answer.choices.clear();
     }
     if (animation_ || look_ahead_ != nullptr) {
         narration.state = State::kAnimating;

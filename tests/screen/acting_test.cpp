@@ -152,6 +152,18 @@ TEST_CASE("acting: another action replaces the page's text, and a button or Esc 
     }
 }
 
+TEST_CASE("acting: a finished request stays on later pages only if they speak of it") {
+    Window window(std::string("# lesson: 1\n") + kCluster +
+                  "show ring clients\nput x 1\nrun until answered\nsay \"One.\"\nrun 1ms\n"
+                  "say \"Two.\"\nrun 1ms\nsay \"The client is content.\"\n");
+    const Vec2 center = window.ServerCenter(1);
+    for (const bool is_shown : {true, false, true}) {
+        CHECK(Window::Sees("acknowledged") == is_shown);
+        CHECK(window.ServerCenter(1) == center);
+        window.Press(ImGuiKey_Space);
+    }
+}
+
 TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it was drawn") {
     Window window(std::string(kCluster) +
                   "slide \"Heartbeats\"\nshow ring\nnote S1 \"boss\"\nsay \"Calm.\"\nrun 20ms\n"
@@ -165,8 +177,10 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     window.Click(window.ServerCenter(1));
     window.Click("Crash");
     CHECK(Window::Sees("Whatif:crashS1"));
+    window.Press(ImGuiKey_PageDown);
+    window.Press(ImGuiKey_PageUp);  // Back to the moment at which the slide's text was current.
     for (int i = 0; !window.session.cluster().leader(); ++i) {
-        REQUIRE(i < 10);
+        REQUIRE(i < 40);
         for (const char* const old_text : {"Heartbeats", "boss", "Calm."})
             CHECK_FALSE(Window::Sees(old_text));
         window.Press(ImGuiKey_PageDown);

@@ -456,16 +456,35 @@ void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> 
     }
 }
 
-// Returns whether `request` succeeded a while ago, and no text or figure may refer to it.
+// Returns whether a lesson's page may refer to the finished `request`, or needs it as evidence.
+bool PageNeeds(const View& view, const raft::sim::Request& request) {
+    const Narration& page = view.app_state.narration;
+    if (page.lesson_number.empty() || !page.prompt.empty() || !view.cluster.violations().empty())
+        return true;
+    // A wrong result is wrong only in the light of the earlier writes.
+    if (!request.read_mode &&
+        std::ranges::any_of(view.cluster.requests(), [](const raft::sim::Request& other) {
+            return other.is_stale || other.violates_linearizability;
+        }))
+        return true;
+    const std::string text =
+        raft::ToLower(page.text.english() +
+                      (page.requested_action ? page.requested_action->prompt.english() : ""));
+    const auto mentions = [&](const std::string& word) { return text.find(word) != text.npos; };
+    return mentions("client") || mentions(raft::ToLower(raft::PrintClient(request.client))) ||
+           (request.read_mode ? mentions("read") : mentions("write") || mentions("acknowledg"));
+}
+
+// Returns whether `request` finished a while ago, and no text or figure may refer to it.
 bool IsOldNews(const View& view, const raft::sim::Request& request) {
     constexpr Micros kShownDuration = 500 * raft::sim::kMillisecond;
-    if (request.status != raft::sim::RequestStatus::kDone || request.is_stale ||
-        request.violates_linearizability || view.figure_panel != nullptr ||
-        view.app_state.narration.state != Narration::State::kInactive)
-        return false;
+    if (request.waiting() || view.figure_panel != nullptr) return false;
     const raft::sim::Event* const reply = view.app_state.story.Find(request.cause);
-    return view.cluster.now() - (reply != nullptr ? reply->at : request.created_at) >
-           kShownDuration;
+    const Micros finish_time = reply != nullptr ? reply->at : request.created_at;
+    if (const Narration& page = view.app_state.narration; page.state != Narration::State::kInactive)
+        return page.previous_page_time >= finish_time && !PageNeeds(view, request);
+    return request.status == raft::sim::RequestStatus::kDone && !request.is_stale &&
+           !request.violates_linearizability && view.cluster.now() - finish_time > kShownDuration;
 }
 
 // Adds the most recently active clients, and says on the last one how many others there are.
