@@ -39,7 +39,7 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
     EndPanel();
 }
 
-// Draws the button in the upper right corner of the picture.
+// Draws the button in the lower right corner of the screen, which a short caption leaves free.
 void DrawReturnButton(const View& view) {
     const Theme& theme = view.theme;
     std::string label = view.Say(ReturnLabel(view.app_state.narration));
@@ -47,9 +47,8 @@ void DrawReturnButton(const View& view) {
     const TextStyle style{theme.text, theme.font_size.small, FontKind::kSemiBold};
     const Vec2 size{WindowCanvas(view).MeasureText(label, style).x + 2 * theme.spacing.medium,
                     2 * style.size};
-    const Rect& picture = view.ViewState<LessonLayout>().illustration_area;
-    const Vec2 at{picture.max.x - size.x - theme.spacing.small,
-                  picture.min.y + theme.spacing.tight};
+    const Vec2 at = FromImgui(ImGui::GetIO().DisplaySize) - size -
+                    Vec2{theme.spacing.small, theme.spacing.small};
     BeginPanel("###side-run", {at, at + size}, Color{0, 0, 0, 0});
     if (TextButton(view, "###tell-return", label, {at, at + size}, {.primary = true}))
         LeaveSideRun(view);

@@ -428,7 +428,7 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
             ->Is<sim::Restart, sim::Resume, sim::FireTimeout, sim::Heal, sim::Drop, sim::Deliver>())
         return true;
     if ((narration.in_sandbox || narration.allows_side_run) &&
-        command->Is<sim::Isolate, sim::ClientCommand, sim::GetValue>())
+        command->Is<sim::Isolate, sim::ClientCommand, sim::GetValue, sim::Release>())
         return true;
     return std::ranges::any_of(narration.solution, [&](const sim::Command& solution_step) {
         return IsLike(solution_step, *command);

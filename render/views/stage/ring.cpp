@@ -800,8 +800,9 @@ class Ring {
 
     // Writes the link's latency and loss on the link, avoiding the sign in its middle.
     void DrawLinkNote(const ShownLink& link) {
+        // On a page, a slow link is mere staging. In a side run, it explains what happens.
         if (link.note.empty() || ring_layout_.detail_level == DetailLevel::kSmall ||
-            view_.InLesson())
+            (view_.InLesson() && !view_.app_state.narration.in_side_run()))
             return;
         const TextStyle style{theme_.text_muted, motion_.spec.min_font_size, FontKind::kRegular,
                               Align::kCenter};
