@@ -98,6 +98,7 @@ bool TitleHasWords(const Scenario& lesson, std::string_view query) {
 // Moves the best lesson whose title has all the words of `query` to the front. Only an action that
 // the query names, and a script whose id is more than one word, stay before it.
 void PutLessonOnSubjectFirst(std::string_view query, std::vector<SearchResult>& results) {
+    if (raft::course::TopicsOf(query).size() > 1) return;  // It compares several subjects.
     const auto lesson = std::ranges::find_if(results, [&](const SearchResult& result) {
         return result.kind == ResultKind::kLesson && TitleHasWords(*result.scenario, query);
     });

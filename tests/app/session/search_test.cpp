@@ -93,7 +93,8 @@ TEST_CASE("search: the FAQ leaves room for other results") {
         CHECK_MESSAGE(std::ranges::count(first_page, Kind::kQuestion, &SearchResult::kind) <= 5,
                       std::string(query));
     }
-    CHECK(First("lost reply").title.english() == "Can a retried request be executed twice?");
+    // The other good answer is about the replies between servers.
+    CHECK(RankOf("duplicates", "lost reply") < 2);
 }
 
 TEST_CASE("search: a question in other words finds its answer among the first three results") {
