@@ -181,6 +181,16 @@ void AddStage(std::vector<GalleryPage>& pages) {
     });
     add("lesson", "lesson-13-deposed-leader", 1,
         [](session::Session& session, UiState&) { session.GoToPage(2); });
+    add("course-missed", "lesson-01-leader-election", 1, [](session::Session& session, UiState&) {
+        session.GoToPage(1);
+        for (int i = 0; i < 50 && session.narration().choices.empty(); ++i)
+            session.Apply(views::NarratorRequest{});
+        session.Apply(views::GiveAnswer{0});
+        for (int i = 0; i < 50 && session.lesson().scene() != nullptr; ++i)
+            session.Apply(views::NarratorRequest{});
+    });
+    add("course-review", "practice:rule-majority:3", 1,
+        [](session::Session& session, UiState&) { session.GoToPage(1); });
     add("broken-rule", "bug-count-old-terms", 0, nothing);
     add("unsaved", "bug-count-old-terms", 0, [](session::Session& session, UiState&) {
         session.SetSaveError(Bilingual("cannot write /home/me/last.raft: No space left on device",

@@ -200,6 +200,17 @@ TEST_CASE("gallery: the mock exam and the sandbox's note fit a laptop and a smal
     }
 }
 
+TEST_CASE("gallery: the start page, a missed question and a review question fit every screen") {
+    for (const exports::PixelSize size :
+         {exports::PixelSize{1920, 1080}, {1280, 720}, {390, 844}}) {
+        exports::OffscreenRenderer screen(size);
+        for (const char* prefix : {"start", "course"}) {
+            DrawAll(screen, {size, render::ThemeKind::kLight, raft::Language::kEnglish}, prefix);
+            DrawAll(screen, {size, render::ThemeKind::kDark, kChinese}, prefix);
+        }
+    }
+}
+
 TEST_CASE("golden: the display lists of the main screens") {
     using render::ThemeKind;
     constexpr auto kEnglish = raft::Language::kEnglish;

@@ -131,7 +131,7 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
         [](const TimeoutCosts& cost) { return static_cast<float>(cost.leaderless_time) / 1e6F; },
         font_size);
     const std::string conditions =
-        view.translator.Say(_("Round-trip time: {time}. Mean of {n} runs with 2% message loss, in "
+        view.translator.Say(_("Round-trip time: {time}\nMean of {n} runs with 2% message loss, in "
                               "which the leader crashes after 5 s."),
                             {{"time", DurationText(state.round_trip)},
                              {"n", std::to_string(state.costs[state.timeout_index].run_count)}});
