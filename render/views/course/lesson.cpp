@@ -368,10 +368,10 @@ class NarrationStrip {
     // Chooses `shown_texts_`. Returns the height that the strip needs, without its padding.
     float FitTexts(float height_limit) {
         const float controls_height = ChoicesHeight() + FooterHeight();
-        float permanent_height = controls_height;
-        for (const Text& text : texts_)
-            permanent_height += text.is_transient ? 0 : ParagraphHeight(text);
         shown_texts_ = texts_;
+        float permanent_height = controls_height + TextHeight();
+        for (const Text& text : texts_)
+            permanent_height -= text.is_transient ? ParagraphHeight(text) : 0;
         if (narration_.state != State::kTask || permanent_height > height_limit)
             return TextHeight() + controls_height;
         // The reminder comes unasked, and so must not displace what the student is reading.
