@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <utility>
 #include <variant>
 
@@ -371,6 +372,19 @@ Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
     return {value, theme.success, true};
 }
 
+// Removes each acknowledged put that a later acknowledged put of the same key has replaced.
+void EraseReplacedWrites(std::vector<const raft::sim::Request*>& requests) {
+    std::set<std::string> later_keys;
+    for (auto it = requests.end(); it != requests.begin();) {
+        const raft::sim::Request& request = **--it;
+        const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
+        if (command != nullptr && command->operation.kind == raft::Operation::Kind::kPut &&
+            !request.read_mode && request.status == raft::sim::RequestStatus::kDone &&
+            !later_keys.insert(command->operation.key).second)
+            it = requests.erase(it);
+    }
+}
+
 // `requests` are recent ones of a client, oldest first, and not empty. Those that are waiting have
 // gone to one server. The client stands beside that server, or else the one that answered last.
 RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> requests) {
@@ -395,6 +409,7 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
         std::erase_if(requests, [&](const auto* candidate) {
             return candidate != &current && !candidate->waiting();
         });
+    if (view.InLesson() && !view.OnSlide() && !is_printed_figure) EraseReplacedWrites(requests);
     const std::size_t request_count = requests.size();
     const std::size_t max_rows = view.InLesson() || is_printed_figure ? 3 : 2;
     while (requests.size() > max_rows && requests.front() != &current)

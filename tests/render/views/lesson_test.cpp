@@ -213,6 +213,18 @@ TEST_CASE("lesson: colors and the legend do not tell terms apart until terms are
     }
 }
 
+TEST_CASE("lesson: a client's card lists only its latest acknowledged write of each key") {
+    Lesson lesson(State::kWaiting);
+    lesson.app_state.narration.visible_parts->push_back(Part::kClients);
+    lesson.Play(
+        "put x 1 to S1 as C1\nrun 200ms\nput y 5 to S1 as C1\nrun 200ms\n"
+        "put x 2 to S1 as C1\nrun 200ms\n");
+    lesson.Show();
+    CHECK(lesson.ShowsText("put x 2"));
+    CHECK(lesson.ShowsText("put y 5"));
+    CHECK_FALSE(lesson.ShowsText("put x 1"));
+}
+
 TEST_CASE("lesson: a read of an absent key shows \"none\"") {
     Lesson lesson(State::kWaiting);
     lesson.app_state.narration.visible_parts->push_back(Part::kClients);
