@@ -363,6 +363,10 @@ class ProjectorWindow {
         glfwSetCharCallback(window_, [](GLFWwindow*, unsigned character) {
             ImGui::GetIO().AddInputCharacter(character);
         });
+        // ImGui drops the keys of a frame in which the program has lost the focus.
+        glfwSetWindowFocusCallback(window_, [](GLFWwindow*, int has_focus) {
+            ImGui::GetIO().AddFocusEvent(has_focus == GLFW_TRUE);
+        });
         glfwSetWindowRefreshCallback(window_, Wake);
         glfwMakeContextCurrent(window_);
         glfwSwapInterval(0);  // Waiting for both monitors would halve the frame rate.

@@ -225,7 +225,9 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     ui_.scale = ScaleOf(surface_) * ui_.user_ui_scale;
     if (seconds > 0) ImGui::GetIO().DeltaTime = seconds;
     SetFontDensity(zoom_);
-    const bool shows_presenter_view = views::ShowsPresenterView(ui_);
+    // The overview of all slides needs the whole window.
+    const bool shows_presenter_view =
+        views::ShowsPresenterView(ui_) && !ui_.IsOpen(views::Dialog::kAllSlides);
     const views::PresenterLayout layout = views::LayOutPresenterView(surface_.size);
     window_ = shows_presenter_view ? layout.window : render::Rect{{}, surface_.size};
     next_event_id_ = MovePointerEvents(next_event_id_, window_.min);

@@ -26,7 +26,11 @@ open_presenter_view() {
 }
 
 set_monitor DUMMY0 1280 720 0
-open_window lecture-1
+{
+    echo $'# title: Talk\ncluster 3\nrun 1ms'  # A run in which no time has passed is not saved.
+    printf 'slide "Slide %s"\npoint "A point"\nsay "A caption."\n' 1 2 3 4
+} >"$folder/talk.raft"
+open_window "$folder/talk.raft"
 main=$(xdotool search --name '^Raftarium$')
 
 # With one monitor, the second window is an ordinary one. It moves to a projector that is plugged in.

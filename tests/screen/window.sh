@@ -122,6 +122,7 @@ set_monitor() {
     xrandr --newmode "$1-$2" 100 "$2" "$2" "$2" "$2" "$3" "$3" "$3" "$3" 2>/dev/null
     xrandr --addmode "$1" "$1-$2" &&
         xrandr --output "$1" --mode "$1-$2" --pos "$4x0" || fail "xrandr cannot turn on $1"
+    xrandr --query >/dev/null  # The output counts as connected only after it has been probed.
 }
 # close_window ID : asks a window to close, as its close button would. There is no window manager.
 close_window() {
