@@ -139,6 +139,15 @@ TEST_CASE("presenter view: the class sees the lecturer's action, but not the men
     CHECK(screens.class_text == as_written);
 }
 
+TEST_CASE("presenter view: a run without slides is projected without its buttons") {
+    TwoScreens screens;
+    screens.session.Apply(views::OpenScenario{"first-election"});
+    screens.Draw();
+    CHECK(screens.ClassSees("Thefirstelection"));
+    CHECK(screens.LecturerSees("Exit"));
+    CHECK_FALSE(screens.ClassSees("Exit"));
+}
+
 TEST_CASE("presenter view: Blank hides the slide but not the notes, and a second click ends it") {
     TwoScreens screens;
     screens.Press(ImGuiKey_PageDown);
