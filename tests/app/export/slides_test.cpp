@@ -79,8 +79,7 @@ void CheckNothingMoves(const exports::Deck& deck, bool cluster, bool logs) {
 }  // namespace
 
 TEST_CASE("slides: servers and logs stay in place, and every caption is complete") {
-    // Logs that grow, new members, snapshots, long logs and a lesson with three
-    // clusters.
+    // Logs that grow, new members, snapshots, long logs and a lesson.
     const std::set<std::string> sample{"figure-8",         "single-server-change",
                                        "snapshot",         "replication",
                                        "log-repair-naive", "lesson-04-log-replication"};
@@ -183,9 +182,9 @@ TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") 
 }
 
 TEST_CASE("slides: a question shows its choices, and only the notes have the answer") {
-    const auto slide = DeckOf(Builtin("lesson-04-log-replication", {{1, 1}})).slides.at(0);
-    CHECK(slide.content.caption.back() == "(A) S1  (B) S3  (C) Neither");
-    CHECK(std::ranges::count(slide.speaker_notes, "Answer: Neither") == 1);
+    const auto slide = DeckOf(Builtin("lesson-03-terms", {{6, 6}})).slides.at(0);
+    CHECK(slide.content.caption.back() == "(A) C1  (B) C2  (C) Both  (D) Neither");
+    CHECK(std::ranges::count(slide.speaker_notes, "Answer: C2") == 1);
 }
 
 TEST_CASE("slides: a text that ends with a question has no title or mark that answers it") {
