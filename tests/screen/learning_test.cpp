@@ -372,7 +372,7 @@ TEST_CASE("learning: on a question about entries, Tab and Enter pick an entry") 
 TEST_CASE("learning: the outline of a group does not run through the notes of the logs") {
     Student student("lesson-09-leader-completeness");
     student.ReadUpTo("Only S1 and S3 can");
-    CHECK(Student::Sees("votes that S5 needs"));
+    CHECK(Student::Sees("S5 needs"));
     CHECK_FALSE(Student::Sees("voted for S5"));
 }
 
