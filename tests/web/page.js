@@ -182,7 +182,7 @@ function withEachRenderer(register, title, body) {
 
 // Positions on a canvas of 360 by 560 pixels.
 const kStartCourse = [90, 165];
-const kOn = [170, 525], kS3 = [230, 196], kS5 = [90, 125];
+const kOn = [170, 525], kS3 = [243, 200], kS5 = [58, 138];
 const kSteps = [
   {text: 'Here is a cluster of five'},
   {text: 'Which server will time out first?', clicks: [kS3], keys: ['3']},
@@ -191,11 +191,11 @@ const kSteps = [
   {text: 'How many of the five', clicks: [[180, 442]], keys: ['3']},
   {text: 'S3 needs three'},
   {text: 'Three votes are a majority'},
-  {text: 'Now crash the leader', clicks: [kS3, [200, 246]], keys: ['3', 'c']},
+  {text: 'Now crash the leader', clicks: [kS3], keys: ['3', 'c']},
   {text: 'Who tells the other servers?', clicks: [[92, 408]], keys: ['3']},
   {text: 'The heartbeats simply stop'},
   {text: 'Make S5 the leader', reminder: 'S5 is not the leader yet',
-   clicks: [kS5, [150, 205]], keys: ['5', 't']},
+   clicks: [kS5, [150, 216]], keys: ['5', 't']},
   {text: 'Task complete.'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
