@@ -325,7 +325,8 @@ std::string PptxPlaceholder(int id, const std::string& kind, const render::Rect&
            "/></p:nvPr></p:nvSpPr><p:spPr><a:xfrm>" + PptxPosition(box) +
            R"(</a:xfrm></p:spPr><p:txBody>)"
            R"(<a:bodyPr lIns="0" tIns="0" rIns="0" bIns="0" anchor=)" +
-           (is_title || is_list ? "\"ctr\"" : "\"t\"") + "><a:noAutofit/></a:bodyPr><a:lstStyle>" +
+           (is_title || is_list ? "\"ctr\"" : "\"t\"") +
+           "><a:normAutofit/></a:bodyPr><a:lstStyle>" +
            (is_list ? R"(<a:lvl1pPr algn="l"><a:spcBef><a:spcPts val="1000"/></a:spcBef>)"
                     : R"(<a:lvl1pPr marL="0" indent="0" algn="l">)"
                       R"(<a:spcBef><a:spcPts val="0"/></a:spcBef><a:buNone/>)") +

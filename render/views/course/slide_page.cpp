@@ -235,7 +235,7 @@ std::size_t MoveInOverview(const View& view, std::size_t number, std::size_t col
     auto moved = static_cast<std::ptrdiff_t>(number);
     for (const auto& [key, distance] : moves) moved += ImGui::IsKeyPressed(key) ? distance : 0;
     moved -= static_cast<std::ptrdiff_t>(std::round(ImGui::GetIO().MouseWheel)) * columns;
-    return std::max(static_cast<std::size_t>(std::clamp<std::ptrdiff_t>(moved, 0, last)),
+    return std::max(static_cast<std::size_t>(Clamp<std::ptrdiff_t>(moved, 0, last)),
                     FirstSlideNumber(view));
 }
 
@@ -412,8 +412,9 @@ void DrawSlideOverview(const View& view, Vec2 screen) {
     const std::size_t selected = MoveInOverview(view, state.selected_number, columns);
     state.selected_number = selected;
     const std::size_t row = (selected - first) / columns;
-    const std::size_t top_row = std::clamp((std::max(state.first_number, first) - first) / columns,
-                                           row + 1 > rows ? row + 1 - rows : 0, row);
+    const std::size_t top_row =
+        Clamp<std::size_t>((std::max(state.first_number, first) - first) / columns,
+                           row + 1 > rows ? row + 1 - rows : 0, row);
     state.first_number = first + top_row * columns;
     state.prepared_end = std::min(std::max(state.prepared_end, state.first_number) + 2, end);
     std::optional<std::size_t> chosen_number;
