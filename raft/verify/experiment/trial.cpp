@@ -35,7 +35,7 @@ class MeasuredRun {
 
     TrialResult Measure(Metric metric) {
         if (metric == Metric::kReadLatency) AllowLeases();
-        Begin();
+        Begin(metric == Metric::kFailover || metric == Metric::kSplitVotes);
         switch (metric) {
             case Metric::kFailover:
             case Metric::kSplitVotes:
@@ -96,11 +96,14 @@ class MeasuredRun {
         Do(sim::SetOption{.name = sim::OptionName::kLease, .range = {lease, lease}});
     }
 
-    void Begin() {
+    void Begin(bool will_crash) {
+        // A leader's first AppendEntries would bring the followers the entries of its own term, and
+        // make the logs equal. They reject it if it was elected with these entries.
+        const Term term = will_crash && setup_.unequal_logs ? 2 : 1;
         const std::uint32_t running_count = setup_.server_count - setup_.down_follower_count;
         for (std::uint32_t n = 1; n <= setup_.server_count; ++n) {
             sim::SetInitialState given{
-                {.server = NodeId{n}, .term = 1, .vote = kFirstLeader, .commit = 1}};
+                {.server = NodeId{n}, .term = term, .vote = kFirstLeader, .commit = 1}};
             given.log.resize(setup_.unequal_logs ? setup_.server_count + 1 - n : 1, {.term = 1});
             if (n == 1) given.role = Role::kLeader;
             Do(given);
