@@ -56,7 +56,8 @@ bool IsName(const std::string& word) {
             "CheckQuorum currentTerm votedFor commitIndex lastApplied nextIndex matchIndex "
             "next match prev prevLogIndex prevLogTerm lastIncludedIndex lastIncludedTerm C_old "
             "C_new C_old_new leaderId voteGranted leaderCommit ms us key value ID log entries "
-            "lastLogIndex lastLogTerm readIndex index null true false "
+            "lastLogIndex lastLogTerm conflictIndex conflictTerm readIndex round index "
+            "null true false "
             "success done offset data noop no-op config test "
             "put get cas del delete register keepalive incr add to main what-if "
             // Commands in log and event labels, which are read without their spaces.

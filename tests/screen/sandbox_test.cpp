@@ -47,7 +47,7 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
 }
 
 TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
-    session::Session session{session::LoadScript("first-election").value()};
+    session::Session session{session::LoadScript("split-vote").value()};
     views::UiState ui;
     InputDriver driver{session, ui};
     REQUIRE(ui.dock_view == views::ViewById("terms"));

@@ -38,7 +38,7 @@ TEST_CASE("json: a server has every field, in order") {
           R"({"index":1,"term":1,"kind":"command","command":"put x 1","client":null,"serial":0},)"
           R"({"index":2,"term":4,"kind":"command","command":"put y 2","client":null,"serial":0}],)"
           R"("config":{"voters":["S1","S2","S3"],"outgoing":[],"learners":[]},)"
-          R"("next":{"S2":3,"S3":3},"match":{"S2":0,"S3":0},)"
+          R"("next":{"S2":2,"S3":2},"match":{"S2":0,"S3":0},)"
           R"("progress":{"S2":"probe","S3":"probe"},"votes":["S1"],)"
           R"("disk":{"term":4,"vote":"S1","last_index":2,"snapshot_index":0},)"
           R"("election_timer_us":null,"lease_us":null,"transfer":null,"kv":{"x":"1"}})");
