@@ -74,6 +74,7 @@ session::Session Read(std::size_t answer, const std::vector<std::string>& way) {
     session.Apply(views::GiveAnswer{answer});
     ReadOn(session, State::kTask);
     for (const std::string& command : way) {
+        if (session.narration().state != State::kTask) break;
         session.Apply(views::RunCommandText{command});
         PlayFor(session, 5 * kSecond);
     }

@@ -234,6 +234,7 @@ TEST_CASE("lessons: each task accepts its other solutions, and refuses its near 
             for (const Attempt& attempt : attempts) {
                 CAPTURE(attempt.commands);
                 for (const std::string_view command : raft::SplitAt(attempt.commands, ';')) {
+                    if (session.narration().state != State::kTask) break;
                     session.Apply(views::RunCommandText{std::string(command)});
                     session.FinishWork();
                 }
@@ -342,6 +343,7 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
                     if (i > 0) Want(session, Navigation::kRetry);
                     way.clear();
                     for (const std::string& text : RandomSolution(session, random)) {
+                        if (session.narration().state != State::kTask) break;
                         way += text + "; ";
                         session.Apply(views::RunCommandText{text});
                     }
@@ -449,7 +451,7 @@ TEST_CASE(
     CHECK(offers >= 6);
 }
 
-TEST_CASE("lessons: experimenting creates a branch, and returning restores the same text") {
+TEST_CASE("lessons: returning from a side run restores the same text") {
     session::Session session = Told("lesson-01-leader-election");
     session.GoToPage(3);
     const std::string before = StateOf(session.cluster());

@@ -113,8 +113,7 @@ std::string CheckLinkHere(session::Session& session) {
     const raft::course::Narration here = session.narration();
     const raft::course::Narration told = there.narration();
     CHECK(told.text.english() == here.text.english());
-    // An experiment that is merely proposed is no part of a link.
-    if (!here.in_sandbox) CHECK(told.prompt.english() == here.prompt.english());
+    CHECK(told.prompt.english() == here.prompt.english());
     CHECK(told.in_sandbox == here.in_sandbox);
     return text;
 }

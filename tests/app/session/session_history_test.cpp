@@ -409,7 +409,7 @@ TEST_CASE("session: undo during free play does not end the lesson") {
         session.Narrate();
         Type(session, "crash S4");
         session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
-        Type(session, back);
+        session.Apply(views::RunCommandText{back});
         PlayFor(session, 300 * kMillisecond);
         session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
         CHECK(session.narration().text.english() == "one");
