@@ -11,6 +11,7 @@
 #include "app/export/offscreen.h"
 #include "app/export/slides.h"
 #include "app/session/scenarios.h"
+#include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
@@ -312,6 +313,30 @@ TEST_CASE("lecture: logs that outgrow the slide in a side run are still shown") 
     talk.Wait();
     REQUIRE(exports::PresentedPicture(talk.session, talk.ui) == nullptr);
     CHECK(Shows("61"));
+}
+
+TEST_CASE("lecture: random keys and clicks in windows of any size leave it presentable") {
+    constexpr ImGuiKey kKeys[] = {
+        ImGuiKey_PageDown, ImGuiKey_PageDown, ImGuiKey_PageUp,    ImGuiKey_G, ImGuiKey_Enter,
+        ImGuiKey_Home,     ImGuiKey_End,      ImGuiKey_DownArrow, ImGuiKey_3, ImGuiKey_C,
+        ImGuiKey_P,        ImGuiKey_Tab,      ImGuiKey_F5};
+    raft::Rng rng(1);
+    for (const render::Vec2 size : {render::Vec2{1280, 720}, {300, 900}, {900, 60}, {8, 8}}) {
+        CAPTURE(size.x);
+        Talk talk(size);
+        for (int i = 0; i < 120; ++i) {
+            // The links at the top edge would leave Present mode, or write files.
+            const render::Vec2 at{
+                size.x * static_cast<float>(rng.Below(100)) / 100,
+                std::max(size.y * static_cast<float>(rng.Below(100)) / 100, 120.0F)};
+            rng.Below(4) == 0 ? talk.driver.Click(at)
+                              : talk.driver.Press(kKeys[rng.Below(std::size(kKeys))]);
+            talk.driver.DrawFrame(100 * kMillisecond);
+        }
+        talk.session.Apply(views::GoToSlide{4});
+        talk.Wait();
+        CHECK((talk.number() == 4 && talk.session.cluster().leader() == views::NodeAt(0)));
+    }
 }
 
 TEST_CASE("lecture: a click opens the menu of a server, a link, a message or a log") {

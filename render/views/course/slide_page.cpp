@@ -387,13 +387,14 @@ void OpenSlideOverview(const View& view) {
 void DrawSlideOverview(const View& view, Vec2 screen) {
     constexpr float kCellWidthMin = 110;
     const Theme& theme = view.theme;
-    if (!view.OnSlide()) return view.ui.Close(Dialog::kAllSlides);
     OverviewState& state = view.ViewState<OverviewState>();
     // The titles in the small slides may not be legible.
     std::string heading = view.Say(_("All slides"));
-    if (const auto slide = view.app_state.slide_at(state.selected_number))
+    const bool names_slide = view.OnSlide() && !IsNarrow({{}, screen}, theme);
+    if (const auto slide = names_slide ? view.app_state.slide_at(state.selected_number) : nullptr)
         heading += " · " + std::to_string(slide->number) + " " + slide->title;
     const Vec2 corner = BeginTitledDialog(view, "###all-slides", heading, {}, {}, screen);
+    if (!view.OnSlide()) return EndDialog();  // The script has been replaced.
     const Rect area{corner, screen - Vec2{corner.x, theme.spacing.small}};
     const std::size_t first = FirstSlideNumber(view);
     const std::size_t end = view.app_state.narration.page_count + 1;

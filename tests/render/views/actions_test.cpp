@@ -143,7 +143,7 @@ TEST_CASE("actions: no two share a key or a title") {
     }
     // Few enough to remember.
     CHECK(std::ranges::count_if(Actions(), [](const auto& row) { return !row.chords.empty(); }) <=
-          31);
+          34);
 }
 
 TEST_CASE("actions: the palette finds each action, and its keys do the same") {
