@@ -1211,6 +1211,11 @@ void DrawPicture(const View& view, Rect area, float usual_bottom) {
         const float line_count = shows_progress ? rows * 4.5F + 3.8F : rows * 1.4F + 2.4F;
         const float logs_height_min =
             plays_server ? area.height() / 2 : line_count * view.theme.font_size.small;
+        // In less room the servers would overlap, and these logs are the subject.
+        const bool leaves_no_room = default_height - logs_height_min < 110 * view.theme.scale;
+        if (shows_progress && leaves_no_room && !plays_server && !view.StudentHasControl() &&
+            !view.AsksForTarget())
+            return DrawLogs(view, area);
         ring_area.max.y = side_area.min.y =
             area.min.y + Clamp(area.height() - logs_height_min, area.height() * 0.35F,
                                std::max(default_height * 0.54F, area.height() * 0.35F));
