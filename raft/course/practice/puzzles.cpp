@@ -196,7 +196,8 @@ void AskLeaderCommitIndex(Puzzle& puzzle, std::size_t old_entry_count, bool matc
     }
     puzzle.Do(replies + "; drop all; show logs terms progress");
     puzzle.Say(
-        _("{A} is the leader of term {t}. The marks show its matchIndex for each follower."));
+        _("{A} is the leader of term {t}. The marks show which entries its followers have "
+          "acknowledged."));
     puzzle.Ask(_("How far may {A} commit? Drag its commitIndex."));
     puzzle.Do("build commit {A}");
 }

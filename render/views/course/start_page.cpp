@@ -748,9 +748,8 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
                          view.translator,
                          ui,
                          intents};
-    const float margin = std::min(area.width(), area.height()) * 0.07F;
-    DrawRing(demo_view,
-             {area.min + Vec2{margin, margin}, {area.max.x - margin, ring_bottom - margin / 2}});
+    const float margin = std::min(area.width(), area.height()) * 0.06F;
+    DrawRing(demo_view, {area.min + Vec2{margin, margin}, {area.max.x - margin, ring_bottom}});
     DrawCaption(demo_view, {{area.min.x, ring_bottom}, {area.max.x, ring_bottom + caption_height}});
     EndPanel();
     for (const Intent& intent : intents) {
