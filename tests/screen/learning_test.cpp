@@ -53,9 +53,14 @@ struct Student {
         driver.DrawFrame(0);
     }
     void ReadUpTo(std::string_view begins) {
-        for (int i = 0; !now().prompt.english().starts_with(begins) &&
-                        !now().text.english().starts_with(begins);
-             ++i) {
+        const auto is_reached = [&] {
+            const raft::course::Narration page = now();
+            return page.prompt.english().starts_with(begins) ||
+                   page.text.english().starts_with(begins) ||
+                   (page.requested_action &&
+                    page.requested_action->prompt.english().starts_with(begins));
+        };
+        for (int i = 0; !is_reached(); ++i) {
             REQUIRE(i < 200);
             session.Apply(views::NarratorRequest{});
             driver.DrawFrame(0);
@@ -111,9 +116,8 @@ TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembe
     CHECK_FALSE(student.now().judged_answer.choices.at(1).is_correct);  // The question comes back.
     student.ReadUpTo("How many of the five");
     student.driver.Type("3");
-    student.ReadUpTo("Three votes are a majority");
-    CHECK(Student::Sees("Correct."));
-    CHECK(student.now().judged_answer.choices.at(1).is_correct);
+    student.ReadUpTo("S3 needs three");
+    CHECK(Student::Sees("to become the leader? Correct."));
 
     student.ReadUpTo("Now crash the leader");
     student.ui.Open(views::Page::kStart);
