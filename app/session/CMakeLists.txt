@@ -22,7 +22,7 @@ raftarium_library(app_session
     package_player.cpp
     packed_text.cpp
     parse_values.cpp
-    presenter.cpp
+    projector.cpp
     saved_session.cpp
     scenarios.cpp
     session.cpp

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/session/frame.h"
-#include "app/session/presenter.h"
+#include "app/session/projector.h"
 #include "app/session/session.h"
 #include "app/session/session_file.h"
 #include "app/session/settings.h"

@@ -143,7 +143,7 @@ TEST_CASE("presenter view: a run without slides is projected without its buttons
     TwoScreens screens;
     screens.session.Apply(views::OpenScenario{"first-election"});
     screens.Draw();
-    CHECK(screens.ClassSees("Thefirstelection"));
+    CHECK(screens.ClassSees("Follower"));
     CHECK(screens.LecturerSees("Exit"));
     CHECK_FALSE(screens.ClassSees("Exit"));
 }

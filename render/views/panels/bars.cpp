@@ -305,9 +305,9 @@ class TopBar {
 
     // Present mode has no playback bar, so a presenter without a keyboard needs these.
     void DrawPresenterControls(bool with_time) {
-        if (!view_.shows_controls) return;
-        Item("###present", Action::kPresent, _("Exit"), Right(Width(_("Exit"))));
-        if (with_time && view_.app_state.has_web_address)
+        if (view_.shows_controls)
+            Item("###present", Action::kPresent, _("Exit"), Right(Width(_("Exit"))));
+        if (view_.shows_controls && with_time && view_.app_state.has_web_address)
             Item("###qr-code", Action::kQrCode, _("QR code"), Right(Width(_("QR code"))));
         const auto button = [&](const char* id, Icon icon, Action action) {
             const Rect box =

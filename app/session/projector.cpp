@@ -1,6 +1,6 @@
 // Draws the projector's picture, and gathers the next slide and the notes for the presenter view.
 
-#include "app/session/presenter.h"
+#include "app/session/projector.h"
 
 #include <algorithm>
 #include <ctime>
