@@ -70,7 +70,7 @@ struct Window {
 
 std::string LessonWith(const std::string& parts, const std::string& action) {
     return std::string("# lesson: 1\n") + kCluster + "show " + parts +
-           "\nsay \"Calm.\"\nact \"Go.\"\n" + action + "\nrun 20ms\nsay \"Done.\"\n";
+           "\nsay \"Quiet.\"\nact \"Go.\"\n" + action + "\nrun 20ms\nsay \"Done.\"\n";
 }
 
 }  // namespace
@@ -141,13 +141,13 @@ TEST_CASE("acting: another action replaces the page's text, and a button or Esc 
         window.Click(window.ServerCenter(1));
         window.Click("Isolate");
         CHECK(Window::Sees("yourownrun"));
-        CHECK_FALSE(Window::Sees("Calm."));
+        CHECK_FALSE(Window::Sees("Quiet."));
         CHECK_FALSE(window.Find("###action-mark-1").has_value());
         CHECK(window.session.playing());
         window.Press(ImGuiKey_Space);
         CHECK_FALSE(window.session.playing());
         uses_key ? window.Press(ImGuiKey_Escape) : window.Click("Backtothelesson");
-        CHECK(Window::Sees("Calm."));
+        CHECK(Window::Sees("Quiet."));
         CHECK(window.Find("###action-mark-1").has_value());
     }
 }
@@ -166,7 +166,7 @@ TEST_CASE("acting: a finished request stays on later pages only if they speak of
 
 TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it was drawn") {
     Window window(std::string(kCluster) +
-                  "slide \"Heartbeats\"\nshow ring\nnote S1 \"boss\"\nsay \"Calm.\"\nrun 20ms\n"
+                  "slide \"Heartbeats\"\nshow ring\nnote S1 \"boss\"\nsay \"Quiet.\"\nrun 20ms\n"
                   "say \"Done.\"\n");
     REQUIRE(window.ui.in_present_mode);
     const Vec2 corner{2, 2};
@@ -181,7 +181,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     window.Press(ImGuiKey_PageUp);  // Back to the moment at which the slide's text was current.
     for (int i = 0; !window.session.cluster().leader(); ++i) {
         REQUIRE(i < 40);
-        for (const char* const old_text : {"Heartbeats", "boss", "Calm."})
+        for (const char* const old_text : {"Heartbeats", "boss", "Quiet."})
             CHECK_FALSE(Window::Sees(old_text));
         window.Press(ImGuiKey_PageDown);
     }
@@ -203,7 +203,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     CHECK(window.session.playing());
     window.Press(ImGuiKey_F);
     CHECK(window.session.cluster().servers()[0].up());
-    CHECK(Window::Sees("Calm."));
+    CHECK(Window::Sees("Quiet."));
 }
 
 }  // namespace app::acting_test
