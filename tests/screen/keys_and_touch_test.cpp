@@ -365,7 +365,7 @@ TEST_CASE("keyboard: the arrow keys move a focused slider and do not turn the pa
 TEST_CASE("touch: no text names a key or a click") {
     Student student(Device::kTouch, "lesson-01-leader-election");
     student.SkipTo(State::kTask);
-    student.Use("###tell-hint");
+    while (student.now().has_more_hints) student.Use("###tell-hint");
     CHECK(Student::Sees("Tap S"));
     CHECK_FALSE(Student::Sees("Click"));
     CHECK_FALSE(Student::Sees("Space"));
