@@ -152,6 +152,16 @@ TEST_CASE("acting: another action replaces the page's text, and a button or Esc 
     }
 }
 
+TEST_CASE("acting: on a phone too, a side run can be opened in the sandbox") {
+    Window window(LessonWith("ring", "crash S2"), {390, 664});
+    window.Click(window.ServerCenter(1));
+    window.Click("Isolate");
+    window.Click("Sandbox");
+    CHECK(window.ui.shows_all_panels);
+    window.Click("Backtothelesson");
+    CHECK(Window::Sees("Quiet."));
+}
+
 TEST_CASE("acting: a finished request stays on later pages only if they speak of it") {
     Window window(std::string("# lesson: 1\n") + kCluster +
                   "show ring clients\nput x 1\nrun until answered\nsay \"One.\"\nrun 1ms\n"

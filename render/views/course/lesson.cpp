@@ -763,6 +763,13 @@ class NarrationStrip {
             free_area.min.x +=
                 canvas_->MeasureText(back_label, link_style).x + theme_.spacing.medium;
         }
+        // A phone has no room for this link at the right end.
+        if (narration_.in_sandbox && IsNarrow(area_, theme_)) {
+            const LinkResult link = TextLink(view_, "###tell-sandbox", view_.Say(_("Sandbox")),
+                                             {footer.min.x, y}, link_style);
+            if (link.clicked) view_.ui.shows_all_panels = true;
+            free_area.min.x += link.width + theme_.spacing.medium;
+        }
         free_area.max.x = DrawRightEnd({footer.max.x, y}, link_style) - theme_.spacing.medium;
         if (*MainButtonLabel() != '\0') return DrawNext(free_area, link_style.size);
         if (!view_.AsksForTarget()) return;
