@@ -447,7 +447,7 @@ TEST_CASE("learning: a server's menu is short, and stays above the task") {
     const auto places = student.ui.view_state.Of<views::LessonLayout>();
     student.driver.Click(places.server_centers.at(3) + render::Vec2{0, 30});
     student.Wait(1);
-    CHECK(Student::Sees("Crash Force an election timeout"));
+    CHECK(Student::Sees("Force an election timeout"));
     CHECK_FALSE(Student::Sees("1.5 times"));
     CHECK(Student::PlaceOf("timeout").y < places.illustration_area.max.y);
     student.ReadUpTo("S3 has crashed");

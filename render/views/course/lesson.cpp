@@ -1118,7 +1118,7 @@ void DrawDetourBanner(const View& view, Rect& area) {
     area.min.y = banner.max.y;
 }
 
-// A remark on the illustration, at the right end of the row above it.
+// A note on the illustration, at the right end of the row above it.
 struct StatusNote {
     std::string text{};
     Color color{};
