@@ -238,7 +238,7 @@ testExtended('a demonstration is read aloud once', async () => {
 // ---- The presenter view ----
 
 const slideLink = () => run(() => read('link_to_slide'));
-const waitForSlide = number =>
+const waitForPage = number =>
     until(`slide ${number}`, async () => (await slideLink()).includes(`page=${number}&`));
 const switchTo = handle => browser.send('/window', {handle});
 
@@ -267,10 +267,10 @@ if (name === 'chromium') {
     await switchTo(popup);
     await browser.press('PageDown');
     await switchTo(main);
-    await waitForSlide(3);
+    await waitForPage(3);
     await until('the projector to follow', async () => await projected() !== second);
     await click('mouse', [50, 281]);  // Previous.
-    await waitForSlide(2);
+    await waitForPage(2);
     await until('the projector to go back', async () => await projected() === second);
 
     await switchTo(popup);
@@ -278,13 +278,13 @@ if (name === 'chromium') {
     await switchTo(main);
     await waitInPage('the presenter view to end', () => projector === null);
     await press('PageDown');
-    await waitForSlide(3);
+    await waitForPage(3);
 
     const secondPopup = await openProjector();
     await closeWindow();
     await switchTo(secondPopup);
     await waitForStart();
-    await waitForSlide(3);
+    await waitForPage(3);
     // The other cases expect a browser with its usual window.
     await browser.close();
     browser = await Browser.open(name);
