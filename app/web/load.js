@@ -46,22 +46,22 @@ const filesAsText = {};
 // Whether this is standalone.html, which contains the program with the Chinese catalog (pack.py).
 const isStandalone = Boolean(window.inlinedProgram);
 
-// Decodes the output of Python's base64.b85encode, in which "." replaces "<".
-function decodeBase85(text) {
-  const kDigits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz' +
-      '!#$%&()*+-;.=>?@^_`{|}~';
-  const values = new Map([...kDigits].map((digit, value) => [digit, value]));
-  const words = new DataView(new ArrayBuffer(Math.ceil(text.length / 5) * 4));
-  for (let at = 0; at < text.length; at += 5) {
-    let word = 0;
-    for (let i = at; i < at + 5; ++i) word = word * 85 + (values.get(text[i]) ?? 84);
-    words.setUint32(at / 5 * 4, word);
+// Decodes the output of `base91` in pack.py. `text` begins with its 91 digits.
+function decodeBase91(text) {
+  const values = new Map([...text.slice(0, 91)].map((digit, value) => [digit, value]));
+  const bytes = new Uint8Array((text.length - 91) / 16 * 13);
+  let bits = 0, bitCount = 0, length = 0;
+  for (let at = 91; at < text.length; at += 2) {
+    bits = bits << 13 | values.get(text[at]) * 91 + values.get(text[at + 1]);
+    for (bitCount += 13; bitCount >= 8; bitCount -= 8) bytes[length++] = bits >> bitCount - 8;
   }
-  return new Uint8Array(words.buffer, 0, Math.floor(text.length * 4 / 5));
+  // An xz stream ends with "YZ", so the zeros after it are padding.
+  while (length > 0 && bytes[length - 1] === 0) length -= 1;
+  return bytes.subarray(0, length);
 }
 
 async function streamOf(name, asked) {
-  if (isStandalone && name === 'program.bin') return new Response(decodeBase85(inlinedProgram)).body;
+  if (isStandalone && name === 'program.bin') return new Response(decodeBase91(inlinedProgram)).body;
   if (!canFetch) {
     if (!filesAsText[name]) await runScript(`${name}.js`);
     const bytes = Uint8Array.from(atob(filesAsText[name]), letter => letter.charCodeAt(0));

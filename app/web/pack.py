@@ -107,7 +107,7 @@ def program(catalog, modules):
     parts = [script(), catalog, *modules]
     # xz needs a decompressor in load.js, but its output is a fifth smaller than gzip's.
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
-           "dict_size": 1 << 22, "lc": 4, "pb": 0}
+           "dict_size": 1 << 23, "lc": 4, "pb": 0}
     return lzma.compress(struct.pack("<4I", *map(len, parts)) + b"".join(parts),
                          check=lzma.CHECK_CRC32, filters=[how])
 
@@ -145,10 +145,22 @@ def license_comment():
     return b"<!--\n%s-->\n" % re.sub("--+", "-", notices).encode()
 
 
+def base91(data):
+    """Returns the 91 digits, and then two of them for every 13 bits of `data`, padded with zeros."""
+    # The text goes into a JavaScript string, and a "<" could begin an HTML comment.
+    digits = bytes(code for code in range(ord("!"), ord("~") + 1) if code not in b"'\\<")
+    text = bytearray(digits)
+    for at in range(0, len(data), 13):
+        block = int.from_bytes(data[at:at + 13].ljust(13, b"\0"), "big")
+        for shift in range(7 * 13, -1, -13):
+            text.extend(digits[digit] for digit in divmod(block >> shift & 0x1FFF, 91))
+    return bytes(text)
+
+
 def standalone(files, whole_program):
     """Returns the whole app as one page. app/export/package_file.cpp fills in its element "package"."""
-    # Base64 would exceed 2 MiB, PHP's default upload limit. A "<" could begin an HTML comment.
-    inlined = base64.b85encode(whole_program).replace(b"<", b".")
+    # Base64 and Base85 would exceed 2 MiB, PHP's default upload limit.
+    inlined = base91(whole_program)
     assert not re.search(rb"</script|<!--", files["load.js"], re.I)
     scripts = (b"<!-- Sources: %s -->\n"
                b'<script id="package" type="application/json"></script>\n'
