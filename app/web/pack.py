@@ -121,9 +121,10 @@ def language_name():
 def chinese():
     """Returns the Chinese catalog without the messages that only the desktop program uses."""
     patterns = ("raft/**/*", "render/**/*", "app/log_import/*", "app/session/*", "app/web/*",
-                "app/os/files.*", "app/export/figure.*", "app/export/package_file.*")
+                "app/os/files.*", "app/export/figure.*", "app/export/package_file.*",
+                "app/export/slides.*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
-                  if path.suffix in (".h", ".cpp") and not path.match("raft/course/exam*"))
+                  if path.suffix in (".h", ".cpp") and not path.match("raft/course/exam[._]*"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",
         "--from-code=UTF-8", "-o", "used.pot", *used)
     catalog = run("msgcomm", root / "assets/translations/zh.po", "used.pot")
