@@ -346,6 +346,7 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
                         if (session.narration().state != State::kTask) break;
                         way += text + "; ";
                         session.Apply(views::RunCommandText{text});
+                        session.FinishWork();
                     }
                 }
                 if (!way.empty() && session.narration().state == State::kTaskDone) {
