@@ -62,7 +62,7 @@ bool IsName(const std::string& word) {
             "put get cas del delete register keepalive incr add to main what-if "
             // Commands in log and event labels, which are read without their spaces.
             "deletey dropAppendEntries keptto leftfrom newto putd putf putg putj puty rightfrom "
-            "xfrom getb getbfrom backofffast sfor "
+            "xfrom getb getbfrom backofffast sfor putq leadertimers "
             "crash restart pause resume cut heal run timeout no-session retry old new lost kept "
             "left right good bad as from mode set isolate "
             "inject "
