@@ -109,8 +109,7 @@ Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions
 }
 
 views::FigureSettings SettingsOf(const Shot& shot, raft::Language language) {
-    return views::FigureSettingsOf(shot.session->script().script, language,
-                                   session::SettingsLineCount(*shot.session));
+    return session::FigureSettingsHere(*shot.session, language);
 }
 
 std::vector<const raft::sim::Annotation*> AnnotationsIn(const AnnotationLines& lines) {

@@ -113,6 +113,15 @@ void ShowOpeningToast(Session& session, views::UiState& ui, bool opened_by_user)
     }
 }
 
+// A story with one title for all its steps, such as a reconstructed history, is read with buttons.
+bool OpensInPresentMode(const LoadedScript& script) {
+    const auto is_title = [](const raft::sim::Script::Line& line) {
+        return line.command.Is<raft::sim::SlideTitle>();
+    };
+    return IsLecture(script) && !script.is_edited_in_app &&
+           std::ranges::count_if(script.script.lines, is_title) > 1;
+}
+
 // Syncs `ui` with the session. When the session changes, resets per-session view state. Marks
 // opened scenarios and finished lessons as done. Applies a scenario's pupil names while it is open.
 void FollowSession(Session& session, views::UiState& ui) {
@@ -165,11 +174,9 @@ void FollowSession(Session& session, views::UiState& ui) {
         view && *view != ui.stage_view && !ui.slide) {
         ui.dock_view = *view;
     }
-    if (IsLecture(session.script()) && !session.script().is_edited_in_app &&
-        !IsCoursePage(ui.page) && !ui.slide)
-        ui.in_present_mode = true;
-    ui.shows_title_slide =
-        IsLecture(session.script()) && !session.script().is_edited_in_app && !ui.is_screenshot;
+    const bool is_presented = OpensInPresentMode(session.script());
+    if (is_presented && !IsCoursePage(ui.page) && !ui.slide) ui.in_present_mode = true;
+    ui.shows_title_slide = is_presented && !ui.is_screenshot;
     ShowOpeningToast(session, ui, opened_by_user);
     const bool uses_student_names = session.script().use_student_names;
     if (uses_student_names && !ui.uses_classroom_names) {
@@ -315,6 +322,7 @@ struct ScriptFigure {
     std::size_t document_id = 0;
     raft::Language language{};
     std::size_t line_count = 0;  // See `SettingsLineCount`.
+    bool in_side_run = false;
     views::FigureSettings settings{};
     bool has_annotations = false;
 };
@@ -324,10 +332,13 @@ void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& ap
     ScriptFigure& figure = ui.view_state.Of<ScriptFigure>();
     const std::size_t line_count = SettingsLineCount(session);
     if (figure.document_id != session.document().id() || figure.language != ui.language ||
-        figure.line_count != line_count) {
+        figure.line_count != line_count || figure.in_side_run != session.lesson().in_side_run()) {
         const raft::sim::Script& script = session.script().script;
-        figure = {session.document().id(), ui.language, line_count,
-                  views::FigureSettingsOf(script, ui.language, line_count),
+        figure = {session.document().id(),
+                  ui.language,
+                  line_count,
+                  session.lesson().in_side_run(),
+                  FigureSettingsHere(session, ui.language),
                   std::ranges::any_of(script.lines, [](const raft::sim::Script::Line& line) {
                       return line.command.Is<raft::sim::Annotation>();
                   })};

@@ -145,6 +145,16 @@ std::size_t SettingsLineCount(Session& session) {
                : session.script().script.lines.size();
 }
 
+render::views::FigureSettings FigureSettingsHere(Session& session, raft::Language language) {
+    auto settings = render::views::FigureSettingsOf(session.script().script, language,
+                                                    SettingsLineCount(session));
+    if (session.lesson().in_side_run()) {
+        settings.hidden_servers.clear();
+        settings.hidden_messages.clear();
+    }
+    return settings;
+}
+
 AnnotationLines AnnotationsHere(Session& session) {
     const raft::sim::Script& script = session.script().script;
     const raft::sim::History& history = session.history();

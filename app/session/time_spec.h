@@ -8,6 +8,7 @@
 #include "app/os/result.h"
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/script/script.h"
+#include "render/views/annotations.h"
 
 namespace app::session {
 
@@ -46,6 +47,9 @@ using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 // Returns how many of the script's lines decide names, fields and what is hidden: in a lesson
 // or on a slide with a title, those up to its current page, and otherwise all.
 [[nodiscard]] std::size_t SettingsLineCount(Session& session);
+// Returns the settings of those lines. A side run hides no server or message, since any can act.
+[[nodiscard]] render::views::FigureSettings FigureSettingsHere(Session& session,
+                                                               raft::Language language);
 // Returns the annotations for the session's current position: those of its page, of a bookmark
 // there, or of the end of its script.
 [[nodiscard]] AnnotationLines AnnotationsHere(Session& session);

@@ -849,11 +849,13 @@ std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, s
     return std::nullopt;
 }
 
-// Removes the parts that belong to the script, and adds those that the student acts on.
+// Removes the parts that belong to the script, and adds those that the student acts on or waits
+// for.
 void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
     std::erase(parts, sim::ScreenPart::kFutures);
     std::erase(parts, sim::ScreenPart::kWaiting);
-    parts.insert(parts.end(), {sim::ScreenPart::kRing, sim::ScreenPart::kLinks});
+    parts.insert(parts.end(), {sim::ScreenPart::kRing, sim::ScreenPart::kLinks,
+                               sim::ScreenPart::kTimers, sim::ScreenPart::kClients});
 }
 
 // Returns the slide of the page that ends before `line`.

@@ -397,7 +397,8 @@ void BeginInput(UiState& ui) {
                                  !is_in_state_editor);
 }
 
-// Counts down until tooltips are hidden. A click shortens the time; pointer movement resets it.
+// Counts down until tooltips are hidden. A click shortens the time, a clicker's key ends it, and
+// pointer movement resets it.
 void UpdateTooltipTimer(UiState& ui) {
     constexpr float kSecondsAfterClick = 1;
     const ImGuiIO& io = ImGui::GetIO();
@@ -407,6 +408,8 @@ void UpdateTooltipTimer(UiState& ui) {
     if (ImGui::IsMouseDown(ImGuiMouseButton_Left)) {
         ui.tooltip_seconds_left = std::min(ui.tooltip_seconds_left, kSecondsAfterClick);
     }
+    if (ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp))
+        ui.tooltip_seconds_left = 0;
 }
 
 }  // namespace

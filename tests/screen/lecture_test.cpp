@@ -369,4 +369,31 @@ TEST_CASE("lecture: a click opens the menu of a server, a link, a message or a l
     }
 }
 
+TEST_CASE("lecture: a clicker closes a menu, and ends the mark under a resting pointer") {
+    Talk talk;
+    talk.GoTo("1");
+    talk.driver.Click(FindFrameText("S3").value());
+    talk.Wait();
+    REQUIRE(talk.ui.menu_popup_opened);
+    REQUIRE(talk.ui.tooltip_seconds_left > 0);
+    talk.driver.Press(ImGuiKey_PageDown);
+    CHECK_FALSE(talk.ui.menu_popup_opened);
+    CHECK(talk.ui.tooltip_seconds_left == 0);
+}
+
+TEST_CASE("lecture: a side run shows the servers that its slide hides") {
+    session::Session session(ScriptOf(
+        "cluster 3\nhide S3\nslide \"A\"\nshow logs\nsay \"a\"\nslide \"B\"\nsay \"b\"\n"));
+    views::UiState ui;
+    InputDriver driver(Talk::Narrated(session), ui, {1280, 720});
+    driver.Type("1\n");
+    driver.DrawFrame();
+    REQUIRE(Shows("S2"));
+    CHECK_FALSE(Shows("S3"));
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    driver.DrawFrame();
+    driver.DrawFrame();
+    CHECK(Shows("S3"));
+}
+
 }  // namespace app::lecture_test

@@ -126,7 +126,9 @@ void HandleHitAreas(const View& view, std::span<const HitArea> areas, const Rect
         const bool is_pointed_at =
             is_pointer_free &&
             DistanceToSegment(pointer, area.from, area.to) <= std::max(area.radius, touch_radius);
-        if (is_pointed_at || target == view.ui.menu_target || target == view.ui.selected_target ||
+        // A pointer that was left on the slide marks nothing.
+        if ((is_pointed_at && view.ui.tooltip_seconds_left > 0) || target == view.ui.menu_target ||
+            target == view.ui.selected_target ||
             std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
             DrawHitArea(view, area);
         if (view.shows_controls && target.kind != TargetKind::kEntry &&

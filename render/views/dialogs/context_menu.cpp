@@ -553,7 +553,11 @@ void DrawMenu(const View& view) {
         if (!menu.rows.empty()) DrawMenuContent(view, menu, state, size.x);
         // The target can vanish, and a lesson's task can end, while the menu is open.
         const bool is_obsolete = menu.rows.empty() || (view.InLesson() && !view.AcceptsActions());
-        if (user_left_menu || is_obsolete || EscapePressed()) ImGui::CloseCurrentPopup();
+        // A clicker has no other way to close it.
+        const bool is_clicker_key =
+            ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp);
+        if (user_left_menu || is_obsolete || is_clicker_key || EscapePressed())
+            ImGui::CloseCurrentPopup();
         ImGui::EndPopup();
     }
     ImGui::PopStyleVar();

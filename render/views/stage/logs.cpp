@@ -771,6 +771,9 @@ void DrawLogsInFigure(const View& view, const Rect& area) {
     if (!comparison || layout->logs.empty()) return;
     const float y = layout->logs.back().row_layout.top_left.y + layout->row.row_pitch +
                     layout->font_size * 0.6F;
+    // Many rows can fill a slide down to its key.
+    if (panel.log_columns.slide_size.x > 0 && y > area.min.y + panel.log_columns.slide_size.y)
+        return;
     const float right = panel.log_columns.slide_size.x > 0
                             ? std::max(layout->right, area.min.x + panel.log_columns.slide_size.x)
                             : area.max.x;
