@@ -64,7 +64,7 @@ MsgId UnmetViolationText(const sim::Fact& fact) {
            : fact.property_name == NameOf(Property::kLeaderCompleteness)
                ? _("No leader lacks a committed entry yet.")
            : fact.property_name == NameOf(Property::kLinearizability)
-               ? _("No client has received a stale or incorrect result.")
+               ? _("No request has violated linearizability yet.")
                : _("The violation has not occurred yet.");
 }
 

@@ -10,6 +10,7 @@
 #include <span>
 #include <variant>
 
+#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/state_table.h"
 #include "raft/sim/script/trace_commands.h"
@@ -46,6 +47,17 @@ static void ContinueNameSeries(std::vector<std::string>& names) {
     }
 }
 
+// `lines` begin with a `cluster` command.
+static bool HasSeveralTerms(std::span<const raft::sim::Script::Line> lines) {
+    bool has_term = false;
+    for (const auto& line : lines.subspan(1)) {
+        if (line.command.Is<raft::sim::MakeCluster>()) break;
+        if (has_term && line.command.Is<raft::sim::FireTimeout>()) return true;
+        has_term |= line.command.Is<raft::sim::FireTimeout, raft::sim::SetInitialState>();
+    }
+    return false;
+}
+
 FigureSettings FigureSettingsOf(const raft::sim::Script& script, raft::Language language,
                                 std::size_t line_count) {
     using raft::sim::RpcField;
@@ -60,6 +72,8 @@ FigureSettings FigureSettingsOf(const raft::sim::Script& script, raft::Language 
         if (const auto* cluster = command.As<raft::sim::MakeCluster>()) {
             server_count = cluster->initial_membership.server_count();
             settings.given_log_length = 0;
+            settings.has_several_terms =
+                HasSeveralTerms({&line, script.lines.data() + script.lines.size()});
         } else if (const auto* given = command.As<raft::sim::SetInitialState>()) {
             settings.given_log_length = std::max(settings.given_log_length, given->log.size());
         } else if (const auto* trace = command.As<raft::sim::BeginTrace>()) {

@@ -357,7 +357,10 @@ bool PrefersLargeCommands(const View& view, Index first, Index last) {
         if (term == 0) term = entry.term;
         return entry.term != term;
     });
-    return terms_differ ? TeachesConfigurations(view, first, last) : has_command;
+    // A lesson's cells keep their format when the second term begins.
+    if (terms_differ || (view.InLesson() && SettingsOf(view).has_several_terms))
+        return TeachesConfigurations(view, first, last);
+    return has_command;
 }
 
 bool HasLongLogs(const View& view) {

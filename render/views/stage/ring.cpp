@@ -705,7 +705,6 @@ class Ring {
         if (!view_.Shows(raft::sim::ScreenPart::kLinks)) return {};
         const bool is_large_cluster = ring_layout_.detail_level == DetailLevel::kSmall ||
                                       (servers_.size() > 5 && !ui_.cut_drag);
-        bool has_cut = !partition_sides_.empty();
         std::vector<ShownLink> links;
         for (Slot a = 0; a < servers_.size(); ++a) {
             for (Slot b = a + 1; b < servers_.size(); ++b) {
@@ -715,7 +714,6 @@ class Ring {
                                   IsHeld(network_, NodeAt(b), NodeAt(a));
                 std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
                 const bool is_healthy = !cut && !held && note.empty();
-                has_cut |= cut;
                 const bool touches_non_member =
                     std::ranges::count(outsiders_, a) + std::ranges::count(outsiders_, b) > 0;
                 const bool is_minor = touches_non_member ||
@@ -725,11 +723,6 @@ class Ring {
                 links.push_back({a, b, held, std::move(note)});
             }
         }
-        // On a page about logs, idle links matter only beside a cut, or if the student can use
-        // them.
-        if (view_.InLesson() && view_.Shows(raft::sim::ScreenPart::kLogs) && !has_cut &&
-            !view_.StudentHasControl() && !view_.AsksFor(TargetKind::kLink))
-            std::erase_if(links, [](const ShownLink& link) { return !link.held; });
         return links;
     }
 

@@ -407,7 +407,7 @@ TEST_CASE("lessons: a task restarts if its opportunity has passed") {
     session.Apply(views::Play{});
     PlayFor(session, 60 * kSecond);
     CHECK(session.narration().task_failed);
-    CHECK(session.narration().feedback.english().ends_with("a stale or incorrect result."));
+    CHECK(session.narration().feedback.english().ends_with("violated linearizability yet."));
     CHECK(StateOf(session.cluster()) != before);  // The failed attempt stays on screen.
     Want(session, Navigation::kNext);
     CHECK(session.narration().state == State::kTask);
