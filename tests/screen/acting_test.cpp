@@ -177,7 +177,7 @@ TEST_CASE("acting: a finished request stays on later pages only if they speak of
 TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it was drawn") {
     Window window(std::string(kCluster) +
                   "slide \"Heartbeats\"\nshow ring\nnote S1 \"boss\"\nsay \"Quiet.\"\nrun 20ms\n"
-                  "say \"Done.\"\n");
+                  "slide \"Later\"\nsay \"Done.\"\n");
     REQUIRE(window.ui.in_present_mode);
     const Vec2 corner{2, 2};
     window.driver.MoveTo(corner);
