@@ -37,6 +37,7 @@
 #include "render/views/actions.h"
 
 // Dear ImGui's GLFW backend exports this function, but does not declare it in its header.
+// NOLINTNEXTLINE(readability-identifier-naming)
 ImGuiKey ImGui_ImplGlfw_KeyToImGuiKey(int keycode, int scancode);
 
 namespace app::desktop {

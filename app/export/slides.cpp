@@ -198,7 +198,7 @@ class SlideText {
 
     // Returns an empty drawing of `size` pixels, on which one can draw while this object exists.
     [[nodiscard]] std::shared_ptr<render::DisplayList> NewDrawing(Vec2 size) {
-        const auto drawing = std::make_shared<render::DisplayList>(metrics_);
+        auto drawing = std::make_shared<render::DisplayList>(metrics_);
         drawing->set_area({{}, size});
         return drawing;
     }

@@ -421,7 +421,8 @@ void Trial::ReadToEnd() {
         driver_.Press(ImGuiKey_Escape);
         DrawFrames(6);
     }
-    if (session_.narration().in_sandbox)
+    // In a side run, which a scene can have too, Continue steps the cluster and never ends.
+    if (session_.visible_session().narration().in_sandbox)
         session_.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
     constexpr int kTextsMost = 400;
     for (int i = 0; session_.narration().page_count > 0; ++i) {

@@ -11,7 +11,7 @@ cmp "$folder/a.png" "$folder/b.png"
 "$program" render first-election -o "$folder/later.png" --at 260ms
 "$program" render first-election -o "$folder/select.png" --at 230ms --select S2
 # This scenario prefers another tab.
-"$program" render first-election -o "$folder/view.png" --at 230ms --view rules
+"$program" render first-election -o "$folder/view.png" --at 230ms --view terms
 for other in dark later select view; do
     if cmp -s "$folder/a.png" "$folder/$other.png"; then
         echo "$other.png should differ"
