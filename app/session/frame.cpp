@@ -94,12 +94,13 @@ void ShowOpeningToast(Session& session, views::UiState& ui, bool opened_by_user)
     const bool is_lesson = !session.script().lesson_number.empty();
     // The start page has its own message for this.
     if (is_lesson && session.document().was_resumed() && !IsCoursePage(ui.page) && !ui.slide) {
+        const std::string key = views::ShortcutLabel(views::SpecOf(views::Action::kRestart), ui);
         ui.toast_text =
             raft::FormatText(
-                ui.is_touch_input
+                ui.is_touch_input || key.empty()
                     ? _("Resumed where you left off.")
                     : _("Resumed where you left off. Press {key} to restart the lesson."),
-                {{"key", views::ShortcutLabel(views::Action::kRestart, ui.language)}})
+                {{"key", key}})
                 .In(ui.language);
     }
     // Moving from one lesson to the next needs no reminder.

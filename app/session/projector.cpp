@@ -113,7 +113,12 @@ bool RunPresenterFrame(Session& session, views::UiState& ui, const render::UiFon
 void EndPresenterView(views::UiState& ui, const raft::MsgId& message) {
     ui.uses_presenter_view = false;
     if (message.empty()) return;
-    const std::string key = views::ShortcutLabel(views::Action::kPresenterView, ui.language);
+    const views::ActionSpec& action = views::SpecOf(views::Action::kPresenterView);
+    std::string key = views::ShortcutLabel(action, ui);
+    if (key.empty()) {
+        key = views::ShortcutLabel(views::Action::kPalette, ui.language) + " > " +
+              action.title.In(ui.language);
+    }
     ui.toast_text = raft::FormatText(message, {{"key", key}}).In(ui.language);
 }
 

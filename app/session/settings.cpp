@@ -106,6 +106,7 @@ template <class Ui, class Visit>
 void ForFlags(Ui& ui, Visit visit) {
     visit("class-names", ui.uses_classroom_names);
     visit("reduced-motion", ui.reduced_motion);
+    visit("single-key-shortcuts", ui.uses_single_key_shortcuts);
     visit("timeline-details", ui.timeline_open);
     visit("start-page", ui.show_start_page_at_launch);
 }

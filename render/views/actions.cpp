@@ -529,6 +529,9 @@ std::vector<ActionSpec> AppearanceActions() {
                _("Name the servers after students, and call the leader the class monitor."),
                &UiState::uses_classroom_names),
         Switch(_("Reduced motion"), _("Turn off decorative animations."), &UiState::reduced_motion),
+        Switch(_("Single-key shortcuts"),
+               _("Use letters, digits and punctuation as shortcuts, without Ctrl."),
+               &UiState::uses_single_key_shortcuts),
         MakeAction(_("Zoom in"), resize_description,
                    {Global(Repeating(kCtrl | ImGuiKey_Equal)),
                     Global(Repeating(kCtrl | kShift | ImGuiKey_Equal)),
@@ -731,6 +734,18 @@ std::string ShortcutLabel(Action action, Language language) {
 
 namespace {
 
+// Returns whether `chord` works with the user's settings. A single-key shortcut is one that types a
+// character other than a space, which speech input and a slip of the hand can do by accident.
+bool IsEnabled(const UiState& ui, const KeyChord& chord) {
+    if (ui.uses_single_key_shortcuts || (chord.keys & kCtrl) != 0) return true;
+    if (chord.character != 0) return false;
+    const int key = chord.keys & ~ImGuiMod_Mask_;
+    const bool types_character = (key >= ImGuiKey_0 && key <= ImGuiKey_Z) ||
+                                 (key >= ImGuiKey_Apostrophe && key <= ImGuiKey_GraveAccent) ||
+                                 (key >= ImGuiKey_Keypad0 && key <= ImGuiKey_KeypadAdd);
+    return !types_character || key == ui.presenter_button_key;
+}
+
 bool IsPressed(const KeyChord& chord) {
     const ImGuiIO& io = ImGui::GetIO();
     if (chord.character != 0)
@@ -752,7 +767,7 @@ void HandleActions(const View& view) {
     for (const ActionSpec& spec : Actions()) {
         const bool closes_own_dialog = spec.toggles_dialog && IsOn(view.ui, spec);
         for (const KeyChord& chord : spec.chords) {
-            if (!IsPressed(chord)) continue;
+            if (!IsPressed(chord) || !IsEnabled(view.ui, chord)) continue;
             if (is_typing && !(chord.is_global && LeavesTextAlone(chord))) continue;
             if (is_modal_open && !chord.is_global && !closes_own_dialog) continue;
             return Perform(view, spec);
@@ -794,6 +809,17 @@ void HandleEscape(const View& view) {
 
 }  // namespace
 
+std::string ShortcutLabel(const ActionSpec& spec, const UiState& ui) {
+    for (const KeyChord& chord : spec.chords) {
+        if (IsEnabled(ui, chord)) return ShortcutLabel(ActionSpec{.chords = {chord}}, ui.language);
+    }
+    return {};
+}
+
+bool IsDigitPressed(const UiState& ui, int digit) {
+    return ui.uses_single_key_shortcuts && IsPressed(ImGuiKey_0 + digit);
+}
+
 bool IsModalOpen(const View& view) {
     return view.app_state.damaged_file_error != nullptr || IsJobActive(view) ||
            view.ui.page != Page::kSession || !view.ui.dialogs.empty();
@@ -814,7 +840,8 @@ static bool HandleSlideKeys(const View& view) {
     std::string& toast = view.ui.toast_text;
     TypedSlideNumber& typed = view.ViewState<TypedSlideNumber>();
     if (toast != typed.prompt) typed = {};
-    for (int digit = 0; digit <= 9 && !view.AsksForTarget(); ++digit) {
+    const bool takes_digits = view.ui.uses_single_key_shortcuts && !view.AsksForTarget();
+    for (int digit = 0; digit <= 9 && takes_digits; ++digit) {
         if (!IsPressed(ImGuiKey_0 + digit) && !IsPressed(ImGuiKey_Keypad0 + digit)) continue;
         typed.number = (10 * typed.number + static_cast<std::size_t>(digit)) % kNumberLimit;
         toast = typed.prompt = view.translator.Say(_("Press Enter to go to slide {n}."),
@@ -875,14 +902,14 @@ static bool HandleNarrationKeys(const View& view) {
     for (Slot slot = 0; narration.state == State::kQuestion && narration.choices.empty() &&
                         slot < 9 && slot < view.cluster.servers().size();
          ++slot) {
-        if (!IsPressed(ImGuiKey_1 + static_cast<int>(slot))) continue;
+        if (!IsDigitPressed(view.ui, static_cast<int>(slot) + 1)) continue;
         view.PostIntent(Select{{TargetKind::kServer, slot, 0}});
         return true;
     }
     const bool can_choose = is_task || (narration.state == State::kQuestion && !view.OnSlide());
     const std::vector<int> digits = DigitsFor(narration.choices);
     for (std::size_t i = 0; i < digits.size() && can_choose; ++i) {
-        if (digits[i] == kNoDigit || !IsPressed(ImGuiKey_0 + digits[i])) continue;
+        if (digits[i] == kNoDigit || !IsDigitPressed(view.ui, digits[i])) continue;
         Choose(view, i);
         return true;
     }
@@ -911,7 +938,7 @@ void HandleKeys(const View& view) {
     if (IsModalOpen(view) || (view.InLesson() && !selects_servers)) return;
     // Digits select servers.
     for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
-        if (!IsPressed(ImGuiKey_1 + static_cast<int>(slot))) continue;
+        if (!IsDigitPressed(view.ui, static_cast<int>(slot) + 1)) continue;
         // On a slide, the toast holds the number that is being typed.
         if (!view.OnSlide()) view.ui.toast_text.clear();
         view.PostIntent(Select{{TargetKind::kServer, slot, 0}});
@@ -921,15 +948,15 @@ void HandleKeys(const View& view) {
 void HandleWhatIfKeys(const View& view) {
     if (view.ui.menu_popup_opened || !view.ui.dialogs.empty()) return;
     for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
-        if (!IsPressed(ImGuiKey_1 + static_cast<int>(slot))) continue;
+        if (!IsDigitPressed(view.ui, static_cast<int>(slot) + 1)) continue;
         view.ui.toast_text.clear();
         view.ui.selected_target = {TargetKind::kServer, slot, 0};
     }
     for (const ActionSpec& spec : Actions()) {
         const bool is_available =
             spec.group == ActionGroup::kCluster || spec.group == ActionGroup::kAppearance;
-        const auto pressed = [](const KeyChord& chord) {
-            return !chord.is_global && IsPressed(chord);
+        const auto pressed = [&](const KeyChord& chord) {
+            return !chord.is_global && IsPressed(chord) && IsEnabled(view.ui, chord);
         };
         if (is_available && std::ranges::any_of(spec.chords, pressed)) return Perform(view, spec);
     }

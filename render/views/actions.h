@@ -156,6 +156,11 @@ struct TypedInput {
 // "" if it has none.
 [[nodiscard]] std::string ShortcutLabel(const ActionSpec& spec, Language language);
 [[nodiscard]] std::string ShortcutLabel(Action action, Language language);
+// The same for the first shortcut that the user has not switched off.
+[[nodiscard]] std::string ShortcutLabel(const ActionSpec& spec, const UiState& ui);
+
+// Returns whether the key of `digit`, 0 to 9, was pressed as a shortcut in this frame.
+[[nodiscard]] bool IsDigitPressed(const UiState& ui, int digit);
 
 // Returns whether a dialog or a page covers the panels and blocks their shortcuts.
 [[nodiscard]] bool IsModalOpen(const View& view);

@@ -54,8 +54,10 @@ void DrawPresenterNotes(const UiContext& context, Canvas& canvas,
 }
 
 // The buttons press keys, so that they do what a clicker does on every page and in every dialog.
-void DrawPresenterButtons(const UiContext& context, Language language, const Rect& row,
-                          bool was_blank) {
+void DrawPresenterButtons(const UiContext& context, UiState& ui, const Rect& row, bool was_blank) {
+    // The slide is drawn first, so it has seen the key by now.
+    if (ui.presenter_button_key != ImGuiKey_None && ImGui::IsKeyDown(ui.presenter_button_key))
+        ui.presenter_button_key = ImGuiKey_None;
     struct KeyButton {
         MsgId label;
         ImGuiKey key;
@@ -71,8 +73,9 @@ void DrawPresenterButtons(const UiContext& context, Language language, const Rec
     for (const KeyButton& button : buttons) {
         // The press that ends a blank screen must not also be a click, so the id changes with it.
         ImGui::PushID(was_blank ? -button.key : button.key);
-        if (TextButton(context, "###key", button.label.In(language), box,
+        if (TextButton(context, "###key", button.label.In(ui.language), box,
                        {.primary = button.key == (was_blank ? ImGuiKey_B : ImGuiKey_PageDown)})) {
+            ui.presenter_button_key = button.key;
             ImGui::GetIO().AddKeyEvent(button.key, true);
             ImGui::GetIO().AddKeyEvent(button.key, false);
         }
@@ -126,7 +129,7 @@ PresenterLayout LayOutPresenterView(Vec2 window) {
     return layout;
 }
 
-bool DrawPresenterView(const UiFonts& fonts, const UiState& ui, const PresenterLayout& layout,
+bool DrawPresenterView(const UiFonts& fonts, UiState& ui, const PresenterLayout& layout,
                        const PresenterContent& content) {
     const Language language = ui.language;
     // Dark in every theme, which sets the slides apart and does not light up the lecturer.
@@ -169,7 +172,7 @@ bool DrawPresenterView(const UiFonts& fonts, const UiState& ui, const PresenterL
                  kBareWindowFlags | ImGuiWindowFlags_NoBackground |
                      ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoFocusOnAppearing);
     ImGui::PopStyleVar();
-    DrawPresenterButtons(context, language, layout.buttons, content.was_blank);
+    DrawPresenterButtons(context, ui, layout.buttons, content.was_blank);
     const bool resets_time = DrawPresenterClocks(context, language, layout.clocks, content);
     ImGui::End();
     return resets_time;

@@ -39,7 +39,7 @@ struct PresenterContent {
 
 // Draws everything but the current slide. A button acts by queueing its key for the next frame.
 // Returns whether the user has reset the elapsed time.
-[[nodiscard]] bool DrawPresenterView(const UiFonts& fonts, const UiState& ui,
+[[nodiscard]] bool DrawPresenterView(const UiFonts& fonts, UiState& ui,
                                      const PresenterLayout& layout,
                                      const PresenterContent& content);
 

@@ -163,6 +163,8 @@ struct UiState {
     bool uses_classroom_names = false;  // Use classroom names; see `RelabelForClass`.
     bool reduced_motion = false;        // Disable animations; only virtual time moves things.
     float user_ui_scale = 1;            // The user's UI scale, 1 to 3.
+    // Letters, digits and punctuation are shortcuts even without Ctrl (WCAG 2.1.4).
+    bool uses_single_key_shortcuts = true;
 
     ViewKind stage_view{0};                 // The main view.
     ViewKind dock_view{1};                  // The selected tab; see `DockView`.
@@ -240,6 +242,9 @@ struct UiState {
     bool caption_open = true;
 
     KeyboardFocus keyboard_focus{};
+    // The key that a button of the presenter view has queued. It works without
+    // `uses_single_key_shortcuts` too.
+    ImGuiKey presenter_button_key = ImGuiKey_None;
     // The latest input was a touch, so texts name no key or mouse button.
     bool is_touch_input = false;
     std::optional<Detour> lesson_detour{};

@@ -362,6 +362,16 @@ TEST_CASE("keyboard: the arrow keys move a focused slider and do not turn the pa
     CHECK(student.now().page == page);
 }
 
+TEST_CASE("keyboard: a digit answers a question only with single-key shortcuts") {
+    Student student(Device::kKeys, "lesson-07-log-repair");
+    student.SkipTo(State::kQuestion);
+    for (const bool is_on : {false, true}) {
+        student.ui.uses_single_key_shortcuts = is_on;
+        for (const ImGuiKey key : {ImGuiKey_1, ImGuiKey_2, ImGuiKey_3}) student.Press(key);
+        CHECK(student.session.lesson().narrator().answers().empty() == !is_on);
+    }
+}
+
 TEST_CASE("touch: no text names a key or a click") {
     Student student(Device::kTouch, "lesson-01-leader-election");
     student.SkipTo(State::kTask);

@@ -158,6 +158,18 @@ TEST_CASE("presenter view: Blank hides the slide but not the notes, and a second
     CHECK(screens.ClassSees("Alpha"));
 }
 
+TEST_CASE("presenter view: its buttons work without single-key shortcuts, and their keys do not") {
+    TwoScreens screens;
+    screens.ui.uses_single_key_shortcuts = false;
+    screens.Click("Blank");
+    CHECK(screens.ui.is_screen_blank);
+    screens.Click("Blank");
+    screens.Press(ImGuiKey_B);
+    CHECK_FALSE(screens.ui.is_screen_blank);
+    screens.Press(ImGuiKey_2);
+    CHECK(screens.ui.toast_text.empty());
+}
+
 TEST_CASE("presenter view: the link with which the projector goes on alone opens the same slide") {
     TwoScreens screens;
     screens.Press(ImGuiKey_End);

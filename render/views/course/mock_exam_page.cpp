@@ -195,7 +195,8 @@ class ExamSheet {
     // Draws everything but the label.
     void DrawChoiceButton(std::size_t choice_index, int digit, const Rect& box) {
         const Question& question = exam_.questions[exam_.page_index];
-        const bool has_key = digit != kNoDigit && view_.ui.dialogs.empty();
+        const bool has_key =
+            digit != kNoDigit && view_.ui.dialogs.empty() && view_.ui.uses_single_key_shortcuts;
         const std::string id = "###choice-" + std::to_string(choice_index + 1);
         if (!exam_.is_submitted &&
             (InvisibleButtonAt(id.c_str(), box) ||

@@ -759,7 +759,7 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     }
     const bool has_keyboard_focus = view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput;
     for (Slot slot = 0; has_keyboard_focus && slot < demo_view.cluster.servers().size(); ++slot) {
-        if (ImGui::IsKeyPressed(static_cast<ImGuiKey>(ImGuiKey_1 + static_cast<int>(slot)), false))
+        if (IsDigitPressed(view.ui, static_cast<int>(slot) + 1))
             view.PostIntent(ToggleDemoServer{slot});
     }
     if (demo->playing) view.ui.needs_another_frame = true;

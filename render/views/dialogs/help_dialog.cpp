@@ -44,13 +44,14 @@ std::vector<HelpLine> HelpLines(const View& view) {
     };
     const ActionSpec* previous_spec = nullptr;
     for (const ActionSpec& spec : Actions()) {
-        if (spec.chords.empty()) continue;
+        const std::string shortcut = ShortcutLabel(spec, view.ui);
+        if (shortcut.empty()) continue;
         if (previous_spec == nullptr || previous_spec->group != spec.group) {
             add(NameOf(spec.group), {});
             if (spec.group == ActionGroup::kCluster) add(_("1 … 9"), _("Select a server"));
         }
         previous_spec = &spec;
-        lines.push_back({ShortcutLabel(spec, view.ui.language), view.Say(spec.title)});
+        lines.push_back({shortcut, view.Say(spec.title)});
         if (spec.id == Action::kAllSlides) add(_("12 Enter"), _("Go to slide 12"));
     }
     add(_("Tab"), _("Next control, server, entry or term"));

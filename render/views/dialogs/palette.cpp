@@ -352,8 +352,7 @@ bool DrawPaletteRow(const View& view, const PaletteRow& row, std::size_t positio
         row.action != nullptr ? DisabledReason(view, *row.action) : MsgId();
     const float y = box.center().y;
     float right = box.max.x - theme.spacing.small;
-    const std::string shortcut =
-        row.action != nullptr ? ShortcutLabel(*row.action, view.ui.language) : "";
+    const std::string shortcut = row.action != nullptr ? ShortcutLabel(*row.action, view.ui) : "";
     const std::string hint = !shortcut.empty() ? shortcut : view.Say(row.kind_label);
     const TextStyle hint_style{
         shortcut.empty() ? theme.text_muted : theme.text, theme.font_size.tiny,

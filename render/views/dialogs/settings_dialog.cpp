@@ -61,6 +61,9 @@ std::vector<Setting> SettingsOf(UiState& ui) {
         {_("Size"), sizes},
         {_("Animation"),
          {pick(_("Full"), ui.reduced_motion, false), pick(_("Reduced"), ui.reduced_motion, true)}},
+        {_("Single-key shortcuts"),
+         {pick(_("On", "a setting"), ui.uses_single_key_shortcuts, true),
+          pick(_("Off", "a setting"), ui.uses_single_key_shortcuts, false)}},
         {_("On startup"),
          {pick(_("Start page"), ui.show_start_page_at_launch, true),
           pick(_("Last session"), ui.show_start_page_at_launch, false)}},
@@ -128,7 +131,7 @@ void DrawSettingsDialog(const View& view, Vec2 screen) {
     ImguiCanvas canvas = WindowCanvas(view);
     const float width = ImGui::GetContentRegionAvail().x;
     const float content_top = ImGui::GetCursorScreenPos().y;
-    const float label_width = 120 * theme.scale;
+    const float label_width = 136 * theme.scale;
     Vec2 at = FromImgui(ImGui::GetCursorScreenPos()) + Vec2{theme.spacing.tight, 4 * theme.scale};
     const float right = at.x + width - theme.spacing.small;
     for (std::size_t i = 0; i < settings.size(); ++i) {

@@ -107,7 +107,7 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
         // This pivot keeps the tooltip inside the window.
         ImGui::SetNextWindowPos({box.center().x, bar_bottom}, ImGuiCond_Always,
                                 {box.center().x / ImGui::GetIO().DisplaySize.x, 0});
-        const std::string shortcut = ShortcutLabel(spec, view.ui.language);
+        const std::string shortcut = ShortcutLabel(spec, view.ui);
         const std::string tooltip =
             view.Say(spec.description) + (shortcut.empty() ? "" : " (" + shortcut + ")");
         TooltipForLastItem(view, enabled ? tooltip.c_str() : view.Say(disabled_reason));

@@ -22,7 +22,7 @@ void ActionTooltip(const View& view, Action action) {
     if (!ImGui::IsItemHovered()) return;
     const ActionSpec& spec = SpecOf(action);
     const MsgId reason = DisabledReason(view, spec);
-    const std::string shortcut = ShortcutLabel(spec, view.ui.language);
+    const std::string shortcut = ShortcutLabel(spec, view.ui);
     std::string text = view.Say(reason.empty() ? spec.description : reason);
     if (reason.empty() && !shortcut.empty()) text += " (" + shortcut + ")";
     TooltipForLastItem(view, text.c_str());
@@ -476,7 +476,7 @@ bool DrawMenuRow(const View& view, const ActionSpec& spec, bool is_selected, flo
         {enabled ? theme.text : theme.text_muted, theme.font_size.body,
          view.ui.top_dialog() == Dialog::kToolsMenu ? FontKind::kSemiBold : FontKind::kRegular});
     const Vec2 end{box.max.x - theme.spacing.medium, at.y};
-    canvas.Text(end, ShortcutLabel(spec, view.ui.language),
+    canvas.Text(end, ShortcutLabel(spec, view.ui),
                 {theme.text_muted, theme.font_size.small, FontKind::kRegular, Align::kRight});
     if (IsOn(view.ui, spec)) {
         DrawIcon(canvas, Icon::kCheck, end - Vec2{theme.spacing.small, 0}, theme.spacing.medium,

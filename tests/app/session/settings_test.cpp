@@ -27,7 +27,7 @@ UiState Unusual() {
     ui.custom_server_positions = {{0.25F, 0.5F}, {1, 0}};
     ui.uses_classroom_names = ui.reduced_motion = true;
     ui.timeline_open = true;
-    ui.show_start_page_at_launch = false;
+    ui.show_start_page_at_launch = ui.uses_single_key_shortcuts = false;
     ui.side_panel_width = 400;
     ui.logs_height = 300;
     ui.timeline_height = 120;

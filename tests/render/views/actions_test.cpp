@@ -70,7 +70,8 @@ struct ActionFixture : HeadlessScreen {
         for (const bool on :
              {ui.uses_classroom_names, ui.reduced_motion, ui.timeline_open, ui.in_present_mode,
               ui.fullscreen, ui.show_state_machines, ui.show_disks, !ui.toast_text.empty(),
-              ui.menu_popup_opened, ui.logs_show_progress, ui.is_screen_blank}) {
+              ui.menu_popup_opened, ui.logs_show_progress, ui.is_screen_blank,
+              ui.uses_single_key_shortcuts}) {
             looks.push_back(on ? 1 : 0);
         }
         for (const Dialog dialog : ui.dialogs) looks.push_back(static_cast<double>(dialog));
@@ -157,6 +158,31 @@ TEST_CASE("actions: the palette finds each action, and its keys do the same") {
         CHECK(IsFoundByPalette(row, effect));
         for (const KeyChord& chord : row.chords) CHECK(ByKey(row, chord) == effect);
     }
+}
+
+TEST_CASE("actions: without single-key shortcuts, no character key has an effect or is named") {
+    for (const Page page : {Page::kSession, Page::kWhatIf}) {
+        ActionFixture fixture;
+        fixture.ui.uses_single_key_shortcuts = false;
+        fixture.ui.Open(page);
+        fixture.Frame();
+        const Effect nothing = fixture.After({});
+        const Target selection = fixture.ui.selected_target;
+        for (int key = ImGuiKey_0; key <= ImGuiKey_Z; ++key) {
+            CAPTURE(std::string(ImGui::GetKeyName(static_cast<ImGuiKey>(key))));
+            CHECK(fixture.After(fixture.PressChord(key)) == nothing);
+            CHECK(fixture.ui.selected_target == selection);
+        }
+        for (const KeyChord& chord : std::vector<KeyChord>{ImGuiMod_Shift | ImGuiKey_C,
+                                                           ImGuiKey_Period, '+', '-', '/', '?'})
+            CHECK(fixture.After(fixture.PressChord(chord)) == nothing);
+    }
+    ActionFixture fixture;
+    fixture.ui.uses_single_key_shortcuts = false;
+    CHECK(ShortcutLabel(SpecOf(Action::kCrash), fixture.ui).empty());
+    CHECK(ShortcutLabel(SpecOf(Action::kHelp), fixture.ui) == "F1");
+    CHECK(fixture.Press(ImGuiKey_Space) == Intents{Play{}});
+    CHECK(fixture.Press(ImGuiKey_Z, false, true) == Command("undo"));
 }
 
 TEST_CASE("actions: the main menu works by keyboard") {
