@@ -338,8 +338,10 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
 
 }  // namespace
 
-Color CommittedBandColor(const Theme& theme) {
-    return theme.success.WithAlpha(0.12F);
+void DrawBandPart(Canvas& canvas, const Theme& theme, const Rect& part) {
+    canvas.FillRect(part, 0, theme.success.WithAlpha(0.12F));
+    // The tint is too pale to show everyone where the band ends.
+    canvas.Line({part.max.x, part.min.y}, part.max, {theme.success, theme.thin_stroke});
 }
 
 bool TeachesConfigurations(const View& view, Index first, Index last) {
@@ -479,8 +481,8 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, In
         const TextStyle style{theme.success, font_size, FontKind::kSemiBold};
         const float name_width = canvas.MeasureText(name, style).x + theme.spacing.tight;
         const bool is_named = left - name_width >= strip.min.x;
-        canvas.FillRect({{is_named ? left - name_width : left, strip.min.y}, {right, strip.max.y}},
-                        0, CommittedBandColor(theme));
+        DrawBandPart(canvas, theme,
+                     {{is_named ? left - name_width : left, strip.min.y}, {right, strip.max.y}});
         if (is_named) canvas.Text({left - name_width + theme.spacing.tight, y}, name, style);
     }
     const TextStyle style{theme.text_muted, font_size, FontKind::kRegular, Align::kCenter};
@@ -533,7 +535,7 @@ void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedL
                                                    : logs[i + 1].row_layout.top_left.y - margin)}};
         corner.y = band.max.y;
         if (band.width() <= 0) continue;
-        canvas.FillRect(band, 0, CommittedBandColor(view.theme));
+        DrawBandPart(canvas, view.theme, band);
         for (FigurePanel* const panel : {view.figure_panel, view.annotation_panel}) {
             if (panel != nullptr) panel->background_rects.push_back(band);
         }

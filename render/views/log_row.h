@@ -62,8 +62,8 @@ void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedL
 // their names begins at x = `left`.
 void DrawAllLogs(const View& view, Canvas& canvas, LogRowLayout row, float left, float font_size);
 
-// Returns the color of the band of committed columns.
-[[nodiscard]] Color CommittedBandColor(const Theme& theme);
+// Draws a part of the band of committed columns: a tint, and a line at its right end.
+void DrawBandPart(Canvas& canvas, const Theme& theme, const Rect& part);
 // Returns whether the commands tell more than the terms in the columns `first` to `last`: all
 // entries there have one term, or a lesson shows a configuration there.
 [[nodiscard]] bool PrefersLargeCommands(const View& view, raft::Index first, raft::Index last);

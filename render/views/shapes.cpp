@@ -49,7 +49,7 @@ ServerColors ColorsOf(const View& view, const Server& server) {
     if (role == DisplayRole::kLeader) return {hue.outline, hue.outline, theme.text_on_accent};
     if (role == DisplayRole::kLearner || IsCampaigning(role))
         return {theme.panel_fill, hue.outline, theme.text};
-    if (role == DisplayRole::kDown) return {theme.down_fill, theme.border, theme.text_muted};
+    if (role == DisplayRole::kDown) return {theme.down_fill, theme.down_outline, theme.text_muted};
     if (role == DisplayRole::kUnknown)
         return {theme.stage_fill, theme.text_muted, theme.text_muted};
     return {hue.fill, hue.outline, theme.text_on_term};
@@ -86,7 +86,7 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
     const float width = std::max(placement.radius * 0.09F, 1.2F);
     const float fraction = static_cast<float>(time_left) / static_cast<float>(full_duration);
     const float radius = placement.radius * kTimerRadiusFactor - width / 2;
-    const Stroke stroke{Mix(view.theme.text_muted, view.theme.stage_fill, 0.35F), width};
+    const Stroke stroke{view.theme.timer_color, width};
     // A pause symbol takes the place of the start of a held timer's arc.
     const float start = server.timer_held() ? 0.04F : 0;
     const float end = server.timer_held() ? std::min(fraction, 1 - start) : fraction;

@@ -167,7 +167,8 @@ void DrawTallyRow(Canvas& canvas, const Theme& theme, const QuorumTally& tally,
                  start + Vec2{voter_width * static_cast<float>(to), mark_size * 0.35F}},
                 0, color);
         };
-        fill(0, row.voter_count, theme.link_color);
+        canvas.Line(start, start + Vec2{RowWidth(row, mark_size), 0},
+                    {theme.link_color, theme.normal_stroke});
         fill(0, row.votes.granted_count, theme.text);
         fill(row.voter_count - row.votes.rejected_count, row.voter_count, theme.alarm);
         majority_x = start.x + voter_width * static_cast<float>(majority);

@@ -37,6 +37,7 @@ constexpr auto kColors = std::to_array<ColorRow>({
     {&Theme::button_fill, {0xFDFDFE, 0x1D2838, 0xFFFFFF}},
     {&Theme::hover_fill, {0xE9EEF6, 0x293649, 0xE3EBF7}},
     {&Theme::border, {0xDCE1E9, 0x28344A, 0x767F8C}},
+    {&Theme::control_border, {0x7F8897, 0x748298, 0x767F8C}},
     {&Theme::track_fill, {0xE9ECF2, 0x1C2534, 0xE2E5EA}},
     {&Theme::text, {0x1C2530, 0xE9EEF5, 0x000000}},
     {&Theme::text_muted, {0x586273, 0x9DAABB, 0x2B3038}},
@@ -62,8 +63,9 @@ constexpr auto kColors = std::to_array<ColorRow>({
     {&Theme::quorum_old, {0x5A4700, 0xD9AE1E, 0x4A3900}},
     {&Theme::quorum_new, {0x005B79, 0x3BB6EA, 0x003E54}},
     {&Theme::down_fill, {0xDDE2EA, 0x2A3443, 0xE2E5EA}},
-    {&Theme::down_outline, {0xFFFFFF, 0x3A4658, 0x5E6672}},
-    {&Theme::link_color, {0xDDE1E9, 0x222D3E, 0x8B93A0}},
+    {&Theme::down_outline, {0x777F8E, 0x748298, 0x5E6672}},
+    {&Theme::link_color, {0x848C9B, 0x616E83, 0x8B93A0}},
+    {&Theme::timer_color, {0x7F8795, 0x6A7483, 0x75787E}},
     {&Theme::message_color, {0x3C4757, 0xC3CEDC, 0x222B38}},
 });
 
@@ -146,7 +148,8 @@ void ApplyStyle(const Theme& theme) {
     set(theme.panel_fill, {ImGuiCol_WindowBg, ImGuiCol_ChildBg});
     set(theme.panel_fill.WithAlpha(0), {ImGuiCol_ScrollbarBg});
     set(theme.button_fill, {ImGuiCol_PopupBg, ImGuiCol_Button});
-    set(theme.border, {ImGuiCol_Border, ImGuiCol_Separator, ImGuiCol_ScrollbarGrab});
+    set(theme.border, {ImGuiCol_Separator});
+    set(theme.control_border, {ImGuiCol_Border, ImGuiCol_ScrollbarGrab});
     set(theme.card_fill, {ImGuiCol_FrameBg, ImGuiCol_FrameBgHovered, ImGuiCol_FrameBgActive});
     set(theme.hover_fill, {ImGuiCol_ButtonHovered, ImGuiCol_ButtonActive, ImGuiCol_Header,
                            ImGuiCol_HeaderHovered, ImGuiCol_HeaderActive});

@@ -60,7 +60,10 @@ struct Theme {
     Color card_fill{};    // Boxes on a panel.
     Color button_fill{};  // Buttons, pills and captions.
     Color hover_fill{};   // A raised surface under the pointer.
-    Color border{};
+    Color border{};       // Separators, and frames around what its text already identifies.
+    // The edge of a control that has no label, such as a text field: at least 3:1 on any
+    // background.
+    Color control_border{};
     Color track_fill{};  // Empty log rows and the unfilled part of a timer.
 
     // Text colors.
@@ -98,10 +101,11 @@ struct Theme {
     Color quorum_old{};
     Color quorum_new{};
 
-    // Crashed servers, links and neutral messages.
+    // Crashed servers, links and other thin lines that carry meaning, and neutral messages.
     Color down_fill{};
     Color down_outline{};
     Color link_color{};
+    Color timer_color{};
     Color message_color{};
 
     std::array<TermHue, 8> term_hues{};

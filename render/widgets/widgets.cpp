@@ -133,7 +133,7 @@ void DrawFace(Canvas& canvas, const Theme& theme, const Rect& rect, ButtonStyle 
     if (style.primary) fill = theme.accent;
     canvas.FillRect(rect, theme.corner_radius, fill);
     const Color border = style.primary || style.is_on ? theme.accent : theme.border;
-    if (!style.borderless)
+    if (!style.borderless || style.is_on)
         canvas.StrokeRect(rect, theme.corner_radius, {border, theme.thin_stroke});
 }
 
@@ -246,6 +246,14 @@ void DrawEllipsized(Canvas& canvas, Vec2 at, std::string_view text, const TextSt
     canvas.Text(at, Ellipsize(canvas, text, style, width), style);
 }
 
+void DrawRowHighlight(Canvas& canvas, const Theme& theme, const Rect& row, float corner_radius,
+                      bool is_selected) {
+    canvas.FillRect(row, corner_radius, is_selected ? theme.accent_soft : theme.hover_fill);
+    if (!is_selected) return;
+    canvas.StrokeRect(row.Inset(theme.thin_stroke), corner_radius,
+                      {theme.accent, theme.normal_stroke});
+}
+
 void TooltipForLastItem(const UiContext& ui_context, const char* text) {
     if (!ui_context.shows_tooltips || !ImGui::IsItemHovered()) return;
     const FontScope font(ui_context, FontKind::kRegular, ui_context.theme.font_size.small);
@@ -272,7 +280,8 @@ std::optional<float> Slider(const UiContext& ui_context, const char* id, const R
     ImguiCanvas canvas = WindowCanvas(ui_context);
     const float half = 2 * theme.scale;
     const Vec2 at{start + length * fraction, rect.center().y};
-    canvas.FillRect({{rect.min.x, at.y - half}, {rect.max.x, at.y + half}}, half, theme.border);
+    canvas.FillRect({{rect.min.x, at.y - half}, {rect.max.x, at.y + half}}, half,
+                    theme.control_border);
     canvas.FillRect({{rect.min.x, at.y - half}, {at.x, at.y + half}}, half, theme.accent);
     canvas.Disc(at, ImGui::IsItemHovered() ? knob_radius * 1.15F : knob_radius, theme.accent);
     return dragged_fraction;

@@ -82,6 +82,11 @@ void DrawWithSubscripts(Canvas& canvas, Vec2 at, std::string_view text, const Te
 void DrawEllipsized(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
                     float width);
 
+// Draws the background of a list's row that is selected, or else under the pointer. A selected row
+// has an outline, because no fill that keeps its text readable has a contrast of 3:1.
+void DrawRowHighlight(Canvas& canvas, const Theme& theme, const Rect& row, float corner_radius,
+                      bool is_selected);
+
 // Shows a one-sentence tooltip while the last ImGui item is hovered.
 void TooltipForLastItem(const UiContext& ui_context, const char* text);
 
@@ -97,7 +102,7 @@ bool PointerAreaAt(const char* id, const Rect& rect);
 struct ButtonStyle {
     bool primary = false;     // Filled with the accent color.
     bool is_on = false;       // A toggle in its on state.
-    bool borderless = false;  // No border, and no background unless hovered or on.
+    bool borderless = false;  // No border unless on, and no background unless hovered or on.
     bool enabled = true;      // A disabled button is dimmed and ignores clicks.
 };
 

@@ -102,7 +102,8 @@ void DrawStepsSoFar(const View& view, const Rect& area) {
     for (std::size_t i = 0; i < std::min(narration.built_answer.size() + 1, row_count); ++i) {
         Rect box = column.Row(i);
         if (i == narration.built_answer.size()) {
-            return canvas.StrokeRect(box, theme.corner_radius, {theme.border, theme.normal_stroke});
+            return canvas.StrokeRect(box, theme.corner_radius,
+                                     {theme.control_border, theme.thin_stroke});
         }
         canvas.FillRect(box, theme.corner_radius, theme.accent_soft);
         const float number_width = 32 * theme.scale;

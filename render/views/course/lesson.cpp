@@ -561,8 +561,7 @@ class NarrationStrip {
                     raft::sim::ValueOf(view_.cluster.options(),
                                        choice.option_command->As<raft::sim::SetOption>()->name);
             if (is_current_setting || choice.is_selected)
-                canvas_->FillRect(box.Inset(theme_.normal_stroke), theme_.corner_radius,
-                                  theme_.accent_soft);
+                DrawRowHighlight(*canvas_, theme_, box, theme_.corner_radius, true);
             if (narration_.is_multi_select) DrawCheckBox(choice.is_selected, box);
             const Color text_color = choice.was_chosen ? theme_.text_muted : theme_.text;
             DrawChoice(choice, box, text_color);
@@ -581,18 +580,21 @@ class NarrationStrip {
     }
 
     // Draws a choice of an answered question, marked as right, partly right or wrongly chosen.
-    // Where several could be selected, the selected ones are filled, so that a missed one stands
-    // out.
+    // Where several could be selected, the selected ones are filled, and a missed one is dashed.
     void DrawJudged(const Narration::Choice& choice, const Rect& box) {
         const bool is_marked = choice.is_correct || choice.was_chosen;
         const Color border_color = choice.is_correct        ? theme_.success
                                    : choice.is_partly_right ? theme_.text_muted
                                    : choice.was_chosen      ? theme_.alarm
                                                             : theme_.border;
-        if (narration_.judged_answer.is_multi_select && choice.was_chosen)
+        Stroke border{border_color, is_marked ? theme_.normal_stroke : theme_.thin_stroke};
+        if (narration_.judged_answer.is_multi_select && choice.was_chosen) {
             canvas_->FillRect(box, theme_.corner_radius, theme_.accent_soft);
-        canvas_->StrokeRect(box, theme_.corner_radius,
-                            {border_color, is_marked ? theme_.normal_stroke : theme_.thin_stroke});
+        } else if (narration_.judged_answer.is_multi_select && choice.is_correct &&
+                   std::ranges::any_of(choices_, &Narration::Choice::was_chosen)) {
+            border.dash_length = border.gap_length = theme_.spacing.tight;
+        }
+        canvas_->StrokeRect(box, theme_.corner_radius, border);
         const float icon_size = 15 * theme_.scale;
         if (is_marked) {
             const Icon icon = choice.is_correct        ? Icon::kCheck
@@ -937,7 +939,7 @@ float DrawLessonBarControls(const View& view, const Rect& bar) {
     for (std::size_t page = narration.page_count; page > 0; --page, at.x -= pitch) {
         const bool is_reached = page <= narration.page;
         canvas.Disc(at - Vec2{pitch / 2, 0}, pitch * (is_reached ? 0.3F : 0.2F),
-                    is_reached ? theme.accent : theme.border);
+                    is_reached ? theme.accent : theme.control_border);
     }
     return at.x - theme.spacing.small;
 }

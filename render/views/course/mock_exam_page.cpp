@@ -373,7 +373,7 @@ void DrawExamHeader(const View& view, const Rect& row) {
                         row.max.y - 2 * theme.normal_stroke};
         const Color color = exam.is_submitted    ? (exam.IsRight(i) ? theme.success : theme.alarm)
                             : exam.IsAnswered(i) ? theme.accent
-                                                 : theme.border;
+                                                 : theme.control_border;
         canvas.Line(from, from + Vec2{pitch - theme.spacing.tight, 0},
                     {color, theme.normal_stroke * (i == exam.page_index ? 3.0F : 1.5F)});
     }

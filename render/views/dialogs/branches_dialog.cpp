@@ -135,8 +135,7 @@ class HistoryBar {
               const MsgId& tooltip, bool on = false) {
         const bool clicked = InvisibleButtonAt(id, rect);
         if (on || ImGui::IsItemHovered()) {
-            canvas_.FillRect(rect, theme_.corner_radius_small,
-                             on ? theme_.accent_soft : theme_.hover_fill);
+            DrawRowHighlight(canvas_, theme_, rect, theme_.corner_radius_small, on);
         }
         float x = rect.min.x + theme_.spacing.tight;
         if (icon) {

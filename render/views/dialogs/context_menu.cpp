@@ -179,8 +179,7 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float w
     const bool clicked = ImGui::InvisibleButton(row.label.c_str(), {width, box.height()});
     if (is_selected && !ImGui::IsItemVisible()) ImGui::SetScrollHereY();
     if ((ImGui::IsItemHovered() && row.disabled_reason.empty()) || is_selected) {
-        canvas.FillRect(box, theme.corner_radius_small,
-                        is_selected ? theme.accent_soft : theme.hover_fill);
+        DrawRowHighlight(canvas, theme, box, theme.corner_radius_small, is_selected);
     }
     const Vec2 at =
         corner + Vec2{MenuIndent(theme, row),

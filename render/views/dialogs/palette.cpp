@@ -345,8 +345,7 @@ bool DrawPaletteRow(const View& view, const PaletteRow& row, std::size_t positio
     const bool clicked = ImGui::InvisibleButton("###row", {width, box.height()});
     ImGui::PopID();
     if (is_selected || ImGui::IsItemHovered()) {
-        canvas.FillRect(box, theme.corner_radius_small,
-                        is_selected ? theme.accent_soft : theme.hover_fill);
+        DrawRowHighlight(canvas, theme, box, theme.corner_radius_small, is_selected);
     }
     const MsgId disabled_reason =
         row.action != nullptr ? DisabledReason(view, *row.action) : MsgId();

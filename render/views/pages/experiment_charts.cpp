@@ -204,7 +204,7 @@ class ExperimentChart {
     }
 
     void DrawDistributions(const std::string& title) {
-        const Stroke paper_stroke{theme_.text_muted.WithAlpha(0.3F), theme_.thick_stroke * 1.8F};
+        const Stroke paper_stroke{theme_.link_color, theme_.thick_stroke * 1.8F};
         AddToLegend(series_.front()->varied_param);
         for (std::size_t n = 0; n < series_.size(); ++n) {
             const verify::Series& series = *series_[n];
@@ -339,8 +339,7 @@ class ExperimentChart {
                     std::ranges::find(columns, series->varied_value) - columns.begin());
                 const auto at = DrawMarks(*series, (column + column_offset) * pitch, axis);
                 if (at && previous_point)
-                    canvas_.Line(*previous_point, *at,
-                                 {StrokeOf(group).color.WithAlpha(0.5F), theme_.normal_stroke});
+                    canvas_.Line(*previous_point, *at, {StrokeOf(group).color, theme_.thin_stroke});
                 if (at && series == recommended_series)
                     canvas_.Arc(*at, 3 * theme_.thick_stroke, {},
                                 {theme_.success, theme_.normal_stroke * 1.5F});

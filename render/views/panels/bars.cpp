@@ -466,8 +466,7 @@ bool DrawMenuRow(const View& view, const ActionSpec& spec, bool is_selected, flo
     const bool clicked = InvisibleButtonAt("###action", box);
     ImGui::PopID();
     if (is_selected || ImGui::IsItemHovered()) {
-        canvas.FillRect(box, theme.corner_radius,
-                        is_selected ? theme.accent_soft : theme.hover_fill);
+        DrawRowHighlight(canvas, theme, box, theme.corner_radius, is_selected);
     }
     const Vec2 at = corner + Vec2{theme.spacing.medium, 17 * theme.scale};
     const bool enabled = DisabledReason(view, spec).empty();

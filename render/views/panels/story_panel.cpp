@@ -164,8 +164,7 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
     const bool is_asked_event = view.ui.why_event_id == line.event.id;
     const Rect inner_box = box.Inset(theme.spacing.hairline);
     if (is_asked_event || hovered) {
-        canvas.FillRect(inner_box, theme.corner_radius,
-                        is_asked_event ? theme.accent_soft : theme.hover_fill);
+        DrawRowHighlight(canvas, theme, inner_box, theme.corner_radius, is_asked_event);
     }
     // Mark lines at the current time. Compare times, since many events can share one.
     if (line.time_text == TimeText(view.cluster.now())) {

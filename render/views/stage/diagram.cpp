@@ -298,8 +298,7 @@ class Diagram {
             return DrawUnknownInterval(canvas_, theme_, from, to, y);
         const bool knows_why = view_.cluster.Knows(Knowledge::kReasons);
         if (band.role == DisplayRole::kDown || band.role == DisplayRole::kPaused) {
-            canvas_.Line({from, y}, {to, y},
-                         {theme_.text_muted.WithAlpha(0.35F), theme_.thin_stroke});
+            canvas_.Line({from, y}, {to, y}, {theme_.link_color, theme_.thin_stroke});
             if (!begins_in_range || band.start_time == 0) return;
             const bool is_down = band.role == DisplayRole::kDown;
             if (is_down)

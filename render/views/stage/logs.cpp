@@ -549,8 +549,8 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     }
     if (const auto mark = write(used_marks.has_commit_mark && used_marks.has_outlines,
                                 view.Say(_("committed")), size * 1.2F)) {
-        canvas.FillRect({*mark - Vec2{0, size * 0.45F}, *mark + Vec2{size * 0.9F, size * 0.45F}}, 0,
-                        CommittedBandColor(theme));
+        DrawBandPart(canvas, theme,
+                     {*mark - Vec2{0, size * 0.45F}, *mark + Vec2{size * 0.9F, size * 0.45F}});
     }
     if (view.export_canvas != nullptr) write_progress_marks();
 }

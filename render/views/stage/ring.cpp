@@ -294,7 +294,7 @@ class Ring {
         if (ui_.cut_drag) {
             for (const auto& [a, b] : LinksAcross(*ui_.cut_drag)) {
                 canvas_.Polyline(PointsOf(LinkOf(ring_layout_, a, b)),
-                                 {theme_.alarm.WithAlpha(0.45F), theme_.normal_stroke * 1.4F});
+                                 {theme_.alarm.WithAlpha(0.75F), theme_.normal_stroke * 1.4F});
             }
         }
         DrawLabels();
@@ -734,10 +734,8 @@ class Ring {
     void DrawLink(const ShownLink& link) {
         const Target target{TargetKind::kLink, link.a, link.b};
         const bool small = ring_layout_.detail_level == DetailLevel::kSmall;
-        Stroke stroke{theme_.link_color, small ? theme_.thin_stroke * 0.6F : theme_.normal_stroke};
-        // A large cluster has over a thousand links, which must not merge into a solid area.
-        if (small || (servers_.size() > 5 && ui_.theme == ThemeKind::kProjector))
-            stroke.color = theme_.link_color.WithAlpha(0.5F);
+        // Links stay in the background by being thin, since a paler color would be hard to see.
+        Stroke stroke{theme_.link_color, theme_.thin_stroke * (small ? 0.6F : 1)};
         const Lane lane = LinkOf(ring_layout_, link.a, link.b);
         // A link that joins the parts of one side passes over the cuts, like a bridge.
         const auto is_passed = [&](const Lane& cut) {
@@ -754,7 +752,7 @@ class Ring {
             stroke.color = theme_.text_muted;
         }
         if (IsCut(link.a, link.b) || IsCut(link.b, link.a))
-            stroke.color = theme_.alarm.WithAlpha(0.5F);
+            stroke.color = theme_.alarm.WithAlpha(0.75F);
         if (IsSelectedOrHovered(target)) stroke.width += theme_.normal_stroke;
         if (view_.IsSelected(target) || target == keyboard_target_) stroke.color = theme_.accent;
         DrawLane(lane, stroke);

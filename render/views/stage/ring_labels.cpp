@@ -105,7 +105,8 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const La
     if (!line.gauge_fraction) return kLabelLineHeight * font_size;
     const float top = bounds.min.y + kLabelLineHeight * font_size;
     Rect bar{{bounds.min.x, top}, {bounds.max.x, top + kLabelGaugeHeight * font_size * 0.7F}};
-    canvas.FillRect(bar, 0, view.theme.link_color);
+    FramedRect(canvas, bar, 0, view.theme.track_fill,
+               {view.theme.link_color, view.theme.thin_stroke});
     bar.max.x = bar.min.x + bar.width() * *line.gauge_fraction;
     if (*line.gauge_fraction > 0) canvas.FillRect(bar, 0, view.theme.success);
     return (kLabelLineHeight + kLabelGaugeHeight) * font_size;

@@ -52,7 +52,8 @@ struct DrawnLogs {
     // Whether the band of committed entries lies behind the first `text`.
     [[nodiscard]] bool IsInBand(const std::string& text) const {
         return std::ranges::any_of(canvas.shapes(), [&](const Shape& shape) {
-            return shape.color == CommittedBandColor(kTheme) &&
+            return shape.kind == ShapeKind::kFill &&
+                   shape.color == kTheme.success.WithAlpha(0.12F) &&
                    shape.bounds.Contains(BoxOf(text).center());
         });
     }
@@ -102,7 +103,7 @@ TEST_CASE("logs: a band marks what is committed, even if no server knows it any 
         CHECK(logs.canvas.HasText("solid: this server knows it is committed"));
     }
     screen.app_state.narration.asks_about_commit = true;
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kFill, CommittedBandColor(kTheme)) == 0);
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kFill, kTheme.success.WithAlpha(0.12F)) == 0);
 }
 
 TEST_CASE("logs: all twelve columns of Figure 7 fit in a window, on a projector and on a phone") {

@@ -126,13 +126,12 @@ TEST_CASE("server: one that is down is grey under a red cross, without a timer")
 TEST_CASE("server: the election timer is an arc of the remaining time") {
     const DrawnServer server("cluster 3\nset clock manual\ntimer S1 200ms\ntick S1 50\n");
     // The full circle is the longest timeout, 300 ms.
-    CHECK(server.canvas.First(ShapeKind::kArc, Mix(kTheme.text_muted, kTheme.stage_fill, 0.35F))
-              .share == doctest::Approx(0.5F));
+    CHECK(server.canvas.First(ShapeKind::kArc, kTheme.timer_color).share == doctest::Approx(0.5F));
 }
 
 TEST_CASE("server: a held timer stands still, and begins with a pause symbol") {
     const DrawnServer server("cluster 3\ntimer S1 200ms\nrun 50ms\nhold timers\nrun 1s\n");
-    const Color color = Mix(kTheme.text_muted, kTheme.stage_fill, 0.35F);
+    const Color color = kTheme.timer_color;
     CHECK(server.canvas.First(ShapeKind::kArc, color).share == doctest::Approx(0.46F));
     CHECK(server.canvas.Count(ShapeKind::kLine, color) == 2);
 }

@@ -110,6 +110,8 @@ std::vector<Color> NonAlarmColors(const Theme& t) {
             t.message_input_fill,
             t.quorum_new,
             t.link_color,
+            t.timer_color,
+            t.control_border,
             t.message_color,
             t.down_fill,
             t.down_outline,
@@ -183,10 +185,23 @@ TEST_CASE("theme: the projector's ink is readable from afar") {
     CHECK(Contrast(theme.accent, theme.panel_fill) >= kReadableFromAfar);
     CHECK(Contrast(theme.alarm, theme.panel_fill) >= kReadableFromAfar);
     CHECK(Contrast(theme.success, theme.success_soft) >= kReadableFromAfar);
-    // Unlike in the light and dark themes, borders and links have high contrast too.
+    // Unlike in the light and dark themes, even separators have high contrast.
     CHECK(Contrast(theme.border, theme.panel_fill) >= kVisible);
-    CHECK(Contrast(theme.link_color, theme.stage_fill) >= kVisible);
-    CHECK(Contrast(theme.down_outline, theme.down_fill) >= kVisible);
+}
+
+TEST_CASE("theme: controls, links and timers have the contrast of WCAG 1.4.11") {
+    ForEachTheme([](const Theme& theme) {
+        for (const Color ground : Surfaces(theme)) {
+            CHECK(Contrast(theme.control_border, ground) >= kVisible);
+            CHECK(Contrast(theme.accent, ground) >= kVisible);
+        }
+        for (const Color line : {theme.link_color, theme.timer_color, theme.down_outline}) {
+            for (const Color ground : {theme.stage_fill, theme.panel_fill, theme.card_fill})
+                CHECK(Contrast(line, ground) >= kVisible);
+        }
+        CHECK(Contrast(theme.down_outline, theme.down_fill) >= kVisible);
+        CHECK(Contrast(theme.success, theme.track_fill) >= kVisible);  // A lease's gauge.
+    });
 }
 
 TEST_CASE("theme: rims and marks stand out from what is behind them") {
