@@ -18,6 +18,7 @@ raftarium_library(render_views
     course/answer_builder.cpp
     course/definitions.cpp
     course/game.cpp
+    course/large_text.cpp
     course/lesson.cpp
     course/page_controls.cpp
     course/mock_exam_page.cpp

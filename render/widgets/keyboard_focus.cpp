@@ -115,4 +115,8 @@ int TakeArrowStep() {
     return int{TakeKey(ImGuiKey_RightArrow, true)} - int{TakeKey(ImGuiKey_LeftArrow, true)};
 }
 
+int TakeVerticalArrowStep() {
+    return int{TakeKey(ImGuiKey_DownArrow, true)} - int{TakeKey(ImGuiKey_UpArrow, true)};
+}
+
 }  // namespace render

@@ -72,5 +72,7 @@ void AddFieldTabStop(const Rect& rect);
 // For a focused slider: returns -1 for the left arrow key, 1 for the right one, and otherwise 0. No
 // other code sees the key press.
 [[nodiscard]] int TakeArrowStep();
+// The same for the up (-1) and down (1) arrow keys.
+[[nodiscard]] int TakeVerticalArrowStep();
 
 }  // namespace render

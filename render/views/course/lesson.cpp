@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <cmath>
 #include <cstdlib>
 #include <functional>
 #include <numeric>
@@ -22,6 +23,7 @@
 #include "render/views/actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/definitions.h"
+#include "render/views/course/large_text.h"
 #include "render/views/course/lesson.h"
 #include "render/views/course/review_page.h"
 #include "render/views/log_row.h"
@@ -100,18 +102,18 @@ class NarrationStrip {
     // `area` is the preferred size. If the page does not fit, the font shrinks a little, then the
     // strip grows upwards to at most `max_height`, and then the font shrinks further. Notes that
     // appear during a task take the place of older text instead, so that the illustration stays
-    // where it is.
+    // where it is. With large text nothing shrinks or is displaced, and the strip scrolls.
     NarrationStrip(const View& view, const Rect& area, float max_height)
         : view_(view),
           theme_(view.theme),
           narration_(view.app_state.narration),
           area_(area.Inset(view.theme.spacing.medium)),
-          uses_large_text_(view.InLesson()),
+          scrolls_(UsesLargeText(view)),
           choices_(ChoicesOf(narration_, IsNarrow(area_, theme_))),
           texts_(Texts()) {
         const float height_limit = std::max(max_height - 2 * theme_.spacing.medium, area_.height());
         const bool is_compact =
-            IsNarrow(area_, theme_) || ImGui::GetIO().DisplaySize.y < 600 * theme_.scale;
+            IsOnPhone() || ImGui::GetIO().DisplaySize.y < 600 * UnzoomedScale(view);
         const float usual_scale = !view.shows_controls ? 1.3F
                                   : is_compact         ? 1
                                                        : 1.15F * LessonMagnification(view);
@@ -125,7 +127,8 @@ class NarrationStrip {
             // A slightly smaller font disturbs less than a picture that moves. A video's strip
             // keeps its height for as long as the text is large.
             const bool keeps_height = view.shows_controls ? shrink > 0.85F : font_scale_ > 1.1F;
-            if (needed_height <= (keeps_height ? area_.height() + slack : height_limit)) break;
+            if (scrolls_ || needed_height <= (keeps_height ? area_.height() + slack : height_limit))
+                break;
         }
         if (needed_height > area_.height() + slack)
             area_.min.y = area_.max.y - std::min(needed_height, height_limit);
@@ -141,11 +144,19 @@ class NarrationStrip {
     }
 
     void Draw() {
-        BeginPanel("###telling", bounds(), theme_.panel_fill);
+        scrolls_ ? BeginScrollingText(view_, "###telling", bounds(), ContentKey())
+                 : BeginPanel("###telling", bounds(), theme_.panel_fill);
         ImguiCanvas canvas = WindowCanvas(view_);
         canvas_ = &canvas;
         canvas_->Line(bounds().min, {bounds().max.x, bounds().min.y},
                       {theme_.border, theme_.thin_stroke});
+        if (scrolls_) {
+            canvas_->PushClip(bounds());
+            MoveTo(bounds().min.y - ImGui::GetScrollY());
+            const float height = TextHeight() + ChoicesHeight() + FooterHeight();
+            // As in the constructor, the gap below the last line is not needed.
+            area_.max.y = std::max(area_.max.y, area_.min.y + height - theme_.spacing.small);
+        }
         const float footer_top = area_.max.y - FooterHeight();
         const float spare_height =
             std::max(footer_top - area_.min.y - TextHeight() - ChoicesHeight(), 0.0F);
@@ -156,8 +167,9 @@ class NarrationStrip {
             DrawTexts(area_.min.y + (view_.shows_controls ? margin : spare_height / 2));
         DrawChoices(bottom + std::min(spare_height / 2, theme_.spacing.tight));
         DrawFooter({{area_.min.x, footer_top}, area_.max});
+        if (scrolls_) canvas_->PopClip();
         canvas_ = nullptr;
-        EndPanel();
+        scrolls_ ? EndScrollingText(area_.max.y + theme_.spacing.small) : EndPanel();
     }
 
   private:
@@ -178,6 +190,21 @@ class NarrationStrip {
         bool continues_line = false;
         bool is_action = false;  // It asks for the page's action.
     };
+
+    // Returns whether the strip is as narrow as a phone, and not only because of large text.
+    [[nodiscard]] bool IsOnPhone() const {
+        return scrolls_ ? ImGui::GetIO().DisplaySize.x < 640 * UnzoomedScale(view_)
+                        : IsNarrow(area_, theme_);
+    }
+
+    // Returns a value that changes when there is new text to read from its beginning.
+    [[nodiscard]] std::size_t ContentKey() const {
+        return std::hash<std::string>()(
+            std::to_string(narration_.page) + " " +
+            std::to_string(static_cast<int>(narration_.judged_answer.verdict)) +
+            (narration_.state == State::kTaskDone ? " done " : " ") +
+            (texts_.empty() ? "" : texts_.front().content));
+    }
 
     void Add(std::vector<Text>& texts, const raft::LocalizedText& phrase, Color color,
              float size_factor = 1, FontKind font = FontKind::kSemiBold) const {
@@ -254,7 +281,7 @@ class NarrationStrip {
                                         {"question", narration_.next_lesson_teaser}}),
                 theme_.accent, kMinorFontScale, FontKind::kRegular);
             // A wider screen has the result above the illustration.
-            if (IsNarrow(area_, theme_) && view_.shows_controls)
+            if ((IsNarrow(area_, theme_) || scrolls_) && view_.shows_controls)
                 Add(texts, ResultText(narration_.score), theme_.text_muted, kMinorFontScale,
                     FontKind::kRegular);
             Add(texts, view_.ui.hand_in_confirmation, theme_.success, kMinorFontScale);
@@ -280,6 +307,9 @@ class NarrationStrip {
         }
         if (!is_advancing && narration_.is_multi_select)
             Add(texts, _("Select all that apply."), theme_.text_muted, kMinorFontScale,
+                FontKind::kRegular);
+        if (StacksFooter() && view_.AsksForTarget() && !narration_.build_command)
+            Add(texts, _("Select your answer in the picture."), theme_.text_muted, kMinorFontScale,
                 FontKind::kRegular);
         if (narration_.state == State::kTaskDone) Add(texts, _("Task complete."), theme_.success);
         if (view_.shows_controls && TimersHeld()) {
@@ -372,7 +402,7 @@ class NarrationStrip {
         float permanent_height = controls_height + TextHeight();
         for (const Text& text : texts_)
             permanent_height -= text.is_transient ? ParagraphHeight(text) : 0;
-        if (narration_.state != State::kTask || permanent_height > height_limit)
+        if (narration_.state != State::kTask || permanent_height > height_limit || scrolls_)
             return TextHeight() + controls_height;
         // The reminder comes unasked, and so must not displace what the student is reading.
         const float reminder_height = (IsNarrow(area_, theme_) ? 2.0F : 1.0F) *
@@ -388,6 +418,11 @@ class NarrationStrip {
             shown_texts_.erase(evicted_text);
         }
         return available_height;
+    }
+
+    // Returns whether the main button has a row of its own, with the links in further rows.
+    [[nodiscard]] bool StacksFooter() const {
+        return scrolls_ && area_.width() < 760 * theme_.scale;
     }
 
     [[nodiscard]] float FooterHeight() const {
@@ -747,14 +782,18 @@ class NarrationStrip {
         return "";
     }
 
+    // If the controls need further rows, it extends `area_` downwards.
     void DrawFooter(const Rect& footer) {
         if (!view_.shows_controls) return;
-        const float y = footer.center().y;
-        const TextStyle link_style{theme_.text_muted,
-                                   uses_large_text_ && !IsNarrow(area_, theme_)
-                                       ? theme_.font_size.large
-                                       : theme_.font_size.body,
-                                   FontKind::kSemiBold};
+        const TextStyle link_style{
+            theme_.text_muted,
+            view_.InLesson() && !IsOnPhone() ? theme_.font_size.large : theme_.font_size.body,
+            FontKind::kSemiBold};
+        float y = footer.center().y;
+        if (StacksFooter() && *MainButtonLabel() != '\0') {
+            DrawNext(footer, link_style.size);
+            y += footer.height();
+        }
         Rect free_area = footer;  // The space between the links at both ends.
         if (narration_.can_go_back && !narration_.in_sandbox) {
             const bool undoes_answer_part = !narration_.built_answer.empty() && !Solved();
@@ -766,13 +805,17 @@ class NarrationStrip {
                 canvas_->MeasureText(back_label, link_style).x + theme_.spacing.medium;
         }
         // A phone has no room for this link at the right end.
-        if (narration_.in_sandbox && IsNarrow(area_, theme_)) {
+        if (narration_.in_sandbox && IsNarrow(area_, theme_) && !scrolls_) {
             const LinkResult link = TextLink(view_, "###tell-sandbox", view_.Say(_("Sandbox")),
                                              {footer.min.x, y}, link_style);
             if (link.clicked) view_.ui.shows_all_panels = true;
             free_area.min.x += link.width + theme_.spacing.medium;
         }
-        free_area.max.x = DrawRightEnd({footer.max.x, y}, link_style) - theme_.spacing.medium;
+        const Vec2 end = DrawRightEnd({footer.max.x, y}, free_area.min.x, link_style);
+        if (free_area != footer || end.x < footer.max.x)
+            area_.max.y = std::max(area_.max.y, end.y + link_style.size / 2);
+        if (StacksFooter()) return;
+        free_area.max.x = end.x - theme_.spacing.medium;
         if (*MainButtonLabel() != '\0') return DrawNext(free_area, link_style.size);
         if (!view_.AsksForTarget()) return;
         const char* const instruction =
@@ -813,19 +856,25 @@ class NarrationStrip {
                       {theme_.text_muted, theme_.font_size.small});
     }
 
-    // Draws the links at the right end, such as hint, retry or all panels. Returns their left x.
-    float DrawRightEnd(Vec2 end, const TextStyle& style) {
-        float left = end.x;
+    // Draws the links at the right end, such as hint, retry or all panels. With large text, a link
+    // that would pass `min_x` starts another row. Returns the left end of the last link.
+    Vec2 DrawRightEnd(Vec2 end, float min_x, const TextStyle& style) {
+        Vec2 left = end;
         const auto clicked = [&](const char* id, const MsgId& label) {
             const char* const text = view_.Say(label);
-            left = end.x - canvas_->MeasureText(text, style).x;
-            end.x = left - (IsNarrow(area_, theme_) ? theme_.spacing.large : theme_.spacing.huge);
-            return TextLink(view_, id, text, {left, end.y}, style).clicked;
+            const float width = canvas_->MeasureText(text, style).x;
+            if (scrolls_ && end.x - width < min_x) {
+                end = {area_.max.x, end.y + 1.6F * style.size};
+                min_x = area_.min.x;
+            }
+            left = end - Vec2{width, 0};
+            end.x = left.x - (IsNarrow(area_, theme_) ? theme_.spacing.large : theme_.spacing.huge);
+            return TextLink(view_, id, text, left, style).clicked;
         };
         const auto link = [&](const char* id, const MsgId& label, const Intent& intent) {
             if (clicked(id, label)) view_.PostIntent(intent);
         };
-        const bool narrow = IsNarrow(area_, theme_);
+        const bool narrow = IsNarrow(area_, theme_) && !scrolls_;
         const auto clock_link = [&] {
             const bool playing = view_.app_state.playing;
             const MsgId with_key = playing ? _("Pause (Space)") : _("Play (Space)");
@@ -869,26 +918,33 @@ class NarrationStrip {
                  OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
         } else if (narration_.state == State::kEnded && !narration_.chosen_bugs &&
                    !IsToBeHandedIn(view_) && !view_.ReportsScore()) {
-            const bool is_in_course = !narration_.is_homework && view_.app_state.package == nullptr;
-            if (const Scenario* const skipped = SkippedLesson(view_)) {
-                link("###tell-optional", _("Optional lesson"), OpenScenario{skipped->id});
-                if (narrow) return left;
-            }
-            if (const std::string question = NextReviewQuestion(view_.ui);
-                is_in_course && !question.empty())
-                link("###tell-review", narrow ? _("Review") : _("Review questions"),
-                     OpenScenario{question});
-            if (is_in_course && narrow) return left;
-            if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.Open(Dialog::kHandIn);
+            DrawLinksAtLessonEnd(clicked, narrow);
         }
         return left;
+    }
+
+    // `clicked` draws a link, given its id and label, and returns whether it was clicked.
+    void DrawLinksAtLessonEnd(const std::function<bool(const char*, const MsgId&)>& clicked,
+                              bool narrow) {
+        const bool is_in_course = !narration_.is_homework && view_.app_state.package == nullptr;
+        if (const Scenario* const skipped = SkippedLesson(view_)) {
+            if (clicked("###tell-optional", _("Optional lesson")))
+                view_.PostIntent(OpenScenario{skipped->id});
+            if (narrow) return;
+        }
+        if (const std::string question = NextReviewQuestion(view_.ui);
+            is_in_course && !question.empty() &&
+            clicked("###tell-review", narrow ? _("Review") : _("Review questions")))
+            view_.PostIntent(OpenScenario{question});
+        if (is_in_course && narrow) return;
+        if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.Open(Dialog::kHandIn);
     }
 
     const View& view_;
     const Theme& theme_;
     const Narration& narration_;
     Rect area_;  // Without the padding.
-    const bool uses_large_text_;
+    const bool scrolls_;
     const std::vector<Narration::Choice> choices_;
     const std::vector<Text> texts_;
     std::vector<Text> shown_texts_{};  // Those of `texts_` for which there is room.
@@ -1146,7 +1202,8 @@ std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
     if (!view.cluster.violations().empty() && view.Shows(Part::kRing) && !view.OnSlide())
         notes.push_back({view.Say(_("safety violation")), theme.alarm, Icon::kWarning});
     if (const raft::LocalizedText result = ResultText(narration.score);
-        !result.empty() && !narration.is_scene && view.shows_controls && !narrow)
+        !result.empty() && !narration.is_scene && view.shows_controls && !narrow &&
+        !UsesLargeText(view))
         notes.push_back({view.translator.Say(result), theme.accent});
     return notes;
 }
@@ -1241,6 +1298,22 @@ void DrawPicture(const View& view, Rect area, float usual_bottom) {
     }
 }
 
+// Draws the picture with the rows above it. `usual_bottom` is where `area` ends on most pages.
+void DrawIllustration(const View& view, Rect area, float usual_bottom) {
+    if (view.ui.lesson_detour && view.shows_controls) DrawDetourBanner(view, area);
+    DrawStatusRow(view, area);
+    view.ViewState<LessonLayout>() = {area};
+    DrawPicture(view, area, usual_bottom);
+}
+
+void DrawLargeTextLesson(const View& view, const LargeTextLayout& layout) {
+    DrawIllustration(WithTheme(view, layout.picture_theme), layout.picture, layout.picture.max.y);
+    DrawToast(view, layout.picture, /*has_cluster=*/true);
+    NarrationStrip(view, layout.text, layout.text.height()).Draw();
+    DrawLessonBar(view, layout.title_bar);
+    if (view.app_state.narration.solution_step) DrawShownStep(view);
+}
+
 // Returns 3 for "3", "S3" or "Three", and so on up to 9; otherwise `kNoDigit`.
 int DigitNamedBy(std::string_view text) {
     constexpr std::array<std::string_view, 9> kNumbers{"One", "Two",   "Three", "Four", "Five",
@@ -1331,6 +1404,9 @@ float NarrationHeight(const View& view) {
     // Enough for two lines in a lesson's font size.
     const float text_height =
         (narration.state == State::kInactive ? 128.0F : 150.0F) * view.theme.scale;
+    // Large text scrolls, so it can leave room for the cluster.
+    if (UsesLargeText(view) && !in_game)
+        return std::min(208 * view.theme.scale, ImGui::GetIO().DisplaySize.y * 0.3F);
     if (in_game || narration.in_sandbox || ChoicesOf(narration, false).empty()) return text_height;
     // A row of choices needs room of its own, or the font would shrink to make it fit.
     return std::max(text_height,
@@ -1356,6 +1432,7 @@ void DrawNarration(const View& view, const Rect& area) {
 }
 
 void DrawLesson(const View& view, Vec2 screen) {
+    if (const auto layout = LayOutLargeText(view)) return DrawLargeTextLesson(view, *layout);
     // The page around a bare view has its own title.
     const float bar_height = IsInteractiveSlide(view.ui) ? 0 : 48 * view.theme.scale;
     const bool narrow = IsNarrow({{0, 0}, screen}, view.theme);
@@ -1382,11 +1459,8 @@ void DrawLesson(const View& view, Vec2 screen) {
         strip.MoveTo(bar_height);
         illustration_area = {{0, strip.bounds().max.y}, screen};
     }
-    if (view.ui.lesson_detour && view.shows_controls) DrawDetourBanner(view, illustration_area);
-    DrawStatusRow(view, illustration_area);
-    view.ViewState<LessonLayout>() = {illustration_area};
-    DrawPicture(view, illustration_area, view.ui.slide ? screen.y : screen.y - usual_height);
-    DrawToast(view, illustration_area, /*has_cluster=*/true);
+    DrawIllustration(view, illustration_area, view.ui.slide ? screen.y : screen.y - usual_height);
+    DrawToast(view, view.ViewState<LessonLayout>().illustration_area, /*has_cluster=*/true);
     strip.Draw();
     // Last, so that Tab reaches the page before the title bar.
     if (bar_height > 0) DrawLessonBar(view, {{0, 0}, {screen.x, bar_height}});

@@ -1,0 +1,90 @@
+// Lays out a lesson for large text, and scrolls that text.
+#include "render/views/course/large_text.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "render/views/actions.h"
+
+namespace render::views {
+
+namespace {
+
+struct ScrollingText {
+    std::size_t content_key = 0;
+};
+
+}  // namespace
+
+bool UsesLargeText(const View& view) {
+    return view.ui.user_ui_scale > 1 && view.shows_controls && !view.ui.slide &&
+           !view.ui.in_present_mode;
+}
+
+float UnzoomedScale(const View& view) {
+    if (!UsesLargeText(view)) return view.theme.scale;
+    return std::min(MakeTheme(view.ui.theme, view.ui.scale / view.ui.user_ui_scale).scale,
+                    view.theme.scale);
+}
+
+std::optional<LargeTextLayout> LayOutLargeText(const View& view) {
+    // In unscaled pixels: what the usual layout needs, and what the picture has on a phone.
+    constexpr Vec2 kUsualSizeMin{800, 560};
+    constexpr Vec2 kPictureSizeMin{390, 390};
+    constexpr float kPictureFraction = 0.48F;
+    const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
+    const float scale = view.theme.scale;
+    if (!UsesLargeText(view) || !view.InLesson() ||
+        (screen.x >= kUsualSizeMin.x * scale && screen.y >= kUsualSizeMin.y * scale))
+        return std::nullopt;
+    const float top = std::round(32 * scale);
+    Rect picture{{0, top}, screen};
+    Rect text = picture;
+    if (screen.x > screen.y) {
+        picture.max.x = text.min.x = std::round(screen.x * kPictureFraction);
+    } else {
+        picture.max.y = text.min.y = std::round(top + picture.height() * kPictureFraction);
+    }
+    const float picture_scale =
+        Clamp(std::min(picture.width() / kPictureSizeMin.x, picture.height() / kPictureSizeMin.y),
+              UnzoomedScale(view), scale);
+    return LargeTextLayout{
+        {{0, 0}, {screen.x, top}},
+        picture,
+        text,
+        MakeTheme(view.ui.theme, picture_scale / MakeTheme(view.ui.theme).scale)};
+}
+
+View WithTheme(const View& view, const Theme& theme) {
+    return {{theme, view.fonts, view.shows_tooltips, view.shows_controls, view.export_canvas,
+             view.annotation_canvas},
+            view.cluster,
+            view.app_state,
+            view.translator,
+            view.ui,
+            view.intents,
+            view.figure_panel,
+            view.annotation_panel};
+}
+
+void BeginScrollingText(const View& view, const char* id, const Rect& rect,
+                        std::size_t content_key) {
+    if (std::exchange(view.SessionViewState<ScrollingText>().content_key, content_key) !=
+        content_key)
+        ImGui::SetNextWindowScroll({0, 0});
+    BeginPanel(id, rect, view.theme.panel_fill, /*scrolls=*/true);
+    if (ImGui::GetScrollMaxY() <= 0 || IsModalOpen(view) || view.ui.menu_popup_opened) return;
+    if (const int step = TakeVerticalArrowStep()) {
+        ImGui::SetScrollY(
+            std::max(ImGui::GetScrollY() + static_cast<float>(step) * rect.height() / 3, 0.0F));
+    }
+}
+
+void EndScrollingText(float bottom) {
+    ImGui::SetCursorScreenPos({ImGui::GetWindowPos().x, bottom});
+    ImGui::Dummy({0, 0});
+    EndPanel();
+}
+
+}  // namespace render::views
