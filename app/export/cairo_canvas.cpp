@@ -267,6 +267,15 @@ cairo_surface_t* SurfaceOf(const CairoTarget& target, std::string* file) {
     return pdf;
 }
 
+// Cairo has no way to write an SVG's title and alt text.
+void AddSvgDescription(std::string& file, const CairoTarget& target) {
+    const std::size_t tag_end = file.find('>', file.find("<svg"));
+    if (tag_end == std::string::npos) return;
+    file.replace(tag_end, 1,
+                 " role=\"img\">\n<title>" + render::EscapeXml(target.title) + "</title>\n<desc>" +
+                     render::EscapeXml(target.description) + "</desc>");
+}
+
 }  // namespace
 
 std::string RenderWithCairo(const CairoTarget& target, std::span<const CairoPage> pages) {
@@ -296,6 +305,7 @@ std::string RenderWithCairo(const CairoTarget& target, std::span<const CairoPage
         cairo_surface_finish(surface);
     }
     cairo_surface_destroy(surface);
+    if (target.format == CairoFormat::kSvgOfPaths) AddSvgDescription(file, target);
     return file;
 }
 

@@ -43,6 +43,7 @@ SOURCE_DATE_EPOCH=1700000000 again -o c.pdf
 pdfinfo c.pdf | grep "CreationDate.*2023" >/dev/null || fail "SOURCE_DATE_EPOCH is not honoured"
 again --text paths -o paths.svg
 xmllint --noout paths.svg || fail "paths.svg is no XML"
+grep -q "<desc>.*Raft cluster" paths.svg || fail "paths.svg has no alt text"
 grep -q "<text" paths.svg && fail "paths.svg has letters"
 grep -q 'href=\|url(' paths.svg && fail "paths.svg refers to ids that another figure has, too"
 again -o pixels.png
