@@ -105,6 +105,7 @@ Json MessageJson(raft::sim::MessageId id, const raft::Message& message, raft::si
     for (const auto& field : raft::FieldsOf(copy)) {
         if (!json.contains(field.name)) json[field.name] = ValueJson(message, field);
     }
+    if (raft::sim::HasStatedSize(message)) json["size"] = raft::sim::PayloadSize(message);
     return json;
 }
 
@@ -360,6 +361,11 @@ struct AddBody {
         json["term"] = appended ? Json(event.entry_id.term) : Json(nullptr);
         json["leader"] = NameJson(event.leader_hint);
         json["value"] = event.value ? Json(*event.value) : Json(nullptr);
+        if (event.fate != raft::sim::MessageFate::kSent) {
+            json["fate"] = NameOf(event.fate);
+            json["forwarder"] =
+                event.forwarder == raft::NodeId{} ? Json(nullptr) : NameJson(event.forwarder);
+        }
         if (!event.read_mode) return;
         json["mode"] = raft::NameOf(*event.read_mode);
         const bool state = event.last_applied_entry.index != 0;
@@ -367,8 +373,8 @@ struct AddBody {
         json["state_term"] = state ? Json(event.last_applied_entry.term) : Json(nullptr);
     }
     void operator()(const raft::sim::LinkEvent& event) const {
-        json["from"] = NameJson(event.from);
-        json["to"] = NameJson(event.to);
+        json["from"] = raft::sim::PrintEnd(event.from, event.client);
+        json["to"] = raft::sim::PrintEnd(event.to, event.client);
     }
     void operator()(const raft::sim::CommandEvent& event) const { json["text"] = event.text; }
     void operator()(const raft::sim::TimerFired& event) const {
@@ -465,6 +471,25 @@ Json RequestJson(const Request& request) {
     json["status"] = NameOf(request.status);
     json["value"] = request.result_value ? Json(*request.result_value) : Json(nullptr);
     return json;
+}
+
+Json ClientMessagesJson(const raft::sim::Clients& clients) {
+    std::map<raft::sim::MessageId, Json> by_id;
+    for (const raft::sim::ClientMessage& message : clients.message_slots()) {
+        if (message.id == 0) continue;
+        const auto [type, client, from, to] = message.hop;
+        by_id[message.id] = {
+            {"id", message.id - raft::sim::kClientMessageBase},
+            {"type", raft::sim::kClientMessageNames[static_cast<std::size_t>(type)]},
+            {"from", raft::sim::PrintEnd(from, client)},
+            {"to", raft::sim::PrintEnd(to, client)},
+            {"request", message.content.request_id},
+            {"sent_us", message.sent_at},
+            {"due_us", message.arrival_time() ? Json(message.due_at) : Json(nullptr)}};
+    }
+    Json messages = Json::array();
+    for (auto& [id, message] : by_id) messages.push_back(std::move(message));
+    return messages;
 }
 
 // ---- Causal chains and branch comparisons ----
@@ -629,6 +654,10 @@ Json StateJson(const Cluster& cluster, const LogIndexRange& log_range) {
     for (const auto& cut : cluster.network().cut_links()) {
         cuts.push_back({NameJson(cut.from), NameJson(cut.to)});
     }
+    for (const auto& [hop, event] : cluster.network().client_cuts()) {
+        cuts.push_back(Json::array(
+            {raft::sim::PrintEnd(hop.from, hop.client), raft::sim::PrintEnd(hop.to, hop.client)}));
+    }
     Json violations = Json::array();
     for (const raft::Violation& violation : cluster.violations()) {
         violations.push_back({{"name", raft::NameOf(violation.property)},
@@ -644,6 +673,7 @@ Json StateJson(const Cluster& cluster, const LogIndexRange& log_range) {
             {"servers", std::move(servers)},
             {"messages", std::move(messages)},
             {"requests", std::move(requests)},
+            {"client_messages", ClientMessagesJson(cluster.simulation().clients)},
             {"cuts", std::move(cuts)},
             {"violations", std::move(violations)},
             {"violation_count", cluster.simulation().safety_monitor.violation_count()},

@@ -42,10 +42,14 @@ std::optional<sim::MessageSelector> MessagesActedOn(const sim::Command& command)
 }
 
 std::vector<Target> MessageTargets(const sim::MessageSelector& selector, bool skips_held,
-                                   const sim::Network& network) {
+                                   const sim::Cluster& cluster) {
     using Which = sim::MessageSelector::Which;
     if (selector.id) return {{TargetKind::kMessage, *selector.id, 0}};
     std::vector<Target> targets;
+    const sim::Clients& clients = cluster.simulation().clients;
+    for (const sim::Clients::Slot slot : clients.Select(selector))
+        targets.push_back({TargetKind::kMessage, clients.message(slot).id, 0});
+    const sim::Network& network = cluster.network();
     for (const sim::Network::Slot slot : network.Matching(selector.filter)) {
         if (!skips_held || !network.at(slot).held)
             targets.push_back({TargetKind::kMessage, network.at(slot).id, 0});
@@ -61,6 +65,12 @@ std::optional<std::vector<bool>> CutLinksAfter(const sim::Command& command, sim:
     for (const sim::Server& from : cluster.servers()) {
         for (const sim::Server& to : cluster.servers())
             is_cut.push_back(from.id() != to.id() && cluster.network().IsCut(from.id(), to.id()));
+    }
+    for (const sim::Client& client : cluster.clients()) {
+        for (const sim::Server& server : cluster.servers()) {
+            for (const sim::ClientHop& hop : sim::HopsBetween(client.id, server.id()))
+                is_cut.push_back(cluster.network().CutEvent(hop).has_value());
+        }
     }
     return is_cut;
 }
@@ -78,20 +88,25 @@ std::vector<Target> TargetsOfAction(const sim::Command& command, const sim::Clus
     if (const auto selector = MessagesActedOn(command)) {
         const bool skips_held =
             command.Is<sim::Deliver>() && selector->filter == sim::MessageFilter{};
-        return MessageTargets(*selector, skips_held, cluster.network());
+        return MessageTargets(*selector, skips_held, cluster);
     }
     if (const auto* const release = command.As<sim::Release>()) {
         std::vector<Target> targets = MessageTargets(
             {.filter = release->filter, .match_choice = sim::MessageSelector::Which::kAll}, false,
-            cluster.network());
-        std::erase_if(targets,
-                      [&](const Target& one) { return !cluster.network().Find(one.id)->held; });
+            cluster);
+        std::erase_if(targets, [&](const Target& one) {
+            const sim::InFlightMessage* const in_flight = cluster.network().Find(one.id);
+            return in_flight != nullptr && !in_flight->held;
+        });
         return targets;
     }
     const auto* const heal = command.As<sim::Heal>();
     const sim::Cut* const link =
         heal != nullptr && heal->link ? &*heal->link : command.As<sim::Cut>();
     if (link == nullptr) return {};
+    // A client's link is in the menu of its server.
+    if (link->client != ClientId{})
+        return {{TargetKind::kServer, Number(std::max(link->from, link->to)) - 1, 0}};
     return {{TargetKind::kLink, Number(std::min(link->from, link->to)) - 1,
              Number(std::max(link->from, link->to)) - 1}};
 }

@@ -40,7 +40,7 @@ void Node::HandleInstallSnapshot(const Message& message, const InstallSnapshot& 
 
     // 5. Complete the snapshot, and check it before discarding anything. SetSnapshot saves it.
     const std::shared_ptr<const Snapshot> snapshot = snapshot_receiver_.Complete(request);
-    const std::uint64_t size = snapshot->data->size();
+    const std::uint64_t size = snapshot->size();
     const bool is_readable = can_restore_ == nullptr || can_restore_(*snapshot);
     Emit(trace::Chunk(*this, message, request, is_readable ? kInstalled : kUnreadable, size));
     if (!is_readable) return;
@@ -115,16 +115,16 @@ bool Node::CanCompact(Index index) const {
     return !configurations_.AsOf(index).configuration->voters.empty();
 }
 
-void Node::Compact(Index index, std::shared_ptr<const std::string> data) {
+void Node::Compact(Index index, std::shared_ptr<const std::string> data, std::uint64_t padding) {
     RAFT_CHECK(CanCompact(index) && data != nullptr);
     // The snapshot must not overtake a configuration that is due.
     if (HasVariant(config_when_applied())) ApplyConfiguration();
     const EntryId last_included{*log_.TermAt(index), index};
     const IndexedConfiguration& config = configurations_.AsOf(index);
-    Emit(SnapshotTaken{last_included, data->size()});
+    Emit(SnapshotTaken{last_included, data->size() + padding});
     DiscardLogThrough(index);
     SetSnapshot(std::make_shared<const Snapshot>(
-        Snapshot{last_included, config.configuration, config.index, std::move(data)}));
+        Snapshot{last_included, config.configuration, config.index, std::move(data), padding}));
 }
 
 void Node::DiscardLogThrough(Index last) {

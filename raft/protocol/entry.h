@@ -20,6 +20,8 @@ struct Operation {
     std::string key{};
     std::string value{};      // kPut only.
     std::int64_t amount = 0;  // kIncrement only.
+    // kPut only: if nonzero, `value` stands for this many bytes, which are counted but not stored.
+    std::uint32_t size = 0;
 
     bool operator==(const Operation&) const = default;
 };

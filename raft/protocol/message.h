@@ -72,7 +72,13 @@ struct InstallSnapshot {
     bool done = false;                          // Whether this is the last chunk.
     // lastConfig (dissertation Figure 5.3). A request without it is malformed.
     std::shared_ptr<const Configuration> config{};
-    std::uint64_t round = 0;  // Leader::heartbeat_round, echoed in the reply.
+    std::uint64_t round = 0;    // Leader::heartbeat_round, echoed in the reply.
+    std::uint64_t padding = 0;  // The chunk's part of `Snapshot::padding`; not in `FieldsOf`.
+
+    // The size of the chunk in bytes.
+    [[nodiscard]] std::uint64_t size() const {
+        return (data == nullptr ? 0 : data->size()) + padding;
+    }
 };
 
 struct InstallSnapshotReply {

@@ -124,8 +124,8 @@ class Node {
     // Returns the result of TransferLeadership without changing anything.
     [[nodiscard]] TransferReason JudgeTransfer(NodeId target) const;
     // Replaces the log up to `index` with a snapshot; `data` is the state machine at `index` (§7).
-    // REQUIRES: CanCompact(index), and data is not null.
-    void Compact(Index index, std::shared_ptr<const std::string> data);
+    // See Snapshot::padding. REQUIRES: CanCompact(index), and data is not null.
+    void Compact(Index index, std::shared_ptr<const std::string> data, std::uint64_t padding = 0);
     // Whether the entry at `index` is in the log, committed and applied, and the configuration as
     // of that entry is known.
     [[nodiscard]] bool CanCompact(Index index) const;

@@ -33,6 +33,7 @@ std::string PayloadText(const Entry& entry, bool with_client) {
         text = operation.key + "+=" + std::to_string(operation.amount);
     if (operation.kind == Operation::Kind::kDelete) text = "-" + operation.key;
     if (!with_client) return text;
+    if (operation.size != 0) text += "+" + std::to_string(operation.size) + "B";
     text += "@" + PrintClient(command->client) + "/" + std::to_string(command->serial);
     return command->session_index == 0 ? text : text + "@" + std::to_string(command->session_index);
 }

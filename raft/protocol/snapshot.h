@@ -2,6 +2,7 @@
 // 12; dissertation §5.1).
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 
@@ -19,6 +20,10 @@ struct Snapshot {
     Index configuration_index = 0;
     // The serialized state machine, which the protocol does not interpret. Never null.
     std::shared_ptr<const std::string> data{};
+    // Bytes that follow `data`, and are counted but not stored; see `Operation::size`.
+    std::uint64_t padding = 0;
+
+    [[nodiscard]] std::uint64_t size() const { return data->size() + padding; }  // In bytes.
 };
 
 // Returns whether the caller's state machine can load the data of a received snapshot.

@@ -14,10 +14,14 @@ InstallSnapshot SnapshotSender::NextChunk(std::uint64_t max_bytes, std::uint64_t
     InstallSnapshot chunk;
     chunk.last_included = snapshot_->last_included;
     chunk.offset = bytes_stored_;
-    chunk.data = chunk_size == total_bytes()
-                     ? snapshot_->data
-                     : std::make_shared<const std::string>(
-                           snapshot_->data->substr(bytes_stored_, chunk_size));
+    const std::string& data = *snapshot_->data;
+    const auto clip = [&](std::uint64_t bytes) {
+        return static_cast<std::size_t>(std::min<std::uint64_t>(bytes, data.size()));
+    };
+    chunk.data = chunk_size == total_bytes() ? snapshot_->data
+                                             : std::make_shared<const std::string>(data.substr(
+                                                   clip(bytes_stored_), clip(chunk_size)));
+    chunk.padding = chunk_size - chunk.data->size();
     chunk.done = chunk_size == bytes_left;
     chunk.config = snapshot_->configuration;
     chunk.round = round;
@@ -54,23 +58,25 @@ void SnapshotReceiver::Store(NodeId leader, const InstallSnapshot& chunk) {
     if (!ContinuesPartial(leader, chunk))
         partial_ = PartialSnapshot{leader, chunk.last_included, {}};
     if (chunk.data != nullptr) partial_->data += *chunk.data;
+    partial_->padding += chunk.padding;
 }
 
 std::shared_ptr<const Snapshot> SnapshotReceiver::Complete(const InstallSnapshot& last_chunk) {
     auto data = std::make_shared<const std::string>(std::move(partial_->data));
+    const std::uint64_t padding = partial_->padding;
     partial_.reset();
     const EntryId last_included = last_chunk.last_included;
     return std::make_shared<const Snapshot>(
-        Snapshot{last_included, last_chunk.config, last_included.index, std::move(data)});
+        Snapshot{last_included, last_chunk.config, last_included.index, std::move(data), padding});
 }
 
 std::uint64_t SnapshotReceiver::BytesStoredOf(NodeId leader, const InstallSnapshot& chunk) const {
-    return ContinuesPartial(leader, chunk) ? partial_->data.size() : 0;
+    return ContinuesPartial(leader, chunk) ? bytes_stored().value_or(0) : 0;
 }
 
 std::optional<std::uint64_t> SnapshotReceiver::bytes_stored() const {
     if (!partial_.has_value()) return std::nullopt;
-    return partial_->data.size();
+    return partial_->data.size() + partial_->padding;
 }
 
 bool SnapshotReceiver::ContinuesPartial(NodeId leader, const InstallSnapshot& chunk) const {

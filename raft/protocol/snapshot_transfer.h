@@ -25,7 +25,7 @@ class SnapshotSender {
 
     [[nodiscard]] Index last_included_index() const { return snapshot_->last_included.index; }
     // The size of the snapshot in bytes, and how many of them the follower has.
-    [[nodiscard]] std::uint64_t total_bytes() const { return snapshot_->data->size(); }
+    [[nodiscard]] std::uint64_t total_bytes() const { return snapshot_->size(); }
     [[nodiscard]] std::uint64_t bytes_stored() const { return bytes_stored_; }
 
     // Returns the chunk that starts at bytes_stored(), for the caller to send in heartbeat round
@@ -72,6 +72,7 @@ class SnapshotReceiver {
         NodeId leader{};
         EntryId last_included{};
         std::string data{};
+        std::uint64_t padding = 0;  // See `Snapshot::padding`.
     };
 
     // Whether `chunk` belongs to the partial snapshot.

@@ -29,6 +29,7 @@ std::int64_t Sum(std::int64_t a, std::int64_t b) {
 // ---- Snapshot format: one line per key, then one per session ----
 //
 //     x=1
+//     photo=1=5000000       (a value that stands for 5,000,000 bytes)
 //     C1 serial=3 used=7 value=1
 //     C2 serial=1 used=9 opened=8
 //
@@ -134,8 +135,10 @@ ApplyResult StateMachine::Apply(Index index, const Entry& entry, std::size_t ses
 }
 
 std::optional<std::string> StateMachine::Execute(const Operation& operation) {
+    sizes_.erase(operation.key);
     switch (operation.kind) {
         case Operation::Kind::kPut:
+            if (operation.size != 0) sizes_[operation.key] = operation.size;
             return values_[operation.key] = operation.value;
         case Operation::Kind::kIncrement: {
             std::string& value = values_[operation.key];
@@ -164,7 +167,10 @@ std::string StateMachine::Save() const {
     text.reserve(16 * values_.size() + 40 * sessions_.size());
     for (const auto& [key, value] : values_) {
         AppendEscaped(text, key) += '=';
-        AppendEscaped(text, value) += '\n';
+        AppendEscaped(text, value);
+        if (const auto size = sizes_.find(key); size != sizes_.end())
+            text.append("=").append(std::to_string(size->second));
+        text += '\n';
     }
     for (const auto& [client, session] : sessions_) {
         text.append("C").append(std::to_string(Number(client)));
@@ -180,6 +186,12 @@ std::string StateMachine::Save() const {
     return text;
 }
 
+std::uint64_t StateMachine::Padding() const {
+    std::uint64_t bytes = 0;
+    for (const auto& [key, size] : sizes_) bytes += size;
+    return bytes;
+}
+
 std::optional<StateMachine> StateMachine::Restored(const std::string& text,
                                                    Index last_applied_index) {
     StateMachine machine;
@@ -190,9 +202,11 @@ std::optional<StateMachine> StateMachine::Restored(const std::string& text,
         if (line.find(' ') == std::string_view::npos) {
             if (line.find('=') == std::string_view::npos) return std::nullopt;
             const auto key = Unescaped(TakeUpTo(line, '='));
-            const auto value = Unescaped(line);
+            const auto value = Unescaped(TakeUpTo(line, '='));
             if (!key.has_value() || !value.has_value()) return std::nullopt;
             machine.values_[*key] = *value;
+            if (const auto size = NumberNamed<std::uint32_t>("", line).value_or(0); size != 0)
+                machine.sizes_[*key] = size;
             continue;
         }
         const auto client = NumberNamed<std::uint32_t>("C", TakeUpTo(line, ' '));

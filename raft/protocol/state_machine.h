@@ -38,6 +38,8 @@ class StateMachine {
 
     // Serializes the values and sessions, but not last_applied(), as canonical text for a snapshot.
     [[nodiscard]] std::string Save() const;
+    // The bytes that the values stand for beyond that text; see `Snapshot::padding`.
+    [[nodiscard]] std::uint64_t Padding() const;
     // Parses the output of Save and sets last_applied() to `last_applied_index`. Returns nullopt if
     // `text` is malformed. Empty text yields an empty store.
     [[nodiscard]] static std::optional<StateMachine> Restored(const std::string& text,
@@ -67,6 +69,7 @@ class StateMachine {
 
     Index last_applied_ = 0;
     std::map<std::string, std::string> values_{};
+    std::map<std::string, std::uint32_t> sizes_{};  // Of the values that have an `Operation::size`.
     std::map<ClientId, ClientSession> sessions_{};
 };
 

@@ -175,7 +175,7 @@ SnapshotJudged Chunk(const Node& node, const Message& message, const InstallSnap
                      SnapshotVerdict verdict, std::uint64_t bytes_stored) {
     SnapshotJudged event{message.from, message.term, verdict, request.last_included};
     event.offset = request.offset;
-    event.chunk_size = request.data == nullptr ? 0 : request.data->size();
+    event.chunk_size = request.size();
     event.bytes_stored = bytes_stored;
     event.current_term = node.current_term();
     event.kept_log =

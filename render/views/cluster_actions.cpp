@@ -371,8 +371,10 @@ std::vector<ActionSpec> SelectionRows() {
              [](const View& view) { view.Do(sim::Drop{{.id = view.ui.selected_target.id}}); },
          .disabled_reason =
              [](const View& view) {
-                 return Unless(FlightAt(view.cluster, view.ui.selected_target) != nullptr,
-                               _("Select a message first."));
+                 return Unless(
+                     FlightAt(view.cluster, view.ui.selected_target) != nullptr ||
+                         ClientMessageAt(view.cluster, view.ui.selected_target) != nullptr,
+                     _("Select a message first."));
              }},
     };
 }
@@ -386,7 +388,8 @@ std::span<const MorePage> MorePages() {
         {MenuPage::kSize, _("Cluster size…"), _("Start a new cluster of 3, 5, 7 or 9 servers.")},
         {MenuPage::kOptions, _("Protocol and client options…"),
          _("Client sessions, retries, read mode, pipelining, pre-vote and CheckQuorum.")},
-        {MenuPage::kNetwork, _("Network conditions…"), _("Message loss, latency and reordering.")},
+        {MenuPage::kNetwork, _("Network conditions…"),
+         _("Message loss, latency, bandwidth and reordering.")},
         {MenuPage::kBugTopics, _("Inject a bug…"),
          _("Break one of Raft's rules to see why it is needed.")},
     }};
@@ -529,7 +532,7 @@ MsgId WhyNoSnapshot(const sim::Server& server) {
 }
 
 MsgId WhyNoHeal(const sim::Cluster& cluster) {
-    return Unless(!cluster.network().cut_links().empty(), _("No link is cut."));
+    return Unless(cluster.network().has_cuts(), _("No link is cut."));
 }
 
 MsgId WhyNoTransfer(const sim::Cluster& cluster, const sim::Server& to) {

@@ -271,6 +271,20 @@ const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster, const Targe
     return &cluster.servers()[target.id];
 }
 
+const raft::sim::ClientMessage* ClientMessageAt(const raft::sim::Cluster& cluster,
+                                                const Target& target) {
+    if (target.kind != TargetKind::kMessage) return nullptr;
+    const raft::sim::Clients& clients = cluster.simulation().clients;
+    const auto slots = clients.Select({.id = target.id});
+    return slots.empty() ? nullptr : &clients.message(slots.front());
+}
+
+std::string ClientMessageTitle(const raft::sim::ClientHop& hop) {
+    return std::string(raft::sim::kClientMessageNames[static_cast<std::size_t>(hop.type)]) + " " +
+           raft::sim::PrintEnd(hop.from, hop.client) + " → " +
+           raft::sim::PrintEnd(hop.to, hop.client);
+}
+
 const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
                                            const Target& target) {
     if (target.kind != TargetKind::kMessage) return nullptr;

@@ -76,6 +76,10 @@ struct EntryCell {
 // Returns the message that `target` refers to, or null if it is not in flight.
 [[nodiscard]] const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
                                                          const Target& target);
+[[nodiscard]] const raft::sim::ClientMessage* ClientMessageAt(const raft::sim::Cluster& cluster,
+                                                              const Target& target);
+// Returns "ClientReply S1 → C1".
+[[nodiscard]] std::string ClientMessageTitle(const raft::sim::ClientHop& hop);
 
 // The statement of a safety property that is checked in every run, and its place in the Raft paper.
 struct PropertyStatement {

@@ -303,7 +303,7 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
     const float size = placement.size * (!symbol.is_routine ? 1 : is_reply ? 0.58F : 0.45F);
     const Vec2 at = placement.center;
     if (const float length = Distance({}, placement.trail_offset);
-        length > size / 2 && !placement.held) {
+        length > size / 2 && !placement.held && !symbol.client_type) {
         const Color color = !is_reply           ? theme.Term(HueOf(symbol.term)).outline
                             : symbol.is_success ? theme.text
                                                 : theme.alarm;
@@ -313,7 +313,17 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
                        color.WithAlpha(0.4F));
     }
     Rect box = Rect{at, at}.Inset(-size / 2);
-    if (is_reply) {
+    if (symbol.client_type) {
+        // As for Raft's messages, a reply is solid.
+        const bool is_solid = symbol.client_type == raft::sim::ClientMessageType::kReply;
+        const Color ink = Mix(theme.accent, theme.stage_fill, placement.fade_fraction);
+        box = {at - Vec2{0.46F, 0.33F} * size, at + Vec2{0.46F, 0.33F} * size};
+        FramedRect(canvas, box, size * 0.08F, is_solid ? ink : theme.panel_fill,
+                   {ink, theme.normal_stroke});
+        canvas.Polyline(std::array{at + Vec2{-0.34F, -0.2F} * size, at + Vec2{0, 0.08F} * size,
+                                   at + Vec2{0.34F, -0.2F} * size},
+                        {is_solid ? theme.panel_fill : ink, theme.normal_stroke});
+    } else if (is_reply) {
         DrawAnswer(canvas, theme, ShapeOf(symbol.type),
                    symbol.is_success ? raft::VoteResponse::kYes : raft::VoteResponse::kNo, at,
                    size);

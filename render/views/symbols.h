@@ -49,6 +49,8 @@ struct MessageSymbol {
     bool is_routine = false;        // A heartbeat, or a reply that accepts one.
     std::vector<Cell> cells{};      // The first entries of an AppendEntries,
     bool has_more_entries = false;  // and whether there are others.
+    // If set, the message is a client's request or the reply to it, and the rest does not apply.
+    std::optional<raft::sim::ClientMessageType> client_type{};
 };
 
 // Describes `message`, with at most `max_cells` of its entries.

@@ -235,6 +235,7 @@ void Clients::SendRequest(Simulation& sim, RequestId id, NodeId server, RequestS
     request.cause = EmitRequestEvent(sim, server, request, step, request.cause);
     RecordInvocation(sim, request);
     request.was_rejected = false;
+    request.lost_on.reset();
     if (!request.is_single_attempt) {
         sim.event_queue.Add(sim.now + sim.options.node.election_timeout_max,
                             QueueItem::Kind::kRetry, request.attempt_count, id);
@@ -243,22 +244,11 @@ void Clients::SendRequest(Simulation& sim, RequestId id, NodeId server, RequestS
 }
 
 void Clients::TransmitRequest(Simulation& sim, const RequestInTransit& copy) {
-    if (sim.options.request_mode == DriveMode::kManual) return held_requests_.push_back(copy);
-    if (sim.options.clock_mode == DriveMode::kManual)
-        return DeliverRequest(sim, copy, Stepping::kByStages);
-    ScheduleArrival(sim, copy);
-}
-
-void Clients::ScheduleArrival(Simulation& sim, const RequestInTransit& copy) {
-    const NodeId forwarder = copy.origin.forwarder;
-    const Range latency = forwarder == NodeId{}
-                              ? sim.options.latency
-                              : sim.network.LatencyOf(forwarder, copy.server, sim.options);
-    in_transit_count_ += 1;
-    const auto slot = requests_in_transit_.Claim();
-    requests_in_transit_[slot] = copy;
-    sim.event_queue.Add(sim.now + DrawDuration(client_rng_, latency), QueueItem::Kind::kAsk, slot,
-                        0);
+    const Slot slot = NewMessage(sim, {copy.request_id, copy.origin, copy.server});
+    if (sim.options.request_mode == DriveMode::kAuto)
+        return Launch(sim, slot, sim.options.clock_mode == DriveMode::kManual);
+    messages_[slot].awaits_manual_delivery = true;
+    manual_requests_.push_back(slot);
 }
 
 void Clients::OnRetry(Simulation& sim, RequestId id) {
@@ -291,6 +281,153 @@ EventId Clients::EmitRequestEvent(Simulation& sim, NodeId server, const Request&
                             request.is_stale,
                             request.is_duplicate};
     });
+}
+
+// ---- Requests and replies in flight ----
+
+// Notes a loss, unless the client has made another attempt since.
+static void MarkLost(Request& request, const ClientMessage& message) {
+    if (request.attempt_count == message.content.origin.attempt_number)
+        request.lost_on = message.hop;
+}
+
+Clients::Slot Clients::NewMessage(Simulation& sim, Reply&& content) {
+    const Slot slot = messages_.Claim();
+    ClientMessage& message = messages_[slot];
+    const Request* const request = RequestOf(content.request_id);
+    const ClientId client = request == nullptr ? ClientId{} : request->client;
+    const NodeId forwarder = content.origin.forwarder;
+    message.id = ++last_message_id_;
+    message.hop = content.status == RequestStatus::kWaiting
+                      ? ClientHop{ClientMessageType::kRequest, client, forwarder, content.server}
+                      : ClientHop{ClientMessageType::kReply, client, content.server, forwarder};
+    message.content = std::move(content);
+    message.sent_at = message.due_at = sim.now;
+    message.awaits_manual_delivery = false;
+    message.held = sim.network.IsHeld(message.hop);
+    if (message.held && request != nullptr) {
+        ReportFate(sim, message, MessageFate::kHeld,
+                   message.content.cause != 0 ? message.content.cause : request->cause);
+    }
+    return slot;
+}
+
+void Clients::Launch(Simulation& sim, Slot slot, bool is_instant) {
+    ClientMessage& message = messages_[slot];
+    if (is_instant) {
+        if (!message.held) DeliverMessage(sim, slot, Stepping::kByStages);
+        return;
+    }
+    const ClientHop& hop = message.hop;
+    const Range latency = hop.is_forwarded() ? sim.network.LatencyOf(hop.from, hop.to, sim.options)
+                                             : sim.options.latency;
+    message.due_at = sim.now + DrawDuration(client_rng_, latency);
+    Schedule(sim, slot);
+}
+
+void Clients::Schedule(Simulation& sim, Slot slot) {
+    if (const auto due_at = messages_[slot].arrival_time())
+        sim.event_queue.Add(*due_at, QueueItem::Kind::kClient, slot, messages_[slot].id);
+}
+
+bool Clients::IsDue(const QueueItem& item) const {
+    const ClientMessage& message = messages_[item.target];
+    return message.id == item.argument && message.arrival_time() == item.at;
+}
+
+ClientMessage Clients::TakeMessage(Slot slot) {
+    ClientMessage message = messages_.Take(slot);
+    messages_[slot].id = 0;
+    if (message.awaits_manual_delivery) std::erase(manual_requests_, slot);
+    return message;
+}
+
+void Clients::DeliverMessage(Simulation& sim, Slot slot, Stepping stepping) {
+    const ClientMessage message = TakeMessage(slot);
+    const bool is_forwarded = message.hop.is_forwarded();
+    if (const auto cut = is_forwarded ? std::nullopt : sim.network.CutEvent(message.hop))
+        return ReportFate(sim, message, MessageFate::kLost, *cut);
+    if (message.hop.type == ClientMessageType::kRequest)
+        return DeliverRequest(sim, message, stepping);
+    is_forwarded ? RelayReply(sim, message) : OnReply(sim, message.content);
+}
+
+void Clients::DropMessage(Simulation& sim, Slot slot) {
+    ReportFate(sim, TakeMessage(slot), MessageFate::kDropped, sim.command_event);
+}
+
+void Clients::DelayMessage(Simulation& sim, Slot slot, Micros delay) {
+    messages_[slot].due_at += delay;
+    ReportFate(sim, messages_[slot], MessageFate::kDelayed, sim.command_event);
+    Schedule(sim, slot);
+}
+
+void Clients::OnHoldsChanged(Simulation& sim) {
+    // A reply that arrives at once can cause new messages, which already have the right state.
+    std::vector<std::pair<MessageId, Slot>> changed;
+    for (Slot slot = 0; slot < messages_.slots().size(); ++slot) {
+        const ClientMessage& message = messages_[slot];
+        if (message.id != 0 && message.held != sim.network.IsHeld(message.hop))
+            changed.emplace_back(message.id, slot);
+    }
+    std::ranges::sort(changed);
+    for (const auto& [id, slot] : changed) {
+        ClientMessage& message = messages_[slot];
+        message.held = !message.held;
+        message.due_at = std::max(message.due_at, sim.now);
+        ReportFate(sim, message, message.held ? MessageFate::kHeld : MessageFate::kReleased,
+                   sim.command_event);
+        if (message.arrival_time() && sim.options.request_mode == DriveMode::kManual) {
+            DeliverMessage(sim, slot, Stepping::kByStages);
+        } else {
+            Schedule(sim, slot);
+        }
+    }
+}
+
+void Clients::ReportFate(Simulation& sim, const ClientMessage& message, MessageFate fate,
+                         EventId cause) {
+    Request* const request = RequestOf(message.content.request_id);
+    if (request == nullptr) return;
+    const bool is_reply = message.hop.type == ClientMessageType::kReply;
+    const EventId event = sim.Emit(message.content.server, cause, [&] {
+        return RequestEvent{
+            .request_id = request->id,
+            .step = is_reply ? RequestStep::kReplyInTransit : RequestStep::kRequestInTransit,
+            .client = request->client,
+            .status = request->status,
+            .command = request->command(),
+            .read_mode = request->read_mode,
+            .is_implicit_registration = request->is_implicit_registration,
+            .fate = fate,
+            .forwarder = message.content.origin.forwarder};
+    });
+    if (!request->waiting()) return;
+    request->cause = event;
+    if (fate == MessageFate::kLost || fate == MessageFate::kDropped) MarkLost(*request, message);
+}
+
+std::vector<Clients::Slot> Clients::Select(const MessageSelector& selector) const {
+    std::vector<Slot> slots;
+    for (Slot slot = 0; slot < messages_.slots().size(); ++slot) {
+        const ClientMessage& message = messages_[slot];
+        if (message.id != 0 &&
+            (selector.id ? message.id == *selector.id : Matches(selector.filter, message.hop)))
+            slots.push_back(slot);
+    }
+    std::ranges::sort(slots, {}, [&](Slot slot) { return messages_[slot].id; });
+    if (slots.empty() || selector.match_choice == MessageSelector::Which::kAll) return slots;
+    return {selector.match_choice == MessageSelector::Which::kFirst ? slots.front() : slots.back()};
+}
+
+std::vector<RequestInTransit> Clients::held_requests() const {
+    std::vector<RequestInTransit> requests;
+    requests.reserve(manual_requests_.size());
+    for (const Slot slot : manual_requests_) {
+        const Reply& content = messages_[slot].content;
+        requests.push_back({content.request_id, content.server, content.origin});
+    }
+    return requests;
 }
 
 // ---- Replies ----
@@ -529,50 +666,57 @@ Status Clients::Deliver(Simulation& sim, RequestId id, NodeId to) {
             _("requests are delivered automatically; use \"set requests manual\" first"));
     Request* const request = RequestOf(id);
     const auto find_held = [&] {
-        return std::ranges::find_if(held_requests_, [&](const RequestInTransit& held) {
-            return held.request_id == id && held.server == to;
+        return std::ranges::find_if(manual_requests_, [&](Slot slot) {
+            return messages_[slot].content.request_id == id && messages_[slot].hop.to == to;
         });
     };
     if (request == nullptr || !request->was_sent ||
-        (request->is_single_attempt && find_held() == held_requests_.end())) {
+        (request->is_single_attempt && find_held() == manual_requests_.end())) {
         return {Status::Code::kUnknown,
                 FormatText(_("request {number} is not in flight to {server}"),
                            {{"number", id}, {"server", PrintServer(to)}})};
     }
-    if (find_held() == held_requests_.end() && request->waiting()) {
+    if (find_held() == manual_requests_.end() && request->waiting()) {
         request->cause = sim.command_event;
         SendRequest(sim, id, to, RequestStep::kRetried);
     }
-    RequestInTransit copy{id, to, {request->attempt_count}};
-    if (const auto held = find_held(); held != held_requests_.end()) {
-        copy = *held;
-        held_requests_.erase(held);
-    } else if (const auto* command = std::get_if<raft::LogCommand>(request->payload.get())) {
+    if (find_held() == manual_requests_.end()) {
         // Outside of a session the late retry executes again, which the monitor must allow for.
-        if (!request->wants_exactly_once) RecordInjectedCommand(sim, *command);
+        const auto* const command = std::get_if<raft::LogCommand>(request->payload.get());
+        if (command != nullptr && !request->wants_exactly_once)
+            RecordInjectedCommand(sim, *command);
+        TransmitRequest(sim, {id, to, {request->attempt_count}});
     }
-    DeliverRequest(sim, copy, Stepping::kByStages);
+    DeliverMessage(sim, *find_held(), Stepping::kByStages);
     return Status::Ok();
 }
 
 void Clients::OnDriveModeChanged(Simulation& sim) {
     if (sim.options.request_mode == DriveMode::kAuto) {
-        for (const RequestInTransit& held : std::exchange(held_requests_, {}))
-            ScheduleArrival(sim, held);
+        for (const Slot slot : std::exchange(manual_requests_, {})) {
+            messages_[slot].awaits_manual_delivery = false;
+            Launch(sim, slot, false);
+        }
         return;
     }
     std::vector<QueueItem> queue_items;
     for (; !sim.event_queue.empty(); sim.event_queue.Pop())
         queue_items.push_back(sim.event_queue.next());
+    const auto is_moving_reply = [](const ClientMessage& message) {
+        return message.id != 0 && message.hop.type == ClientMessageType::kReply && !message.held;
+    };
+    const auto await_delivery = [&](Slot slot) {
+        if (!std::exchange(messages_[slot].awaits_manual_delivery, true))
+            manual_requests_.push_back(slot);
+    };
     for (const QueueItem& item : queue_items) {
-        if (item.kind == QueueItem::Kind::kAsk) {
-            in_transit_count_ -= 1;
-            held_requests_.push_back(requests_in_transit_.Take(item.target));
-        } else if (item.kind == QueueItem::Kind::kRelay) {
-            OnRelayDue(sim, item.target);
-        } else if (item.kind == QueueItem::Kind::kReply) {
-            OnReplyDue(sim, item.target);
-        } else if (item.kind == QueueItem::Kind::kRetry && !replies_.empty()) {
+        if (item.kind == QueueItem::Kind::kClient) {
+            if (!IsDue(item)) continue;
+            is_moving_reply(messages_[item.target])
+                ? DeliverMessage(sim, item.target, Stepping::kByStages)
+                : await_delivery(item.target);
+        } else if (item.kind == QueueItem::Kind::kRetry &&
+                   std::ranges::any_of(messages_.slots(), is_moving_reply)) {
             // The retry is due before an answer in flight, so that answer must not cancel it.
             const Request* const request = RequestOf(item.argument);
             if (request != nullptr && request->waiting() && request->attempt_count == item.target)
@@ -581,13 +725,18 @@ void Clients::OnDriveModeChanged(Simulation& sim) {
             sim.event_queue.Add(item.at, item.kind, item.target, item.argument);
         }
     }
+    // The requests that a filter holds are not in the queue.
+    for (const Slot slot : Select({.filter = {.client_type = ClientMessageType::kRequest},
+                           .match_choice = MessageSelector::Which::kAll}))
+        await_delivery(slot);
 }
 
 // ---- Server side ----
 //
 // Dissertation §6.4 (reply once applied), §6.3 (a duplicate gets the original result).
 
-void Clients::DeliverRequest(Simulation& sim, const RequestInTransit& copy, Stepping stepping) {
+void Clients::DeliverRequest(Simulation& sim, const ClientMessage& message, Stepping stepping) {
+    const Reply& copy = message.content;
     Request* const request = RequestOf(copy.request_id);
     if (request == nullptr) return;
     Server& server = sim.servers[copy.server];
@@ -595,7 +744,7 @@ void Clients::DeliverRequest(Simulation& sim, const RequestInTransit& copy, Step
     if (forwarder != NodeId{} && (!server.up() || IsLostOnLink(sim, forwarder, server.id()))) {
         request->cause = EmitRequestEvent(sim, forwarder, *request, RequestStep::kForwardLost,
                                           request->cause, server.id());
-        return;
+        return MarkLost(*request, message);
     }
     if (server.up()) {
         return sim.servers.EnqueueOrRun(sim, server, Input::Kind::kRequest, request->cause,
@@ -605,29 +754,10 @@ void Clients::DeliverRequest(Simulation& sim, const RequestInTransit& copy, Step
     FailUnanswered(sim, server.id(), {{copy.request_id, {}, copy.origin}}, request->cause);
 }
 
-void Clients::OnRequestDue(Simulation& sim, Slab<RequestInTransit>::Slot slot, Stepping stepping) {
-    in_transit_count_ -= 1;
-    DeliverRequest(sim, requests_in_transit_.Take(slot), stepping);
-}
-
-void Clients::OnReplyDue(Simulation& sim, Slab<Reply>::Slot slot) {
-    in_transit_count_ -= 1;
-    OnReply(sim, replies_.Take(slot));
-}
-
 void Clients::SendReply(Simulation& sim, const Reply& reply) {
-    const NodeId forwarder = reply.origin.forwarder;
-    const bool is_direct = forwarder == NodeId{};
-    if (sim.options.clock_mode == DriveMode::kManual ||
-        sim.options.request_mode == DriveMode::kManual)
-        return is_direct ? OnReply(sim, reply) : RelayReply(sim, reply);
-    const Range latency = is_direct ? sim.options.latency
-                                    : sim.network.LatencyOf(reply.server, forwarder, sim.options);
-    in_transit_count_ += 1;
-    const auto slot = replies_.Claim();
-    replies_[slot] = reply;
-    sim.event_queue.Add(sim.now + DrawDuration(client_rng_, latency),
-                        is_direct ? QueueItem::Kind::kReply : QueueItem::Kind::kRelay, slot, 0);
+    Launch(sim, NewMessage(sim, Reply(reply)),
+           sim.options.clock_mode == DriveMode::kManual ||
+               sim.options.request_mode == DriveMode::kManual);
 }
 
 ProposeResult Clients::Propose(const Simulation& sim, Server& server, RequestId id) {
@@ -755,12 +885,8 @@ bool Clients::IsLostOnLink(const Simulation& sim, NodeId from, NodeId to) {
            DrawChance(client_rng_, sim.network.LossOf(from, to, sim.options));
 }
 
-void Clients::OnRelayDue(Simulation& sim, Slab<Reply>::Slot slot) {
-    in_transit_count_ -= 1;
-    RelayReply(sim, replies_.Take(slot));
-}
-
-void Clients::RelayReply(Simulation& sim, Reply reply) {
+void Clients::RelayReply(Simulation& sim, const ClientMessage& message) {
+    Reply reply = message.content;
     const NodeId forwarder = std::exchange(reply.origin.forwarder, NodeId{});
     // There is none if the forwarder has crashed since, or has already relayed a reply.
     const auto forwarded = std::ranges::find_if(forwarded_requests_, [&](const auto& candidate) {
@@ -772,6 +898,7 @@ void Clients::RelayReply(Simulation& sim, Reply reply) {
         if (Request* const request = RequestOf(reply.request_id)) {
             request->cause = EmitRequestEvent(sim, forwarder, *request, RequestStep::kRelayLost,
                                               reply.cause, reply.server);
+            MarkLost(*request, message);
         }
     } else if (sim.servers[forwarder].paused()) {
         forwarded->reply = std::move(reply);

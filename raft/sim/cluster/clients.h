@@ -66,6 +66,8 @@ struct Request {
     std::uint32_t redirect_count = 0;  // Consecutive redirects.
     NodeId round_robin_server{};       // Last server chosen round-robin, ignoring redirects.
     EventId cause = 0;                 // The latest event about it.
+    // Where its latest attempt, or the reply to that, was lost. The client does not know this.
+    std::optional<ClientHop> lost_on{};
 
     [[nodiscard]] bool waiting() const { return status == RequestStatus::kWaiting; }
     // Whether the command was rejected, and no other copy of it can have been executed.
@@ -132,6 +134,23 @@ struct Reply {
     bool is_duplicate = false;  // See `Request::is_duplicate`.
 };
 
+// A request or a reply on the network. Each has a connection of its own, and so waits for no other.
+struct ClientMessage {
+    MessageId id = 0;  // Above `kClientMessageBase`; 0 marks a free slot.
+    ClientHop hop{};
+    // Of a request, only the fields that `RequestInTransit` also has are set.
+    Reply content{};
+    Micros sent_at = 0;
+    Micros due_at = 0;
+    bool held = false;                    // Matches a hold filter.
+    bool awaits_manual_delivery = false;  // A request, while the option `requests` is manual.
+
+    // nullopt while it is held or awaits manual delivery.
+    [[nodiscard]] std::optional<Micros> arrival_time() const {
+        return held || awaits_manual_delivery ? std::nullopt : std::optional(due_at);
+    }
+};
+
 // A request that `forwarder` has passed on to `leader`, and whose reply it has yet to pass back.
 struct ForwardedRequest {
     RequestId request_id = 0;
@@ -161,6 +180,8 @@ struct LoadState {
 // operations to the linearizability checker.
 class Clients {
   public:
+    using Slot = Slab<ClientMessage>::Slot;
+
     // Clients that have issued a request, sorted by id.
     [[nodiscard]] const std::vector<Client>& all() const { return clients_; }
     // All pending requests and the most recently finished ones, sorted by id.
@@ -172,14 +193,17 @@ class Clients {
     // The reply to the latest read that returned a stale value; 0 if no read has.
     [[nodiscard]] EventId last_stale_read_event() const { return last_stale_read_event_; }
     // How many requests and answers are between clients and servers, held ones included.
-    [[nodiscard]] std::size_t in_transit_count() const {
-        return in_transit_count_ + held_requests_.size();
+    [[nodiscard]] std::size_t in_transit_count() const { return messages_.size(); }
+    // Those of them that `selector` selects, oldest first.
+    [[nodiscard]] std::vector<Slot> Select(const MessageSelector& selector) const;
+    [[nodiscard]] const ClientMessage& message(Slot slot) const { return messages_[slot]; }
+    // All of them in no particular order, among free slots.
+    [[nodiscard]] const std::vector<ClientMessage>& message_slots() const {
+        return messages_.slots();
     }
     // The requests that wait for `deliver request`, oldest first. A request appears once for each
     // time it was sent, even if it has ended since.
-    [[nodiscard]] const std::vector<RequestInTransit>& held_requests() const {
-        return held_requests_;
-    }
+    [[nodiscard]] std::vector<RequestInTransit> held_requests() const;
     // Oldest first. May include requests that have ended.
     [[nodiscard]] const std::vector<ForwardedRequest>& forwarded_requests() const {
         return forwarded_requests_;
@@ -214,13 +238,17 @@ class Clients {
     // flight arrive now. Auto: held requests get a fresh latency.
     void OnDriveModeChanged(Simulation& sim);
 
+    // ---- Faults of messages ----
+    void DropMessage(Simulation& sim, Slot slot);
+    void DelayMessage(Simulation& sim, Slot slot, Micros delay);
+    // Call after the network's hold filters have changed. Holds or releases the messages in flight.
+    void OnHoldsChanged(Simulation& sim);
+
     // ---- Event queue handlers ----
-    // A request arrives at its server.
-    void OnRequestDue(Simulation& sim, Slab<RequestInTransit>::Slot slot, Stepping stepping);
-    // A reply arrives at the server that forwarded the request.
-    void OnRelayDue(Simulation& sim, Slab<Reply>::Slot slot);
-    // A reply arrives at its client.
-    void OnReplyDue(Simulation& sim, Slab<Reply>::Slot slot);
+    // Whether the message of a `kClient` item is still to arrive at that time.
+    [[nodiscard]] bool IsDue(const QueueItem& item) const;
+    // A request or a reply arrives now, or is lost if its link is cut.
+    void DeliverMessage(Simulation& sim, Slot slot, Stepping stepping);
     // Resends a request to the next server in round-robin order.
     void OnRetry(Simulation& sim, RequestId id);
     void OnLoad(Simulation& sim);
@@ -310,20 +338,27 @@ class Clients {
     void FinishRequest(Simulation& sim, Request& request, const Reply& reply);
     // Holds the request if requests are manual; otherwise a manual clock delivers it at once.
     void TransmitRequest(Simulation& sim, const RequestInTransit& copy);
-    void ScheduleArrival(Simulation& sim, const RequestInTransit& copy);
+    // Puts a request, or a reply if `content` has a status, in flight without scheduling it.
+    Slot NewMessage(Simulation& sim, Reply&& content);
+    // Draws the message's latency and schedules it. With `is_instant`, it arrives now unless held.
+    void Launch(Simulation& sim, Slot slot, bool is_instant);
+    void Schedule(Simulation& sim, Slot slot);
+    ClientMessage TakeMessage(Slot slot);
+    // Emits what has happened to `message`, unless its request has been discarded.
+    void ReportFate(Simulation& sim, const ClientMessage& message, MessageFate fate, EventId cause);
     // Handles a request at a non-leader: forwards it to the leader or rejects it.
     void ForwardOrReject(Simulation& sim, Request& request, RequestOrigin origin, NodeId server,
                          std::optional<NodeId> leader, EventId cause);
     // Whether forwarded traffic that is due now is lost on the link, by a cut or at random.
     bool IsLostOnLink(const Simulation& sim, NodeId from, NodeId to);
-    void DeliverRequest(Simulation& sim, const RequestInTransit& copy, Stepping stepping);
+    void DeliverRequest(Simulation& sim, const ClientMessage& message, Stepping stepping);
     // Answers a read whose mode needs no confirmation by the protocol.
     void AfterRead(Simulation& sim, Server& server, Request& request, const InputHead& input);
     // Sends the reply to its forwarder, if any, and otherwise to its client. It arrives at once if
     // the clock or requests are manual.
     void SendReply(Simulation& sim, const Reply& reply);
     // Handles a reply at the end of the link to its forwarder.
-    void RelayReply(Simulation& sim, Reply reply);
+    void RelayReply(Simulation& sim, const ClientMessage& message);
     // Handles a validated read that returned an older state than its client has already seen.
     void OnStaleRead(Simulation& sim, Request& request, const Reply& reply);
     void RecordInvocation(const Simulation& sim, Request& request);
@@ -357,12 +392,11 @@ class Clients {
     std::size_t finished_count_ = 0;  // Number of finished requests in `requests_`.
     RequestId last_request_id_ = 0;
     bool used_sessions_ = false;
-    Slab<Reply> replies_{};
-    Slab<RequestInTransit> requests_in_transit_{};
-    std::vector<RequestInTransit> held_requests_{};
+    Slab<ClientMessage> messages_{};
+    MessageId last_message_id_ = kClientMessageBase;
+    std::vector<Slot> manual_requests_{};  // See `held_requests`.
     std::vector<ForwardedRequest> forwarded_requests_{};
     std::vector<RequestId> requests_awaiting_leader_{};  // Oldest first.
-    std::uint32_t in_transit_count_ = 0;
     std::uint32_t pending_load_count_ = 0;  // Unanswered requests of the load generator.
     LoadState load_{};
     LinearizabilityMonitor linearizability_monitor_{};

@@ -38,7 +38,7 @@ enum class MessageFate : std::uint8_t {
     kDelayed,
 };
 
-enum class LossReason : std::uint8_t { kNone, kChance, kCut, kReceiverDown };
+enum class LossReason : std::uint8_t { kNone, kChance, kCut, kReceiverDown, kSenderDown };
 
 struct MessageEvent {
     MessageFate fate = MessageFate::kSent;
@@ -119,15 +119,17 @@ enum class RequestStatus : std::uint8_t {
 };
 
 enum class RequestStep : std::uint8_t {
-    kAsked,          // The client sent it to `Event::server`.
-    kAppended,       // A leader appended it at `entry_id`.
-    kRedirected,     // The server is not the leader; the client tries `leader_hint`.
-    kForwarded,      // The server is not the leader and forwards it to `leader_hint`.
-    kForwardLost,    // The request that the server forwarded did not reach `leader_hint`.
-    kRelayLost,      // The reply of `leader_hint` did not reach the server that had forwarded.
-    kRetried,        // The client sent it again.
-    kAnswered,       // It finished with `status`, and with `value` if it succeeded.
-    kRejectedStale,  // A validated read returned older state than the client has seen.
+    kAsked,             // The client sent it to `Event::server`.
+    kAppended,          // A leader appended it at `entry_id`.
+    kRedirected,        // The server is not the leader; the client tries `leader_hint`.
+    kForwarded,         // The server is not the leader and forwards it to `leader_hint`.
+    kForwardLost,       // The request that the server forwarded did not reach `leader_hint`.
+    kRelayLost,         // The reply of `leader_hint` did not reach the server that had forwarded.
+    kRetried,           // The client sent it again.
+    kAnswered,          // It finished with `status`, and with `value` if it succeeded.
+    kRejectedStale,     // A validated read returned older state than the client has seen.
+    kRequestInTransit,  // `fate` befell the request on its way to `Event::server`.
+    kReplyInTransit,    // Likewise for that server's reply.
     // The entry `entry_id` executed the command, as `last_applied_entry.index` already had.
     kExecutedAgain,
 };
@@ -149,6 +151,10 @@ struct RequestEvent {
     bool is_implicit_registration = false;  // See `Request::is_implicit_registration`.
     bool is_stale = false;                  // See `Request::is_stale`.
     bool is_duplicate = false;              // See `Request::is_duplicate`.
+    // For the steps in transit. `kLost` means that the link was cut. The other end of the link is
+    // `forwarder`, or the client if that is `NodeId{}`.
+    MessageFate fate = MessageFate::kSent;
+    NodeId forwarder{};
 };
 
 enum class LinkChange : std::uint8_t { kCut, kHealed };
@@ -158,6 +164,7 @@ struct LinkEvent {
     LinkChange change = LinkChange::kCut;
     NodeId from{};
     NodeId to{};
+    ClientId client{};  // If set, it is at the end that is `NodeId{}`.
 };
 
 // A user or script command, in text form. It is the root cause of the events that follow from it.
@@ -202,6 +209,9 @@ enum class StallCause : std::uint8_t {
     kLeaderDisk,     // The leader's disk is slow, and the leader waits for it before it sends.
     kLeaderCut,      // The link between the event's server and the leader is cut.
     kSnapshots,      // The event's server has needed `count` snapshots in a row.
+    kCongested,      // Messages wait on a link that is needed; see `Network::IsCongested`.
+    kClientLink,     // A cut or a hold stops the client's requests or the replies to them.
+    kClientLoss,     // The client's only request, or the reply to it, was lost.
     kNoRetry,        // The client asked one server, once, and still waits for that server.
     kNotKnown,
 };

@@ -90,11 +90,34 @@ struct Condition {
     bool operator==(const Condition&) const = default;
 };
 
-// Matches messages: "AppendEntries S1 -> S3", "S1 -> S3", "-> S3". Unset fields match anything.
+// The messages between clients and servers are numbered separately, starting after this id, so that
+// they do not change the ids of the others. Scripts write "ClientMessage #3".
+constexpr MessageId kClientMessageBase = MessageId{1} << 52U;
+
+enum class ClientMessageType : std::uint8_t { kRequest, kReply };
+
+// One direction between a client and a server, or between two servers for a forwarded request and
+// its reply. `NodeId{}` stands for the client.
+struct ClientHop {
+    ClientMessageType type = ClientMessageType::kRequest;
+    ClientId client{};
+    NodeId from{};
+    NodeId to{};
+
+    [[nodiscard]] bool is_forwarded() const { return from != NodeId{} && to != NodeId{}; }
+    bool operator==(const ClientHop&) const = default;
+};
+
+// Matches messages: "AppendEntries S1 -> S3", "S1 -> S3", "-> S3". Unset fields match anything,
+// except that a filter with a `client_type` matches only clients' messages ("ClientReply", "C1 ->
+// S2"), and any other filter only Raft's.
 struct MessageFilter {
     std::optional<MessageType> type{};
     std::optional<NodeId> from{};
     std::optional<NodeId> to{};
+    std::optional<ClientMessageType> client_type{};  // Excludes `type`.
+    // The sender of a request, instead of `from`, or the receiver of a reply, instead of `to`.
+    std::optional<ClientId> client{};
 
     bool operator==(const MessageFilter&) const = default;
 };

@@ -77,7 +77,8 @@ std::string TermsOf(const Log& log, bool with_contents) {
 
 // Whether `server`'s acknowledgment of `command` is one that the `kAnswered` fact asks for.
 bool IsWantedAnswer(const Fact& fact, const std::string& command, std::optional<NodeId> server) {
-    return (fact.property_name.empty() || fact.property_name == command) &&
+    return (fact.property_name.empty() || fact.property_name == command ||
+            command.starts_with(fact.property_name + " size ")) &&
            (fact.replying_servers.empty() || std::ranges::count(fact.replying_servers, server) > 0);
 }
 

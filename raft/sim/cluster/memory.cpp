@@ -30,7 +30,7 @@ std::size_t BytesOf(const Event& event) {
 std::size_t BacklogBytes(const Simulation& sim) {
     std::size_t bytes = sim.event_queue.size() * sizeof(QueueItem) +
                         sim.clients.requests().size() * sizeof(Request) +
-                        sim.clients.in_transit_count() * sizeof(RequestInTransit);
+                        sim.clients.in_transit_count() * sizeof(ClientMessage);
     for (Network::Slot slot = 0; slot < sim.network.capacity(); ++slot) {
         const InFlightMessage& in_flight = sim.network.at(slot);
         if (in_flight.id != 0) bytes += BytesOf(in_flight.message);

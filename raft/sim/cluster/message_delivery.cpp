@@ -33,6 +33,20 @@ void ScheduleMessage(Simulation& sim, Network::Slot slot) {
         sim.event_queue.Add(*leaves_at, QueueItem::Kind::kMessage, slot, in_flight.id);
 }
 
+void RescheduleMessages(Simulation& sim) {
+    for (const Network::Slot slot : sim.network.Reschedule(sim.now, sim.options))
+        ScheduleMessage(sim, slot);
+}
+
+void AbortTransmissions(Simulation& sim, NodeId server, EventId cause) {
+    if (!sim.network.has_queues()) return;
+    for (const Network::Slot slot : sim.network.Matching({.from = server})) {
+        if (sim.network.at(slot).transmission.high > sim.now)
+            LoseMessage(sim, slot, LossReason::kSenderDown, cause);
+    }
+    RescheduleMessages(sim);
+}
+
 // A message of an imported trace has the fate that the trace gives it, and no effect.
 static void EndRecordedMessage(Simulation& sim, Network::Slot slot) {
     const InFlightMessage& in_flight = sim.network.at(slot);

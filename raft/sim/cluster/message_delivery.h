@@ -9,6 +9,10 @@ namespace raft::sim {
 void SendMessage(Simulation& sim, Message&& message, EventId cause);
 // Queues the message's arrival or loss, unless it is held or awaits manual delivery.
 void ScheduleMessage(Simulation& sim, Network::Slot slot);
+// Calls `Network::Reschedule`, and queues the messages that it has changed.
+void RescheduleMessages(Simulation& sim);
+// Loses the messages that `server` has not finished transmitting, because its process has ended.
+void AbortTransmissions(Simulation& sim, NodeId server, EventId cause);
 // Handles a message's queue item: delivers the message or loses it.
 void OnMessageDue(Simulation& sim, Network::Slot slot, Stepping stepping);
 // Delivers the message, or loses it if the link is cut or the receiver is down.

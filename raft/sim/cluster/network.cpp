@@ -1,4 +1,5 @@
-// Decides the latency, loss and duplication of messages, and tracks holds and cut links.
+// Decides the latency, transmission, loss and duplication of messages, and tracks holds and cut
+// links.
 
 #include "raft/sim/cluster/network.h"
 
@@ -8,15 +9,78 @@
 namespace raft::sim {
 
 bool Matches(const MessageFilter& filter, const Message& message) {
+    if (filter.client_type.has_value()) return false;
     if (filter.from.has_value() && *filter.from != message.from) return false;
     if (filter.to.has_value() && *filter.to != message.to) return false;
     return !filter.type.has_value() || *filter.type == TypeOf(message);
 }
 
+bool Matches(const MessageFilter& filter, const ClientHop& hop) {
+    return IsSubsetOf(FilterFor(hop), filter);
+}
+
+MessageFilter FilterFor(const ClientHop& hop) {
+    MessageFilter filter{.client_type = hop.type};
+    if (hop.from != NodeId{}) filter.from = hop.from;
+    if (hop.to != NodeId{}) filter.to = hop.to;
+    if (!hop.is_forwarded()) filter.client = hop.client;
+    return filter;
+}
+
 bool IsSubsetOf(const MessageFilter& inner, const MessageFilter& outer) {
-    return (!outer.type.has_value() || outer.type == inner.type) &&
+    return outer.client_type == inner.client_type &&
+           (!outer.client.has_value() || outer.client == inner.client) &&
+           (!outer.type.has_value() || outer.type == inner.type) &&
            (!outer.from.has_value() || outer.from == inner.from) &&
            (!outer.to.has_value() || outer.to == inner.to);
+}
+
+static std::uint32_t StatedSize(const Entry& entry) {
+    return entry.command() == nullptr ? 0 : entry.command()->operation.size;
+}
+
+std::uint64_t PayloadSize(const Message& message) {
+    if (const auto* const chunk = std::get_if<InstallSnapshot>(&message.body)) return chunk->size();
+    std::uint64_t bytes = 0;
+    if (const auto* const append = std::get_if<AppendEntries>(&message.body)) {
+        for (const Entry& entry : append->entries)
+            bytes += StatedSize(entry) == 0 ? kDefaultSize : StatedSize(entry);
+    }
+    return bytes;
+}
+
+bool HasStatedSize(const Message& message) {
+    if (const auto* const chunk = std::get_if<InstallSnapshot>(&message.body))
+        return chunk->padding != 0;
+    const auto* const append = std::get_if<AppendEntries>(&message.body);
+    return append != nullptr && std::any_of(append->entries.begin(), append->entries.end(),
+                                            [](const Entry& one) { return StatedSize(one) != 0; });
+}
+
+// Whether two messages on one link carry the same entries or the same chunk.
+static bool HaveSamePayload(const Message& a, const Message& b) {
+    if (a.term != b.term || TypeOf(a) != TypeOf(b) || PayloadSize(a) != PayloadSize(b))
+        return false;
+    if (const auto* const append = std::get_if<AppendEntries>(&a.body))
+        return append->prev_log == std::get<AppendEntries>(b.body).prev_log;
+    const auto* const chunk = std::get_if<InstallSnapshot>(&a.body);
+    const auto* const other = std::get_if<InstallSnapshot>(&b.body);
+    return chunk != nullptr && chunk->last_included == other->last_included &&
+           chunk->offset == other->offset;
+}
+
+// Rounds up, to at most `kMaxDuration`.
+static Micros TimeToTransmit(std::uint64_t bytes, Bandwidth bandwidth) {
+    constexpr auto kPerSecond = static_cast<std::uint64_t>(kSecond);
+    if (bandwidth == 0) return 0;
+    if (bytes / bandwidth >= kMaxDuration / kSecond) return kMaxDuration;
+    return static_cast<Micros>((bytes * kPerSecond + bandwidth - 1) / bandwidth);
+}
+
+// A message is lost halfway between the end of its transmission and its arrival.
+static void SetArrival(InFlightMessage& in_flight, Micros due_at) {
+    in_flight.due_at = due_at;
+    in_flight.lost_at = in_flight.transmission.high + (due_at - in_flight.transmission.high) / 2;
 }
 
 std::optional<Micros> InFlightMessage::arrival_time() const {
@@ -53,6 +117,8 @@ Network::Slot Network::Put(Message&& message, std::uint32_t link, Micros now) {
     in_flight.id = last_id_;
     in_flight.sent_at = now;
     in_flight.due_at = now;
+    in_flight.transmission = {now, now};
+    in_flight.is_delayed = false;
     in_flight.will_be_lost = false;
     in_flight.awaits_manual_delivery = false;
     in_flight.injected = false;
@@ -66,15 +132,13 @@ Network::Slot Network::Put(Message&& message, std::uint32_t link, Micros now) {
 Network::Slot Network::Send(Message&& message, Micros now, const ClusterOptions& options) {
     const std::uint32_t link = LinkBetween(message.from, message.to);
     const bool is_manual = options.delivery_mode == DriveMode::kManual;
-    const Micros due_at = is_manual ? now : DrawArrivalTime(link, now, options);
     const Slot slot = Put(std::move(message), link, now);
     InFlightMessage& in_flight = messages_[slot];
-    in_flight.due_at = due_at;
     in_flight.awaits_manual_delivery = is_manual;
     // There is no random loss under manual delivery.
     if (is_manual) return slot;
+    Launch(slot, now, options);
     in_flight.will_be_lost = DrawChance(rng_, LossOf(link, options)) && !in_flight.held;
-    in_flight.lost_at = now + (due_at - now) / 2;
     return slot;
 }
 
@@ -94,7 +158,7 @@ Network::Slot Network::Duplicate(Slot original, Micros now, const ClusterOptions
     copy.awaits_manual_delivery = source.awaits_manual_delivery;
     copy.injected = source.injected;
     copy.due_at = source.due_at;
-    if (!copy.awaits_manual_delivery) copy.due_at = DrawArrivalTime(copy.link_index, now, options);
+    if (!copy.awaits_manual_delivery) Launch(slot, now, options);
     return slot;
 }
 
@@ -103,7 +167,8 @@ bool Network::ShouldDuplicate(const ClusterOptions& options) {
 }
 
 Micros Network::DrawCloseTime(NodeId from, NodeId to, Micros now, const ClusterOptions& options) {
-    return DrawArrivalTime(LinkBetween(from, to), now, options);
+    const std::uint32_t link = LinkBetween(from, to);
+    return KeepOrder(link, now + DrawDuration(rng_, LatencyOf(link, options)), options);
 }
 
 void Network::Remove(Slot slot) {
@@ -114,8 +179,55 @@ void Network::Remove(Slot slot) {
     messages_.Free(slot);
 }
 
-Micros Network::DrawArrivalTime(std::size_t link, Micros now, const ClusterOptions& options) {
-    Micros due_at = now + DrawDuration(rng_, LatencyOf(link, options));
+void Network::Launch(Slot slot, Micros now, const ClusterOptions& options) {
+    InFlightMessage& in_flight = messages_[slot];
+    const std::uint32_t link = in_flight.link_index;
+    in_flight.transmission = {now, now};
+    in_flight.is_delayed = false;
+    in_flight.latency = DrawDuration(rng_, LatencyOf(link, options));
+    if (options.bandwidth != 0 || !settings_.empty()) Transmit(slot, now, options);
+    SetArrival(in_flight,
+               KeepOrder(link, in_flight.transmission.high + in_flight.latency, options));
+}
+
+void Network::Transmit(Slot slot, Micros now, const ClusterOptions& options) {
+    InFlightMessage& in_flight = messages_[slot];
+    const Message& message = in_flight.message;
+    if (in_flight.link_index == kNoLink) return;
+    Range& time = in_flight.transmission;
+    const Bandwidth bandwidth = BandwidthOf(message.from, message.to, options);
+    const Bandwidth old_bandwidth = std::exchange(in_flight.bandwidth, bandwidth);
+    if (bandwidth == 0) {
+        time = {std::min(time.low, now), std::min(time.high, now)};
+        return;
+    }
+    has_queues_ = true;
+    if (in_flight.link_index >= transmitters_.size())
+        transmitters_.resize(std::size_t{server_count_} * server_count_);
+    Transmitter& link = transmitters_[in_flight.link_index];
+    const std::uint64_t payload_size = PayloadSize(message);
+    // With reordering, a message without a payload slips in between the packets of the others.
+    const bool takes_turn = payload_size != 0 || !options.allow_reordering;
+    // A leader retries with every heartbeat. A real transport would block it until the first copy
+    // is written; without that, the copies would take ever more of the link.
+    const InFlightMessage& first = messages_[link.payload_slot];
+    const bool is_retry = link.payload_id != 0 && first.id == link.payload_id &&
+                          first.transmission.high > in_flight.sent_at &&
+                          HaveSamePayload(first.message, message);
+    if (time.low >= now) {
+        time.low = takes_turn ? std::max(now, link.busy_until) : now;
+        time.high =
+            time.low + TimeToTransmit(kDefaultSize + (is_retry ? 0 : payload_size), bandwidth);
+    } else if (time.high > now && bandwidth != old_bandwidth) {
+        const std::uint64_t bytes_left = static_cast<std::uint64_t>(time.high - now) *
+                                         old_bandwidth / static_cast<std::uint64_t>(kSecond);
+        time.high = now + TimeToTransmit(bytes_left, bandwidth);
+    }
+    if (takes_turn) link.busy_until = std::max(link.busy_until, time.high);
+    if (payload_size != 0 && !is_retry) link = {link.busy_until, slot, in_flight.id};
+}
+
+Micros Network::KeepOrder(std::size_t link, Micros due_at, const ClusterOptions& options) {
     if (options.allow_reordering) {
         latest_arrival_by_link_.clear();
         return due_at;
@@ -132,10 +244,34 @@ Micros Network::DrawArrivalTime(std::size_t link, Micros now, const ClusterOptio
 
 // ---- Manual control ----
 
-void Network::Delay(Slot slot, Micros delay) {
+void Network::Delay(Slot slot, Micros delay, const ClusterOptions& options) {
     InFlightMessage& in_flight = messages_[slot];
-    in_flight.due_at += delay;
-    in_flight.lost_at = in_flight.sent_at + (in_flight.due_at - in_flight.sent_at) / 2;
+    SetArrival(in_flight, in_flight.due_at + delay);
+    in_flight.latency = in_flight.due_at - in_flight.transmission.high;
+    in_flight.is_delayed = true;
+    if (!options.allow_reordering) has_queues_ = true;
+}
+
+std::vector<Network::Slot> Network::Reschedule(Micros now, const ClusterOptions& options) {
+    std::vector<Slot> changed;
+    if (!has_queues_) return changed;
+    transmitters_.clear();
+    latest_arrival_by_link_.clear();
+    for (const Slot slot : Matching({})) {
+        InFlightMessage& in_flight = messages_[slot];
+        if (in_flight.awaits_manual_delivery) continue;
+        const std::optional<Micros> old_time = in_flight.arrival_or_loss_time();
+        Transmit(slot, now, options);
+        const std::uint32_t link = in_flight.link_index;
+        Micros due_at = std::max(now, in_flight.transmission.high + in_flight.latency);
+        // Strictly later: the event queue breaks a tie by which message was scheduled first.
+        if (link < latest_arrival_by_link_.size())
+            due_at = std::max(due_at, latest_arrival_by_link_[link] + 1);
+        SetArrival(in_flight, KeepOrder(link, due_at, options));
+        in_flight.lost_at = std::max(in_flight.lost_at, now);
+        if (in_flight.arrival_or_loss_time() != old_time) changed.push_back(slot);
+    }
+    return changed;
 }
 
 template <class Test>
@@ -157,6 +293,11 @@ bool Network::IsHeld(const Message& message) const {
                        [&](const MessageFilter& hold) { return Matches(hold, message); });
 }
 
+bool Network::IsHeld(const ClientHop& hop) const {
+    return std::ranges::any_of(hold_filters_,
+                               [&](const MessageFilter& hold) { return Matches(hold, hop); });
+}
+
 std::vector<Network::Slot> Network::Hold(const MessageFilter& filter) {
     if (std::find(hold_filters_.begin(), hold_filters_.end(), filter) == hold_filters_.end())
         hold_filters_.push_back(filter);
@@ -173,8 +314,9 @@ std::vector<Network::Slot> Network::Hold(const MessageFilter& filter) {
 
 std::optional<std::vector<Network::Slot>> Network::Release(const MessageFilter& filter,
                                                            Micros now) {
-    const std::size_t removed_holds = std::erase_if(
-        hold_filters_, [&](const MessageFilter& hold) { return IsSubsetOf(hold, filter); });
+    const std::size_t removed_holds = std::erase_if(hold_filters_, [&](const MessageFilter& hold) {
+        return filter == MessageFilter{} || IsSubsetOf(hold, filter);
+    });
     if (removed_holds == 0) return std::nullopt;
     std::vector<Slot> changed = SlotsWhere([&](const InFlightMessage& in_flight) {
         return in_flight.held && !IsHeld(in_flight.message);
@@ -189,15 +331,18 @@ std::optional<std::vector<Network::Slot>> Network::Release(const MessageFilter& 
 std::vector<Network::Slot> Network::SetDelivery(DriveMode delivery, Micros now,
                                                 const ClusterOptions& options) {
     std::vector<Slot> changed;
+    if (delivery == DriveMode::kManual && has_queues_) {
+        transmitters_.clear();
+        latest_arrival_by_link_.clear();
+    }
     for (const Slot slot : Matching({})) {
         InFlightMessage& in_flight = messages_[slot];
         const bool awaits_manual_delivery = delivery == DriveMode::kManual || in_flight.injected;
         if (in_flight.awaits_manual_delivery == awaits_manual_delivery) continue;
         in_flight.awaits_manual_delivery = awaits_manual_delivery;
         in_flight.will_be_lost = false;
-        if (!awaits_manual_delivery) {
-            in_flight.due_at = DrawArrivalTime(in_flight.link_index, now, options);
-        }
+        in_flight.transmission = {now, now};
+        if (!awaits_manual_delivery) Launch(slot, now, options);
         changed.push_back(slot);
     }
     return changed;
@@ -240,6 +385,16 @@ std::vector<Network::Direction> Network::cut_links() const {
     return cuts;
 }
 
+bool Network::Heal(const ClientHop& hop) {
+    return std::erase_if(client_cuts_, [&](const ClientCut& cut) { return cut.hop == hop; }) > 0;
+}
+
+std::optional<EventId> Network::CutEvent(const ClientHop& hop) const {
+    if (hop.is_forwarded() && IsCut(hop.from, hop.to)) return CutEvent(hop.from, hop.to);
+    const auto cut = std::ranges::find(client_cuts_, hop, &ClientCut::hop);
+    return cut == client_cuts_.end() ? std::nullopt : std::optional(cut->event);
+}
+
 const LinkSettings* Network::SettingsOf(std::size_t link) const {
     return link < settings_index_by_link_.size() && settings_index_by_link_[link] != 0
                ? &settings_[settings_index_by_link_[link] - 1]
@@ -265,6 +420,12 @@ PartsPerMillion Network::LossOf(NodeId from, NodeId to, const ClusterOptions& op
     return LossOf(LinkBetween(from, to), options);
 }
 
+Bandwidth Network::BandwidthOf(NodeId from, NodeId to, const ClusterOptions& options) const {
+    const LinkSettings* const settings = SettingsOf(LinkBetween(from, to));
+    return settings == nullptr ? options.bandwidth
+                               : settings->bandwidth.value_or(options.bandwidth);
+}
+
 LinkSettings& Network::SettingsFor(NodeId from, NodeId to) {
     const std::size_t link = LinkIndex(from, to);
     if (link >= settings_index_by_link_.size())
@@ -284,7 +445,22 @@ void Network::SetLoss(NodeId from, NodeId to, PartsPerMillion loss) {
     SettingsFor(from, to).loss_rate = loss;
 }
 
+void Network::SetBandwidth(NodeId from, NodeId to, Bandwidth bandwidth) {
+    SettingsFor(from, to).bandwidth = bandwidth;
+}
+
 // ---- Queries ----
+
+bool Network::IsCongested(NodeId from, NodeId to, const ClusterOptions& options) const {
+    const auto is_held_up = [&](const InFlightMessage& one) {
+        if (one.id == 0 || one.message.from != from || one.message.to != to) return false;
+        const bool blocks_link = one.is_delayed && !options.allow_reordering;
+        return (blocks_link ? one.arrival_time().value_or(0) : one.transmission.high) -
+                   one.sent_at >=
+               options.node.election_timeout_min;
+    };
+    return has_queues_ && std::ranges::any_of(messages_.slots(), is_held_up);
+}
 
 std::vector<Network::Slot> Network::Matching(const MessageFilter& filter) const {
     return SlotsWhere(

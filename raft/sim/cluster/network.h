@@ -1,7 +1,8 @@
-// The simulated network: messages in flight, latency, loss, duplication and partitions.
+// The simulated network: messages in flight, latency, bandwidth, loss, duplication and partitions.
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -73,6 +74,12 @@ struct InFlightMessage {
     Micros sent_at = 0;
     Micros due_at = 0;   // Planned arrival time; meaningless while `awaits_manual_delivery` is set.
     Micros lost_at = 0;  // If `will_be_lost`: the time of the loss, halfway to `due_at`.
+    // The time in which its bytes enter the link, after those of the messages ahead of it. Without
+    // a bandwidth limit it takes no time.
+    Range transmission{};
+    Micros latency = 0;       // From the end of `transmission`, if no other message is in its way.
+    Bandwidth bandwidth = 0;  // At which `transmission` was computed.
+    bool is_delayed = false;  // By `Network::Delay`.
     bool will_be_lost = false;  // Random loss, decided when it is sent.
     bool awaits_manual_delivery =
         false;              // Awaits a `deliver` command (manual delivery, or injected).
@@ -94,7 +101,16 @@ struct LinkSettings {
     NodeId to{};
     std::optional<Range> latency{};
     std::optional<PartsPerMillion> loss_rate{};
+    std::optional<Bandwidth> bandwidth{};
 };
+
+// The bytes that a message has besides its entries or its chunk, and those of an entry without an
+// `Operation::size`.
+constexpr std::uint64_t kDefaultSize = 100;
+// Returns the bytes of the entries or the snapshot chunk that `message` carries; 0 if it has none.
+[[nodiscard]] std::uint64_t PayloadSize(const Message& message);
+// Whether `message` carries all or part of a value that has an `Operation::size`.
+[[nodiscard]] bool HasStatedSize(const Message& message);
 
 // Returns a dense, 0-based index for the directed link. Adding a server changes no existing index.
 [[nodiscard]] constexpr std::size_t LinkIndex(NodeId from, NodeId to) {
@@ -137,13 +153,17 @@ class Network {
 
     // ---- Manual control ----
 
-    void Delay(Slot slot, Micros delay);  // Also postpones its random loss, if any.
+    // Also postpones its random loss, if any. `Reschedule` makes later messages wait behind it.
+    void Delay(Slot slot, Micros delay, const ClusterOptions& options);
+    // Recomputes how the messages wait for each other, after some were delayed or removed early, or
+    // a bandwidth has changed. Returns those whose times have changed, oldest first.
+    std::vector<Slot> Reschedule(Micros now, const ClusterOptions& options);
     // Holds all current and future messages that match `filter`. Returns the newly held ones,
     // oldest first.
     std::vector<Slot> Hold(const MessageFilter& filter);
-    // Removes every hold that is a subset of `filter`. Returns the messages that are no longer
-    // held, oldest first; each arrives at its original time, or now if that has passed. Returns
-    // nullopt if there was no such hold.
+    // Removes every hold that is a subset of `filter`, or all if it is empty. Returns the messages
+    // that are no longer held, oldest first; each arrives at its original time, or now if that has
+    // passed. Returns nullopt if there was no such hold.
     std::optional<std::vector<Slot>> Release(const MessageFilter& filter, Micros now);
     // Switches the delivery mode. Manual: all messages in flight wait. Automatic: waiting messages,
     // except injected ones, get a new latency from `now`. Returns those that changed, oldest first.
@@ -173,16 +193,41 @@ class Network {
         bool operator==(const Direction&) const = default;
     };
     [[nodiscard]] std::vector<Direction> cut_links() const;
+    // A cut direction between a client and a server.
+    struct ClientCut {
+        ClientHop hop{};
+        EventId event = 0;  // The event that cut it.
+    };
+    [[nodiscard]] const std::vector<ClientCut>& client_cuts() const { return client_cuts_; }
+    // REQUIRES: the hop is not forwarded, and not cut yet.
+    void Cut(const ClientCut& cut) { client_cuts_.push_back(cut); }
+    bool Heal(const ClientHop& hop);  // Returns whether it was cut.
+    // Returns the event that cut the link of `hop`, which may be forwarded; nullopt if it is
+    // intact.
+    [[nodiscard]] std::optional<EventId> CutEvent(const ClientHop& hop) const;
+    [[nodiscard]] bool IsHeld(const ClientHop& hop) const;
+    // Whether any link is cut, including those of clients.
+    [[nodiscard]] bool has_cuts() const { return !client_cuts_.empty() || !cut_links().empty(); }
     // Override the options for one direction, until set again.
     void SetLatency(NodeId from, NodeId to, Range latency);
     void SetLoss(NodeId from, NodeId to, PartsPerMillion loss);
+    void SetBandwidth(NodeId from, NodeId to, Bandwidth bandwidth);  // Then call `Reschedule`.
     [[nodiscard]] const std::vector<LinkSettings>& link_settings() const { return settings_; }
     // The latency and the random loss of one direction: its override, or else the option.
     [[nodiscard]] Range LatencyOf(NodeId from, NodeId to, const ClusterOptions& options) const;
     [[nodiscard]] PartsPerMillion LossOf(NodeId from, NodeId to,
                                          const ClusterOptions& options) const;
 
+    [[nodiscard]] Bandwidth BandwidthOf(NodeId from, NodeId to,
+                                        const ClusterOptions& options) const;
+
     // ---- Queries ----
+
+    // Whether a limited bandwidth, or a delay without reordering, has ever applied to a message.
+    [[nodiscard]] bool has_queues() const { return has_queues_; }
+    // Whether the link's bandwidth or a delay holds up a message on it by at least the minimum
+    // election timeout.
+    [[nodiscard]] bool IsCongested(NodeId from, NodeId to, const ClusterOptions& options) const;
 
     // All messages in flight, oldest first.
     [[nodiscard]] std::vector<const InFlightMessage*> InFlight() const;
@@ -210,8 +255,13 @@ class Network {
     [[nodiscard]] Range LatencyOf(std::size_t link, const ClusterOptions& options) const;
     [[nodiscard]] PartsPerMillion LossOf(std::size_t link, const ClusterOptions& options) const;
     LinkSettings& SettingsFor(NodeId from, NodeId to);  // Creates them if there are none.
-    // Draws the arrival time of a message sent at `now`.
-    Micros DrawArrivalTime(std::size_t link, Micros now, const ClusterOptions& options);
+    // Draws the latency of a message that starts at `now`, and sets its times.
+    void Launch(Slot slot, Micros now, const ClusterOptions& options);
+    // Sets the `transmission` of a message, and makes later ones wait for it. Before `now`, the old
+    // value stays valid.
+    void Transmit(Slot slot, Micros now, const ClusterOptions& options);
+    // Returns when something arrives that would do so at `due_at` on an empty link.
+    Micros KeepOrder(std::size_t link, Micros due_at, const ClusterOptions& options);
     // The messages that satisfy `test`, oldest first.
     template <class Test>
     [[nodiscard]] std::vector<Slot> SlotsWhere(const Test& test) const;
@@ -229,10 +279,27 @@ class Network {
     std::vector<std::uint16_t> settings_index_by_link_{};
     // By `LinkIndex`, for FIFO order; empty if reordering is on.
     std::vector<Micros> latest_arrival_by_link_{};
+    // What a link with a limited bandwidth is busy with.
+    struct Transmitter {
+        Micros busy_until = 0;
+        Slot payload_slot = 0;     // The latest message whose payload it transmits,
+        MessageId payload_id = 0;  // and its id; 0 if there is none.
+    };
+    std::vector<Transmitter> transmitters_{};  // By `LinkIndex`, grown on demand.
+    bool has_queues_ = false;
+    std::vector<ClientCut> client_cuts_{};
 };
 
 // Whether `message` matches `filter`. The type AppendEntries includes heartbeats.
 [[nodiscard]] bool Matches(const MessageFilter& filter, const Message& message);
+[[nodiscard]] bool Matches(const MessageFilter& filter, const ClientHop& hop);
+// Returns the hop of a request from `client` to `server`, and that of the reply.
+[[nodiscard]] inline std::array<ClientHop, 2> HopsBetween(ClientId client, NodeId server) {
+    return {{{ClientMessageType::kRequest, client, {}, server},
+             {ClientMessageType::kReply, client, server, {}}}};
+}
+// Returns the filter for the messages on `hop`; if it is forwarded, for those of any client.
+[[nodiscard]] MessageFilter FilterFor(const ClientHop& hop);
 // Whether every message that matches `inner` also matches `outer`.
 [[nodiscard]] bool IsSubsetOf(const MessageFilter& inner, const MessageFilter& outer);
 

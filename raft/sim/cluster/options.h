@@ -17,6 +17,11 @@ namespace raft::sim {
 // Whether something happens automatically as time passes, or only on command.
 enum class DriveMode : std::uint8_t { kManual, kAuto };
 
+// In bytes per second; 0 is unlimited.
+using Bandwidth = std::uint32_t;
+// The largest size of an entry or a chunk in bytes, and the largest bandwidth.
+constexpr std::uint32_t kSizeMax = 4'000'000'000;
+
 // How a `get` without an explicit mode reads.
 enum class DefaultRead : std::uint8_t {
     kReadIndex,
@@ -36,6 +41,7 @@ struct ClusterOptions {
     Range latency{5 * kMillisecond, 15 * kMillisecond};  // One-way message latency.
     PartsPerMillion loss_rate = 0;
     PartsPerMillion duplicate_rate = 0;
+    Bandwidth bandwidth = 0;        // Of each direction of each link between servers.
     bool allow_reordering = false;  // Whether a message may overtake an earlier one on its link.
     Range fsync_duration{kMillisecond, kMillisecond};  // Duration of one disk write.
     Micros tick_duration = kMillisecond;  // Duration of one manual tick, on the server's clock.
@@ -110,6 +116,7 @@ enum class OptionName : std::uint8_t {
     kLatency,
     kLoss,
     kDuplicate,
+    kBandwidth,
     kReorder,
     kFsync,
     kNoop,
@@ -165,6 +172,8 @@ enum class OptionKind : std::uint8_t {
     kFraction,  // A percentage.
     kRatio,
     kCount,
+    kSize,  // In bytes.
+    kBandwidth,
     kChoice,
     kDriveMode,  // A choice whose value is a `DriveMode`.
 };
@@ -303,9 +312,15 @@ inline constexpr OptionSpec kOptions[] = {
     {"latency", OptionName::kLatency, kField<&ClusterOptions::latency>, RangeSyntax("5ms..15ms"),
      _("The one-way network latency of a message.")},
     {"loss", OptionName::kLoss, kField<&ClusterOptions::loss_rate>, kPercentageSyntax,
-     _("The fraction of messages that are lost at random.")},
+     _("The fraction of messages between servers that are lost at random.")},
     {"duplicate", OptionName::kDuplicate, kField<&ClusterOptions::duplicate_rate>,
      kPercentageSyntax, _("The fraction of messages that are delivered twice.")},
+    {"bandwidth",
+     OptionName::kBandwidth,
+     kField<&ClusterOptions::bandwidth>,
+     {.kind = OptionKind::kBandwidth, .example = "2MB/s"},
+     _("The bandwidth of each link between servers, in each direction (0: unlimited). See the "
+       "command bandwidth.")},
     {"reorder", OptionName::kReorder, kField<&ClusterOptions::allow_reordering>, kOnOffSyntax,
      _("Whether messages on the same link can arrive out of order.")},
     {"fsync", OptionName::kFsync, kField<&ClusterOptions::fsync_duration>, RangeSyntax("1ms..5ms"),
@@ -332,7 +347,10 @@ inline constexpr OptionSpec kOptions[] = {
      CountSyntax("20"),
      _("The number of applied entries after which a server takes a snapshot automatically (0: "
        "never).")},
-    {"chunk", OptionName::kChunk, kField<&NodeOptions::snapshot_chunk_size>, CountSyntax("64"),
+    {"chunk",
+     OptionName::kChunk,
+     kField<&NodeOptions::snapshot_chunk_size>,
+     {.kind = OptionKind::kSize, .example = "64kB"},
      _("The maximum number of snapshot bytes in one InstallSnapshot (0: no limit).")},
     {"max-entries", OptionName::kMaxEntries, kField<&NodeOptions::max_entries_per_append>,
      CountSyntax("8"), _("The maximum number of entries in one AppendEntries (0: no limit).")},

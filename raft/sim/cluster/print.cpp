@@ -89,6 +89,21 @@ std::string PrintRate(PartsPerMillion rate) {
     return PrintDecimal(rate, kRatioOne);
 }
 
+std::string PrintSize(std::uint64_t bytes) {
+    const auto value = static_cast<std::int64_t>(bytes);
+    if (value >= 1'000'000'000) return PrintDecimal(value, 1'000'000'000) + "GB";
+    if (value >= 1'000'000) return PrintDecimal(value, 1'000'000) + "MB";
+    return value >= 1000 ? PrintDecimal(value, 1000) + "kB" : std::to_string(value) + "B";
+}
+
+std::string PrintBandwidth(Bandwidth bandwidth) {
+    return bandwidth == 0 ? "unlimited" : PrintSize(bandwidth) + "/s";
+}
+
+std::string PrintEnd(NodeId server, ClientId client) {
+    return server == NodeId{} ? PrintClient(client) : PrintServer(server);
+}
+
 std::string PrintText(std::string_view text) {
     std::string quoted = "\"";
     for (const char c : text) {
@@ -114,7 +129,8 @@ std::string PrintStoredValue(const std::optional<std::string>& value) {
 std::string PrintOperation(const Operation& operation) {
     switch (operation.kind) {
         case Operation::Kind::kPut:
-            return "put " + PrintName(operation.key) + " " + PrintName(operation.value);
+            return "put " + PrintName(operation.key) + " " + PrintName(operation.value) +
+                   (operation.size == 0 ? "" : " size " + PrintSize(operation.size));
         case Operation::Kind::kIncrement:
             return "increment " + PrintName(operation.key) + " " + std::to_string(operation.amount);
         case Operation::Kind::kDelete:
@@ -155,7 +171,9 @@ std::string PrintEntry(const Entry& entry) {
 std::string PrintEntryWithClient(const Entry& entry) {
     std::string text = PrintEntry(entry);
     const raft::LogCommand* command = entry.command();
-    if (command == nullptr || command->client == ClientId{}) return text;
+    if (command == nullptr) return text;
+    if (command->operation.size != 0) text += "+" + PrintSize(command->operation.size);
+    if (command->client == ClientId{}) return text;
     text += "@" + PrintClient(command->client) + PrintSerial(command->serial);
     return command->session_index == 0 ? text : text + "@" + std::to_string(command->session_index);
 }
@@ -298,13 +316,19 @@ std::string PrintCondition(const Condition& condition) {
 std::string PrintFilter(const MessageFilter& filter) {
     std::string text = filter.type ? NameOf(*filter.type) : "";
     const auto add = [&](const std::string& word) { text += (text.empty() ? "" : " ") + word; };
+    const bool is_reply = filter.client_type == ClientMessageType::kReply;
+    if (filter.client_type) add(kClientMessageNames[is_reply ? 1 : 0]);
     if (filter.from) add(PrintServer(*filter.from));
-    if (filter.from || filter.to) add("->");
+    if (filter.client && !is_reply) add(PrintClient(*filter.client));
+    if (filter.from || filter.to || filter.client) add("->");
     if (filter.to) add(PrintServer(*filter.to));
+    if (filter.client && is_reply) add(PrintClient(*filter.client));
     return text;
 }
 
 std::string PrintSelector(const MessageSelector& selector) {
+    if (selector.id >= kClientMessageBase)
+        return "ClientMessage #" + std::to_string(*selector.id - kClientMessageBase);
     if (selector.id) return "#" + std::to_string(*selector.id);
     std::string filter = PrintFilter(selector.filter);
     if (selector.match_choice == MessageSelector::Which::kFirst) return filter;

@@ -19,8 +19,12 @@ namespace raft::sim {
 [[nodiscard]] std::string PrintRange(const Range& range);          // "150ms..300ms", or "20ms"
 [[nodiscard]] std::string PrintPercent(PartsPerMillion fraction);  // "5%"
 [[nodiscard]] std::string PrintRate(PartsPerMillion rate);         // "1.5"
-[[nodiscard]] std::string PrintText(std::string_view text);        // In quotes.
-[[nodiscard]] std::string PrintName(std::string_view text);        // In quotes only if it must be.
+[[nodiscard]] std::string PrintSize(std::uint64_t bytes);          // "100B" "1.5MB"
+[[nodiscard]] std::string PrintBandwidth(Bandwidth bandwidth);     // "2MB/s" "unlimited"
+// Names one end of a link: `server`, or `client` if that is `NodeId{}`.
+[[nodiscard]] std::string PrintEnd(NodeId server, ClientId client);
+[[nodiscard]] std::string PrintText(std::string_view text);  // In quotes.
+[[nodiscard]] std::string PrintName(std::string_view text);  // In quotes only if it must be.
 // Formats a key's value: "1", or "none" if the key is absent.
 [[nodiscard]] std::string PrintStoredValue(const std::optional<std::string>& value);
 [[nodiscard]] std::string PrintOperation(const Operation& operation);  // "put x 1"
@@ -47,6 +51,9 @@ namespace raft::sim {
 inline constexpr Index kEntriesPerRangeMax = 200;
 
 // ---- Keywords ----
+
+// By `ClientMessageType`.
+inline constexpr const char* kClientMessageNames[] = {"ClientRequest", "ClientReply"};
 
 // The event kinds, as named in JSON and by the `events` query.
 // clang-format off

@@ -441,11 +441,11 @@ void Servers::CompactLog(Simulation& sim, Server& server, Index index) {
     Node& node = server.node_;
     // An earlier input in the queue may have installed a newer snapshot.
     if (!node.CanCompact(index) || index > server.state_machine().last_applied()) return;
-    const bool is_current_state = index == server.state_machine().last_applied();
-    node.Compact(
-        index, std::make_shared<const std::string>(
-                   is_current_state ? server.state_machine().Save()
-                                    : server.MachineAsOf(index, sim.options.max_sessions).Save()));
+    const auto compact = [&](const StateMachine& machine) {
+        node.Compact(index, std::make_shared<const std::string>(machine.Save()), machine.Padding());
+    };
+    if (index == server.state_machine().last_applied()) return compact(server.state_machine());
+    compact(server.MachineAsOf(index, sim.options.max_sessions));
 }
 
 void Servers::FlushNodeEvents(Simulation& sim, Server& server, EventId cause) {

@@ -138,6 +138,7 @@ std::shared_ptr<const Snapshot> SnapshotOf(
         snapshot->configuration_index = index;
     }
     snapshot->data = std::make_shared<const std::string>(machine.Save());
+    snapshot->padding = machine.Padding();
     return snapshot;
 }
 
@@ -312,6 +313,7 @@ void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& 
     for (const Network::Slot slot : sim.network.Matching({{}, {}, server.id()})) {
         LoseMessage(sim, slot, LossReason::kReceiverDown, crash_event);
     }
+    AbortTransmissions(sim, server.id(), crash_event);
     sim.clients.FailUnanswered(sim, server.id(), unanswered, crash_event);
     sim.clients.FailForwarded(sim, server.id(), crash_event);
     if (sim.options.node.suspicion_delay == 0) return;

@@ -135,12 +135,8 @@ void Simulation::TakeNext(Stepping stepping) {
             return servers.OnTimerDue(*this, servers[NodeId{target}], stepping);
         case QueueItem::Kind::kWritten:
             return servers.OnFsyncDone(*this, servers[NodeId{target}], stepping);
-        case QueueItem::Kind::kAsk:
-            return clients.OnRequestDue(*this, target, stepping);
-        case QueueItem::Kind::kRelay:
-            return clients.OnRelayDue(*this, target);
-        case QueueItem::Kind::kReply:
-            return clients.OnReplyDue(*this, target);
+        case QueueItem::Kind::kClient:
+            return clients.DeliverMessage(*this, target, stepping);
         case QueueItem::Kind::kRetry:
             return clients.OnRetry(*this, number);
         case QueueItem::Kind::kLoad:
@@ -162,6 +158,8 @@ bool Simulation::IsStale(const QueueItem& item) const {
             const Disk& disk = servers[NodeId{item.target}].disk();
             return !disk.fsync_in_progress() || disk.fsync_generation() != item.argument;
         }
+        case QueueItem::Kind::kClient:
+            return !clients.IsDue(item);
         case QueueItem::Kind::kRetry: {
             const Request* const request = clients.RequestOf(item.argument);
             return request == nullptr || !request->waiting() ||

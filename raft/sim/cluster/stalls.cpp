@@ -218,6 +218,43 @@ StallEvent WhyNoProgress(const Simulation& sim, const Server& leader, Micros dur
     return stall;
 }
 
+bool IsCongested(const Simulation& sim, NodeId a, NodeId b) {
+    return sim.network.IsCongested(a, b, sim.options) || sim.network.IsCongested(b, a, sim.options);
+}
+
+// Whether `server` is connected to a majority, but not without links that are congested.
+bool NeedsCongestedLinks(const Simulation& sim, const Server& server) {
+    const auto reaches_majority = [&](bool avoids_congestion) {
+        return TallyVotes(server.node().configuration(), [&](NodeId id) {
+                   return Connected(sim, server.id(), id) &&
+                                  !(avoids_congestion && IsCongested(sim, server.id(), id))
+                              ? VoteResponse::kYes
+                              : VoteResponse::kNo;
+               }) == Tally::kWon;
+    };
+    return sim.network.has_queues() && reaches_majority(false) && !reaches_majority(true);
+}
+
+// Whether that is so for a server with the most up-to-date log, which others cannot outvote.
+bool CongestionHindersElection(const Simulation& sim) {
+    EntryId last_log;
+    for (const Server& server : sim.servers)
+        last_log = std::max(last_log, server.node().log().last());
+    return std::ranges::any_of(sim.servers, [&](const Server& server) {
+        return server.node().log().last() == last_log && NeedsCongestedLinks(sim, server);
+    });
+}
+
+// Why a waiting request gets no reply, if the network is the reason.
+StallCause ClientNetworkCause(const Simulation& sim, const Request& request, NodeId leader) {
+    const NodeId server = request.is_single_attempt ? request.last_contacted_server : leader;
+    if (request.is_single_attempt && request.lost_on) return StallCause::kClientLoss;
+    for (const ClientHop& hop : HopsBetween(request.client, server)) {
+        if (sim.network.CutEvent(hop) || sim.network.IsHeld(hop)) return StallCause::kClientLink;
+    }
+    return StallCause::kNotKnown;
+}
+
 // The running leader of the highest term; null if there is none.
 const Server* CurrentLeader(const Simulation& sim) {
     const Server* leader = nullptr;
@@ -280,7 +317,9 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
     if (reported_churn_ || sim.now - first_elected_at > 2 * GracePeriod(sim)) return;
     reported_churn_ = true;
     const bool was_removed = !server.node().configuration().IsVoter(server.id());
-    const StallCause cause = was_removed ? StallCause::kLeftEarly : StallCause::kDeposed;
+    const StallCause cause = was_removed                      ? StallCause::kLeftEarly
+                             : CongestionHindersElection(sim) ? StallCause::kCongested
+                                                              : StallCause::kDeposed;
     ReportStall(sim,
                 {Stall::kLeaderChurn, cause, sim.now - first_elected_at,
                  static_cast<std::uint32_t>(kLeaderChurnCount - 1)},
@@ -391,6 +430,8 @@ void StallDetector::CheckNoLeader(Simulation& sim, Micros grace_period) {
         return;
     reported_no_leader_ = true;
     StallEvent stall = WhyNoLeader(sim);
+    if (stall.cause != StallCause::kSlowDisks && CongestionHindersElection(sim))
+        stall.cause = StallCause::kCongested;
     stall.duration = sim.now - last_had_leader_at_;
     ReportStall(sim, stall, std::nullopt, 0);
 }
@@ -435,6 +476,8 @@ void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
     if (!LastsTooLong(sim, since, grace_period)) return;
     reported_isolated_at_ = sim.now;
     StallEvent stall = WhyAlone(sim, *leader);
+    if (stall.cause == StallCause::kUnheard && NeedsCongestedLinks(sim, *leader))
+        stall.cause = StallCause::kCongested;
     stall.duration = sim.now - since;
     ReportStall(sim, stall, leader->id(), leader->cause_events.became_leader);
 }
@@ -468,8 +511,10 @@ void StallDetector::CheckCommitProgress(Simulation& sim, const Server& leader, M
     if (stuck_commit_ != commit_position) stuck_since_ = sim.now;
     stuck_commit_ = commit_position;
     if (stalled_at_ >= stuck_since_ || !LastsTooLong(sim, stuck_since_, limit)) return;
-    ReportStall(sim, WhyNoProgress(sim, leader, sim.now - stuck_since_), leader.id(),
-                leader.cause_events.became_leader);
+    StallEvent stall = WhyNoProgress(sim, leader, sim.now - stuck_since_);
+    if (stall.cause == StallCause::kNotKnown && NeedsCongestedLinks(sim, leader))
+        stall.cause = StallCause::kCongested;
+    ReportStall(sim, stall, leader.id(), leader.cause_events.became_leader);
 }
 
 void StallDetector::CheckClientProgress(Simulation& sim, const Server& leader, Micros limit) {
@@ -487,6 +532,10 @@ void StallDetector::CheckClientProgress(Simulation& sim, const Server& leader, M
         }
         if (stalled_at_ >= since || !LastsTooLong(sim, since, limit)) continue;
         StallEvent stall = WhyNoProgress(sim, leader, sim.now - since);
+        if (stall.cause == StallCause::kNotKnown)
+            stall.cause = ClientNetworkCause(sim, request, leader.id());
+        if (stall.cause == StallCause::kNotKnown && NeedsCongestedLinks(sim, leader))
+            stall.cause = StallCause::kCongested;
         if (stall.cause == StallCause::kNotKnown && request.is_single_attempt &&
             request.last_contacted_server != leader.id())
             stall.cause = StallCause::kNoRetry;
@@ -544,6 +593,8 @@ void StallDetector::CheckFollowerProgress(Simulation& sim, const Server& leader,
     } else if (lag.snapshot_count > 2) {
         stall.cause = StallCause::kSnapshots;
         stall.count = lag.snapshot_count;
+    } else if (IsCongested(sim, leader.id(), follower.id())) {
+        stall.cause = StallCause::kCongested;
     }
     ReportStall(sim, stall, follower.id(), 0);
 }

@@ -71,9 +71,7 @@ struct QueueItem {
         kMessage,  // `target` is its network slot, `argument` its id.
         kTimer,    // `target` is a server, `argument` the generation of its timer.
         kWritten,  // `target` is a server, `argument` the generation of the fsync.
-        kAsk,      // A request arrives at a server; `target` is its slot.
-        kRelay,    // A reply arrives at the server that forwarded its request; likewise.
-        kReply,    // A reply arrives at its client; `target` is the reply's slot.
+        kClient,   // A `ClientMessage` arrives; `target` is its slot, `argument` its id.
         kRetry,    // `argument` is a request, `target` the attempt that timed out.
         kLoad,     // A tick of the load generator; `argument` is its generation.
         kClose,    // The server `target` learns that server `argument` closed their connection.

@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "raft/protocol/safety.h"
+#include "raft/sim/cluster/network.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 
@@ -102,9 +103,27 @@ DescriptionTemplate ReadTemplate(const RequestEvent& event) {
     return description;
 }
 
+// Describes what has happened to a request or a reply in the words used for any other message.
+EventDescription DescribeTransit(const EventFormatter& formatter, const RequestEvent& event) {
+    DescriptionTemplate description = SpecOf(event.fate).Description();
+    if (event.fate == MessageFate::kLost) description.text = SpecOf(LossReason::kCut).text;
+    description.citation = event.read_mode ? kNoRule : SpecOf(event.step).citation;
+    const std::string server = formatter.Server(formatter.event().server);
+    const std::string other_end = PrintEnd(event.forwarder, event.client);
+    const bool is_reply = event.step == RequestStep::kReplyInTransit;
+    return formatter.Say(
+        description,
+        {{"message", formatter.FormatText(SpecOf(event.step).text, {{"command", event.command}})},
+         {"from", is_reply ? server : other_end},
+         {"to", is_reply ? other_end : server},
+         {"due", ""}});
+}
+
 }  // namespace
 
 EventDescription DescribeBody(const EventFormatter& formatter, const RequestEvent& event) {
+    if (event.step == RequestStep::kRequestInTransit || event.step == RequestStep::kReplyInTransit)
+        return DescribeTransit(formatter, event);
     const std::string leader = formatter.Server(event.leader_hint);
     const std::string value =
         event.value ? formatter.FormatText(kWithValue, {{"value", *event.value}}) : "";
@@ -256,7 +275,7 @@ struct ContentOf {
         return formatter.FormatText(kMismatched, {{"index", reply.prev_log_index}});
     }
     std::string operator()(const InstallSnapshot& install) const {
-        const std::uint64_t size = install.data == nullptr ? 0 : install.data->size();
+        const std::uint64_t size = install.size();
         const bool is_whole_snapshot = install.offset == 0 && install.done;
         return formatter.FormatText(is_whole_snapshot ? kWholeSnapshot
                                     : install.done    ? kLastChunk
@@ -338,7 +357,7 @@ struct SummaryOf {
                            {{"prev", reply.prev_log_index}, {"last", reply.last_log_index}})};
     }
     Lines operator()(const InstallSnapshot& install) const {
-        const std::uint64_t size = install.data == nullptr ? 0 : install.data->size();
+        const std::uint64_t size = install.size();
         return {WithEntryId(_("lastIncludedIndex {index}, lastIncludedTerm {term}"),
                             install.last_included),
                 FormatText(install.done ? _("bytes {from} to {to} (last chunk)")
@@ -370,7 +389,10 @@ struct SummaryOf {
 }  // namespace
 
 std::vector<LocalizedText> ParaphraseMessage(const Message& message) {
-    return std::visit(SummaryOf{}, message.body);
+    std::vector<LocalizedText> lines = std::visit(SummaryOf{}, message.body);
+    if (HasStatedSize(message) && std::holds_alternative<AppendEntries>(message.body))
+        lines.emplace_back(PrintSize(PayloadSize(message)));
+    return lines;
 }
 
 std::string EventFormatter::MessageLabel(const MessageEvent& message) const {
@@ -382,7 +404,10 @@ std::string EventFormatter::MessageLabel(const MessageEvent& message) const {
 
 std::string EventFormatter::Content(const Message& message) const {
     if (event_.hide_reasons) return {};
-    return std::visit(ContentOf{*this}, message.body);
+    const std::string content = std::visit(ContentOf{*this}, message.body);
+    if (!HasStatedSize(message) || !std::holds_alternative<AppendEntries>(message.body))
+        return content;
+    return content + In(_(", ")) + PrintSize(PayloadSize(message));
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const MessageEvent& event) {
@@ -546,8 +571,10 @@ EventDescription DescribeBody(const EventFormatter& formatter, const EditEvent& 
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const LinkEvent& event) {
-    return formatter.Say(event.change == LinkChange::kCut ? kCut : kHealed,
-                         {{"from", PrintServer(event.from)}, {"to", PrintServer(event.to)}});
+    DescriptionTemplate description = event.change == LinkChange::kCut ? kCut : kHealed;
+    if (event.client != ClientId{}) description.citation = kNoRule;
+    return formatter.Say(description, {{"from", PrintEnd(event.from, event.client)},
+                                       {"to", PrintEnd(event.to, event.client)}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const CommandEvent& event) {

@@ -142,7 +142,8 @@ class RuleTracer {
     void operator()(const CommandEvent& event);
     void operator()(const TimerFired& event);
     void operator()(const LinkEvent& event) {
-        if (event.change == LinkChange::kCut) Note("follower", kFaultNote);
+        if (event.change == LinkChange::kCut && event.client == ClientId{})
+            Note("follower", kFaultNote);
     }
     void operator()(const EditEvent& /*event*/) { Note("persistent-state", kDiskNote); }
     void operator()(const ViolationEvent& /*event*/) {}  // For these two, see `NoteSuspects`.
@@ -953,6 +954,8 @@ void RuleTracer::operator()(const RequestEvent& event) {
         case RequestStep::kForwardLost:
         case RequestStep::kRelayLost:
         case RequestStep::kRejectedStale:
+        case RequestStep::kRequestInTransit:
+        case RequestStep::kReplyInTransit:
         case RequestStep::kExecutedAgain:
             break;
     }

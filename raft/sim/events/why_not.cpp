@@ -414,11 +414,30 @@ class WhyNotAnalyzer {
         }
         const std::size_t old_obstacle_count = preconditions_.back().obstacles.size();
         CheckLinkQuality(from, to, traffic == Traffic::kForVotes);
+        CheckBandwidth(from, to);
+        CheckBandwidth(to, from);
         if (preconditions_.back().obstacles.size() > old_obstacle_count ||
             options_.allow_reordering)
             return;
         CheckDelayedMessage(from, to);
         CheckDelayedMessage(to, from);
+    }
+
+    void CheckBandwidth(NodeId from, NodeId to) {
+        const Bandwidth bandwidth = network_.BandwidthOf(from, to, options_);
+        if (bandwidth == 0) return;
+        Micros wait = 0;
+        for (const Network::Slot slot : network_.Matching({{}, from, to})) {
+            const InFlightMessage& in_flight = network_.at(slot);
+            wait = std::max(wait, in_flight.transmission.high - in_flight.sent_at);
+        }
+        if (wait < options_.node.election_timeout_min) return;
+        AddObstacle({kSlow, from, to},
+                    _("At {bandwidth}, a message from {a} to {b} needs {time} until it is "
+                      "transmitted."),
+                    {A(from), B(to), {"bandwidth", PrintBandwidth(bandwidth)}, Time("time", wait)},
+                    {LinkOf(from, to).bandwidth ? Command(SetLinkBandwidth{from, to, 0})
+                                                : Command(SetOption{OptionName::kBandwidth})});
     }
 
     // A link keeps its order, so one late message blocks it even after its latency is back to
@@ -1562,11 +1581,8 @@ class WhyNotAnalyzer {
 
     // ---- Clients and members ----
 
-    void RequireRetry(const Request& request) {
-        AddPrecondition(request.waiting()
-                            ? _("If no reply comes, the client must retry \"{command}\".")
-                            : _("The client must retry \"{command}\"."),
-                        {{"command", request.command()}}, kNeedsClient);
+    // Returns the command that makes the client try `request` again.
+    [[nodiscard]] Command RetryOf(const Request& request) const {
         const ClientId client = request.client;
         Command retry = Register{client};
         if (request.read_mode)
@@ -1579,9 +1595,64 @@ class WhyNotAnalyzer {
             if (!is_last_command || request.status == RequestStatus::kExpired)
                 retry = ClientCommand{.operation = write->operation, .client = client};
         }
+        return retry;
+    }
+
+    void RequireRetry(const Request& request) {
+        AddPrecondition(request.waiting()
+                            ? _("If no reply comes, the client must retry \"{command}\".")
+                            : _("The client must retry \"{command}\"."),
+                        {{"command", request.command()}}, kNeedsClient);
         AddObstacle({kNotAsked, request.last_contacted_server},
                     SpecOf(request.status).extras.why_not_text, {A(request.last_contacted_server)},
-                    {retry});
+                    {RetryOf(request)});
+    }
+
+    // What has lost, or would stop, the request or its reply.
+    void CheckClientLink(const Request& request) {
+        AddPrecondition(_("The request and its reply must be delivered."), {}, kNeedsClient);
+        const auto report = [&](Obstacle::Kind kind, const ClientHop& hop, const MsgId& text,
+                                const Command& repair) {
+            AddObstacle({kind, hop.from, hop.to}, text,
+                        {{"a", PrintEnd(hop.from, hop.client)},
+                         {"b", PrintEnd(hop.to, hop.client)},
+                         {"since", ""}},
+                        {repair});
+        };
+        const NodeId server = request.is_single_attempt
+                                  ? request.last_contacted_server
+                                  : RunningLeader(cluster_).value_or(NodeId{});
+        std::vector<ClientHop> hops;
+        for (const ClientHop& hop : HopsBetween(request.client, server)) {
+            if (server == NodeId{}) break;
+            hops.push_back(hop);
+            if (network_.CutEvent(hop))
+                report(kCut, hop, _("The link from {a} to {b} is cut{since}."),
+                       Heal{Cut{hop.from, hop.to, true, hop.client}});
+        }
+        for (const ClientMessage& message : cluster_.simulation().clients.message_slots()) {
+            if (message.id == 0 || message.content.request_id != request.id ||
+                !request.is_single_attempt)
+                continue;
+            if (message.hop.is_forwarded()) hops.push_back(message.hop);
+            if (message.arrival_time() > cluster_.now() + options_.node.election_timeout_max)
+                report(kSlow, message.hop, _("A message from {a} to {b} is delayed."),
+                       Deliver{{.id = message.id}});
+        }
+        for (const MessageFilter& hold : network_.hold_filters()) {
+            const auto held = std::ranges::find_if(
+                hops, [&](const ClientHop& hop) { return Matches(hold, hop); });
+            if (held != hops.end())
+                report(kHeld, *held, _("Messages between {a} and {b} are held."), Release{hold});
+        }
+        if (request.is_single_attempt && request.lost_on) {
+            report(kNotAsked, *request.lost_on,
+                   request.lost_on->type == ClientMessageType::kReply
+                       ? _("The reply from {a} to {b} was lost, and the client does not retry.")
+                       : _("The request from {a} to {b} was lost, and the client does not retry."),
+                   RetryOf(request));
+        }
+        DropIfMet();
     }
 
     void ExplainClientReply(ClientId client) {
@@ -1602,10 +1673,11 @@ class WhyNotAnalyzer {
                         {{"command", earlier_request.command()}});
             request = &earlier_request;
         }
+        CheckClientLink(*request);
         request->read_mode ? ExplainPendingRead(*request) : ExplainPendingWrite(*request);
         const bool is_overdue =
             cluster_.now() - request->created_at > options_.node.election_timeout_max;
-        if (request->is_single_attempt && is_overdue &&
+        if (request->is_single_attempt && is_overdue && !request->lost_on &&
             RunningLeader(cluster_) != request->last_contacted_server)
             RequireRetry(*request);
         if (HasObstacle()) return;

@@ -116,6 +116,7 @@ struct Summarizer {
         summary.detail = static_cast<std::uint8_t>(event.step);
     }
     void operator()(const LinkEvent& event) const {
+        if (event.client != ClientId{}) return;  // It does not cut a server off.
         summary.kind = event.change == LinkChange::kCut ? SummaryKind::kCut : SummaryKind::kHeal;
         summary.server_number = NodeByte(event.from);
         summary.peer_number = NodeByte(event.to);

@@ -46,10 +46,15 @@ constexpr ArgumentType<std::int64_t> kAmountArg{
     "N", [](TokenReader& reader, std::int64_t& amount) { amount = ReadSignedInteger(reader); },
     [](const std::int64_t& amount) { return std::to_string(amount); }};
 
+constexpr ArgumentType<std::uint32_t> kSizeArg{
+    "SIZE", [](TokenReader& reader, std::uint32_t& size) { size = ReadSize(reader); },
+    [](const std::uint32_t& size) { return PrintSize(size); }};
+
 static Arguments PutArguments(ClientCommand& command) {
     return {Fixed<Operation::Kind::kPut>(command.operation.kind),
             Required(command.operation.key, kKeyArg),
             Required(command.operation.value, kValueArg),
+            Optional("size", command.operation.size, kSizeArg),
             Optional("to", command.to, kServerArg),
             Optional("as", command.client, kClientArg),
             OptionalFlag("no-session", command.no_session)};
@@ -75,7 +80,8 @@ constexpr CommandSpec kPutCommand{
     .keyword = "put",
     .category = CommandCategory::kClients,
     .effect = CommandEffect::kRequest,
-    .summary = _("Writes a value to a key, as a client."),
+    .summary = _("Writes a value to a key, as a client. With \"size 5MB\", the value takes up that "
+                 "much of its entry and of snapshots."),
     .example = "put x 1",
     .details = kClientDetails,
     .forms = {Form<PutArguments>()},

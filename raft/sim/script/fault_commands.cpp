@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/argument_types.h"
@@ -35,12 +36,37 @@ void HealDirection(Simulation& sim, NodeId from, NodeId to) {
     sim.Emit(std::nullopt, sim.command_event, LinkEvent{LinkChange::kHealed, from, to});
 }
 
+void ChangeClientDirection(Simulation& sim, const ClientHop& hop, LinkChange change) {
+    const bool cuts = change == LinkChange::kCut;
+    if (cuts ? sim.network.CutEvent(hop).has_value() : !sim.network.Heal(hop)) return;
+    const EventId event =
+        sim.Emit(std::nullopt, sim.command_event, LinkEvent{change, hop.from, hop.to, hop.client});
+    if (cuts) sim.network.Cut({hop, event});
+}
+
+// Cuts or heals the directions that `link` names.
+Status ChangeLink(Simulation& sim, const Cut& link, LinkChange change) {
+    const bool has_client = link.client != ClientId{};
+    RAFT_RETURN_IF_ERROR(has_client ? sim.servers.CheckExists(std::max(link.from, link.to))
+                                    : ValidateLink(sim, link.from, link.to));
+    const auto change_direction = [&](NodeId from, NodeId to) {
+        if (!has_client)
+            return (change == LinkChange::kCut ? CutDirection : HealDirection)(sim, from, to);
+        const auto type =
+            from == NodeId{} ? ClientMessageType::kRequest : ClientMessageType::kReply;
+        ChangeClientDirection(sim, {type, link.client, from, to}, change);
+    };
+    change_direction(link.from, link.to);
+    if (!link.one_way || sim.options.cuts_are_two_way) change_direction(link.to, link.from);
+    return Status::Ok();
+}
+
 // The fields `from` and `to` of a command that applies to both directions of a link.
 template <class Struct>
 constexpr ArgumentType<Struct> kLinkArg{
     "S1 S2",
     [](TokenReader& reader, Struct& command) {
-        const ServerPair pair = ReadPair(reader, /*arrow_allowed=*/false);
+        const ServerPair pair = ReadPair(reader);
         command.from = pair.from;
         command.to = pair.to;
     },
@@ -165,10 +191,24 @@ Status Resume::Do(Simulation& sim) const {
 constexpr ArgumentType<Cut> kDirectedLinkArg{
     "S1 [->] S2",
     [](TokenReader& reader, Cut& link) {
-        const ServerPair pair = ReadPair(reader, /*arrow_allowed=*/true);
-        link = {pair.from, pair.to, pair.one_way};
+        link = {};
+        const auto read_end = [&] {
+            if (link.client != ClientId{} || !NextIsClient(reader)) return ReadServer(reader);
+            link.client = ReadClient(reader);
+            return NodeId{};
+        };
+        link.from = read_end();
+        link.one_way = reader.TakeSymbol("->");
+        const std::size_t at = reader.Offset();
+        link.to = read_end();
+        if (link.from == link.to)
+            reader.Fail(at,
+                        About(link.to, _("{server} has no link to itself; name another server")));
     },
-    [](const Cut& link) { return PrintLink(link.from, link.to, link.one_way); }};
+    [](const Cut& link) {
+        return PrintEnd(link.from, link.client) + (link.one_way ? " -> " : " ") +
+               PrintEnd(link.to, link.client);
+    }};
 
 static Arguments CutArguments(Cut& cut) {
     return {Required(cut, kDirectedLinkArg)};
@@ -180,15 +220,14 @@ constexpr CommandSpec kCutCommand{
     .effect = CommandEffect::kFault,
     .summary = _("Cuts a link in one or both directions."),
     .example = "cut S1 -> S2",
-    .details = _("A message is lost if the link is cut when it is due to arrive."),
+    .details = _("A message is lost if the link is cut when it is due to arrive. One end may be a "
+                 "client:\n\"cut S1 -> C1\" loses S1's replies to C1. partition and isolate do not "
+                 "affect clients' links."),
     .forms = {Form<CutArguments>()},
 };
 
 Status Cut::Do(Simulation& sim) const {
-    RAFT_RETURN_IF_ERROR(ValidateLink(sim, from, to));
-    CutDirection(sim, from, to);
-    if (!one_way || sim.options.cuts_are_two_way) CutDirection(sim, to, from);
-    return Status::Ok();
+    return ChangeLink(sim, *this, LinkChange::kCut);
 }
 
 // ---- heal ----
@@ -206,14 +245,11 @@ constexpr CommandSpec kHealCommand{
 };
 
 Status Heal::Do(Simulation& sim) const {
-    if (!link.has_value()) {
-        for (const Network::Direction& cut : sim.network.cut_links())
-            HealDirection(sim, cut.from, cut.to);
-        return Status::Ok();
-    }
-    RAFT_RETURN_IF_ERROR(ValidateLink(sim, link->from, link->to));
-    HealDirection(sim, link->from, link->to);
-    if (!link->one_way || sim.options.cuts_are_two_way) HealDirection(sim, link->to, link->from);
+    if (link.has_value()) return ChangeLink(sim, *link, LinkChange::kHealed);
+    for (const Network::Direction& cut : sim.network.cut_links())
+        HealDirection(sim, cut.from, cut.to);
+    for (const Network::ClientCut& cut : std::vector(sim.network.client_cuts()))
+        ChangeClientDirection(sim, cut.hop, LinkChange::kHealed);
     return Status::Ok();
 }
 
@@ -343,6 +379,41 @@ Status SetLinkLoss::Do(Simulation& sim) const {
     return Status::Ok();
 }
 
+// ---- bandwidth ----
+
+constexpr ArgumentType<Bandwidth> kBandwidthArg{
+    "BANDWIDTH",
+    [](TokenReader& reader, Bandwidth& bandwidth) { bandwidth = ReadBandwidth(reader); },
+    [](const Bandwidth& bandwidth) { return PrintBandwidth(bandwidth); }};
+
+static Arguments BandwidthArguments(SetLinkBandwidth& command) {
+    return {Required(command, kLinkArg<SetLinkBandwidth>),
+            Required(command.bandwidth, kBandwidthArg)};
+}
+
+constexpr CommandSpec kBandwidthCommand{
+    .keyword = "bandwidth",
+    .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kSetting,
+    .summary = _("Sets the bandwidth of one link, in both directions."),
+    .example = "bandwidth S1 S2 2MB/s",
+    .details = _(
+        "A message has 100B plus its entries or snapshot chunk. An entry has 100B, or the size "
+        "given to put.\nA link transmits one message at a time; with reorder on, messages without "
+        "entries or a chunk\ndo not wait. A retry adds only 100B while the first copy is being "
+        "transmitted. A crash loses what\nis not yet transmitted. Clients' messages use no "
+        "bandwidth."),
+    .forms = {Form<BandwidthArguments>()},
+};
+
+Status SetLinkBandwidth::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(ValidateLink(sim, from, to));
+    sim.network.SetBandwidth(from, to, bandwidth);
+    sim.network.SetBandwidth(to, from, bandwidth);
+    RescheduleMessages(sim);
+    return Status::Ok();
+}
+
 // ---- clock ----
 
 constexpr ArgumentType<PartsPerMillion> kClockRateArg{
@@ -421,9 +492,9 @@ Status Wipe::Do(Simulation& sim) const {
 // ---- Command table entries ----
 
 std::vector<CommandSpec> FaultCommandSpecs() {
-    return {kCrashCommand, kStopCommand,  kRestartCommand,   kPauseCommand,   kResumeCommand,
-            kCutCommand,   kHealCommand,  kPartitionCommand, kIsolateCommand, kLatencyCommand,
-            kLossCommand,  kClockCommand, kFsyncCommand,     kWipeCommand};
+    return {kCrashCommand, kStopCommand,      kRestartCommand,   kPauseCommand,   kResumeCommand,
+            kCutCommand,   kHealCommand,      kPartitionCommand, kIsolateCommand, kLatencyCommand,
+            kLossCommand,  kBandwidthCommand, kClockCommand,     kFsyncCommand,   kWipeCommand};
 }
 
 }  // namespace raft::sim

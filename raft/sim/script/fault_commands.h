@@ -6,6 +6,7 @@
 
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/options.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim {
@@ -64,6 +65,7 @@ struct Cut {
     NodeId from{};
     NodeId to{};
     bool one_way = false;
+    ClientId client{};  // For `cut C1 S2`: the client, which is at the end that is `NodeId{}`.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
@@ -118,6 +120,18 @@ struct SetLinkLoss {
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
     bool operator==(const SetLinkLoss&) const = default;
+};
+
+// `bandwidth S1 S2 2MB/s`: sets one link's bandwidth in both directions, also for the messages that
+// it has yet to transmit.
+struct SetLinkBandwidth {
+    NodeId from{};
+    NodeId to{};
+    Bandwidth bandwidth = 0;
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    Status Do(Simulation& sim) const;
+    bool operator==(const SetLinkBandwidth&) const = default;
 };
 
 // `clock S2 1.5`: sets the speed of a server's clock relative to virtual time (clock drift).

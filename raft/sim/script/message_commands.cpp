@@ -19,10 +19,14 @@ namespace {
 
 constexpr MsgId kMessageDetails = _(
     "MSG is an id like #17, or a filter: TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or "
-    "nothing.\nIf several messages match, the oldest is used, unless \"last\" or \"all\" follows.");
+    "nothing.\nIf several messages match, the oldest is used, unless \"last\" or \"all\" follows.\n"
+    "Clients' messages match only if the filter names a client or their type, ClientRequest or\n"
+    "ClientReply: \"drop S1 -> C1\". They have ids of their own, like ClientMessage #3.");
 
 constexpr MsgId kFilterDetails = _(
-    "FILTER is TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing for every message.\nA held "
+    "FILTER is TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing for every message.\n"
+    "Clients' messages are held only if it names a client or their type, ClientRequest or\n"
+    "ClientReply: \"hold -> C1\". \"release\" alone ends those holds too.\nA held "
     "timer stands still, but is reset as usual; \"timeout\" and \"heartbeat\" still work.\nLeader "
     "timers are the heartbeat timer and a leader's deadlines, such as that of CheckQuorum.\nThe "
     "window releases a script's timers when the user takes over the cluster.");
@@ -67,15 +71,38 @@ constexpr std::array<CommandForm, 5> MessageAndTimerForms() {
             Form<TimerFilterArguments<ForTimers, Kind::kLeader>>()};
 }
 
+Status NoneInFlight(const MessageSelector& selector) {
+    if (selector.id.has_value()) {
+        return {Status::Code::kUnknown, FormatText(_("no message {filter} is in flight"),
+                                                   {{"filter", PrintSelector(selector)}})};
+    }
+    // "all" succeeds even if nothing matches.
+    if (selector.match_choice == MessageSelector::Which::kAll) return Status::Ok();
+    if (selector.filter == MessageFilter{}) return Refused(_("no message is in flight"));
+    return Refused(FormatText(_("no message {filter} is in flight"),
+                              {{"filter", PrintFilter(selector.filter)}}));
+}
+
+bool IsForClients(const MessageSelector& selector) {
+    return selector.id ? *selector.id >= kClientMessageBase
+                       : selector.filter.client_type.has_value();
+}
+
+// Calls `action` with the slot of each client message that `selector` selects.
+template <class Action>
+Status ForClientMessages(const Simulation& sim, const MessageSelector& selector,
+                         const Action& action) {
+    const std::vector<Clients::Slot> slots = sim.clients.Select(selector);
+    for (const Clients::Slot slot : slots) action(slot);
+    return slots.empty() ? NoneInFlight(selector) : Status::Ok();
+}
+
 Status SelectMessages(const Simulation& sim, const MessageSelector& selector,
                       std::vector<Network::Slot>& slots, bool include_held) {
     using Which = MessageSelector::Which;
     if (selector.id.has_value()) {
         const auto slot = sim.network.SlotOf(*selector.id);
-        if (!slot.has_value()) {
-            return {Status::Code::kUnknown,
-                    FormatText(_("no message #{id} is in flight"), {{"id", *selector.id}})};
-        }
+        if (!slot.has_value()) return NoneInFlight(selector);
         slots.push_back(*slot);
         return Status::Ok();
     }
@@ -84,13 +111,7 @@ Status SelectMessages(const Simulation& sim, const MessageSelector& selector,
     for (const Network::Slot slot : sim.network.Matching(selector.filter)) {
         if (!empty_filter || include_held || !sim.network.at(slot).held) slots.push_back(slot);
     }
-    // "all" succeeds even if nothing matches.
-    if (slots.empty() && selector.match_choice != Which::kAll) {
-        if (empty_filter) return Refused(_("no message is in flight"));
-        return Refused(FormatText(_("no message {filter} is in flight"),
-                                  {{"filter", PrintFilter(selector.filter)}}));
-    }
-    if (slots.empty()) return Status::Ok();
+    if (slots.empty()) return NoneInFlight(selector);
     if (selector.match_choice == Which::kFirst) slots = {slots.front()};
     if (selector.match_choice == Which::kLast) slots = {slots.back()};
     return Status::Ok();
@@ -139,11 +160,20 @@ constexpr CommandSpec kDeliverCommand{
 };
 
 Status Deliver::Do(Simulation& sim) const {
+    if (IsForClients(selector)) {
+        return ForClientMessages(sim, selector, [&](Clients::Slot slot) {
+            sim.clients.DeliverMessage(sim, slot, Stepping::kByStages);
+        });
+    }
     const bool selects_all = selector.match_choice == MessageSelector::Which::kAll;
     std::vector<Network::Slot> slots;
     RAFT_RETURN_IF_ERROR(SelectMessages(sim, selector, slots, false));
-    if (selects_all && !selector.id.has_value()) return DeliverAll(sim, selector.filter);
-    for (const Network::Slot slot : slots) DeliverNow(sim, slot);
+    if (selects_all && !selector.id.has_value()) {
+        RAFT_RETURN_IF_ERROR(DeliverAll(sim, selector.filter));
+    } else {
+        for (const Network::Slot slot : slots) DeliverNow(sim, slot);
+    }
+    RescheduleMessages(sim);
     return Status::Ok();
 }
 
@@ -164,6 +194,10 @@ constexpr CommandSpec kDropCommand{
 };
 
 Status Drop::Do(Simulation& sim) const {
+    if (IsForClients(selector)) {
+        return ForClientMessages(sim, selector,
+                                 [&](Clients::Slot slot) { sim.clients.DropMessage(sim, slot); });
+    }
     std::vector<Network::Slot> slots;
     RAFT_RETURN_IF_ERROR(SelectMessages(sim, selector, slots, true));
     for (const Network::Slot slot : slots) {
@@ -172,6 +206,7 @@ Status Drop::Do(Simulation& sim) const {
             sim.EmitMessageEvent(MessageFate::kDropped, sim.network.at(slot), sim.command_event));
         sim.network.Remove(slot);
     }
+    RescheduleMessages(sim);
     return Status::Ok();
 }
 
@@ -188,6 +223,9 @@ constexpr CommandSpec kDuplicateCommand{
 };
 
 Status Duplicate::Do(Simulation& sim) const {
+    if (IsForClients(selector))
+        return Refused(
+            _("a client's message cannot be duplicated; \"retry\" sends a request again"));
     // Each `duplicate all` doubles the messages in flight.
     constexpr std::size_t kInFlightMax = 10'000;
     std::vector<Network::Slot> slots;
@@ -221,20 +259,27 @@ constexpr CommandSpec kDelayCommand{
     .keyword = "delay",
     .category = CommandCategory::kMessages,
     .effect = CommandEffect::kFault,
-    .summary = _("Delays a message by the given duration."),
+    .summary = _("Delays a message by the given duration. With reorder off, later messages between "
+                 "the same servers wait behind it."),
     .example = "delay S1 -> S3 50ms",
     .details = kMessageDetails,
     .forms = {Form<DelayArguments>()},
 };
 
 Status Delay::Do(Simulation& sim) const {
+    if (IsForClients(selector)) {
+        return ForClientMessages(sim, selector, [&](Clients::Slot slot) {
+            sim.clients.DelayMessage(sim, slot, duration);
+        });
+    }
     std::vector<Network::Slot> slots;
     RAFT_RETURN_IF_ERROR(SelectMessages(sim, selector, slots, true));
     for (const Network::Slot slot : slots) {
-        sim.network.Delay(slot, duration);
+        sim.network.Delay(slot, duration, sim.options);
         sim.EmitMessageEvent(MessageFate::kDelayed, sim.network.at(slot), sim.command_event);
         ScheduleMessage(sim, slot);
     }
+    RescheduleMessages(sim);
     return Status::Ok();
 }
 
@@ -254,6 +299,7 @@ Status Hold::Do(Simulation& sim) const {
     for (const Network::Slot slot : sim.network.Hold(filter)) {
         sim.EmitMessageEvent(MessageFate::kHeld, sim.network.at(slot), sim.command_event);
     }
+    sim.clients.OnHoldsChanged(sim);
     return Status::Ok();
 }
 
@@ -286,6 +332,7 @@ Status Release::Do(Simulation& sim) const {
         sim.EmitMessageEvent(MessageFate::kReleased, sim.network.at(slot), sim.command_event);
         ScheduleMessage(sim, slot);
     }
+    sim.clients.OnHoldsChanged(sim);
     return Status::Ok();
 }
 

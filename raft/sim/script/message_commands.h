@@ -11,8 +11,8 @@
 
 namespace raft::sim {
 
-// `deliver #17`: delivers the selected messages now. "all" also delivers matching messages that
-// these deliveries cause. An empty filter skips held messages.
+// `deliver #17`: delivers the selected messages now. Between servers, "all" also delivers matching
+// messages that these deliveries cause. An empty filter skips held messages.
 struct Deliver {
     MessageSelector selector{};
 

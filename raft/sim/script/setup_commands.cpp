@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/argument_types.h"
@@ -112,6 +113,8 @@ Range FieldValueOf(const SetOption& command, const OptionSpec& spec) {
         case OptionKind::kRatio:
             return {command.fraction, command.fraction};
         case OptionKind::kCount:
+        case OptionKind::kSize:
+        case OptionKind::kBandwidth:
         case OptionKind::kChoice:
         case OptionKind::kDriveMode:
             break;
@@ -131,6 +134,8 @@ SetOption CommandThatSets(const OptionSpec& spec, Range value) {
         case OptionKind::kRatio:
             return {.name = spec.id, .fraction = value.low};
         case OptionKind::kCount:
+        case OptionKind::kSize:
+        case OptionKind::kBandwidth:
         case OptionKind::kChoice:
         case OptionKind::kDriveMode:
             break;
@@ -154,6 +159,10 @@ SetOption ReadOptionValue(TokenReader& reader, const OptionSpec& spec) {
             return set_to(ReadRatio(reader));
         case OptionKind::kCount:
             return set_to(ReadCount(reader, kANumber, 0));
+        case OptionKind::kSize:
+            return set_to(ReadSize(reader));
+        case OptionKind::kBandwidth:
+            return set_to(ReadBandwidth(reader));
         case OptionKind::kChoice:
         case OptionKind::kDriveMode:
             break;
@@ -204,6 +213,10 @@ std::string PrintOptionValue(const SetOption& option) {
             return PrintRate(option.fraction);
         case OptionKind::kCount:
             return std::to_string(option.count);
+        case OptionKind::kSize:
+            return option.count < 1000 ? std::to_string(option.count) : PrintSize(option.count);
+        case OptionKind::kBandwidth:
+            return PrintBandwidth(option.count);
         case OptionKind::kChoice:
         case OptionKind::kDriveMode:
             break;
@@ -325,6 +338,7 @@ Status SetOption::Do(Simulation& sim) const {
     StoreOptionValue(sim.options, *this);
     if (spec.syntax.kind == OptionKind::kDriveMode) sim.servers.OnDriveModeChanged(sim, name);
     sim.servers.SetNodeOptions(sim);
+    if (name == OptionName::kBandwidth || name == OptionName::kReorder) RescheduleMessages(sim);
     // Before the run begins, redraw the initial election timers from the new range.
     const bool must_redraw_timers = name == OptionName::kElectionTimeout && !sim.has_begun;
     return must_redraw_timers ? SetSeed{sim.seed}.Do(sim) : Status::Ok();

@@ -34,9 +34,9 @@ struct SetSeed {
 
 // `set NAME VALUE`: sets one option. The option's kind determines which field holds the value:
 // `range` for durations (a single duration has equal ends), `fraction` for fractions and for the
-// clock-drift-bound ratio, `count` for numbers and for choices among three or more (the
-// enumerator's value), and `is_on` for two-way choices. `is_on` selects the second choice, such as
-// auto, fast or joint.
+// clock-drift-bound ratio, `count` for numbers, sizes, bandwidths and choices among three or more
+// (the enumerator's value), and `is_on` for two-way choices. `is_on` selects the second choice,
+// such as auto, fast or joint.
 struct SetOption {
     OptionName name = OptionName::kLatency;
     Range range{};

@@ -389,6 +389,30 @@ PartsPerMillion ReadFactor(TokenReader& reader, const FactorForm& form) {
     return reader.failed() ? kRatioOne : scaled.value;
 }
 
+// Reads a size that is directly followed by `suffix`. `form` describes both for an error.
+std::uint32_t ReadBytes(TokenReader& reader, std::string_view suffix, const MsgId& form) {
+    constexpr std::pair<std::string_view, std::int64_t> kSizeUnits[] = {
+        {"", 1}, {"B", 1}, {"kB", 1000}, {"MB", 1'000'000}, {"GB", 1'000'000'000}};
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
+    const std::size_t split = std::min(word.find_first_not_of("0123456789."), word.size());
+    Scaled scaled{Scaled::Fault::kNoNumber, 0};
+    for (const auto& [unit, bytes] : kSizeUnits) {
+        // "Mb" is megabits.
+        if (EqualsIgnoreCase(word.substr(split), std::string(unit).append(suffix)) &&
+            word.find('b') == std::string_view::npos)
+            scaled = Scale(word.substr(0, split), bytes, kSizeMax);
+    }
+    if (scaled.error == Scaled::Fault::kTooLarge) {
+        reader.Fail(at, FormatText(kTooLargeMessage,
+                                   {{"word", word}, {"most", PrintSize(kSizeMax).append(suffix)}}));
+    } else if (scaled.error != Scaled::Fault::kNone) {
+        reader.FailExpected(form);
+    }
+    reader.TakeAnyWord();
+    return static_cast<std::uint32_t>(scaled.value);
+}
+
 void RequireAtLeast(TokenReader& reader, Micros value, Micros min, std::size_t at) {
     if (value < min) {
         reader.Fail(at,
@@ -536,6 +560,16 @@ PartsPerMillion ReadRatio(TokenReader& reader) {
     return ReadFactor(reader, {_("a bound"), _("a bound like 4 or 1.25"), kRatioOne});
 }
 
+std::uint32_t ReadSize(TokenReader& reader) {
+    return ReadBytes(reader, "", _("a size like 100B, 64kB or 1.5MB"));
+}
+
+Bandwidth ReadBandwidth(TokenReader& reader) {
+    if (reader.TakeWord("unlimited")) return 0;
+    return ReadBytes(reader, reader.PeekWord() == "0" ? "" : "/s",
+                     _("a bandwidth like 500kB/s, 2MB/s or unlimited"));
+}
+
 std::string ReadBranchName(TokenReader& reader, const MsgId& what) {
     const std::size_t at = reader.Offset();
     return ValidateName(reader, reader.TakeName(what), at);
@@ -629,16 +663,19 @@ NodeId ReadAnyServer(TokenReader& reader) {
     return NodeId{number};
 }
 
-ServerPair ReadPair(TokenReader& reader, bool arrow_allowed) {
+ServerPair ReadPair(TokenReader& reader) {
     ServerPair pair;
     pair.from = ReadServer(reader);
-    pair.one_way = arrow_allowed && reader.TakeSymbol("->");
     const std::size_t at = reader.Offset();
     pair.to = ReadServer(reader);
     if (pair.from == pair.to) {
         reader.Fail(at, About(pair.to, _("{server} has no link to itself; name another server")));
     }
     return pair;
+}
+
+bool NextIsClient(TokenReader& reader) {
+    return !DigitsIn(reader.PeekWord(), 'C').empty();
 }
 
 ClientId ReadClient(TokenReader& reader) {
@@ -783,6 +820,7 @@ Payload ReadContent(TokenReader& reader) {
         command.operation.amount = ReadSignedInteger(reader);
     } else {
         command.operation.value = reader.TakeName(kAValue);
+        if (reader.TakeAdjacent('+')) command.operation.size = ReadSize(reader);
     }
     TakeOwner(reader, command);
     return command;
@@ -1015,26 +1053,46 @@ MessageType ReadMessageType(TokenReader& reader) {
     return {};
 }
 
-// The sender need not exist, because messages can be injected.
-MessageFilter ReadFilter(TokenReader& reader) {
-    MessageFilter filter;
-    filter.type = TakeMessageType(reader);
-    if (NextIsServer(reader)) {
-        filter.from = ReadAnyServer(reader);
-        if (!reader.TakeSymbol("->")) reader.FailExpected(kAnArrow);
-        if (NextIsServer(reader)) filter.to = ReadServer(reader);
-    } else if (reader.TakeSymbol("->")) {
+// Reads the "S1 -> S3" of a filter whose type has been read. The sender need not exist, because
+// messages can be injected.
+static MessageFilter ReadEnds(TokenReader& reader, MessageFilter filter) {
+    using enum ClientMessageType;
+    const auto take_client = [&](ClientMessageType type) {
+        if (filter.type || filter.client_type.value_or(type) != type || !NextIsClient(reader))
+            return false;
+        filter.client_type = type;
+        filter.client = ReadClient(reader);
+        return true;
+    };
+    if (NextIsServer(reader)) filter.from = ReadAnyServer(reader);
+    const bool has_sender = filter.from || take_client(kRequest);
+    if (!reader.TakeSymbol("->")) {
+        if (has_sender) reader.FailExpected(kAnArrow);
+    } else if (!take_client(kReply) && (!has_sender || NextIsServer(reader))) {
         filter.to = ReadServer(reader);
     }
     return filter;
 }
 
+MessageFilter ReadFilter(TokenReader& reader) {
+    MessageFilter filter{.type = TakeMessageType(reader)};
+    for (const auto type : {ClientMessageType::kRequest, ClientMessageType::kReply}) {
+        if (!filter.type && !filter.client_type &&
+            reader.TakeWord(kClientMessageNames[static_cast<std::size_t>(type)]))
+            filter.client_type = type;
+    }
+    return ReadEnds(reader, filter);
+}
+
 MessageSelector ReadSelector(TokenReader& reader) {
     MessageSelector selector;
+    const bool is_client_message = reader.TakeWord("ClientMessage");
+    if (is_client_message && !reader.NextIs('#')) reader.FailExpected(_("a message like #17"));
     if (reader.NextIs('#')) {
         const std::size_t at = reader.Offset();
         TokenReader digits(reader.TakeMessageId(), reader.context());
-        selector.id = ReadNumber(digits, _("a message like #17"));
+        selector.id = ReadNumber(digits, _("a message like #17"), kClientMessageBase - 1) +
+                      (is_client_message ? kClientMessageBase : 0);
         if (digits.failed()) reader.Fail(at, digits.error()->text);
         return selector;
     }
@@ -1080,8 +1138,7 @@ ScreenTargets ReadScreenTargets(TokenReader& reader) {
     }
     if (!targets.entries.empty()) return targets;
     if (const auto type = TakeMessageType(reader)) {
-        targets.message_filter = ReadFilter(reader);
-        targets.message_filter->type = type;
+        targets.message_filter = ReadEnds(reader, {.type = type});
     }
     return targets;
 }

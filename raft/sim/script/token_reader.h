@@ -174,6 +174,10 @@ PartsPerMillion ReadPercentage(TokenReader& reader);
 PartsPerMillion ReadRate(TokenReader& reader);
 // Like `ReadRate`, but at least 1.
 PartsPerMillion ReadRatio(TokenReader& reader);
+// Reads "100", "100B", "64kB", "1.5MB" or "2GB", up to `kSizeMax` bytes. 1kB is 1000 bytes.
+std::uint32_t ReadSize(TokenReader& reader);
+// Reads "2MB/s", or "unlimited" or "0" for no limit.
+Bandwidth ReadBandwidth(TokenReader& reader);
 
 // ---- Names of branches and bookmarks ----
 
@@ -194,13 +198,14 @@ enum class ServerScope : std::uint8_t {
 NodeId ReadServer(TokenReader& reader, ServerScope scope = ServerScope::kExistingOnly);
 // Accepts any server id, because the sender of an injected message need not exist.
 NodeId ReadAnyServer(TokenReader& reader);
-// Two distinct servers: "S1 S2" or "S1 -> S2".
+// Two distinct servers: "S1 S2".
 struct ServerPair {
     NodeId from{};
     NodeId to{};
-    bool one_way = false;  // Written with an arrow.
 };
-ServerPair ReadPair(TokenReader& reader, bool arrow_allowed);
+ServerPair ReadPair(TokenReader& reader);
+// Returns true if the next word has the form of a client id.
+[[nodiscard]] bool NextIsClient(TokenReader& reader);
 ClientId ReadClient(TokenReader& reader);
 // Reads "{S1 S2}" and returns the ids in ascending order. A duplicate is an error.
 std::vector<NodeId> ReadSet(TokenReader& reader, bool may_be_empty = false,
@@ -224,9 +229,10 @@ std::vector<LogItem> ReadLogItems(TokenReader& reader);
 // Returns nullopt, without failing, if the next word is not a message type.
 std::optional<MessageType> TakeMessageType(TokenReader& reader);
 MessageType ReadMessageType(TokenReader& reader);
-// Reads "[TYPE] [S1 -> S3]". Either end of the arrow, or the whole filter, may be omitted.
+// Reads "[TYPE] [S1 -> S3]". Either end of the arrow, or the whole filter, may be omitted. One end
+// may be a client.
 MessageFilter ReadFilter(TokenReader& reader);
-// Reads "#17", or a filter optionally followed by "first", "last" or "all".
+// Reads "#17", "ClientMessage #3", or a filter optionally followed by "first", "last" or "all".
 MessageSelector ReadSelector(TokenReader& reader);
 
 // ---- Conditions and lesson content ----

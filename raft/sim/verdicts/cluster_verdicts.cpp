@@ -21,6 +21,10 @@ constexpr RuleCitation kAppends = {
     _("The leader appends a client's command to its own log and replicates it to the followers "
       "with AppendEntries."), "§5.3", "§3.5"};
 
+constexpr RuleCitation kUnanswered = {
+    _("A client cannot tell a lost request from a lost reply, so it does not know whether its "
+      "command was executed. A retry is safe only in a session."), "§8", "§6.3"};
+
 constexpr VerdictSpec<RequestStep> kRequestSteps[] = {
     {RequestStep::kAsked, "asked", kPlain, kNormal, {},
      _("{client} sent \"{command}\" to {server}."),
@@ -53,6 +57,13 @@ constexpr VerdictSpec<RequestStep> kRequestSteps[] = {
      _("{client} discarded {server}'s stale reply to \"{command}\": it reflected index {state}, "
        "and {client} had seen newer state."),
      kFindLeaderRule},
+    // These two texts are the {message} of the row of the event's MessageFate.
+    {RequestStep::kRequestInTransit, "request-in-transit", kNotable, kNormal, {},
+     _("The request \"{command}\""),
+     kUnanswered},
+    {RequestStep::kReplyInTransit, "reply-in-transit", kNotable, kNormal, {},
+     _("The reply to \"{command}\""),
+     kUnanswered},
     {RequestStep::kExecutedAgain, "executed-again", kNotable, kNormal, {},
      _("{client}'s \"{command}\" was executed more than once: as entry {state}, and now on "
        "{server} as entry {index}."),
@@ -153,6 +164,8 @@ constexpr PhraseSpec<LossReason> kLossReasons[] = {
     {LossReason::kCut, "cut", _("{message} from {from} to {to} was lost: the link was cut.")},
     {LossReason::kReceiverDown, "receiver-down",
      _("{message} from {from} to {to} was lost: {to} was down.")},
+    {LossReason::kSenderDown, "sender-down",
+     _("{message} from {from} to {to} was lost: {from} went down before it had transmitted it.")},
 };
 
 constexpr RuleCitation kHeartbeats = {
@@ -266,6 +279,12 @@ constexpr PhraseSpec<StallCause> kStallCauses[] = {
     {StallCause::kSnapshots, "snapshots",
      _("it needed {count} snapshots in a row, because the leader compacted its log during each "
        "transfer")},
+    {StallCause::kCongested, "congested",
+     _("a link's bandwidth or a delayed message held up messages for an election timeout or more")},
+    {StallCause::kClientLink, "client-link",
+     _("the client's requests or the replies to them were cut off or held")},
+    {StallCause::kClientLoss, "client-loss",
+     _("the client's request or the reply to it was lost, and the client does not retry")},
     {StallCause::kNoRetry, "no-retry",
      _("the client sent its request to another server and does not retry")},
     {StallCause::kNotKnown, "not-known", _("the cause is unknown")},

@@ -88,7 +88,7 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
         }
     }
     analysis_repair_count_ = repairs_.size();
-    if (!cluster.network().cut_links().empty()) repairs_.emplace_back(sim::Heal{});
+    if (cluster.network().has_cuts()) repairs_.emplace_back(sim::Heal{});
     const NodeId transferee = goal.kind == sim::Goal::Kind::kLeader ? goal.server
                               : goal.kind == sim::Goal::Kind::kVote ? goal.candidate
                                                                     : NodeId{};

@@ -314,10 +314,21 @@ class FuzzRun {
         if (rng_.OneIn(8)) SetCount(kSessions, rng_.In(1, 3));
         if (rng_.OneIn(3)) SetCount(kSnapshotEvery, rng_.In(1, 1 << rng_.In(0, 3)));
         if (rng_.OneIn(3)) SetCount(kChunk, rng_.In(4, 32));
+        if (rng_.OneIn(8 * rarity)) ChooseSizes();
         if (!features_.uses_leases) return;
         if (rng_.OneIn(2)) SetDuration(kLease, rng_.In(50, 400) * kMillisecond);
         SetRatio(kClockDriftBound, features_.drift_bound);
     }
+
+    // Gives puts a size, and usually limits the bandwidth of all links.
+    void ChooseSizes() {
+        has_large_entries_ = true;
+        if (!rng_.OneIn(3)) SetCount(kBandwidth, AnyBandwidth());
+        // A large snapshot would need too many small chunks.
+        if (node_options().snapshot_chunk_size != 0) SetCount(kChunk, rng_.In(2, 20) * 1000);
+    }
+    // The largest entry takes from 20 ms to over a second.
+    sim::Bandwidth AnyBandwidth() { return 16'000U << rng_.Below(7); }
 
     void ChooseTriggers() {
         const auto maybe_add = [&](Trigger trigger) {
@@ -354,6 +365,8 @@ class FuzzRun {
         maybe_add(20, &FuzzRun::Drop);
         maybe_add(20, &FuzzRun::Delay);
         maybe_add(20, &FuzzRun::Duplicate);
+        maybe_add(has_large_entries_ ? 60 : 0, &FuzzRun::LimitBandwidth);
+        maybe_add(25, &FuzzRun::DisturbClient, 2);
         maybe_add(80, &FuzzRun::Heal);
         maybe_add(100, &FuzzRun::RestartOrResume, 2);
         maybe_add(features_.uses_leases ? 0 : 70, &FuzzRun::FireTimeout, 2);
@@ -560,9 +573,31 @@ class FuzzRun {
         const Micros latency = UpTo(Timeout());
         Do(sim::SetLinkLatency{target_, Peer(), {latency, 2 * latency}});
     }
+    void LimitBandwidth() {
+        Do(sim::SetLinkBandwidth{target_, Peer(), rng_.OneIn(4) ? 0 : AnyBandwidth()});
+    }
+    // Drops or delays clients' requests or replies, or holds or cuts those of one client.
+    void DisturbClient() {
+        const sim::ClientHop hop = rng_.Pick(sim::HopsBetween(AnyClient(), ServerToContact()));
+        if (rng_.OneIn(4)) {
+            if (rng_.OneIn(2)) return Do(sim::Hold{sim::FilterFor(hop)});
+            return Do(sim::Cut{hop.from, hop.to, rng_.OneIn(2), hop.client});
+        }
+        const sim::MessageSelector selector{
+            {},
+            {.client_type = hop.type},
+            rng_.OneIn(2) ? sim::MessageSelector::Which::kLast : sim::MessageSelector::Which::kAll};
+        const auto is_in_flight = [&] {
+            return !cluster_.simulation().clients.Select(selector).empty();
+        };
+        if (!is_in_flight()) Write();
+        if (!is_in_flight() && !RunUntil(4 * HopDuration(), is_in_flight)) return;
+        if (rng_.OneIn(2)) return Do(sim::Drop{selector});
+        Do(sim::Delay{selector, UpTo(4 * Timeout())});
+    }
     void Heal() {
         if (!cluster_.network().hold_filters().empty()) Do(sim::Release{});
-        if (!cluster_.network().cut_links().empty()) Do(sim::Heal{});
+        if (cluster_.network().has_cuts()) Do(sim::Heal{});
     }
 
     // Matches messages from or to the target.
@@ -628,6 +663,7 @@ class FuzzRun {
         const sim::ClusterOptions& options = cluster_.options();
         if (options.loss_rate != 0) SetRatio(kLoss, 0);
         if (options.duplicate_rate != 0) SetRatio(kDuplicate, 0);
+        if (options.bandwidth != 0) SetCount(kBandwidth, 0);
         if (HasFaultyTimeouts(cluster_))
             SetRange(kElectionTimeout, {kNarrowTimeouts.low, 2 * kNarrowTimeouts.low});
         const sim::Range fast_link{rng_.OneIn(2) ? kMillisecond : 5 * kMillisecond,
@@ -636,7 +672,9 @@ class FuzzRun {
         const std::vector<sim::LinkSettings> links = cluster_.network().link_settings();
         for (const sim::LinkSettings& link : links) {
             // Each command sets both directions, so skip the reverse entry.
-            if (link.from < link.to) Do(sim::SetLinkLatency{link.from, link.to, fast_link});
+            if (link.from > link.to) continue;
+            if (link.latency) Do(sim::SetLinkLatency{link.from, link.to, fast_link});
+            if (link.bandwidth) Do(sim::SetLinkBandwidth{link.from, link.to, 0});
         }
         const sim::Range fast_disk{kMillisecond, kMillisecond};
         if (options.fsync_duration.high > kRecoveryFsyncMax) SetRange(kFsync, fast_disk);
@@ -754,7 +792,9 @@ class FuzzRun {
             case kStartEntries:
                 return sim::SetOption{.name = spec.id,
                                       .count = static_cast<std::uint32_t>(
-                                          rng_.In(0, 3) * (spec.id == kChunk ? 8 : 1))};
+                                          rng_.In(0, 3) * (spec.id != kChunk    ? 1
+                                                           : has_large_entries_ ? 8000
+                                                                                : 8))};
             case kConfigWhenApplied:
                 return chose_config_when_applied_ ? std::optional(any_choice()) : std::nullopt;
             case kPreVote:
@@ -864,6 +904,8 @@ class FuzzRun {
         } else {
             last_put_value_ += 100;
             write.operation.value = std::to_string(last_put_value_);
+            if (has_large_entries_ && rng_.OneIn(2))
+                write.operation.size = static_cast<std::uint32_t>(rng_.In(1, 20) * 1000);
         }
         if (rng_.Percent(features_.send_once_percent)) {
             write.to = ServerToContact();
@@ -1123,6 +1165,7 @@ class FuzzRun {
     RunFeatures features_;
     sim::Cluster cluster_;  // Its initializer uses the members above.
     bool chose_config_when_applied_ = false;
+    bool has_large_entries_ = false;
     bool forces_elections_ = false;  // The run forces elections instead of waiting for them.
     RandomChoice<Trigger> triggers_{};
     RandomChoice<TargetChoice> target_choices_{};

@@ -82,15 +82,16 @@ bool ReadsByLease(const TimedCommand& timed_command) {
 // to a majority (§2, §5.6).
 bool IsFaultFree(const sim::Cluster& cluster) {
     const sim::ClusterOptions& options = cluster.options();
-    if (options.loss_rate != 0 || options.duplicate_rate != 0) return false;
+    if (options.loss_rate != 0 || options.duplicate_rate != 0 || options.bandwidth != 0)
+        return false;
     if (options.latency.high > kRecoveryLatencyMax ||
         options.fsync_duration.high > kRecoveryFsyncMax)
         return false;
     if (HasFaultyTimeouts(cluster) || cluster.has_held_timers()) return false;
     const sim::Network& network = cluster.network();
-    if (!network.cut_links().empty() || !network.hold_filters().empty()) return false;
+    if (network.has_cuts() || !network.hold_filters().empty()) return false;
     for (const sim::LinkSettings& link : network.link_settings()) {
-        if (link.loss_rate.value_or(0) != 0) return false;
+        if (link.loss_rate.value_or(0) != 0 || link.bandwidth.value_or(0) != 0) return false;
         if (link.latency.has_value() && link.latency->high > kRecoveryLatencyMax) return false;
     }
     return std::ranges::all_of(cluster.servers(), [&](const sim::Server& server) {
@@ -98,6 +99,16 @@ bool IsFaultFree(const sim::Cluster& cluster) {
                HasTolerableClock(cluster, server) &&
                server.fsync_duration_override().value_or(sim::Range{}).high <= kRecoveryFsyncMax;
     });
+}
+
+// Without reordering, a delayed message blocks its link, so that fault lasts until it arrives.
+void AwaitDelayedMessages(sim::Cluster& cluster) {
+    if (cluster.options().allow_reordering) return;
+    Micros until = cluster.now();
+    for (const sim::InFlightMessage* const in_flight : cluster.network().InFlight()) {
+        if (in_flight->is_delayed) until = std::max(until, in_flight->due_at);
+    }
+    if (until > cluster.now()) cluster.RunUntil(until);
 }
 
 // Watches a cluster without faults until one leader has taken every `Step`. Each step has a goal
@@ -413,7 +424,10 @@ std::optional<FuzzFailure> SafetyFailureOf(const sim::Cluster& cluster) {
 std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script) {
     std::optional<FuzzFailure> failure;
     script.recovery_start = cluster.now();
-    if (IsFaultFree(cluster)) failure = Recovery(cluster, script).Run();
+    if (IsFaultFree(cluster)) {
+        AwaitDelayedMessages(cluster);
+        failure = Recovery(cluster, script).Run();
+    }
     script.ends_at = cluster.now();
     return failure;
 }

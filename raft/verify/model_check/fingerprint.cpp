@@ -54,6 +54,7 @@ void Fingerprint::Put(const Entry& entry) {
         // The model does not predict the session index of a queued command; see Replica::Receive.
         Add(Number(command->client), command->serial, command->session_index != 0,
             static_cast<int>(operation.kind), operation.key, operation.value, operation.amount);
+        if (operation.size != 0) Add(operation.size);
     }
 }
 

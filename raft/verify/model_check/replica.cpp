@@ -210,7 +210,7 @@ void Replica::TakeSnapshot(Index index) {
                                : sim::MachineFromSnapshot(node_.snapshot().get());
     for (Index next = machine.last_applied() + 1; next <= index; ++next)
         machine.Apply(next, node_.log().At(next), sessions_max_);
-    node_.Compact(index, std::make_shared<const std::string>(machine.Save()));
+    node_.Compact(index, std::make_shared<const std::string>(machine.Save()), machine.Padding());
 }
 
 void Replica::Restart(MoveOutput& output) {

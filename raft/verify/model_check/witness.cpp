@@ -189,7 +189,13 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const sim::Cluster
             "set snapshot-every " + std::to_string(options.snapshot_threshold));
     prepare(bounds.max_retries > 0 && !options.clients_use_sessions, "set client-sessions on",
             "set client-sessions off");
-    prepare(!cluster.network().cut_links().empty(), "heal");
+    prepare(cluster.network().has_cuts(), "heal");
+    // Releasing one filter can release others too.
+    for (const sim::MessageFilter& hold : cluster.network().hold_filters()) {
+        prepare(hold.client_type &&
+                    std::ranges::count(prepared.cluster.network().hold_filters(), hold) > 0,
+                "release " + sim::PrintFilter(hold));
+    }
     prepare(cluster.has_held_timers(), "release timers");
     prepare(cluster.simulation().stepping_by_stages, "run 0ms");
     for (const sim::Server& server : prepared.cluster.servers()) {

@@ -421,7 +421,10 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
     // A task may depend on why a membership change is refused, so that row stays, with its reason.
     if (!row.disabled_reason.empty() && !command->Is<sim::ChangeMembers>()) return false;
     if (const auto* const crash = command->As<sim::Crash>()) return !crash->stage;
-    if (const auto* const cut = command->As<sim::Cut>()) return !cut->one_way;
+    if (const auto* const cut = command->As<sim::Cut>()) {
+        return !cut->one_way && (cut->client == raft::ClientId{} ||
+                                 std::ranges::count(narration.solution, *command) > 0);
+    }
     if (command->Is<sim::GetValue>() && !row.on_main_page) return false;
     if (command
             ->Is<sim::Restart, sim::Resume, sim::FireTimeout, sim::Heal, sim::Drop, sim::Deliver>())

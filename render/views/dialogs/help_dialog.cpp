@@ -156,6 +156,10 @@ std::vector<LegendRow> LegendRows(const View& view) {
          {_("ReadIndex, and its reply"), {{kReadIndex, 2}, {kReadIndexReply}}},
          {_("TimeoutNow: a leadership transfer"), {{kTimeoutNow, 2}}}},
         ScreenPart::kTerms);
+    add({{_("A client's request, and the reply"),
+          {{.client_type = raft::sim::ClientMessageType::kRequest},
+           {.client_type = raft::sim::ClientMessageType::kReply}}}},
+        ScreenPart::kClients);
     add({{_("A lost message"), {vote}, {.fade_fraction = 0.4F, .lost = true}},
          {_("A held message"), {vote}, {.held = true}}});
     add({{_("A color is a term. A solid server is a leader.")}}, ScreenPart::kTerms);

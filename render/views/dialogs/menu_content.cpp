@@ -21,6 +21,9 @@ using raft::NodeId;
 
 constexpr MsgId kAlreadyCut{_("The link is already cut.")};
 constexpr MsgId kReleaseHeld{_("Release all held messages")};
+// At this bandwidth, an entry of this size takes longer than the default election timeout.
+constexpr sim::Bandwidth kLowBandwidth = 2'000'000;
+constexpr std::uint32_t kLargeEntrySize = 1'000'000;
 
 // Appends rows to a menu. A returned row stays valid until the next one is added.
 class MenuBuilder {
@@ -156,14 +159,43 @@ void AddFaultRows(const sim::Cluster& cluster, const sim::Server& server, MenuBu
 }
 
 void AddRequestRows(const View& view, const sim::Server& server, MenuBuilder& menu) {
-    const sim::ClientCommand put = NextPut(view.cluster, server.id());
+    sim::ClientCommand put = NextPut(view.cluster, server.id());
     menu.Separate().Add(ProposeLabel(view, put), sim::Command(put)).on_main_page = true;
+    // The size matters only on a link with a limited bandwidth.
+    put.operation.size = kLargeEntrySize;
+    if (std::ranges::any_of(view.cluster.servers(), [&](const sim::Server& other) {
+            return view.cluster.network().BandwidthOf(server.id(), other.id(),
+                                                      view.cluster.options()) != 0;
+        }))
+        menu.Add(_("Propose a value of 1 MB"), put).on_main_page = true;
     sim::GetValue get = NextGet(view.cluster, server.id());
     menu.Add(_("Read x"), get).on_main_page = true;
     get.mode = raft::ReadMode::kLocal;
     menu.Add(_("Read x from local state (may be stale)"), get);
     get.mode = raft::ReadMode::kLease;
     if (view.cluster.options().node.HasLeases()) menu.Add(_("Read x using the leader lease"), get);
+}
+
+// Adds a row for the link to each client that last contacted the server, or is cut off from it.
+void AddClientLinkRows(const sim::Cluster& cluster, NodeId id, MenuBuilder& menu) {
+    constexpr int kRowsMax = 3;
+    int row_count = 0;
+    for (const sim::Client& client : cluster.clients()) {
+        const auto latest =
+            std::ranges::find(cluster.requests().rbegin(), cluster.requests().rend(), client.id,
+                              &sim::Request::client);
+        const bool is_cut = std::ranges::any_of(
+            sim::HopsBetween(client.id, id),
+            [&](const sim::ClientHop& hop) { return cluster.network().CutEvent(hop).has_value(); });
+        if (!is_cut && (latest == cluster.requests().rend() || latest->last_contacted_server != id))
+            continue;
+        if (++row_count > kRowsMax) return;
+        const sim::Cut link{{}, id, false, client.id};
+        menu.Add(menu.Say(is_cut ? _("Heal the link to {server}") : _("Cut the link to {server}"),
+                          {{"server", raft::PrintClient(client.id)}}),
+                 is_cut ? sim::Command(sim::Heal{link}) : sim::Command(link))
+            .on_main_page = is_cut;
+    }
 }
 
 void AddServerRows(const View& view, const sim::Server& server, MenuBuilder& menu) {
@@ -189,6 +221,7 @@ void AddServerRows(const View& view, const sim::Server& server, MenuBuilder& men
     menu.Add(_("Isolate"), sim::Isolate{id}, why_no_isolation).on_main_page =
         why_no_isolation.empty();
     if (CutsOf(cluster, id) > 0) menu.Add(_("Heal the network"), sim::Heal{}).on_main_page = true;
+    AddClientLinkRows(cluster, id, menu);
     if (is_leader) {
         menu.Add(_("Send heartbeats now"), sim::SendHeartbeats{id}, WhyNotRunning(server));
     } else {
@@ -227,7 +260,29 @@ void AddMessageRows(const sim::Cluster& cluster, const sim::InFlightMessage& in_
     }
 }
 
-void AddLinkRows(const sim::Network& network, NodeId a, NodeId b, MenuBuilder& menu) {
+void AddClientMessageRows(const sim::Network& network, const sim::ClientMessage& message,
+                          MenuBuilder& menu) {
+    const sim::MessageSelector selector{.id = message.id};
+    const sim::ClientHop& hop = message.hop;
+    const bool is_cut = network.CutEvent(hop).has_value();
+    menu.Add(_("Drop"), sim::Drop{selector}).on_main_page = true;
+    menu.Add(_("Deliver now"), sim::Deliver{selector}, Unless(!is_cut, _("The link is cut.")))
+        .on_main_page = true;
+    menu.Add(_("Delay by 20 ms"), sim::Delay{selector, 20 * sim::kMillisecond},
+             Unless(message.arrival_time().has_value(), _("It has no scheduled arrival.")))
+        .on_main_page = true;
+    if (message.held) {
+        menu.Add(kReleaseHeld, sim::Release{}).on_main_page = true;
+    } else {
+        menu.Add(_("Hold messages of this type on this link"), sim::Hold{sim::FilterFor(hop)});
+    }
+    if (hop.is_forwarded()) return;
+    menu.Add(_("Cut the link"), sim::Cut{hop.from, hop.to, false, hop.client},
+             Unless(!is_cut, kAlreadyCut));
+}
+
+void AddLinkRows(const sim::Cluster& cluster, NodeId a, NodeId b, MenuBuilder& menu) {
+    const sim::Network& network = cluster.network();
     const bool cut_a_to_b = network.IsCut(a, b);
     const bool cut_b_to_a = network.IsCut(b, a);
     menu.Add(_("Cut the link"), sim::Cut{a, b}, Unless(!cut_a_to_b || !cut_b_to_a, kAlreadyCut))
@@ -239,6 +294,10 @@ void AddLinkRows(const sim::Network& network, NodeId a, NodeId b, MenuBuilder& m
         .on_main_page = true;
     menu.Add(_("Raise latency to 40–80 ms"),
              sim::SetLinkLatency{a, b, {40 * sim::kMillisecond, 80 * sim::kMillisecond}})
+        .on_main_page = true;
+    const bool is_limited = network.BandwidthOf(a, b, cluster.options()) != 0;
+    menu.Add(is_limited ? _("Remove the bandwidth limit") : _("Limit bandwidth to 2 MB/s"),
+             sim::SetLinkBandwidth{a, b, is_limited ? 0 : kLowBandwidth})
         .on_main_page = true;
     for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
         const Placeholders direction{{"from", menu.Names({from})}, {"to", menu.Names({to})}};
@@ -467,6 +526,13 @@ void AddClusterPage(const View& view, const MenuPlace& place, MenuBuilder& menu)
             menu.AddSwitch(_("Reordering"),
                            _("A message can overtake an earlier one on the same link."),
                            sim::OptionName::kReorder);
+            menu.AddOption(
+                _("Limited bandwidth"),
+                _("Turning this on limits links to 2 MB/s. A server's menu can then "
+                  "propose a large value."),
+                cluster.options().bandwidth != 0,
+                sim::SetOption{.name = sim::OptionName::kBandwidth,
+                               .count = cluster.options().bandwidth != 0 ? 0 : kLowBandwidth});
             break;
         case MenuPage::kBugTopics:
         case MenuPage::kBugs:
@@ -516,10 +582,13 @@ Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
     } else if (const auto* in_flight_message = FlightAt(cluster, target)) {
         menu.title = raft::NameOf(raft::TypeOf(in_flight_message->message));
         AddMessageRows(cluster, *in_flight_message, builder);
+    } else if (const auto* client_message = ClientMessageAt(cluster, target)) {
+        menu.title = ClientMessageTitle(client_message->hop);
+        AddClientMessageRows(cluster.network(), *client_message, builder);
     } else if (target.kind == TargetKind::kLink && cluster.Has(a) && cluster.Has(b)) {
         menu.title = builder.Say(_("Link {a} – {b}"),
                                  {{"a", builder.Names({a})}, {"b", builder.Names({b})}});
-        AddLinkRows(cluster.network(), a, b, builder);
+        AddLinkRows(cluster, a, b, builder);
     }
     if (place.page == MenuPage::kAll || menu.rows.empty()) return menu;
     std::erase_if(menu.rows, [](const MenuRow& row) { return !row.on_main_page; });

@@ -118,8 +118,10 @@ std::string CommandSentence(const View& view, const std::string& text) {
                               {{"server", translator.Server(isolate->server)}});
     }
     const auto link = [&](const MsgId& sentence, const sim::Cut& cut) {
-        return translator.Say(
-            sentence, {{"from", translator.Server(cut.from)}, {"to", translator.Server(cut.to)}});
+        const auto name = [&](raft::NodeId end) {
+            return end == raft::NodeId{} ? raft::PrintClient(cut.client) : translator.Server(end);
+        };
+        return translator.Say(sentence, {{"from", name(cut.from)}, {"to", name(cut.to)}});
     };
     if (const auto* const cut = command->As<sim::Cut>()) {
         return link(cut->one_way ? _("Messages from {from} can no longer reach {to}.")

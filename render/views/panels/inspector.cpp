@@ -350,7 +350,7 @@ void AddOptionalFields(const Cluster& cluster, const Server& server, const Trans
                    translator.Say(_("through index {index} (term {term}), "),
                                   {{"index", Digits(snapshot->last_included.index)},
                                    {"term", Digits(snapshot->last_included.term)}}) +
-                       translator.Count(snapshot->data->size(), _("{n} byte"), _("{n} bytes")),
+                       translator.Count(snapshot->size(), _("{n} byte"), _("{n} bytes")),
                    kDisk);
     }
     if (const auto stored_bytes = node.snapshot_bytes_stored()) {
@@ -453,6 +453,12 @@ std::vector<JsonField> FieldsAfter(const View& view, std::string_view last_in_ti
     return fields;
 }
 
+std::string ArrivalText(const View& view, std::optional<sim::Micros> due_at) {
+    if (!due_at) return view.translator.Say(_("not scheduled"));
+    return view.translator.Say(_("in {length}"),
+                               {{"length", DurationText(*due_at - view.cluster.now())}});
+}
+
 void AddMessageFields(const View& view, const InFlightMessage& in_flight_message, Fields& fields) {
     const Translator& translator = view.translator;
     const std::string* const raw_fields = view.cluster.RawFieldsOf(in_flight_message.id);
@@ -467,12 +473,7 @@ void AddMessageFields(const View& view, const InFlightMessage& in_flight_message
                 fields.Add(_("lost", "the time of a message's loss"),
                            TimeText(in_flight_message.lost_at));
         } else if (field.name == "due_us") {
-            const auto due = in_flight_message.arrival_time();
-            fields.AddTime(
-                _("arrives"),
-                due ? translator.Say(_("in {length}"),
-                                     {{"length", DurationText(*due - view.cluster.now())}})
-                    : translator.Say(_("not scheduled")));
+            fields.AddTime(_("arrives"), ArrivalText(view, in_flight_message.arrival_time()));
         } else if (field.name == "entries" && append != nullptr && !raw_fields) {
             std::string entries;
             for (const raft::Entry& entry : append->entries) {
@@ -556,6 +557,8 @@ void AddLinkFields(const View& view, NodeId a, NodeId b, Fields& fields) {
     fields.Add(name_b + " → " + name_a, DirectionText(view, b, a));
     fields.Add(_("latency"), sim::PrintRange(view.cluster.options().latency));
     fields.Add(_("loss"), sim::PrintPercent(view.cluster.options().loss_rate));
+    if (const auto bandwidth = view.cluster.network().BandwidthOf(a, b, view.cluster.options()))
+        fields.Add(_("bandwidth"), sim::PrintBandwidth(bandwidth));
 }
 
 // ---- The selected item ----
@@ -571,8 +574,11 @@ std::string TitleOfSelected(const View& view) {
         return "#" + Digits(in_flight_message->id) + " · " +
                MessageName(translator, in_flight_message->message);
     }
+    if (const sim::ClientMessage* message = ClientMessageAt(view.cluster, target))
+        return ClientMessageTitle(message->hop);
     if (target.kind == TargetKind::kMessage) {
-        return translator.Say(_("#{id} · no longer in flight"), {{"id", Digits(target.id)}});
+        return translator.Say(_("#{id} · no longer in flight"),
+                              {{"id", Digits(target.id % sim::kClientMessageBase)}});
     }
     if (target.kind == TargetKind::kEvent) {
         const sim::Event* event = view.app_state.story.Find(target.id);
@@ -597,6 +603,9 @@ void AddFieldsOfSelected(const View& view, Fields& fields) {
         AddServerFields(view, *server, fields);
     } else if (const InFlightMessage* in_flight_message = FlightAt(view.cluster, target)) {
         AddMessageFields(view, *in_flight_message, fields);
+    } else if (const sim::ClientMessage* message = ClientMessageAt(view.cluster, target)) {
+        fields.Add(_("sent"), TimeText(message->sent_at));
+        fields.AddTime(_("arrives"), ArrivalText(view, message->arrival_time()));
     } else if (target.kind == TargetKind::kEvent) {
         AddEventFields(view, *view.app_state.story.Find(target.id), fields);
     } else if (const Server* holder = HolderOfEntry(view.cluster, target)) {
@@ -788,6 +797,8 @@ void DrawHoverTooltip(const View& view, const Target& hovered_before) {
         DrawTooltip(view, TooltipFor(view, *server));
     } else if (const InFlightMessage* in_flight_message = FlightAt(view.cluster, target)) {
         DrawTooltip(view, TooltipFor(view, *in_flight_message));
+    } else if (const sim::ClientMessage* message = ClientMessageAt(view.cluster, target)) {
+        DrawTooltip(view, std::vector{ClientMessageTitle(message->hop)});
     } else if (const Server* holder = HolderOfEntry(view.cluster, target)) {
         DrawTooltip(view, EntryTooltip(view, holder->node(), target.secondary_id));
     } else if (IsLink(view.cluster, target)) {

@@ -52,6 +52,7 @@ struct Operation {
     Micros sent_at = 0;
     Micros ended_at = 0;                    // The current time while pending.
     std::vector<Micros> retry_times{};      // Times of retries and redirects.
+    std::vector<Micros> loss_times{};       // When its request or a reply was lost.
     sim::EventId last_event_id = 0;         // Its response, or its latest step.
     bool violates_linearizability = false;  // Part of a linearizability violation.
     bool stale = false;
@@ -67,6 +68,7 @@ struct ClientLane {
 
 void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Translator& translator,
               Operation& operation) {
+    if (operation.status != RequestStatus::kWaiting) return;  // About a late copy.
     if (operation.id == 0) {
         operation.id = step.request_id;
         operation.client = step.client;
@@ -77,6 +79,9 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
                step.step == RequestStep::kRejectedStale) {
         operation.retry_times.push_back(event.at);
     }
+    if (step.fate == sim::MessageFate::kLost || step.fate == sim::MessageFate::kDropped ||
+        step.step == RequestStep::kForwardLost || step.step == RequestStep::kRelayLost)
+        operation.loss_times.push_back(event.at);
     if (step.read_mode) operation.read_mode = step.read_mode;
     operation.last_event_id = event.id;
     if (step.step != RequestStep::kAnswered) return;
@@ -192,6 +197,10 @@ std::vector<std::string> OperationHint(const View& view, const Operation& operat
     if (!operation.retry_times.empty()) {
         const std::string attempt_count = std::to_string(operation.retry_times.size() + 1);
         lines.push_back(say(_("Sent {n} times"), {{"n", attempt_count}}));
+    }
+    for (std::size_t i = 0; i < std::min<std::size_t>(operation.loss_times.size(), 3); ++i) {
+        lines.push_back(
+            say(_("A message was lost at {time}"), {{"time", TimeText(operation.loss_times[i])}}));
     }
     if (operation.status == RequestStatus::kWaiting) {
         const Micros length = view.cluster.now() - operation.sent_at;
@@ -324,6 +333,12 @@ Rect DrawOperation(const ClientsFrame& frame, Canvas& canvas, const Operation& o
         if (x < plot_area.min.x || x > plot_area.max.x) continue;
         canvas.Line({x, box.min.y - 2 * theme.scale}, {x, box.max.y + 2 * theme.scale},
                     {color, theme.normal_stroke * 1.4F});
+    }
+    for (const Micros loss_time : operation.loss_times) {
+        const Vec2 at{frame.X(loss_time), box.min.y};
+        if (at.x < plot_area.min.x || at.x > plot_area.max.x) continue;
+        canvas.Disc(at, theme.font_size.tiny * 0.45F, theme.panel_fill);
+        DrawIcon(canvas, Icon::kCross, at, theme.font_size.tiny * 0.7F, theme.alarm);
     }
     DrawOperationSign(frame.view, canvas, box, operation.status,
                       operation.violates_linearizability);

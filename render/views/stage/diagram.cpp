@@ -532,6 +532,8 @@ class Diagram {
         const raft::Message* const message = MessageOf(view_, arrow);
         const auto* const append =
             message == nullptr ? nullptr : std::get_if<raft::AppendEntries>(&message->body);
+        if (message != nullptr && sim::HasStatedSize(*message))
+            return sim::PrintSize(sim::PayloadSize(*message));
         if (append == nullptr || append->entries.empty() || view_.figure_panel != nullptr)
             return raft::NameOf(arrow.type);
         if (append->entries.size() == 1) return sim::PrintEntryContent(append->entries[0]);

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -45,7 +46,7 @@ struct RingDrag {
 
 // A message in flight, or one that was just lost or delivered.
 struct ShownMessage {
-    const raft::Message* message = nullptr;
+    const raft::Message* message = nullptr;  // Null for a client's request or reply.
     raft::sim::MessageId id = 0;
     float progress = 0;  // Fraction of its path, linear in time.
     bool held = false;
@@ -53,6 +54,13 @@ struct ShownMessage {
     bool link_is_cut = false;                   // Its link is cut, or it was lost for that reason.
     bool has_ended = false;                     // No longer in flight.
     const std::string* raw_fields = nullptr;    // See `MessageEvent::raw_fields`.
+    bool shows_size = false;
+    raft::sim::ClientHop client_hop{};  // If `message` is null.
+
+    [[nodiscard]] NodeId from() const {
+        return message != nullptr ? message->from : client_hop.from;
+    }
+    [[nodiscard]] NodeId to() const { return message != nullptr ? message->to : client_hop.to; }
 };
 
 float ProgressOf(Micros from, Micros to, Micros now) {
@@ -96,6 +104,54 @@ const raft::sim::Event* FocusedMessageEvent(const View& view) {
     return nullptr;
 }
 
+// Adds clients' requests and replies in flight, and those for which a client waits in vain.
+void AddClientMessages(const View& view, std::vector<ShownMessage>& messages) {
+    constexpr std::size_t kShownMax = 40;
+    if (!view.Shows(raft::sim::ScreenPart::kClients)) return;
+    const raft::sim::Cluster& cluster = view.cluster;
+    const std::size_t size_max = messages.size() + kShownMax;
+    const auto add = [&](const raft::sim::ClientHop& hop, ShownMessage shown) {
+        const auto is_hidden = [&](NodeId id) { return id != NodeId{} && IsHidden(view, id); };
+        shown.client_hop = hop;
+        shown.link_is_cut = cluster.network().CutEvent(hop).has_value();
+        if (messages.size() < size_max && !is_hidden(hop.from) && !is_hidden(hop.to))
+            messages.push_back(shown);
+    };
+    for (const raft::sim::Request& request : cluster.requests()) {
+        if (request.waiting() && request.lost_on)
+            add(*request.lost_on, {.progress = 0.5F, .loss_fade_progress = 0, .has_ended = true});
+    }
+    // In a printed figure, the client's card says enough about a message that is on its way.
+    const bool is_printed = view.figure_panel != nullptr && !view.figure_panel->is_slide;
+    for (const raft::sim::ClientMessage& one : cluster.simulation().clients.message_slots()) {
+        const bool held = !one.arrival_time();
+        if (one.id == 0 || (is_printed && !one.held)) continue;
+        add(one.hop, {.id = one.id,
+                      .progress = held ? 0.4F : ProgressOf(one.sent_at, one.due_at, cluster.now()),
+                      .held = held});
+    }
+}
+
+// Lines up the messages that wait for an earlier one on their link behind that one, and gives the
+// first large one on each link a label. `messages` are in flight, oldest first.
+void LineUp(const Network& network, std::vector<ShownMessage>& messages) {
+    std::map<std::pair<NodeId, NodeId>, const ShownMessage*> ahead;
+    std::set<std::pair<NodeId, NodeId>> labeled_links;
+    for (ShownMessage& one : messages) {
+        const std::pair link{one.from(), one.to()};
+        one.shows_size =
+            raft::sim::HasStatedSize(*one.message) && labeled_links.insert(link).second;
+        if (!network.has_queues() || one.held) continue;
+        const raft::sim::InFlightMessage& in_flight = *network.Find(one.id);
+        const bool waits = in_flight.transmission.low > in_flight.sent_at ||
+                           in_flight.due_at > in_flight.transmission.high + in_flight.latency;
+        const ShownMessage* const front = std::exchange(ahead[link], &one);
+        if (!waits || front == nullptr) continue;
+        const float gap = IsRoutine(*front->message) ? 0.06F : 0.13F;
+        one.progress = Clamp(front->progress - gap, 0.0F, one.progress);
+    }
+}
+
 // Returns the messages to draw, from back to front. `focus` is the result of `FocusedMessageEvent`.
 std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Event* focus) {
     // Held messages queue up in the sender's half of the link, the oldest in front, so that none
@@ -131,6 +187,7 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
         }
         messages.push_back(shown_message);
     }
+    LineUp(view.cluster.network(), messages);
     const Micros fade_duration = std::max<Micros>(kFadeMs * view.app_state.speed, 1);
     const auto* const focused_event =
         focus != nullptr ? &std::get<raft::sim::MessageEvent>(focus->body) : nullptr;
@@ -162,14 +219,16 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     });
     std::stable_partition(messages.begin(), messages.end(),
                           [](const ShownMessage& one) { return IsRoutine(*one.message); });
+    AddClientMessages(view, messages);
     return messages;
 }
 
 bool IsHeld(const Network& network, NodeId from, NodeId to) {
-    return std::any_of(
-        network.hold_filters().begin(), network.hold_filters().end(), [&](const auto& hold) {
-            return (!hold.from || *hold.from == from) && (!hold.to || *hold.to == to);
-        });
+    return std::any_of(network.hold_filters().begin(), network.hold_filters().end(),
+                       [&](const auto& hold) {
+                           return !hold.client_type && (!hold.from || *hold.from == from) &&
+                                  (!hold.to || *hold.to == to);
+                       });
 }
 
 // Returns a label such as "loss 10%, 20..40ms" for a link with its own settings. Shows one
@@ -185,6 +244,10 @@ std::string LinkNote(const View& view, NodeId a, NodeId b) {
         if (link_setting.latency) {
             if (!note.empty()) note += view.translator.Say(_(", "));
             note += raft::sim::PrintRange(*link_setting.latency);
+        }
+        if (link_setting.bandwidth.value_or(0) != 0) {
+            if (!note.empty()) note += view.translator.Say(_(", "));
+            note += raft::sim::PrintBandwidth(*link_setting.bandwidth);
         }
         if (!note.empty()) return note;
     }
@@ -289,7 +352,9 @@ class Ring {
         DrawCuts();
         for (const ShownLink& link : links) DrawLink(link);
         DrawRequestedLink();
-        if (focused != nullptr) DrawPath(*focused);
+        const ShownMessage* const described =
+            focused != nullptr && focused->message != nullptr ? focused : nullptr;
+        if (described != nullptr) DrawPath(*described);
         for (const ShownLink& link : links) DrawLinkSign(link);
         if (ui_.cut_drag) {
             for (const auto& [a, b] : LinksAcross(*ui_.cut_drag)) {
@@ -300,11 +365,12 @@ class Ring {
         DrawLabels();
         DrawServers();
         DrawSideBadges();
+        DrawClientCuts();
         for (const ShownLink& link : links) DrawLinkNote(link);
         DrawMessages(focused);
         MarkActionTargets();
         if (view_.figure_panel != nullptr) AddHitAreas(view_.figure_panel->hit_areas);
-        DrawHeaderAndCard(focused);
+        DrawHeaderAndCard(described);
         if (ui_.cut_drag) {
             canvas_.Line(ui_.cut_drag->from, ui_.cut_drag->to,
                          {theme_.alarm, theme_.normal_stroke * 1.4F});
@@ -360,7 +426,7 @@ class Ring {
     void AddHitAreas(std::vector<HitArea>& areas) const {
         for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
             if (one->has_ended) continue;
-            const float width = RelativeWidthOf(SymbolOf(view_, *one->message));
+            const float width = RelativeWidthOf(SymbolFor(*one));
             const Vec2 half{MessageSize() * (width - 1) / 2, 0};
             const Vec2 at = PlaceOf(*one).center;
             areas.push_back(
@@ -419,7 +485,7 @@ class Ring {
         const float hit_radius = std::max(MessageSize() * 0.6F + 3, touch_radius);
         for (auto shown_message = shown_messages_.rbegin(); shown_message != shown_messages_.rend();
              ++shown_message) {
-            const float width = RelativeWidthOf(SymbolOf(view_, *shown_message->message));
+            const float width = RelativeWidthOf(SymbolFor(*shown_message));
             const Vec2 half{MessageSize() * (width - 1) / 2, 0};
             const Vec2 at = PlaceOf(*shown_message).center;
             if (!shown_message->has_ended &&
@@ -883,17 +949,64 @@ class Ring {
         return std::round(std::max(ring_layout_.node_radius * 0.54F, minimum * motion_.spec.scale));
     }
 
+    [[nodiscard]] MessageSymbol SymbolFor(const ShownMessage& shown_message) const {
+        if (shown_message.message != nullptr) return SymbolOf(view_, *shown_message.message);
+        return {.client_type = shown_message.client_hop.type};
+    }
+
+    // Returns the card of `client` if it stands beside `server`.
+    [[nodiscard]] std::optional<Rect> CardOf(raft::ClientId client, Slot server) const {
+        for (std::size_t i = 0; i < labels_.size(); ++i) {
+            const raft::sim::Request* const request = labels_[i].latest_request;
+            if (request != nullptr && request->client == client &&
+                labels_[i].spec.server_slot == server)
+                return ring_layout_.label_boxes[i];
+        }
+        return std::nullopt;
+    }
+
+    // Returns the path between a server's rim and the client's card, or else a point beside it.
+    [[nodiscard]] Lane ClientLane(const raft::sim::ClientHop& hop) const {
+        const Slot slot = SlotOf(view_.cluster, std::max(hop.from, hop.to));
+        const Vec2 center = ring_layout_.node_centers[slot];
+        const float radius = ring_layout_.node_radius;
+        const std::optional<Rect> card = CardOf(hop.client, slot);
+        const Vec2 client =
+            card ? NearestIn(*card, center)
+                 : NearestIn(ring_layout_.area.Inset(MessageSize() / 2),
+                             center + ring_layout_.outward_directions[slot] * (1.7F * radius));
+        const Vec2 rim = Lerp(center, client, radius / std::max(Distance(center, client), 1.0F));
+        return hop.from == NodeId{} ? Lane{client, rim} : Lane{rim, client};
+    }
+
+    // Draws a break in the line to each client that is cut off from its server.
+    void DrawClientCuts() {
+        for (const auto& [hop, event] : network_.client_cuts()) {
+            if (!CardOf(hop.client, SlotOf(view_.cluster, std::max(hop.from, hop.to)))) continue;
+            Lane lane = ClientLane(hop);
+            if (hop.from != NodeId{}) std::swap(lane.from, lane.to);
+            const Vec2 along = DirectionOn(lane, 0.5F) * (0.8F * MessageSize());
+            const Vec2 middle = PointOn(lane, 0.5F);
+            DrawPartitionLine(canvas_, theme_, middle + Vec2{along.y, -along.x},
+                              middle + Vec2{-along.y, along.x}, MessageSize() * 0.36F);
+        }
+    }
+
     [[nodiscard]] Lane LaneOf(const ShownMessage& shown_message) const {
-        return views::LaneOf(ring_layout_, SlotOf(view_.cluster, shown_message.message->from),
-                             SlotOf(view_.cluster, shown_message.message->to));
+        if (shown_message.message == nullptr && !shown_message.client_hop.is_forwarded())
+            return ClientLane(shown_message.client_hop);
+        return views::LaneOf(ring_layout_, SlotOf(view_.cluster, shown_message.from()),
+                             SlotOf(view_.cluster, shown_message.to()));
     }
 
     // Returns the fraction of its lane at which a message stops: before the first cut of a
     // partition that is in its way, or else before the middle.
     [[nodiscard]] float CutFraction(const ShownMessage& shown_message, const Lane& lane) const {
         const float length = std::max(Distance(lane.from, lane.to), 1.0F);
-        const Slot from = SlotOf(view_.cluster, shown_message.message->from);
-        const Slot to = SlotOf(view_.cluster, shown_message.message->to);
+        if (shown_message.message == nullptr && !shown_message.client_hop.is_forwarded())
+            return 0.5F;
+        const Slot from = SlotOf(view_.cluster, shown_message.from());
+        const Slot to = SlotOf(view_.cluster, shown_message.to());
         // The lane begins outside the sender's disc, and so may begin beyond the cut.
         const Vec2 along = DirectionOn(lane, 0.5F) * ring_layout_.node_radius;
         const auto meets_cut_before = [&](float fraction) {
@@ -986,7 +1099,7 @@ class Ring {
                 placement.fade_fraction = std::max(placement.fade_fraction, kUnfocusedFade);
             if (&one == focused)
                 placement.fade_fraction = std::min(placement.fade_fraction, kUnfocusedFade);
-            const MessageSymbol symbol = SymbolOf(view_, *one.message);
+            const MessageSymbol symbol = SymbolFor(one);
             // A row of entries is wider than the room at the ends of its lane.
             const float overhang = placement.size * (RelativeWidthOf(symbol) - 1) / 2;
             if (overhang > 0) {
@@ -994,7 +1107,9 @@ class Ring {
                     DirectionOn(LaneOf(one), one.progress).x * overhang * (1 - 2 * one.progress);
             }
             const Rect box = DrawMessage(canvas, theme_, symbol, placement);
-            view_.AnchorAt(box, raft::TypeOf(*one.message), one.message->from, one.message->to);
+            if (one.message != nullptr)
+                view_.AnchorAt(box, raft::TypeOf(*one.message), one.from(), one.to());
+            if (one.shows_size) DrawSize(canvas, *one.message, box);
             const Rect highlight_box = box.Inset(-placement.size * 0.3F);
             const Target target{TargetKind::kMessage, one.id, 0};
             if (!one.has_ended && IsActionTarget(view_, target)) {
@@ -1012,11 +1127,22 @@ class Ring {
         ImGui::EndChild();
     }
 
+    // Writes the size of a large message below its symbol, which fills `box`.
+    void DrawSize(Canvas& canvas, const raft::Message& message, const Rect& box) const {
+        const std::string text = raft::sim::PrintSize(raft::sim::PayloadSize(message));
+        const TextStyle style{theme_.text, areas_.min_font_size, FontKind::kSemiBold,
+                              Align::kCenter};
+        const Vec2 half = canvas.MeasureText(text, style) * 0.5F + Vec2{theme_.spacing.tight, 0};
+        const Vec2 at{box.center().x, box.max.y + half.y + theme_.spacing.tight};
+        canvas.FillRect({at - half, at + half}, theme_.corner_radius_small, theme_.panel_fill);
+        canvas.Text(at, text, style);
+    }
+
     // Draws the dragged message, struck through if releasing it would drop it.
     void DrawPulled(const ShownMessage& shown_message) {
         canvas_.Line(PlaceOf(shown_message).center, drag_.pointer,
                      {theme_.text_muted, theme_.thin_stroke});
-        DrawMessage(canvas_, theme_, SymbolOf(view_, *shown_message.message),
+        DrawMessage(canvas_, theme_, SymbolFor(shown_message),
                     {.center = drag_.pointer, .size = MessageSize(), .lost = IsDraggedOffPath()});
         if (IsDraggedOffPath()) DrawDropHint(_("Release to drop the message"));
     }

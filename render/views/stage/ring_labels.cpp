@@ -349,6 +349,10 @@ Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
             return {view.translator.Say(_("waiting for a leader")), theme.text_muted, true};
         if (!request.was_sent)
             return {view.translator.Say(_("queued", "a request")), theme.text_muted, true};
+        if (request.lost_on) {
+            const bool is_reply = request.lost_on->type == raft::sim::ClientMessageType::kReply;
+            return {view.Say(is_reply ? _("reply lost") : _("request lost")), theme.alarm, true};
+        }
         if (request.attempt_count <= 1)
             return {view.translator.Say(_("waiting", "a request")), theme.accent, true};
         return {

@@ -43,15 +43,20 @@ float LeastFont(const View& view, const Rect& area) {
                             is_projector_theme ? type.tiny : type.small, type.clock));
 }
 
-// Names the modes in which the cluster does not run by itself; empty if there is none.
+// Names the modes in which the cluster does not run by itself, and any limit on the bandwidth.
 std::string ModesText(const View& view) {
     if (view.InLesson() || !view.shows_controls || view.cluster.is_draw_only()) return {};
     if (!view.cluster.Knows(Knowledge::kOptionValues)) return view.Say(_("Imported from logs"));
     const raft::sim::ClusterOptions& options = view.cluster.options();
     std::string text =
         options.clock_mode == raft::sim::DriveMode::kManual ? view.Say(_("Manual clock")) : "";
-    if (options.delivery_mode != raft::sim::DriveMode::kManual) return text;
-    return text + (text.empty() ? "" : " · ") + view.Say(_("Manual delivery"));
+    const auto add = [&](const std::string& mode) { text += (text.empty() ? "" : " · ") + mode; };
+    if (options.delivery_mode == raft::sim::DriveMode::kManual) add(view.Say(_("Manual delivery")));
+    if (options.bandwidth != 0) {
+        add(view.translator.Say(_("Bandwidth: {bandwidth}"),
+                                {{"bandwidth", raft::sim::PrintBandwidth(options.bandwidth)}}));
+    }
+    return text;
 }
 
 // The top bar and lessons have banners of their own.

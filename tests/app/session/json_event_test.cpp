@@ -207,7 +207,7 @@ TEST_CASE("json events: every enumerator in node events has a distinct name") {
 }
 
 TEST_CASE("json events: every enumerator in simulator events has a distinct name") {
-    CheckWords("reason", raft::sim::LossReason::kReceiverDown, [](auto reason) {
+    CheckWords("reason", raft::sim::LossReason::kSenderDown, [](auto reason) {
         return raft::sim::MessageEvent{.fate = raft::sim::MessageFate::kLost,
                                        .loss_reason = reason};
     });

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "raft/protocol/safety.h"
+#include "raft/sim/cluster/network.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
@@ -52,6 +53,8 @@ Operation ValueGenerator::Change() {
     Operation operation{.kind = OneOf(Operation::Kind::kDelete), .key = Text()};
     if (operation.kind == Operation::Kind::kPut) operation.value = Text();
     if (operation.kind == Operation::Kind::kIncrement) operation.amount = In(-50, 50);
+    if (operation.kind == Operation::Kind::kPut && Maybe())
+        operation.size = static_cast<std::uint32_t>(In(1, Maybe() ? 2000 : kSizeMax));
     return operation;
 }
 
@@ -122,12 +125,22 @@ MessageBody ValueGenerator::Body() {
 }
 
 MessageFilter ValueGenerator::Filter() {
+    if (In(0, 3) == 0) {
+        const NodeId other_end = Maybe() ? Server() : NodeId{};
+        MessageFilter filter = FilterFor(
+            Maybe() ? ClientHop{ClientMessageType::kRequest, ClientId{2}, other_end, Server()}
+                    : ClientHop{ClientMessageType::kReply, ClientId{2}, Server(), other_end});
+        if (Maybe()) filter.from.reset();
+        if (Maybe()) filter.to.reset();
+        if (Maybe()) filter.client.reset();
+        return filter;
+    }
     return {MaybeValue(OneOf(MessageType::kReadIndexReply)), MaybeValue(AnyServerId()),
             MaybeValue(Server())};
 }
 
 MessageSelector ValueGenerator::Selector() {
-    if (Maybe()) return {.id = Number()};
+    if (Maybe()) return {.id = Number() % kClientMessageBase + (Maybe() ? kClientMessageBase : 0)};
     return {.filter = Filter(), .match_choice = OneOf(MessageSelector::Which::kAll)};
 }
 
@@ -146,7 +159,7 @@ sim::ScreenTargets ValueGenerator::AnyScreenTargets() {
     } else if (Maybe()) {
         for (std::int64_t i = In(1, 3); i > 0; --i) things.entries.push_back({Server(), Number()});
     } else {
-        things.message_filter = Filter();
+        things.message_filter = {{}, MaybeValue(AnyServerId()), MaybeValue(Server())};
         things.message_filter->type = OneOf(MessageType::kReadIndexReply);
     }
     return things;
@@ -250,6 +263,7 @@ SetOption ValueGenerator::Option() {
         case OptionName::kSessions:
         case OptionName::kSnapshotEvery:
         case OptionName::kChunk:
+        case OptionName::kBandwidth:
             option.count = Count();
             break;
         case OptionName::kPreVote:

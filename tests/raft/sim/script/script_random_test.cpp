@@ -40,7 +40,9 @@ Command AnyFault(ValueGenerator& draw) {
         case 4:
             return Wipe{draw.Server()};
         case 5:
-            return Cut{from, to, draw.Maybe()};
+            if (draw.Maybe()) return Cut{from, to, draw.Maybe()};
+            return draw.Maybe() ? Cut{{}, to, draw.Maybe(), ClientId{3}}
+                                : Cut{from, {}, draw.Maybe(), ClientId{3}};
         case 6:
             return Heal{draw.MaybeValue(Cut{from, to, draw.Maybe()})};
         case 7:
@@ -51,6 +53,8 @@ Command AnyFault(ValueGenerator& draw) {
         case 9:
             return SetLinkLatency{from, to, draw.Between()};
         case 10:
+            if (draw.Maybe())
+                return SetLinkBandwidth{from, to, static_cast<Bandwidth>(draw.In(0, kSizeMax))};
             return SetLinkLoss{from, to, draw.Fraction()};
         case 11:
             return SetClockRate{draw.Server(), draw.In(1'000, 3'000'000)};

@@ -1,0 +1,127 @@
+// Tests that clients' requests and replies can be dropped, held, delayed and cut.
+#include <doctest/doctest.h>
+
+#include <string>
+#include <vector>
+
+#include "raft/sim/events/describe.h"
+#include "raft/sim/events/why_not.h"
+#include "tests/raft/sim/helpers.h"
+
+namespace raft::sim::client_faults_test {
+
+namespace {
+
+// S1 leads, every message takes 10 ms, and C1's session is open at index 2.
+Cluster Started() {
+    Cluster cluster({.voter_count = 3});
+    DoAll(cluster, "set latency 10ms; timeout S1; run 100ms; register C1; run 100ms");
+    cluster.ClearEvents();
+    return cluster;
+}
+
+std::vector<std::string> TransitTexts(const Cluster& cluster) {
+    std::vector<std::string> texts;
+    for (const Event& event : cluster.events()) {
+        const auto* const request = std::get_if<RequestEvent>(&event.body);
+        if (request != nullptr && request->fate != MessageFate::kSent)
+            texts.push_back(Describe(event).text);
+    }
+    return texts;
+}
+
+// Returns the obstacles to C1's reply that have a repair, and checks that the repairs succeed.
+std::vector<std::string> Repair(Cluster& cluster) {
+    std::vector<std::string> texts;
+    const Goal goal{.kind = Goal::Kind::kAnswered, .client = ClientId{1}};
+    for (const Precondition& precondition : ExplainWhyNot(cluster, goal).preconditions) {
+        for (const Obstacle& obstacle : precondition.obstacles) {
+            if (!obstacle.repair_commands.empty()) texts.push_back(obstacle.text.english());
+            for (const Command& repair : obstacle.repair_commands) CHECK(cluster.Do(repair).ok());
+        }
+    }
+    DoAll(cluster, "run until answered within 2s");
+    return texts;
+}
+
+using Texts = std::vector<std::string>;
+
+}  // namespace
+
+TEST_CASE("client faults: after a lost reply, only a session keeps the retry from executing") {
+    for (const bool in_session : {true, false}) {
+        Cluster cluster = Started();
+        DoAll(cluster, in_session ? "increment n 1" : "increment n 1 no-session");
+        DoAll(cluster, "run until S1 applied 3; drop S1 -> C1; run 100ms; expect not answered");
+        CHECK(TransitTexts(cluster) ==
+              Texts{"The reply to \"increment n 1\" from S1 to C1 was dropped manually."});
+        DoAll(cluster, "run until answered; expect S1 leader and S1 term 1 and S1 applied 4");
+        DoAll(cluster, in_session ? "expect state S1 n=1" : "expect state S1 n=2");
+        CHECK(cluster.violations().empty());
+    }
+}
+
+TEST_CASE("client faults: a dropped request has no effect, and the stall names the loss") {
+    Cluster cluster = Started();
+    DoAll(cluster, "put x 1 to S1; drop C1 ->; run 10s; expect log S1 [1 1]");
+    REQUIRE(cluster.stalls().size() == 1);
+    CHECK(cluster.stalls()[0].cause == StallCause::kClientLoss);
+    CHECK(Repair(cluster) ==
+          Texts{"The request from C1 to S1 was lost, and the client does not retry."});
+}
+
+TEST_CASE("client faults: a filter for Raft's messages leaves those of clients alone") {
+    Cluster cluster = Started();
+    DoAll(cluster, "put x 1 to S1; drop all; hold -> S1; run 11ms; expect log S1 [1 1 1]");
+    CHECK(ErrorFrom(cluster, "drop ClientReply") == "no message ClientReply is in flight");
+    CHECK(ErrorFrom(cluster, "drop ClientMessage #9") ==
+          "no message ClientMessage #9 is in flight");
+    CHECK(ErrorFrom(cluster, "duplicate C1 ->").starts_with("a client's message cannot"));
+}
+
+TEST_CASE("client faults: a delayed request arrives later, and deliver brings it forward") {
+    Cluster cluster = Started();
+    DoAll(cluster, "put x 1 to S1; delay ClientRequest 50ms; run 59ms; expect log S1 [1 1]");
+    DoAll(cluster, "run 1ms; expect log S1 [1 1 1]; run until S1 applied 3; delay -> C1 10s");
+    CHECK(Repair(cluster) == Texts{"A message from S1 to C1 is delayed."});
+}
+
+TEST_CASE("client faults: a hold applies to later messages, in every mode") {
+    for (const char* const mode : {"set clock auto", "set clock manual", "set requests manual"}) {
+        CAPTURE(mode);
+        Cluster cluster = Started();
+        DoAll(cluster, "hold ClientReply; put x 1 to S1; run 11ms");
+        Do(cluster, {mode, "run 100ms", "expect S1 applied 3 and not answered", "release",
+                     "run 1ms", "expect answered"});
+        CHECK(TransitTexts(cluster) ==
+              Texts{"The reply to \"put x 1\" from S1 to C1 was held in the network.",
+                    "The reply to \"put x 1\" from S1 to C1 was released."});
+    }
+}
+
+TEST_CASE("client faults: a held request waits for deliver once requests are manual") {
+    Cluster cluster = Started();
+    DoAll(cluster, "put x 1 to S1; hold C1 -> S1; set requests manual; release; run 50ms");
+    DoAll(cluster, "expect log S1 [1 1]; deliver request 2 to S1; expect log S1 [1 1 1]");
+}
+
+TEST_CASE("client faults: a cut applies to one client and direction, until it is healed") {
+    Cluster cluster = Started();
+    DoAll(cluster, "cut S1 -> C1; put y 2 as C2; run until answered; put x 1; run 10s");
+    DoAll(cluster, "expect state S1 x=1; expect not answered \"put x 1\"");
+    REQUIRE(cluster.stalls().size() == 1);
+    CHECK(cluster.stalls()[0].cause == StallCause::kClientLink);
+    CHECK(Repair(cluster) == Texts{"The link from S1 to C1 is cut."});
+    DoAll(cluster, "cut C1 S2; heal");
+    CHECK_FALSE(cluster.network().has_cuts());
+}
+
+TEST_CASE("client faults: a reply can be lost between the leader and a forwarding follower") {
+    Cluster cluster = Started();
+    DoAll(cluster, "set forward on; put x 1 to S2; run until S1 applied 3");
+    DoAll(cluster, "drop ClientReply S1 -> S2; run 1s; expect not answered");
+    CHECK(Repair(cluster) ==
+          Texts{"The reply from S1 to S2 was lost, and the client does not retry."});
+}
+
+}  // namespace raft::sim::client_faults_test
