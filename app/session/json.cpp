@@ -334,6 +334,12 @@ struct AddBody {
     }
     void operator()(const raft::sim::LifecycleEvent& event) const {
         if (event.crash_stage) json["stage"] = NameOf(*event.crash_stage);
+        if (event.after_failed_write) json["failed_write"] = true;
+    }
+    void operator()(const raft::sim::DiskEvent& event) const {
+        json["reason"] = NameOf(event.reason);
+        if (event.index != 0) json["index"] = event.index;
+        json["last_index"] = event.last_index;
     }
     void operator()(const raft::sim::ObservedEvent& event) const {
         if (event.state) json["state"] = NameOf(*event.state);
@@ -407,11 +413,18 @@ Json LogJson(const raft::Log& log, const LogIndexRange& log_range) {
     return entries;
 }
 
-Json DiskJson(const raft::DiskState& durable) {
-    return {{"term", durable.hard_state.term},
-            {"vote", NameJson(durable.hard_state.voted_for)},
-            {"last_index", durable.log.last_index()},
-            {"snapshot_index", durable.log.base().index}};
+// The members for faults are present only while the disk has them.
+Json DiskJson(const raft::sim::Disk& disk) {
+    const raft::DiskState& durable = disk.durable();
+    Json json = {{"term", durable.hard_state.term},
+                 {"vote", NameJson(durable.hard_state.voted_for)},
+                 {"last_index", durable.log.last_index()},
+                 {"snapshot_index", durable.log.base().index}};
+    if (disk.condition() != raft::sim::DiskFault::kOk) json["fault"] = NameOf(disk.condition());
+    if (disk.has_torn_write()) json["torn"] = true;
+    if (!disk.damaged_indexes().empty()) json["damaged"] = disk.damaged_indexes();
+    if (disk.lacks_snapshot()) json["snapshot_missing"] = true;
+    return json;
 }
 
 // The time left on the election timer, by the server's own clock; null if it is not running.
@@ -607,7 +620,7 @@ Json ServerJson(const Cluster& cluster, const Server& server, const LogIndexRang
             {"match", std::move(match)},
             {"progress", std::move(progress)},
             {"votes", VotesJson(node)},
-            {"disk", DiskJson(server.disk().durable())},
+            {"disk", DiskJson(server.disk())},
             {"election_timer_us", ElectionTimerJson(cluster, server)},
             {"lease_us", LeaseJson(cluster, server)},
             {"transfer", TransferJson(node)},

@@ -29,8 +29,9 @@ std::optional<NodeId> ServerActedOn(const sim::Command& command) {
     if (const auto* const members = command.As<sim::ChangeMembers>()) return members->change.server;
     return ServerFieldOf<sim::Crash, sim::Restart, sim::StopServer, sim::Pause, sim::Resume,
                          sim::Isolate, sim::Wipe, sim::SetClockRate, sim::SetServerFsync,
-                         sim::FireTimeout, sim::SendHeartbeats, sim::TakeSnapshot, sim::TickServer,
-                         sim::PersistNow, sim::ApplyNow>(command);
+                         sim::SetDiskFault, sim::FireTimeout, sim::SendHeartbeats,
+                         sim::TakeSnapshot, sim::TickServer, sim::PersistNow, sim::ApplyNow>(
+        command);
 }
 
 std::optional<sim::MessageSelector> MessagesActedOn(const sim::Command& command) {

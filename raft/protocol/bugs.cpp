@@ -90,6 +90,23 @@ Index Node::IndexOnSmallQuorum() const {
     return lowest_index;
 }
 
+// continue-after-failed-write: the leader's next entries reuse the indexes and the term of entries
+// that its followers may already store.
+void Node::DropUnsavedEntries() {
+    const Index last_index = log_.last_index();
+    TruncateLog(saved_index_);
+    first_unsaved_index_.reset();
+    pending_writes_.clear();
+    for (Progress& progress : leader_state().progress) {
+        if (std::max(progress.next_index - 1, progress.unacked_last_index) <= saved_index_)
+            continue;
+        progress.match_index = std::min(progress.match_index, saved_index_);
+        if (progress.state == ProgressState::kSnapshot) progress.EndSnapshot();
+        progress.BecomeProbe();
+    }
+    Emit(trace::LogChange(log_, LogReason::kRolledBack, saved_index_ + 1, last_index));
+}
+
 // read-own-state: the leader serves a read without checking that it has not been deposed.
 void Node::ReadWithoutConfirming(std::uint64_t read_id, NodeId from) {
     Emit(PendingRead{read_id, from, last_applied_}.Event(id_, ReadReason::kOwnState));

@@ -173,11 +173,12 @@ enum class LogReason : std::uint8_t {
     kConfiguration,  // The leader appended a configuration (§6).
     kCompacted,      // A snapshot replaced a prefix of the log (§7).
     kInstalled,      // A snapshot replaced the entire log (§7).
+    kRolledBack,     // Bug continue-after-failed-write: the leader deleted what it failed to write.
 };
 
 // The entries [first_changed_index, last_changed_index] were removed (kConflict, kDropped,
-// kCompacted, kInstalled) or added (all other reasons). The range is empty if last_changed_index <
-// first_changed_index.
+// kCompacted, kInstalled, kRolledBack) or added (all other reasons). The range is empty if
+// last_changed_index < first_changed_index.
 struct LogChanged {
     LogReason reason = LogReason::kProposed;
     Index first_changed_index = 0;
@@ -185,6 +186,12 @@ struct LogChanged {
     Index first_index = 1;  // This and the next two describe the log afterwards.
     Index last_index = 0;
     Term last_term = 0;
+
+    // Whether entries were deleted from the end of the log.
+    [[nodiscard]] bool is_truncation() const {
+        return reason == LogReason::kConflict || reason == LogReason::kDropped ||
+               reason == LogReason::kRolledBack;
+    }
 };
 
 // How the leader replicates to one follower (progress.h).

@@ -106,6 +106,10 @@ class Node {
     void Heartbeat();
     // Reports that all writes up to Ready::write_number `write_number` are durable.
     void Saved(std::uint64_t write_number);
+    // Only for the bug continue-after-failed-write; a correct server stops instead. Forgets the
+    // unfinished writes and deletes their entries. REQUIRES: leading(), and those writes only
+    // append entries, of which none is committed or a configuration.
+    void DropUnsavedEntries();
     // Reports that the state machine has applied all entries up to `index`.
     // REQUIRES: last_applied() <= index, and a Ready has asked to apply `index`.
     void Applied(Index index);

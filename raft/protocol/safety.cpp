@@ -182,7 +182,7 @@ void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& chan
         CheckSnapshotConfiguration(context);
         return CheckConfiguration(node, 0);
     }
-    if (change.reason == LogReason::kConflict || change.reason == LogReason::kDropped) {
+    if (change.is_truncation()) {
         CheckConfiguration(node, 0);
         if (node.role() == Role::kLeader) {
             Report(Property::kLeaderAppendOnly, node.id(),

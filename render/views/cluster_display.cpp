@@ -318,12 +318,31 @@ std::string SerialSuffix(const View& view, std::uint64_t serial) {
 EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     const raft::Entry& entry = node.log().At(index);
     const std::uint64_t serial = entry.command() != nullptr ? entry.command()->serial : 0;
+    const raft::sim::Server& server = view.cluster.server(node.id());
     return {.term = entry.term,
             .label = Label(entry, view.translator) + SerialSuffix(view, serial),
             .short_label = KindLabel(entry, view.translator),
             .is_known_committed = index <= node.commit_index(),
             .is_durable = index <= node.saved_index(),
-            .was_skipped = view.cluster.server(node.id()).WhySkipped(index).has_value()};
+            .was_skipped = server.WhySkipped(index).has_value(),
+            .is_damaged = index <= node.saved_index() &&
+                          std::ranges::binary_search(server.disk().damaged_indexes(), index)};
+}
+
+std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk, const Translator& translator) {
+    using enum raft::sim::DiskFault;
+    std::vector<std::string> texts;
+    if (disk.condition() == kWriteError) texts.push_back(translator.Say(_("Next write fails")));
+    if (disk.condition() == kFull) texts.push_back(translator.Say(_("Disk full")));
+    if (disk.condition() == kHung) texts.push_back(translator.Say(_("Disk hung")));
+    if (disk.has_torn_write()) texts.push_back(translator.Say(_("Torn write")));
+    if (disk.lacks_snapshot()) texts.push_back(translator.Say(_("Snapshot missing")));
+    if (!disk.damaged_indexes().empty()) {
+        texts.push_back(
+            translator.Say(_("Entry {index} damaged"),
+                           {{"index", std::to_string(disk.damaged_indexes().front())}}));
+    }
+    return texts;
 }
 
 }  // namespace render::views

@@ -22,6 +22,7 @@ struct EntryCell {
     bool is_known_committed = false;  // This server's commitIndex has reached it.
     bool is_durable = true;           // False until the entry is durable on this server's disk.
     bool was_skipped = false;         // This server's state machine did not execute its command.
+    bool is_damaged = false;          // This server's disk can no longer read it.
 };
 
 // Returns the hue index for `Theme::Term`: `term` - 1, or `kNoTermHue` for term 0.
@@ -61,6 +62,9 @@ struct EntryCell {
 [[nodiscard]] std::string SerialSuffix(const View& view, std::uint64_t serial);
 // Formats the first values of a state machine, such as "x=1 y=2 …".
 [[nodiscard]] std::string StateMachineText(const raft::StateMachine& machine);
+// Names each fault of `disk` in a few words, such as "Disk full". Empty if it has none.
+[[nodiscard]] std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk,
+                                                      const Translator& translator);
 // Shortens a long key or value, so that it does not widen a label.
 [[nodiscard]] std::string Abbreviated(std::string text);
 // Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.

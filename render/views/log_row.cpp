@@ -178,6 +178,14 @@ void DrawCellShape(const View& view, Canvas& canvas, const EntryCell& cell, bool
     if (outlined) canvas.Polyline(corners, outline);
 }
 
+// Crosses out an entry or a snapshot that the disk has lost.
+void DrawLostMark(Canvas& canvas, const Theme& theme, const Rect& box) {
+    const Stroke stroke{theme.alarm, theme.normal_stroke};
+    canvas.StrokeRect(box, 0, stroke);
+    canvas.Line(box.min, box.max, stroke);
+    canvas.Line({box.min.x, box.max.y}, {box.max.x, box.min.y}, stroke);
+}
+
 // Returns the values in the node's snapshot if the view shows state machines, and otherwise "".
 std::string SnapshotValues(const View& view, const raft::Node& node) {
     constexpr std::size_t kBytesMax = 1024;  // The snapshot is parsed in every frame.
@@ -199,6 +207,8 @@ void DrawSnapshotBlock(const View& view, Canvas& canvas, const raft::Node& node,
     const Rect last_cell = CellRect(theme, layout, last_shown_index);
     Rect label_area = Union(CellRect(theme, layout, layout.first_index), last_cell);
     FramedRect(canvas, label_area, 0, theme.down_fill, {theme.text_muted, theme.thin_stroke});
+    if (view.cluster.server(node.id()).disk().lacks_snapshot())
+        DrawLostMark(canvas, theme, label_area);
     const std::string name = view.Say(_("snapshot"));
     const std::string index_label = "≤" + std::to_string(last_included.index);
     TextStyle style{
@@ -445,6 +455,7 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
             has_large_commands ? DrawLargeCommand(view, canvas, cell, is_configuration, box, layout)
                                : DrawCellText(canvas, theme, cell, box, layout);
         if (!is_complete) ++truncated_count;
+        if (cell.is_damaged) DrawLostMark(canvas, theme, box);
     }
     if (view.Shows(raft::sim::ScreenPart::kCommit)) DrawCommitIndex(canvas, theme, node, layout);
     return truncated_count;

@@ -39,8 +39,8 @@ struct PlacedLog {
 
 // Draws what `node` knows of its log. An entry shows its term and its command. It is dashed until
 // this server's commitIndex, a bar, reaches it, and pale until it is on this server's disk. A
-// configuration entry has cut corners, and a snapshot is one gray block. Returns how many commands
-// were shortened or omitted for lack of space.
+// configuration entry has cut corners, and a snapshot is one gray block. What the disk has lost is
+// crossed out. Returns how many commands were shortened or omitted for lack of space.
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout);
 

@@ -67,6 +67,39 @@ struct PersistEvent {
     Index snapshot_index = 0;  // Last index of the snapshot in the write; 0 if none.
 };
 
+// A fault of a disk. The first four are its possible conditions; the others harm its contents.
+enum class DiskFault : std::uint8_t {
+    kOk,
+    kWriteError,  // The next write fails.
+    kFull,        // Every write fails.
+    kHung,        // No write completes.
+    kDamaged,     // A durable entry is unreadable.
+    kNoSnapshot,  // The durable snapshot is missing.
+};
+
+// What happened to a disk. The first six report a `DiskFault`, and match it.
+enum class DiskReason : std::uint8_t {
+    kOk,
+    kWriteError,
+    kFull,
+    kHung,
+    kDamaged,  // The entry `index`.
+    kNoSnapshot,
+    kWriteFailed,
+    kNoSpace,  // A write failed, because the disk is full.
+    kTorn,
+    kDiscardedTorn,
+    kDiscardedDamaged,  // Bug discard-damaged-entries: the entries `index` to `last_index`.
+    kRefusedDamaged,    // The server did not start, because the entry `index` is damaged.
+    kRefusedNoSnapshot,
+};
+
+struct DiskEvent {
+    DiskReason reason = DiskReason::kOk;
+    Index index = 0;       // The damaged entry or the last index of the missing snapshot; else 0.
+    Index last_index = 0;  // The last index of the durable log, before the event.
+};
+
 // The state machine applied an entry or, if `restored_snapshot`, loaded a snapshot up to that
 // entry.
 struct AppliedEvent {
@@ -94,6 +127,7 @@ struct LifecycleEvent {
     // For `kCrashed` and `kRestarted`: the state on disk.
     HardState hard_state{};
     Index last_index = 0;
+    bool after_failed_write = false;  // For `kCrashed`: the server stopped itself.
 };
 
 // A server's disk was edited by hand. Holds the new state, and which parts the command named.
@@ -197,22 +231,23 @@ enum class Stall : std::uint8_t {
 
 // Why a stall happened. `count` and `majority_size` are fields of `StallEvent`.
 enum class StallCause : std::uint8_t {
-    kTooFewRunning,  // Only `count` voters are running; a majority is `majority_size`.
-    kCutOff,         // No server reaches a majority of the voters.
-    kSplitVotes,     // `count` consecutive elections had no winner.
-    kDeposed,        // Healthy, reachable leaders were deposed by timeouts `count` times.
-    kLeftEarly,      // Bug leave-at-once: `count` leaders stepped down on being removed.
-    kNoOwnEntry,     // The leader has no entry of its own term to commit (§3.6.2).
-    kUnheard,        // A majority is running and connected, but the leader hears only `count`.
-    kSlowDisks,      // Only `count` reachable voters have a disk that is not slow (HasSlowDisk).
-    kOwnDisk,        // The disk of the event's server is slow.
-    kLeaderDisk,     // The leader's disk is slow, and the leader waits for it before it sends.
-    kLeaderCut,      // The link between the event's server and the leader is cut.
-    kSnapshots,      // The event's server has needed `count` snapshots in a row.
-    kCongested,      // Messages wait on a link that is needed; see `Network::IsCongested`.
-    kClientLink,     // A cut or a hold stops the client's requests or the replies to them.
-    kClientLoss,     // The client's only request, or the reply to it, was lost.
-    kNoRetry,        // The client asked one server, once, and still waits for that server.
+    kTooFewRunning,   // Only `count` voters are running; a majority is `majority_size`.
+    kCutOff,          // No server reaches a majority of the voters.
+    kSplitVotes,      // `count` consecutive elections had no winner.
+    kDeposed,         // Healthy, reachable leaders were deposed by timeouts `count` times.
+    kLeftEarly,       // Bug leave-at-once: `count` leaders stepped down on being removed.
+    kNoOwnEntry,      // The leader has no entry of its own term to commit (§3.6.2).
+    kUnheard,         // A majority is running and connected, but the leader hears only `count`.
+    kSlowDisks,       // Only `count` reachable voters have a disk that is not slow (HasSlowDisk).
+    kOwnDisk,         // The disk of the event's server is slow.
+    kLeaderDisk,      // The leader's disk is slow, and the leader waits for it before it sends.
+    kLeaderDiskFull,  // The leader's disk is full.
+    kLeaderCut,       // The link between the event's server and the leader is cut.
+    kSnapshots,       // The event's server has needed `count` snapshots in a row.
+    kCongested,       // Messages wait on a link that is needed; see `Network::IsCongested`.
+    kClientLink,      // A cut or a hold stops the client's requests or the replies to them.
+    kClientLoss,      // The client's only request, or the reply to it, was lost.
+    kNoRetry,         // The client asked one server, once, and still waits for that server.
     kNotKnown,
 };
 
@@ -255,9 +290,10 @@ struct ObservedEvent {
 
 // The payload of an event. `EventBody` wraps the variant so that its copy and move operations are
 // compiled once, not in every translation unit.
-using AnyEventBody = std::variant<raft::NodeEvent, MessageEvent, PersistEvent, AppliedEvent,
-                                  LifecycleEvent, RequestEvent, LinkEvent, CommandEvent, TimerFired,
-                                  ViolationEvent, StallEvent, SayEvent, EditEvent, ObservedEvent>;
+using AnyEventBody =
+    std::variant<raft::NodeEvent, MessageEvent, PersistEvent, AppliedEvent, LifecycleEvent,
+                 RequestEvent, LinkEvent, CommandEvent, TimerFired, ViolationEvent, StallEvent,
+                 SayEvent, EditEvent, ObservedEvent, DiskEvent>;
 struct EventBody : AnyEventBody {
     using AnyEventBody::AnyEventBody;
     EventBody();

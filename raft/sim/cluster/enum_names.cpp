@@ -46,6 +46,12 @@ constexpr EnumName<Stage> kStageNames[] = {
     {Stage::kSend, "send"}, {Stage::kApply, "apply"}, {Stage::kAdvance, "advance"},
 };
 
+constexpr EnumName<DiskFault> kDiskFaultNames[] = {
+    {DiskFault::kOk, "ok"},           {DiskFault::kWriteError, "write-error"},
+    {DiskFault::kFull, "full"},       {DiskFault::kHung, "hung"},
+    {DiskFault::kDamaged, "damaged"}, {DiskFault::kNoSnapshot, "no-snapshot"},
+};
+
 constexpr EnumName<StepUnit> kStepUnitNames[] = {
     {StepUnit::kEvent, "event"},         {StepUnit::kStage, "stage"},
     {StepUnit::kMessage, "message"},     {StepUnit::kRole, "role"},
@@ -92,6 +98,9 @@ NameTable<ObservedServerState> TableOf(EnumTag<ObservedServerState>) {
 }
 NameTable<Stage> TableOf(EnumTag<Stage>) {
     return CompleteTable<kStageNames>();
+}
+NameTable<DiskFault> TableOf(EnumTag<DiskFault>) {
+    return CompleteTable<kDiskFaultNames>();
 }
 NameTable<StepUnit> TableOf(EnumTag<StepUnit>) {
     return CompleteTable<kStepUnitNames>();

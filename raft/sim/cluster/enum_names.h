@@ -32,6 +32,7 @@ using NameTable = std::span<const EnumName<Enum>>;
 [[nodiscard]] NameTable<ProgressState> TableOf(EnumTag<ProgressState>);
 [[nodiscard]] NameTable<ObservedServerState> TableOf(EnumTag<ObservedServerState>);
 [[nodiscard]] NameTable<Stage> TableOf(EnumTag<Stage>);
+[[nodiscard]] NameTable<DiskFault> TableOf(EnumTag<DiskFault>);
 [[nodiscard]] NameTable<StepUnit> TableOf(EnumTag<StepUnit>);
 [[nodiscard]] NameTable<Fact::RoleWord> TableOf(EnumTag<Fact::RoleWord>);
 [[nodiscard]] NameTable<ScreenPart> TableOf(EnumTag<ScreenPart>);

@@ -64,7 +64,7 @@ inline constexpr const char* kEventKinds[] = {
     "transfer-refused", "snapshot", "snapshot-chunk", "snapshot-installed", "read", "lease",
     "persist-begun", "persist", "applied", "request", "sent", "injected", "duplicated", "delivered",
     "lost", "dropped", "held", "released", "delayed", "cut", "heal", "crash", "restart", "pause",
-    "resume", "wipe", "edit", "command", "say", "violation", "stall", "seen"};
+    "resume", "wipe", "edit", "disk", "command", "say", "violation", "stall", "seen"};
 // clang-format on
 
 }  // namespace raft::sim

@@ -71,6 +71,12 @@ void Disk::BeginFsync(Micros now, Micros duration) {
     fsync_generation_ += 1;
 }
 
+void Disk::RescheduleFsync(Micros done_at) {
+    RAFT_CHECK(fsync_in_progress());
+    fsync_done_at_ = done_at;
+    fsync_generation_ += 1;
+}
+
 Write Disk::Finish() {
     RAFT_CHECK(fsync_in_progress());
     return Finish(syncing_count_);
@@ -107,16 +113,49 @@ void Disk::Store(const Write& write) {
             durable_.log.ResetTo(last_included);
         }
         durable_.snapshot = write.snapshot;
+        lacks_snapshot_ = false;
+        std::erase_if(damaged_indexes_, [&](Index index) {
+            return index <= last_included.index || index > durable_.log.last_index();
+        });
     }
     if (!write.first_changed_index.has_value()) return;
     RAFT_CHECK(*write.first_changed_index <= durable_.log.last_index() + 1);
     durable_.log.TruncateAfter(*write.first_changed_index - 1);
     for (const Entry& entry : write.entries) durable_.log.Append(entry);
+    while (!damaged_indexes_.empty() && damaged_indexes_.back() >= *write.first_changed_index)
+        damaged_indexes_.pop_back();
+}
+
+void Disk::SetCondition(DiskFault condition) {
+    RAFT_CHECK(condition <= DiskFault::kHung);
+    condition_ = condition;
+    if (condition == DiskFault::kHung) syncing_count_ = 0;
+}
+
+void Disk::FailWrites() {
+    has_failed_writes_ = true;
+    syncing_count_ = 0;
+    if (condition_ == DiskFault::kWriteError) condition_ = DiskFault::kOk;
+}
+
+void Disk::Damage(Index index) {
+    const auto position = std::ranges::lower_bound(damaged_indexes_, index);
+    if (position == damaged_indexes_.end() || *position != index)
+        damaged_indexes_.insert(position, index);
+}
+
+void Disk::DiscardDamagedEntries() {
+    const Index last_index = damaged_indexes_.front() - 1;
+    durable_.log.TruncateAfter(last_index);
+    if (std::optional<Index>& index = durable_.hard_state.configuration_index)
+        index = std::min(*index, last_index);
+    damaged_indexes_.clear();
 }
 
 void Disk::DiscardPendingWrites() {
     pending_writes_.clear();
     syncing_count_ = 0;
+    has_failed_writes_ = false;
 }
 
 void Disk::Wipe() {
@@ -126,6 +165,9 @@ void Disk::Wipe() {
 void Disk::Replace(DiskState durable) {
     DiscardPendingWrites();
     durable_ = std::move(durable);
+    damaged_indexes_.clear();
+    has_torn_write_ = false;
+    lacks_snapshot_ = false;
 }
 
 // ---- Initial state ----
@@ -195,6 +237,11 @@ void LocalClock::SetManual(Micros now, bool manual) {
 Server::Server(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
                std::uint64_t seed)
     : node_(id, std::move(initial), options, seed, StateMachine::CanRestore) {}
+
+bool Server::cannot_start() const {
+    return disk_.lacks_snapshot() || (!disk_.damaged_indexes().empty() &&
+                                      !node_.options().bugs.Has(Bug::kDiscardDamagedEntries));
+}
 
 std::optional<Stage> Server::next_stage() const {
     if (busy_) return next_stage_;

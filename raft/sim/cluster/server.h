@@ -24,6 +24,9 @@ namespace raft::sim {
 // At most one fsync is in progress at a time. Writes issued meanwhile wait and are batched into the
 // next one. The server keeps processing inputs while it waits.
 //
+// Every fsync is assumed to leave a durable marker. A restart can therefore tell a torn write,
+// which lies after the last marker, from damage to synced data, which lies before it.
+//
 // Dissertation §3.8 (term, vote and log are durable before dependent messages are sent), §10.2.1.
 
 // The state that one `Ready` asks to persist. `entries` replace the log from `first_changed_index`
@@ -64,7 +67,7 @@ class Disk {
     [[nodiscard]] bool fsync_in_progress() const { return syncing_count_ != 0; }
     [[nodiscard]] Micros fsync_started_at() const { return fsync_started_at_; }
     [[nodiscard]] Micros fsync_done_at() const { return fsync_done_at_; }
-    // Incremented by every `BeginFsync`, to recognize the queue item of an abandoned fsync.
+    // Changes with `fsync_done_at`, to recognize the queue item of an abandoned fsync.
     [[nodiscard]] std::uint64_t fsync_generation() const { return fsync_generation_; }
 
     // Completes the fsync and makes its writes durable. Returns the last of them, with `snapshot`
@@ -73,10 +76,45 @@ class Disk {
     // Like `Finish`, but makes all waiting writes durable. REQUIRES: `has_pending_writes()`.
     Write FinishAll();
 
+    // Makes the fsync in progress complete at `done_at`, under a new generation.
+    void RescheduleFsync(Micros done_at);
+
+    // ---- Faults ----
+
+    // One of `kOk`, `kWriteError`, `kFull` and `kHung`. A crash resets the machine, which ends
+    // `kHung`.
+    [[nodiscard]] DiskFault condition() const { return condition_; }
+    // `kHung` abandons the fsync in progress, whose writes keep waiting.
+    void SetCondition(DiskFault condition);
+    [[nodiscard]] bool fails_next_write() const {
+        return condition_ == DiskFault::kWriteError || condition_ == DiskFault::kFull;
+    }
+    // Ends the fsync with an error. Its writes stay pending until they are discarded.
+    void FailWrites();
+    // Whether no write can complete: the disk is hung, or failed writes are still pending.
+    [[nodiscard]] bool is_blocked() const {
+        return condition_ == DiskFault::kHung || has_failed_writes_;
+    }
+
+    // Whether a crash has left part of a write after `durable()`.
+    [[nodiscard]] bool has_torn_write() const { return has_torn_write_; }
+    void SetTornWrite(bool is_torn) { has_torn_write_ = is_torn; }
+    // The indexes of the unreadable entries of `durable()`, in order. Damage lasts until the entry
+    // is overwritten or compacted, and a snapshot is missing until a newer one is stored.
+    [[nodiscard]] const std::vector<Index>& damaged_indexes() const { return damaged_indexes_; }
+    [[nodiscard]] bool lacks_snapshot() const { return lacks_snapshot_; }
+    [[nodiscard]] bool has_lost_data() const {
+        return lacks_snapshot_ || !damaged_indexes_.empty();
+    }
+    void Damage(Index index);  // REQUIRES: the durable log has an entry at `index`.
+    void LoseSnapshot() { lacks_snapshot_ = true; }
+    // Truncates the durable log at its first damaged entry. REQUIRES: there is one.
+    void DiscardDamagedEntries();
+
     // Discards the writes that are not durable, as a crash does.
     void DiscardPendingWrites();
     void Wipe();
-    // Replaces the durable state and discards waiting writes.
+    // Replaces the durable state, including any damage, and discards waiting writes.
     void Replace(DiskState durable);
     void ShareLogWith(const Log& other) { durable_.log.ShareWith(other); }
 
@@ -94,6 +132,11 @@ class Disk {
     Micros fsync_done_at_ = 0;
     std::uint64_t fsync_generation_ = 0;
     std::uint64_t last_write_number_ = 0;
+    std::vector<Index> damaged_indexes_{};
+    DiskFault condition_ = DiskFault::kOk;
+    bool has_failed_writes_ = false;
+    bool has_torn_write_ = false;
+    bool lacks_snapshot_ = false;
 };
 
 // ---- Server ----
@@ -151,6 +194,7 @@ struct InputHead {
         kTick,              // One manual tick.
         kRequest,           // A client request; `argument` is its id.
         kWritten,           // Writes up to `argument` are durable.
+        kWriteFailed,       // The pending writes have failed.
         kCampaign,          // Manual: start an election now.
         kHeartbeat,         // Manual: send a round of heartbeats now.
         kTransfer,          // Transfer leadership to server `argument`.
@@ -275,6 +319,10 @@ class Server {
     [[nodiscard]] const std::vector<WaitingRead>& waiting_reads() const { return waiting_reads_; }
 
     [[nodiscard]] std::optional<Stage> armed_crash_stage() const { return crash_stage_; }
+    // Whether the armed crash is one in the middle of its next write.
+    [[nodiscard]] bool armed_crash_tears() const { return crash_tears_; }
+    // Whether it would refuse to start, because its disk has lost data that it had synced.
+    [[nodiscard]] bool cannot_start() const;
     // Its own fsync duration; nullopt if it uses the cluster's.
     [[nodiscard]] std::optional<Range> fsync_duration_override() const { return fsync_duration_; }
     // The highest index that the node has released to the state machine.
@@ -329,8 +377,11 @@ class Server {
     void SetObservedState(std::optional<ObservedServerState> observed_state,
                           const GivenState& state);
 
-    // Makes the server crash when it next reaches `next_stage`.
-    void ArmCrash(Stage stage) { crash_stage_ = stage; }
+    // Makes the server crash when it next reaches `stage`. REQUIRES: `tears` only for `kPersist`.
+    void ArmCrash(Stage stage, bool tears = false) {
+        crash_stage_ = stage;
+        crash_tears_ = tears;
+    }
     void SetFsync(Range duration) { fsync_duration_ = duration; }
 
     // Recent events that later events cite as their cause.
@@ -376,6 +427,7 @@ class Server {
     EventId stop_event_ = 0;  // The `stop` command that awaits the leadership transfer, or 0.
     Autopilot autopilot_{};
     std::optional<Stage> crash_stage_{};
+    bool crash_tears_ = false;
     std::optional<Range> fsync_duration_{};
     std::optional<Micros> fixed_election_timeout_{};
     HeldTimers held_timers_{};

@@ -176,7 +176,10 @@ void Servers::TakeStage(Simulation& sim, Server& server) {
     if (CrashesAt(sim, server, Stage::kTake)) return;
     // If a timer expired before the input arrived, process the timer first, as a separate input.
     const bool timer_fires = TimerFires(server, server.queued(0));
-    Input& input = server.Take(timer_fires && !IsTimeInput(server.queued(0)));
+    const Input& next = server.queued(0);
+    if (next.kind == Input::Kind::kWriteFailed && !SurvivesFailedWrite(server))
+        return EndProcess(sim, server, {.after_failed_write = true}, next.cause);
+    Input& input = server.Take(timer_fires && !IsTimeInput(next));
     if (timer_fires) input.cause = EmitTimerFired(sim, server);
 }
 
@@ -239,6 +242,9 @@ ProposeResult Servers::DispatchToNode(Simulation& sim, Server& server, const Inp
         case Input::Kind::kWritten:
             node.Saved(argument);
             break;
+        case Input::Kind::kWriteFailed:
+            DropFailedWrites(sim, server, input.cause);
+            break;
         case Input::Kind::kCampaign:
             node.Campaign(RoleReason::kManualCampaign);
             break;
@@ -280,16 +286,17 @@ Range Servers::FsyncOf(const Simulation& sim, const Server& server) const {
 }
 
 bool Servers::WritesAtOnce(const Simulation& sim, const Server& server) const {
-    if (sim.options.persist_mode == DriveMode::kManual) return false;
+    if (sim.options.persist_mode == DriveMode::kManual || server.disk_.is_blocked()) return false;
     return sim.options.clock_mode == DriveMode::kManual || FsyncOf(sim, server).high == 0;
 }
 
 void Servers::PersistStage(Simulation& sim, Server& server, const Ready& ready, EventId cause) {
     if (!ready.must_save()) return;
-    if (CrashesAt(sim, server, Stage::kPersist)) return;
+    if (!server.crash_tears_ && CrashesAt(sim, server, Stage::kPersist)) return;
     Disk& disk = server.disk_;
     disk.Add({ready.write_number, ready.hard_state, ready.snapshot, ready.first_changed_index,
               ready.entries, cause});
+    if (server.crash_tears_) return CrashAndTear(sim, server, cause);
     if (WritesAtOnce(sim, server)) return FinishWrites(sim, server);
     disk.SetLastCause(sim.Emit(server.id(), cause, [&] {
         return PersistEvent{ready.write_number, false, disk.HardStateAfterWrites(),
@@ -300,7 +307,12 @@ void Servers::PersistStage(Simulation& sim, Server& server, const Ready& ready, 
 }
 
 void Servers::StartWriting(Simulation& sim, Server& server) {
+    if (server.disk_.is_blocked()) return;
     server.disk_.BeginFsync(sim.now, DrawDuration(disk_rng_, FsyncOf(sim, server)));
+    ScheduleFsync(sim, server);
+}
+
+void Servers::ScheduleFsync(Simulation& sim, const Server& server) {
     sim.event_queue.Add(server.disk_.fsync_done_at(), QueueItem::Kind::kWritten,
                         Number(server.id()), server.disk_.fsync_generation());
 }
@@ -310,6 +322,32 @@ EventId Servers::EmitWriteDurable(Simulation& sim, Server& server, const Write& 
     return sim.Emit(server.id(), last_write.cause,
                     PersistEvent{last_write.write_number, true, durable.hard_state,
                                  durable.log.last_index(), IndexOf(last_write.snapshot)});
+}
+
+// Even with the bug, a server stops unless it can undo the writes by deleting their entries.
+bool Servers::SurvivesFailedWrite(const Server& server) {
+    const Node& node = server.node();
+    const auto only_appends = [&](const Write& write) {
+        return !write.hard_state && write.snapshot == nullptr &&
+               write.first_changed_index.value_or(0) > node.saved_index();
+    };
+    return node.options().bugs.Has(Bug::kContinueAfterFailedWrite) && node.leading() != nullptr &&
+           std::max(node.commit_index(), node.latest_configuration_index()) <= node.saved_index() &&
+           std::ranges::all_of(server.disk_.pending_writes(), only_appends);
+}
+
+void Servers::DropFailedWrites(Simulation& sim, Server& server, EventId cause) {
+    server.disk_.DiscardPendingWrites();
+    server.deferred_messages_.clear();
+    server.node_.DropUnsavedEntries();
+    // Followers may store the entries, so the result of their requests is unknown.
+    std::vector<UnansweredRequest> unanswered;
+    std::erase_if(server.pending_requests_, [&](const UnansweredRequest& pending) {
+        const bool is_dropped = pending.entry_id.index > server.node_.saved_index();
+        if (is_dropped) unanswered.push_back(pending);
+        return is_dropped;
+    });
+    sim.clients.FailUnanswered(sim, server.id(), unanswered, cause);
 }
 
 // ---- Send ----

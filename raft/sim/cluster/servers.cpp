@@ -208,8 +208,9 @@ void Servers::ResetTimersForNewTimeouts(Simulation& sim) {
 void Servers::OnDriveModeChanged(Simulation& sim, OptionName name) {
     if (name == OptionName::kClock) OnClockModeChanged(sim);
     if (name == OptionName::kRequests) sim.clients.OnDriveModeChanged(sim);
-    if (name == OptionName::kPersist && sim.options.persist_mode == DriveMode::kAuto)
-        StartPendingWrites(sim);
+    if (name == OptionName::kPersist) {
+        for (Server& server : servers_) StartPendingWrites(sim, server);
+    }
     if (name == OptionName::kDelivery) {
         for (const Network::Slot slot :
              sim.network.SetDelivery(sim.options.delivery_mode, sim.now, sim.options)) {
@@ -234,14 +235,14 @@ void Servers::OnClockModeChanged(Simulation& sim) {
     }
 }
 
-void Servers::StartPendingWrites(Simulation& sim) {
-    for (Server& server : servers_) {
-        if (!server.disk().has_pending_writes() || server.disk().fsync_in_progress()) continue;
-        if (WritesAtOnce(sim, server)) {
-            FinishWrites(sim, server);
-        } else {
-            StartWriting(sim, server);
-        }
+void Servers::StartPendingWrites(Simulation& sim, Server& server) {
+    if (sim.options.persist_mode == DriveMode::kManual || !server.disk().has_pending_writes() ||
+        server.disk().fsync_in_progress())
+        return;
+    if (WritesAtOnce(sim, server)) {
+        FinishWrites(sim, server);
+    } else {
+        StartWriting(sim, server);
     }
 }
 
@@ -304,6 +305,8 @@ void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& 
     server.up_ = false;
     server.paused_ = false;
     server.crash_stage_.reset();
+    server.crash_tears_ = false;
+    if (server.disk_.condition() == DiskFault::kHung) server.disk_.SetCondition(DiskFault::kOk);
     server.LoseVolatile();
     // While down, the node shows what its disk holds. Discard the events of this internal restart.
     server.node_.Restart(server.disk_.durable());
@@ -322,15 +325,44 @@ void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& 
     }
 }
 
+static DiskEvent DiskEventOf(DiskReason reason, const Disk& disk, Index index = 0) {
+    return {reason, index, disk.durable().log.last_index()};
+}
+
+void Servers::CrashAndTear(Simulation& sim, Server& server, EventId cause) {
+    CrashNow(sim, server, std::nullopt, cause);
+    server.disk_.SetTornWrite(true);
+    sim.Emit(server.id(), server.cause_events.crash_or_pause,
+             DiskEventOf(DiskReason::kTorn, server.disk_));
+}
+
 void Servers::RestartNow(Simulation& sim, Server& server) {
     sim.Begin();
     if (sim.options.wipe_on_restart) WipeDisk(sim, server);
+    Disk& disk = server.disk_;
+    if (server.cannot_start()) {
+        sim.Emit(
+            server.id(), sim.command_event,
+            disk.lacks_snapshot()
+                ? DiskEventOf(DiskReason::kRefusedNoSnapshot, disk, disk.durable().log.base().index)
+                : DiskEventOf(DiskReason::kRefusedDamaged, disk, disk.damaged_indexes().front()));
+        return;
+    }
+    std::optional<DiskEvent> discarded;
+    if (disk.has_torn_write()) discarded = DiskEventOf(DiskReason::kDiscardedTorn, disk);
+    disk.SetTornWrite(false);
+    if (disk.has_lost_data()) {  // Only with the bug discard-damaged-entries.
+        discarded =
+            DiskEventOf(DiskReason::kDiscardedDamaged, disk, disk.damaged_indexes().front());
+        disk.DiscardDamagedEntries();
+    }
     server.up_ = true;
     server.node_ticked_until_ = server.clock_.At(sim.now);
     server.node_.Restart(server.disk_.durable());
     const EventId id = sim.Emit(server.id(), sim.command_event,
                                 WithDiskState({LifecycleChange::kRestarted}, server));
     FlushNodeEvents(sim, server, id);
+    if (discarded) sim.Emit(server.id(), id, *discarded);
     ScheduleTimer(sim, server);
 }
 
@@ -421,7 +453,36 @@ void Servers::SetTimersHeld(Simulation& sim, const TimerFilter& filter, bool hel
     }
 }
 
+void Servers::SetDiskFault(Simulation& sim, Server& server, DiskFault fault, Index index) {
+    sim.Begin();
+    Disk& disk = server.disk_;
+    if (fault == DiskFault::kNoSnapshot) index = disk.durable().log.base().index;
+    sim.Emit(server.id(), sim.command_event,
+             DiskEventOf(static_cast<DiskReason>(fault), disk, index));
+    if (fault == DiskFault::kDamaged) return disk.Damage(index);
+    if (fault == DiskFault::kNoSnapshot) return disk.LoseSnapshot();
+    disk.SetCondition(fault);
+    StartPendingWrites(sim, server);
+}
+
+void Servers::ShortenFsync(Simulation& sim, Server& server) {
+    const Micros done_at = sim.now + FsyncOf(sim, server).high;
+    if (!server.disk_.fsync_in_progress() || server.disk_.fsync_done_at() <= done_at) return;
+    server.disk_.RescheduleFsync(done_at);
+    ScheduleFsync(sim, server);
+}
+
+void Servers::FailWrites(Simulation& sim, Server& server) {
+    Disk& disk = server.disk_;
+    const DiskReason reason =
+        disk.condition() == DiskFault::kFull ? DiskReason::kNoSpace : DiskReason::kWriteFailed;
+    disk.FailWrites();
+    Enqueue(sim, server, Input::Kind::kWriteFailed,
+            sim.Emit(server.id(), disk.pending_writes().front().cause, DiskEventOf(reason, disk)));
+}
+
 void Servers::FinishWrites(Simulation& sim, Server& server) {
+    if (server.disk_.fails_next_write()) return FailWrites(sim, server);
     const Write last_write = server.disk_.FinishAll();
     Enqueue(sim, server, Input::Kind::kWritten, EmitWriteDurable(sim, server, last_write),
             last_write.write_number);
@@ -466,6 +527,7 @@ void Servers::OnTimerDue(Simulation& sim, Server& server, Stepping stepping) {
 }
 
 void Servers::OnFsyncDone(Simulation& sim, Server& server, Stepping stepping) {
+    if (server.disk_.fails_next_write()) return FailWrites(sim, server);
     const Write last_write = server.disk_.Finish();
     const EventId durable_event = EmitWriteDurable(sim, server, last_write);
     const bool has_more_writes =

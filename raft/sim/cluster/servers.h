@@ -61,7 +61,8 @@ class Servers {
     // Shuts the server down gracefully. With the hand-over option, a leader transfers leadership
     // first.
     void Stop(Simulation& sim, Server& server);
-    // Wipes the disk first if the restart-fresh option is on.
+    // Wipes the disk first if the restart-fresh option is on. The server stays down if it
+    // `cannot_start`.
     void RestartNow(Simulation& sim, Server& server);
     void PauseNow(Simulation& sim, Server& server);
     void ResumeNow(Simulation& sim, Server& server);
@@ -75,8 +76,17 @@ class Servers {
     void FixTimeout(Simulation& sim, Server& server, std::optional<Micros> timeout);
     // Holds or releases timers, which keep their remaining time. REQUIRES: `filter.server` exists.
     void SetTimersHeld(Simulation& sim, const TimerFilter& filter, bool held);
-    // Makes all waiting writes durable now.
+    // Completes all waiting writes now, or fails them if the disk does. REQUIRES: there are some,
+    // and the disk is not blocked.
     void FinishWrites(Simulation& sim, Server& server);
+    // Call after the server's fsync duration changed. The fsync in progress takes at most the new
+    // duration from now.
+    void ShortenFsync(Simulation& sim, Server& server);
+    // REQUIRES: for `kDamaged`, the durable log has an entry at `index`; for `kNoSnapshot`, the
+    // disk has a snapshot.
+    void SetDiskFault(Simulation& sim, Server& server, DiskFault fault, Index index);
+    // Crashes the server in the middle of a write. REQUIRES: one is pending.
+    void CrashAndTear(Simulation& sim, Server& server, EventId cause);
     // May trigger a crash armed for the apply stage, or queue a snapshot.
     void ApplyUpTo(Simulation& sim, Server& server, Index last_index);
 
@@ -106,7 +116,7 @@ class Servers {
                     EventId cause);
     void StopIfHandedOver(Simulation& sim, Server& server);
     void OnClockModeChanged(Simulation& sim);
-    void StartPendingWrites(Simulation& sim);
+    void StartPendingWrites(Simulation& sim, Server& server);
     // Queues a timer item unless one is already queued for that time or earlier.
     void ScheduleTimer(Simulation& sim, Server& server);
     void EmitNodeEvents(Simulation& sim, Server& server, const std::vector<raft::NodeEvent>& events,
@@ -138,10 +148,17 @@ class Servers {
     void AfterStep(Simulation& sim, Server& server, const InputHead& input, const Ready& ready,
                    const ProposeResult& proposal);
     [[nodiscard]] Range FsyncOf(const Simulation& sim, const Server& server) const;
-    // Whether writes take no time: persist is automatic, and the clock is manual or fsync is 0.
+    // Whether writes take no time: persist is automatic, the disk is not blocked, and the clock is
+    // manual or fsync is 0.
     [[nodiscard]] bool WritesAtOnce(const Simulation& sim, const Server& server) const;
     void PersistStage(Simulation& sim, Server& server, const Ready& ready, EventId cause);
-    void StartWriting(Simulation& sim, Server& server);
+    void StartWriting(Simulation& sim, Server& server);  // No-op if the disk is blocked.
+    void ScheduleFsync(Simulation& sim, const Server& server);
+    // Ends the fsync with an error, which the server receives as an input.
+    void FailWrites(Simulation& sim, Server& server);
+    // Whether the bug continue-after-failed-write keeps the server running.
+    [[nodiscard]] static bool SurvivesFailedWrite(const Server& server);
+    void DropFailedWrites(Simulation& sim, Server& server, EventId cause);
     EventId EmitWriteDurable(Simulation& sim, Server& server, const Write& last_write);
     void SendStage(Simulation& sim, Server& server, Ready& ready, InputHead input);
     void ApplyStage(Simulation& sim, Server& server, const Ready& ready);

@@ -214,6 +214,9 @@ StallEvent WhyNoProgress(const Simulation& sim, const Server& leader, Micros dur
     const bool has_uncommitted = leader.node().commit_index() < leader.node().log().last_index();
     if (has_uncommitted && NeedsSlowDisks(sim)) stall = SlowDisks(sim, Stall::kNoProgress);
     if (WaitsForOwnDisk(sim, leader)) stall = {Stall::kNoProgress, StallCause::kLeaderDisk};
+    if (leader.disk().condition() == DiskFault::kFull &&
+        leader.node().options().bugs.Has(Bug::kContinueAfterFailedWrite))
+        stall = {Stall::kNoProgress, StallCause::kLeaderDiskFull};
     stall.duration = duration;
     return stall;
 }
@@ -275,7 +278,8 @@ Micros WriteTime(const Simulation& sim, const Server& server) {
 }
 
 bool HasSlowDisk(const Simulation& sim, const Server& server) {
-    return WriteTime(sim, server) > sim.options.node.election_timeout_max;
+    return server.disk().condition() == DiskFault::kHung ||
+           WriteTime(sim, server) > sim.options.node.election_timeout_max;
 }
 
 // ---- Recording events ----

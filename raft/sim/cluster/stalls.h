@@ -32,8 +32,9 @@ constexpr std::size_t kLeaderChurnCount = 5;
 
 // The longest that a write to this server's disk takes, including the write in progress.
 [[nodiscard]] Micros WriteTime(const Simulation& sim, const Server& server);
-// Whether that exceeds the longest election timeout. Such a disk is a fault: it can be the cause of
-// a stall, and does not extend the time that the cluster is given to recover.
+// Whether that exceeds the longest election timeout, or the disk is hung. Such a disk is a fault:
+// it can be the cause of a stall, and does not extend the time that the cluster is given to
+// recover.
 [[nodiscard]] bool HasSlowDisk(const Simulation& sim, const Server& server);
 
 class StallDetector {

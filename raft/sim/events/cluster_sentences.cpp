@@ -557,11 +557,22 @@ EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEv
     if (event.graceful)
         return formatter.Say({_("{server} was shut down gracefully."), kNoRule, Tone::kNotable},
                              {});
+    if (event.after_failed_write) {
+        return formatter.Say({_("{server} stopped, because a write to its disk had failed."),
+                              SpecOf(DiskReason::kWriteFailed).citation, Tone::kBad},
+                             {});
+    }
     DescriptionTemplate description = SpecOf(event.change).Description();
     if (event.change == LifecycleChange::kCrashed && event.crash_stage)
         description.text = kCrashedAt;
     return formatter.Say(description,
                          {{"stage", event.crash_stage ? NameOf(*event.crash_stage) : ""}});
+}
+
+EventDescription DescribeBody(const EventFormatter& formatter, const DiskEvent& event) {
+    return formatter.Say(
+        SpecOf(event.reason).Description(),
+        {{"index", event.index}, {"indices", formatter.EntryRange(event.index, event.last_index)}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const EditEvent& event) {

@@ -324,6 +324,9 @@ EventClass ClassifyEvent(const ObservedEvent& event) {
     const bool is_minor = !event.state || *event.state < ObservedServerState::kLeader;
     return {Kind("seen"), is_minor ? kNormal : kHeadline, EventIcon::kRole};
 }
+EventClass ClassifyEvent(const DiskEvent& event) {
+    return {Kind("disk"), SpecOf(event.reason).importance, EventIcon::kDisk};
+}
 EventClass ClassifyEvent(const EditEvent&) {
     return {Kind("edit"), kHeadline, EventIcon::kDisk};
 }

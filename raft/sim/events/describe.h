@@ -150,6 +150,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const RequestEven
 EventDescription DescribeBody(const EventFormatter& formatter, const PersistEvent& event);
 EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEvent& event);
 EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const DiskEvent& event);
 EventDescription DescribeBody(const EventFormatter& formatter, const EditEvent& event);
 EventDescription DescribeBody(const EventFormatter& formatter, const LinkEvent& event);
 EventDescription DescribeBody(const EventFormatter& formatter, const CommandEvent& event);

@@ -136,6 +136,7 @@ class RuleTracer {
     void operator()(const LeaseTaken& event);
     void operator()(const MessageEvent& event);
     void operator()(const PersistEvent& event);
+    void operator()(const DiskEvent& event);
     void operator()(const AppliedEvent& event);
     void operator()(const LifecycleEvent& event);
     void operator()(const RequestEvent& event);
@@ -509,9 +510,8 @@ void RuleTracer::operator()(const AppendJudged& event) {
 
 // Steps 3 to 5. The first of them that changed something decides.
 void RuleTracer::AcceptEntries(const AppendJudged& event) {
-    const auto* const deletion = InInput<LogChanged>([](const LogChanged& log) {
-        return log.reason == LogReason::kConflict || log.reason == LogReason::kDropped;
-    });
+    const auto* const deletion =
+        InInput<LogChanged>([](const LogChanged& log) { return log.is_truncation(); });
     const auto* const append = WithReason<LogChanged>(LogReason::kReplicated);
     const auto* const commit = InInput<CommitAdvanced>();
     if (deletion != nullptr) {
@@ -550,6 +550,10 @@ void RuleTracer::HighlightReceiverStep(std::optional<Rule> rule) {
 }
 
 void RuleTracer::operator()(const LogChanged& event) {
+    if (event.reason == LogReason::kRolledBack) {
+        return DecideByRow(event.reason,
+                           Indexes(event.first_changed_index, event.last_changed_index));
+    }
     if (event.reason == LogReason::kProposed || event.reason == LogReason::kNoop) {
         return DecideByRow(event.reason, Variables({{"index", event.last_changed_index},
                                                     {"term", event.last_term}}));
@@ -864,7 +868,17 @@ void RuleTracer::operator()(const PersistEvent& event) {
            DiskValues(event.hard_state, event.last_index));
 }
 
+void RuleTracer::operator()(const DiskEvent& event) {
+    if (RuleOf(event.reason).has_value())
+        return DecideByRow(event.reason, Variables({{"lastLogIndex", event.last_index}}));
+    Note("persistent-state", kDiskNote);
+}
+
 void RuleTracer::operator()(const LifecycleEvent& event) {
+    if (event.after_failed_write) {
+        return Decide(Rule::kStopOnFailedWrite, kPassed,
+                      DiskValues(event.hard_state, event.last_index));
+    }
     switch (event.change) {
         case LifecycleChange::kCrashed:
             Step(Rule::kPersist, kPassed, DiskValues(event.hard_state, event.last_index));
@@ -972,6 +986,7 @@ bool CanCause(Bug bug, const StallEvent& stall) {
     using enum StallCause;
     if (stall.cause == kLeftEarly) return bug == Bug::kLeaveAtOnce;
     if (stall.cause == kNoOwnEntry) return bug == Bug::kNoopAsHeartbeat;
+    if (stall.cause == kLeaderDiskFull) return bug == Bug::kContinueAfterFailedWrite;
     if (stall.cause == kDeposed) return bug == Bug::kIgnoreHeartbeats;
     if (stall.cause == kSplitVotes)
         return bug == Bug::kEqualTimeouts || bug == Bug::kRefusalRestartsTimer;

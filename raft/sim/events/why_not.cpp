@@ -97,9 +97,12 @@ MsgId QuestionAbout(const Goal& goal) {
     RAFT_CHECK(false);
 }
 
-// Returns the first obstacle that has a repair and is not `kTime`; empty if there is none.
+// Returns the first obstacle that is not `kTime`, and has a repair or is a server that cannot
+// start; empty if there is none.
 LocalizedText MainReason(const std::vector<Precondition>& preconditions) {
-    const auto has_repair = [](const Obstacle& one) { return !one.repair_commands.empty(); };
+    const auto has_repair = [](const Obstacle& one) {
+        return !one.repair_commands.empty() || one.kind == Obstacle::Kind::kDown;
+    };
     for (const Precondition& precondition : preconditions) {
         for (const Obstacle& obstacle : precondition.obstacles) {
             if (obstacle.kind == Obstacle::Kind::kTime || !has_repair(obstacle)) continue;
@@ -299,11 +302,28 @@ class WhyNotAnalyzer {
         return voters;
     }
 
+    // Names the disk of this server, if its next write will fail.
+    void CheckFailingDisk(NodeId id) {
+        const Disk& disk = cluster_.server(id).disk();
+        if (!disk.fails_next_write()) return;
+        AddObstacle({kFailingDisk, id},
+                    disk.condition() == DiskFault::kFull
+                        ? _("{a}'s disk is full, so every write to it fails.")
+                        : _("The next write to {a}'s disk will fail."),
+                    {A(id)}, {SetDiskFault{id}});
+    }
+
     void CheckStopped(NodeId id) {
         const Server& server = cluster_.server(id);
-        if (!server.up()) {
+        if (!server.up() && server.cannot_start() && !options_.wipe_on_restart) {
+            AddObstacle({kDown, id},
+                        _("{a} cannot start, because its disk has lost synced data. Remove it, "
+                          "which needs a majority, and add a server with a new name."),
+                        {A(id)});
+        } else if (!server.up()) {
             AddObstacle({kDown, id}, _("{a} is down{since}."),
                         {A(id), Since(server.cause_events.crash_or_pause)}, {Restart{id}});
+            CheckFailingDisk(id);
         } else if (server.paused()) {
             AddObstacle({kPaused, id}, _("{a} is paused{since}."),
                         {A(id), Since(server.cause_events.crash_or_pause)}, {Resume{id}});
@@ -320,7 +340,9 @@ class WhyNotAnalyzer {
         return HasSlowDisk(cluster_.simulation(), cluster_.server(id));
     }
     [[nodiscard]] bool WaitsForDisk(NodeId id) const {
-        return SlowDisk(id) && cluster_.server(id).disk().fsync_in_progress();
+        const Disk& disk = cluster_.server(id).disk();
+        return SlowDisk(id) &&
+               (disk.fsync_in_progress() || (disk.is_blocked() && disk.has_pending_writes()));
     }
 
     // Names the clock of this server, if it is much too slow or, unless `check_too_slow`, much too
@@ -333,10 +355,16 @@ class WhyNotAnalyzer {
                     {A(id), {"rate", PrintRate(rate)}}, {SetClockRate{id}});
     }
 
-    // Names the disk of this server, if it is slow.
+    // Names the disk of this server, if it is slow, hung or failing.
     void CheckDisk(NodeId id) {
-        if (!SlowDisk(id)) return;
         const Server& server = cluster_.server(id);
+        if (server.up()) CheckFailingDisk(id);  // Otherwise `CheckStopped` names it.
+        if (!SlowDisk(id)) return;
+        if (server.disk().condition() == DiskFault::kHung) {
+            return AddObstacle({kSlowDisk, id},
+                               _("{a}'s disk is hung, so no write to it completes."), {A(id)},
+                               {SetDiskFault{id}});
+        }
         const Range timeout{options_.node.election_timeout_min, options_.node.election_timeout_max};
         const bool all_disks_slow = options_.fsync_duration.high > timeout.high;
         const Range fast_fsync =
@@ -349,9 +377,6 @@ class WhyNotAnalyzer {
                            : Command(SetOption{OptionName::kFsync, fast_fsync})};
         }
         const Disk& disk = server.disk();
-        // A write in progress keeps its duration; only a crash abandons it.
-        if (disk.fsync_in_progress() && disk.fsync_done_at() - cluster_.now() > timeout.high)
-            repairs.insert(repairs.end(), {Crash{id}, Restart{id}});
         const bool is_in_slow_write = disk.fsync_in_progress() &&
                                       disk.fsync_done_at() - disk.fsync_started_at() > timeout.high;
         AddObstacle(
@@ -1486,7 +1511,9 @@ class WhyNotAnalyzer {
         if (!NodeOf(sender).configuration().IsMember(id)) ReportNonVoter(id, sender);
         CheckLink(sender, id);
         if (leader) CheckHeldTimer(sender);
-        if (WaitsForDisk(id)) CheckDisk(id);
+        const bool must_write = NodeOf(id).saved_index() < index;
+        if (WaitsForDisk(id) || (must_write && cluster_.server(id).disk().fails_next_write()))
+            CheckDisk(id);
         Diverged(id, sender);
         const bool must_catch_up = leader && AreConnected(sender, id) && MustCatchUp(id, sender);
         if (leader && (Met() || must_catch_up) && !NewerTerm(id, sender)) Behind(id, sender, index);

@@ -28,6 +28,7 @@ struct Obstacle {
         kLossy,
         kSlow,
         kSlowDisk,      // A write of `server` takes longer than an election timeout.
+        kFailingDisk,   // The next write of `server` will fail.
         kRefuses,       // `server` would not vote for `other_server` now.
         kOutside,       // `server` is not a voter in the configuration of `other_server`.
         kFollows,       // `server` hears the leader `other_server`.

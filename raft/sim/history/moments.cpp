@@ -98,6 +98,7 @@ struct Ranker {
     }
     int operator()(const AppliedEvent& event) const { return event.skipped() ? 5 : 0; }
     int operator()(const LifecycleEvent& /*event*/) const { return 9; }
+    int operator()(const DiskEvent& /*event*/) const { return 9; }
     int operator()(const EditEvent& /*event*/) const { return 9; }
     int operator()(const StallEvent& /*event*/) const { return 9; }
     int operator()(const ViolationEvent& /*event*/) const { return 10; }

@@ -8,6 +8,7 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/why_not_command.h"
 
@@ -253,6 +254,9 @@ const CommandSpec& CommandSpecOf(const Command& command) {
 }
 
 CommandEffect EffectOf(const Command& command) {
+    const auto* const disk = command.As<SetDiskFault>();
+    if (disk != nullptr && disk->fault == DiskFault::kOk)
+        return CommandEffect::kOther;  // A repair.
     return CommandSpecOf(command).effect;
 }
 

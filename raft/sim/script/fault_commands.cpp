@@ -79,8 +79,14 @@ constexpr ArgumentType<Struct> kLinkArg{
 constexpr MsgId kAStage = _("a stage");
 constexpr auto kStageArg = EnumArg<Stage, kAStage>("STAGE");
 
+static LocalizedText WhyCrashIsInvalid(const Crash& crash) {
+    if (!crash.torn || !crash.stage) return {};
+    return _("a torn write happens during a disk write; leave out either \"at\" or \"torn\"");
+}
+
 static Arguments CrashArguments(Crash& crash) {
-    return {Required(crash.server, kServerArg), Optional("at", crash.stage, kStageArg)};
+    return {Required(crash.server, kServerArg), Optional("at", crash.stage, kStageArg),
+            OptionalFlag("torn", crash.torn), Validated<WhyCrashIsInvalid>(crash)};
 }
 
 constexpr CommandSpec kCrashCommand{
@@ -90,8 +96,10 @@ constexpr CommandSpec kCrashCommand{
     .summary =
         _("Crashes a server. It loses its volatile state, and messages in flight to it are lost."),
     .example = "crash S3",
-    .details = _("STAGE: take, step, persist, send, apply or advance. The server crashes when it "
-                 "next reaches\nthat stage."),
+    .details =
+        _("STAGE: take, step, persist, send, apply or advance. The server crashes when it "
+          "next reaches\nthat stage. With torn, it crashes in the middle of its pending disk "
+          "write, or else of its next\none, and discards that torn write when it restarts."),
     .forms = {Form<CrashArguments>()},
 };
 
@@ -100,6 +108,10 @@ Status Crash::Do(Simulation& sim) const {
     Server& target = sim.servers[server];
     if (stage.has_value()) {
         target.ArmCrash(*stage);
+    } else if (torn && target.disk().has_pending_writes()) {
+        sim.servers.CrashAndTear(sim, target, sim.command_event);
+    } else if (torn) {
+        target.ArmCrash(Stage::kPersist, /*tears=*/true);
     } else {
         sim.servers.CrashNow(sim, target, std::nullopt, sim.command_event);
     }
@@ -456,12 +468,65 @@ constexpr CommandSpec kFsyncCommand{
     .effect = CommandEffect::kSetting,
     .summary = _("Sets the disk write latency of one server."),
     .example = "fsync S2 20ms",
+    .details = _("A write in progress takes at most the new latency from now."),
     .forms = {Form<FsyncArguments>()},
 };
 
 Status SetServerFsync::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     sim.servers[server].SetFsync(duration);
+    sim.servers.ShortenFsync(sim, sim.servers[server]);
+    return Status::Ok();
+}
+
+// ---- disk ----
+
+constexpr auto kDiskFaultArg = EnumArg<DiskFault>("FAULT");
+
+static LocalizedText WhyDiskFaultIsInvalid(const SetDiskFault& command) {
+    if (!command.index || command.fault == DiskFault::kDamaged) return {};
+    return _("only \"damaged\" takes an index");
+}
+
+static Arguments DiskArguments(SetDiskFault& command) {
+    return {Required(command.server, kServerArg), Required(command.fault, kDiskFaultArg),
+            Optional(command.index, kIndexArg), Validated<WhyDiskFaultIsInvalid>(command)};
+}
+
+constexpr CommandSpec kDiskCommand{
+    .keyword = "disk",
+    .category = CommandCategory::kFaults,
+    .effect = CommandEffect::kFault,
+    .summary = _("Makes a server's disk fail, fill up, hang, lose data or recover."),
+    .example = "disk S2 full",
+    .details =
+        _("FAULT: write-error (the next write fails), full (every write fails), hung (no write "
+          "completes; a\ncrash ends this), ok (ends these three), damaged (the entry at INDEX, by "
+          "default the last one on\ndisk) or no-snapshot. A server stops when a write fails. It "
+          "notices lost data only when it\nrestarts, and then refuses to start: \"remove\" it, "
+          "and \"add\" a server with a new name."),
+    .forms = {Form<DiskArguments>()},
+};
+
+Status SetDiskFault::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
+    Server& target = sim.servers[server];
+    const DiskState& durable = target.disk().durable();
+    if (fault == DiskFault::kNoSnapshot && durable.snapshot == nullptr)
+        return Refused(About(server, _("{server} has no snapshot on its disk; take one first")));
+    Index damaged_index = 0;
+    if (fault == DiskFault::kDamaged) {
+        const Log& log = durable.log;
+        if (log.empty()) return Refused(About(server, _("{server} has no entry on its disk")));
+        damaged_index = index.value_or(log.last_index());
+        if (damaged_index < log.first_index() || damaged_index > log.last_index()) {
+            return Refused(FormatText(_("{server}'s disk has only the indexes {first} to {last}"),
+                                      {{"server", PrintServer(server)},
+                                       {"first", log.first_index()},
+                                       {"last", log.last_index()}}));
+        }
+    }
+    sim.servers.SetDiskFault(sim, target, fault, damaged_index);
     return Status::Ok();
 }
 
@@ -492,9 +557,10 @@ Status Wipe::Do(Simulation& sim) const {
 // ---- Command table entries ----
 
 std::vector<CommandSpec> FaultCommandSpecs() {
-    return {kCrashCommand, kStopCommand,      kRestartCommand,   kPauseCommand,   kResumeCommand,
-            kCutCommand,   kHealCommand,      kPartitionCommand, kIsolateCommand, kLatencyCommand,
-            kLossCommand,  kBandwidthCommand, kClockCommand,     kFsyncCommand,   kWipeCommand};
+    return {kCrashCommand,   kStopCommand,    kRestartCommand, kPauseCommand,
+            kResumeCommand,  kCutCommand,     kHealCommand,    kPartitionCommand,
+            kIsolateCommand, kLatencyCommand, kLossCommand,    kBandwidthCommand,
+            kClockCommand,   kFsyncCommand,   kDiskCommand,    kWipeCommand};
 }
 
 }  // namespace raft::sim

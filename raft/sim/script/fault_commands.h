@@ -11,11 +11,13 @@
 
 namespace raft::sim {
 
-// `crash S3 [at STAGE]`: kills a running server, which loses everything that is not on its disk. If
-// `stage` is set, the crash happens when the server next reaches that pipeline stage.
+// `crash S3 [at STAGE] [torn]`: kills a running server, which loses everything that is not on its
+// disk. If `stage` is set, the crash happens when the server next reaches that pipeline stage. If
+// `torn`, it happens in the middle of the pending disk write, or else of the next one.
 struct Crash {
     NodeId server{};
     std::optional<Stage> stage{};
+    bool torn = false;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
@@ -144,7 +146,7 @@ struct SetClockRate {
     bool operator==(const SetClockRate&) const = default;
 };
 
-// `fsync S2 20ms`: sets how long one server's disk writes take.
+// `fsync S2 20ms`: sets how long one server's disk writes take, including the one in progress.
 struct SetServerFsync {
     NodeId server{};
     Range duration{};
@@ -152,6 +154,17 @@ struct SetServerFsync {
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
     bool operator==(const SetServerFsync&) const = default;
+};
+
+// `disk S2 full`: makes a disk fail or recover, or harms its contents.
+struct SetDiskFault {
+    NodeId server{};
+    DiskFault fault = DiskFault::kOk;
+    std::optional<Index> index{};  // The entry for `kDamaged`; nullopt is the last durable one.
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    Status Do(Simulation& sim) const;
+    bool operator==(const SetDiskFault&) const = default;
 };
 
 // `wipe S2`: erases a server's disk, crashing the server first if it is running. Raft does not

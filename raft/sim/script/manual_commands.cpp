@@ -119,7 +119,9 @@ constexpr CommandSpec kPersistCommand{
 Status PersistNow::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
-    if (!target.disk().has_pending_writes()) {
+    if (target.disk().condition() == DiskFault::kHung)
+        return Refused(About(server, _("{server}'s disk is hung; use \"disk {server} ok\" first")));
+    if (!target.disk().has_pending_writes() || target.disk().is_blocked()) {
         return Refused(About(server, _("{server} has no pending disk write")));
     }
     sim.servers.FinishWrites(sim, target);

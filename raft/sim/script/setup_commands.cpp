@@ -337,6 +337,10 @@ Status SetOption::Do(Simulation& sim) const {
     }
     StoreOptionValue(sim.options, *this);
     if (spec.syntax.kind == OptionKind::kDriveMode) sim.servers.OnDriveModeChanged(sim, name);
+    if (name == OptionName::kFsync) {
+        for (const Server& server : sim.servers)
+            sim.servers.ShortenFsync(sim, sim.servers[server.id()]);
+    }
     sim.servers.SetNodeOptions(sim);
     if (name == OptionName::kBandwidth || name == OptionName::kReorder) RescheduleMessages(sim);
     // Before the run begins, redraw the initial election timers from the new range.

@@ -221,6 +221,65 @@ constexpr VerdictSpec<LifecycleChange> kLifecycleChanges[] = {
         "with a new name in its place."), "Fig. 2", "§3.8"}},
 };
 
+constexpr RuleCitation kFailedWrites = {
+    _("After a failed write, a server cannot tell what its disk holds, so it stops. To the other "
+      "servers this is an ordinary crash."), "Fig. 2", "§3.8"};
+constexpr RuleCitation kTornWrites = {
+    _("A torn write was never synced, so a correct server never acknowledged it and may discard "
+      "it. Here a durable marker after each sync tells it from damage to synced data; real "
+      "systems often cannot tell the two apart."), "Fig. 2", "§3.8"};
+constexpr RuleCitation kLostData = {
+    _("A server that has lost synced data may have acknowledged it. If it started without that "
+      "data, its vote could elect a leader that lacks committed entries."), "§5.4", "§3.8"};
+
+constexpr VerdictSpec<DiskReason> kDiskReasons[] = {
+    {DiskReason::kOk, "ok", kGood, kHeadline, {},
+     _("{server}'s disk accepted writes again."),
+     kNoRule},
+    {DiskReason::kWriteError, "write-error", kBad, kHeadline, {},
+     _("{server}'s disk was set to fail its next write."),
+     kFailedWrites},
+    {DiskReason::kFull, "full", kBad, kHeadline, {},
+     _("{server}'s disk filled up: every write fails until space is freed."),
+     kFailedWrites},
+    {DiskReason::kHung, "hung", kBad, kHeadline, {},
+     _("{server}'s disk hung: no write completes until it recovers."),
+     {_("A hung disk returns no error, so the server keeps running. Replies that depend on a write "
+        "wait, but a leader can still send heartbeats."), "Fig. 2", "§10.2.1"}},
+    {DiskReason::kDamaged, "damaged", kBad, kHeadline, {},
+     _("Entry {index} was damaged on {server}'s disk, which it reads only when it restarts."),
+     kLostData},
+    {DiskReason::kNoSnapshot, "no-snapshot", kBad, kHeadline, {},
+     _("The snapshot vanished from {server}'s disk, which it reads only when it restarts."),
+     kLostData},
+    {DiskReason::kWriteFailed, "write-failed", kBad, kHeadline, {},
+     _("A write to {server}'s disk failed with an I/O error."),
+     kFailedWrites},
+    {DiskReason::kNoSpace, "no-space", kBad, kHeadline, {},
+     _("A write to {server}'s disk failed, because the disk was full."),
+     kFailedWrites},
+    {DiskReason::kTorn, "torn", kBad, kHeadline, {},
+     _("{server} crashed in the middle of a write, and left a torn write on its disk."),
+     kTornWrites},
+    {DiskReason::kDiscardedTorn, "discarded-torn", kNotable, kHeadline, {Rule::kCheckDisk, kPassed},
+     _("{server} restarted and discarded the torn write, which it had never synced."),
+     kTornWrites},
+    {DiskReason::kDiscardedDamaged, "discarded-damaged", kBad, kHeadline,
+     {Rule::kCheckDisk, kPassed},
+     _("{server} restarted and discarded {indices}, which it had synced, because entry {index} was "
+       "damaged (bug discard-damaged-entries)."),
+     kLostData},
+    {DiskReason::kRefusedDamaged, "refused-damaged", kBad, kHeadline, {Rule::kCheckDisk, kRejected},
+     _("{server} refused to start: entry {index}, which it had synced, is damaged. The operator "
+       "must remove {server} and add a server with a new name."),
+     kLostData},
+    {DiskReason::kRefusedNoSnapshot, "refused-no-snapshot", kBad, kHeadline,
+     {Rule::kCheckDisk, kRejected},
+     _("{server} refused to start: its snapshot up to index {index} is missing. The operator must "
+       "remove {server} and add a server with a new name."),
+     kLostData},
+};
+
 constexpr VerdictSpec<Stall> kStalls[] = {
     {Stall::kNoLeader, "no-leader", kBad, kHeadline, {},
      _("There was no leader for {length}: {cause}."),
@@ -275,6 +334,7 @@ constexpr PhraseSpec<StallCause> kStallCauses[] = {
      _("a write to its disk can take longer than an election timeout")},
     {StallCause::kLeaderDisk, "leader-disk",
      _("the leader was waiting for its own disk before sending entries")},
+    {StallCause::kLeaderDiskFull, "leader-disk-full", _("the leader's disk was full")},
     {StallCause::kLeaderCut, "leader-cut", _("its link to the leader was cut")},
     {StallCause::kSnapshots, "snapshots",
      _("it needed {count} snapshots in a row, because the leader compacted its log during each "
@@ -310,6 +370,9 @@ VerdictTable<Timer> TableOf(EnumTag<Timer>) {
 }
 VerdictTable<LifecycleChange> TableOf(EnumTag<LifecycleChange>) {
     return CompleteTable<cluster_verdicts::kLifecycleChanges>();
+}
+VerdictTable<DiskReason> TableOf(EnumTag<DiskReason>) {
+    return CompleteTable<cluster_verdicts::kDiskReasons>();
 }
 VerdictTable<Stall> TableOf(EnumTag<Stall>) {
     return CompleteTable<cluster_verdicts::kStalls>();

@@ -112,6 +112,10 @@ constexpr VerdictSpec<LogReason> kLogReasons[] = {
        "{first}."),
      {_("If a follower's log does not contain the snapshot's last included entry, the log is "
         "either too short or in conflict, so all of it is discarded."), "§7", "§5.1"}},
+    {LogReason::kRolledBack, "rolled-back", kBad, kHeadline, {Rule::kStopOnFailedWrite, kPassed},
+     _("{server} deleted {indices}, which it had failed to write, and stayed leader (bug "
+       "continue-after-failed-write)."),
+     {_("A leader never deletes entries from its own log."), "Fig. 3", "Fig. 3.2"}},
 };
 
 constexpr RuleCitation kOnlyMyLeader = {

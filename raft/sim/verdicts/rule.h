@@ -18,7 +18,7 @@ enum class Rule : std::uint8_t {
     kAppendTerm, kConsistencyCheck, kDeleteConflict, kAppendNew, kFollowCommit,
     kSnapshotTerm, kFirstChunk, kWriteChunk, kAwaitChunks, kSaveSnapshot, kKeepLog, kDiscardLog,
     kLoadSnapshot,
-    kPersist, kReplyAfterWrite, kCrash, kRestart,
+    kPersist, kReplyAfterWrite, kCrash, kRestart, kStopOnFailedWrite, kCheckDisk,
     kRedirect, kRetry, kSessionExpired, kDuplicate, kExecute,
     kAskPreVotes, kStaleLeader, kStickiness, kAnswerPreVote, kWinPreVote, kCheckQuorum,
     kStartTransfer, kSendTimeoutNow, kOnTimeoutNow, kAbortTransfer,

@@ -117,6 +117,7 @@ using PhraseTable = std::span<const PhraseSpec<Enum>>;
 [[nodiscard]] PhraseTable<LossReason> TableOf(EnumTag<LossReason>);
 [[nodiscard]] VerdictTable<Timer> TableOf(EnumTag<Timer>);
 [[nodiscard]] VerdictTable<LifecycleChange> TableOf(EnumTag<LifecycleChange>);
+[[nodiscard]] VerdictTable<DiskReason> TableOf(EnumTag<DiskReason>);
 [[nodiscard]] VerdictTable<Stall> TableOf(EnumTag<Stall>);
 [[nodiscard]] PhraseTable<StallCause> TableOf(EnumTag<StallCause>);
 

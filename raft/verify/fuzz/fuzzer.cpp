@@ -355,6 +355,9 @@ class FuzzRun {
         maybe_add(40, &FuzzRun::Reboot, 2);
         maybe_add(20, &FuzzRun::Pause);
         maybe_add(20, &FuzzRun::SlowDisk);
+        maybe_add(15, &FuzzRun::FailDisk);
+        maybe_add(10, &FuzzRun::TearWrite);
+        maybe_add(15, &FuzzRun::DamageDisk);
         maybe_add(features_.uses_leases ? 60 : 20, &FuzzRun::SkewClocks,
                   features_.uses_leases ? 4 : 1);
         maybe_add(50, &FuzzRun::Isolate, 2);
@@ -535,6 +538,33 @@ class FuzzRun {
         const Micros duration = rng_.OneIn(2) ? kMillisecond : UpTo(Timeout());
         Do(sim::SetServerFsync{target_, {duration, duration}});
     }
+    void FailDisk() {
+        using enum sim::DiskFault;
+        const auto is_faulty = [](const sim::Server& server) {
+            return server.disk().condition() != kOk;
+        };
+        if (!rng_.OneIn(4) && Retarget(is_faulty)) return Do(sim::SetDiskFault{target_, kOk});
+        Do(sim::SetDiskFault{target_, rng_.Pick(std::array{kWriteError, kFull, kHung})});
+    }
+    void TearWrite() {
+        if (!target().up()) return Do(sim::Restart{target_});
+        Do(sim::Crash{.server = target_, .torn = true});
+    }
+    // A server that has lost data may never run again, so this leaves a majority unharmed.
+    void DamageDisk() {
+        const auto is_harmed = [&](NodeId id) {
+            return id == target_ || cluster_.server(id).disk().has_lost_data();
+        };
+        const Log& log = target().disk().durable().log;
+        if (!HasMajorityWithout(cluster_, ServersWhere(is_harmed))) return;
+        if (log.base().index > 0 && rng_.OneIn(4)) {
+            Do(sim::SetDiskFault{target_, sim::DiskFault::kNoSnapshot});
+        } else if (!log.empty()) {
+            const Index index = log.last_index() - rng_.Below(log.last_index() - log.base().index);
+            Do(sim::SetDiskFault{target_, sim::DiskFault::kDamaged, index});
+        }
+        if (!rng_.OneIn(4)) Reboot();
+    }
     // Usually puts the target's clock at one end of the allowed range and all others at the other.
     // Leases assume that the range is within the drift bound (dissertation §6.4.1).
     void SkewClocks() {
@@ -656,8 +686,8 @@ class FuzzRun {
         return minority;
     }
 
-    // Ends every fault, except that the servers in `down` crash or stay down, and restores the
-    // timing that Raft needs for progress (§5.6).
+    // Ends every fault, except that lost data stays lost and the servers in `down` crash or stay
+    // down, and restores the timing that Raft needs for progress (§5.6).
     void RepairAll(const std::vector<NodeId>& down) {
         Heal();
         const sim::ClusterOptions& options = cluster_.options();
@@ -682,6 +712,8 @@ class FuzzRun {
             if (!HasTolerableClock(cluster_, server)) Do(sim::SetClockRate{server.id(), kRatioOne});
             if (server.fsync_duration_override().value_or(fast_disk).high > kRecoveryFsyncMax)
                 Do(sim::SetServerFsync{server.id(), fast_disk});
+            if (server.disk().condition() != sim::DiskFault::kOk)
+                Do(sim::SetDiskFault{server.id()});
             // Trigger a pending crash or shutdown now, so that it cannot happen during recovery.
             const bool stays_down = std::ranges::count(down, server.id()) > 0;
             if (server.up() &&

@@ -21,8 +21,9 @@ namespace raft::verify {
 // the faults and also checks liveness: the cluster must elect a leader, commit and serve reads. It
 // must do so while a minority is still down, if there is one, and again after that has restarted.
 //
-// The fuzzer stays within Raft's fault model: it never wipes a disk, and when reads rely on
-// leases, it never makes a timer expire early and keeps clock drift within the bound.
+// The fuzzer stays within Raft's fault model: it damages a disk only in ways that a restart
+// detects, and when reads rely on leases, it never makes a timer expire early and keeps clock drift
+// within the bound.
 //
 // Dissertation Figure 3.2 (safety) and §3.9 (progress once timing is back within bounds).
 
@@ -104,7 +105,7 @@ constexpr sim::Range kShortTimeouts{50 * kMillisecond, 100 * kMillisecond};
 // Runs the recovery phase of `cluster`, which has just executed `script`, and returns the stall or
 // safety violation that it finds. Adds the phase's times and client requests to `script`. Checks
 // nothing if a fault is still active, other than servers that are down. It restarts those at the
-// end, or as soon as a majority needs them.
+// end, or as soon as a majority needs them, and ends the check if they all refuse to start.
 [[nodiscard]] std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script);
 
 // Replays `script` on a new cluster and returns its failure, if any. Modifies `script`: commands

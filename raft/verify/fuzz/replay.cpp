@@ -97,6 +97,7 @@ bool IsFaultFree(const sim::Cluster& cluster) {
     return std::ranges::all_of(cluster.servers(), [&](const sim::Server& server) {
         return !server.paused() && !server.stopping() && !server.armed_crash_stage().has_value() &&
                HasTolerableClock(cluster, server) &&
+               server.disk().condition() == sim::DiskFault::kOk &&
                server.fsync_duration_override().value_or(sim::Range{}).high <= kRecoveryFsyncMax;
     });
 }
@@ -176,10 +177,15 @@ class Recovery {
     }
 
     void RestartServers() {
-        // A removed server stays down; see ShutDownDisruptiveServers.
-        for (const NodeId id : std::exchange(down_, {})) {
-            if (!IsOutsider(cluster_, id)) Do(sim::Restart{id});
+        const std::vector<NodeId> were_down = std::exchange(down_, {});
+        for (const NodeId id : were_down) {
+            // A removed server stays down; see ShutDownDisruptiveServers.
+            if (IsOutsider(cluster_, id)) continue;
+            Do(sim::Restart{id});
+            if (!cluster_.server(id).up()) down_.push_back(id);
         }
+        // Servers that refuse to start need an operator, so nothing more is promised.
+        if (down_ == were_down) return Begin(Step::kDone);
         Begin(step_ == Step::kDone ? Step::kReplicate : Step::kElect);
     }
 

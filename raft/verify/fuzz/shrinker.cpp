@@ -206,7 +206,8 @@ class Shrinker {
     void SimplerCommands() {
         for (std::size_t i = 0; i < commands().size() && !OutOfBudget(); ++i) {
             const sim::Command command = commands()[i].command;
-            if (const auto* crash = command.As<sim::Crash>(); crash && crash->stage.has_value()) {
+            if (const auto* crash = command.As<sim::Crash>();
+                crash && (crash->stage || crash->torn)) {
                 TryCommand(i, sim::Crash{crash->server, std::nullopt});
             } else if (const auto* set_option = command.As<sim::SetOption>()) {
                 SimplerOption(i, *set_option);

@@ -122,6 +122,9 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
           _("runs in which a server does not first finish its queued inputs and disk writes")}},
         {observed.changed_by_write && space.target().kind == SearchTarget::Kind::kFacts,
          {"disk", _("the state of a sole voter while it writes to its disk")}},
+        {options.node.bugs.Has(Bug::kContinueAfterFailedWrite) ||
+             options.node.bugs.Has(Bug::kDiscardDamagedEntries),
+         {"disk-faults", _("the disk faults that the injected bug needs")}},
         {options.apply_mode == sim::DriveMode::kManual,
          {"apply", _("runs in which committed entries are applied late")}},
         {NeedsCompaction(options, space), {"compaction", _("automatic log compaction")}},

@@ -29,6 +29,9 @@ LocalizedText WhyNoSearch(const sim::Cluster& cluster) {
         if (server.armed_crash_stage())
             return sim::About(server.id(),
                               _("{server} is about to crash; step past the crash first"));
+        if (server.disk().condition() != sim::DiskFault::kOk || server.disk().has_lost_data())
+            return sim::About(server.id(),
+                              _("the model checker does not model the fault of {server}'s disk"));
     }
     if (!is_too_large) return {};
     return FormatText(

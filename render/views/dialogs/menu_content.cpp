@@ -121,6 +121,25 @@ void AddMembershipRows(const View& view, const sim::Server& server, MenuBuilder&
     add(Kind::kRemove, _("Remove from the cluster")).on_main_page = true;
 }
 
+void AddDiskRows(const sim::Server& server, MenuBuilder& menu) {
+    using enum sim::DiskFault;
+    const NodeId id = server.id();
+    const raft::DiskState& durable = server.disk().durable();
+    if (server.disk().condition() != kOk) {
+        menu.Add(_("Let disk writes succeed again"), sim::SetDiskFault{id}).on_main_page = true;
+    } else if (server.up()) {
+        menu.Add(_("Fail the next disk write"), sim::SetDiskFault{id, kWriteError});
+        menu.Add(_("Fill the disk"), sim::SetDiskFault{id, kFull});
+        menu.Add(_("Hang the disk"), sim::SetDiskFault{id, kHung});
+    }
+    // Only a restart notices lost data.
+    if (server.up()) return;
+    if (!durable.log.empty())
+        menu.Add(_("Damage the last entry on disk"), sim::SetDiskFault{id, kDamaged});
+    if (durable.snapshot != nullptr && !server.disk().lacks_snapshot())
+        menu.Add(_("Delete the snapshot from the disk"), sim::SetDiskFault{id, kNoSnapshot});
+}
+
 // Adds the rows for disk and clock faults, and those for manually driven stages.
 void AddFaultRows(const sim::Cluster& cluster, const sim::Server& server, MenuBuilder& menu) {
     const NodeId id = server.id();
@@ -132,6 +151,7 @@ void AddFaultRows(const sim::Cluster& cluster, const sim::Server& server, MenuBu
     } else {
         menu.Add(_("Slow the disk to 50 ms per write"), sim::SetServerFsync{id, kSlowFsync});
     }
+    AddDiskRows(server, menu);
     if (server.clock().rate() == sim::kRatioOne) {
         menu.Add(_("Run the clock at 1.5 times normal speed"),
                  sim::SetClockRate{id, sim::kRatioOne * 3 / 2});
@@ -140,6 +160,7 @@ void AddFaultRows(const sim::Cluster& cluster, const sim::Server& server, MenuBu
         menu.Add(_("Restore normal clock speed"), sim::SetClockRate{id});
     }
     menu.Add(_("Crash before the next disk write"), sim::Crash{id, sim::Stage::kPersist});
+    menu.Add(_("Crash during a disk write (torn write)"), sim::Crash{.server = id, .torn = true});
     menu.Add(_("Crash before sending the next message"), sim::Crash{id, sim::Stage::kSend});
     if (options.clock_mode == sim::DriveMode::kManual)
         menu.Add(_("Advance the clock by one tick"), sim::TickServer{id}).on_main_page = true;
@@ -205,6 +226,7 @@ void AddServerRows(const View& view, const sim::Server& server, MenuBuilder& men
     constexpr MsgId kEditLabel{_("Edit persistent state…")};
     if (!server.up()) {
         menu.Add(_("Restart", "action bar"), sim::Restart{id}).on_main_page = true;
+        AddDiskRows(server, menu);
         menu.Add(_("Erase the disk"), sim::Wipe{id});
         menu.Add(menu.Say(kEditLabel), edit_intent);
         return AddMembershipRows(view, server, menu);

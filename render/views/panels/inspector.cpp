@@ -374,7 +374,7 @@ void AddOptionalFields(const Cluster& cluster, const Server& server, const Trans
     }
 }
 
-// Adds the fields for queued inputs, clock drift and a scheduled crash.
+// Adds the fields for queued inputs, clock drift, disk faults and a scheduled crash.
 void AddFaultFields(const Server& server, const Translator& translator, Fields& fields) {
     if (server.queued() > 0) {
         fields.Add(
@@ -386,10 +386,14 @@ void AddFaultFields(const Server& server, const Translator& translator, Fields& 
         fields.Add(_("clock rate"),
                    translator.Say(_("{rate}×"), {{"rate", sim::PrintRate(server.clock().rate())}}));
     }
+    for (const std::string& fault : DiskFaultTexts(server.disk(), translator))
+        fields.Add(_("disk fault"), fault, kDisk);
     if (server.armed_crash_stage()) {
-        fields.Add(
-            _("scheduled crash"),
-            translator.Say(_("at {stage}"), {{"stage", NameOf(*server.armed_crash_stage())}}));
+        fields.Add(_("scheduled crash"),
+                   server.armed_crash_tears()
+                       ? translator.Say(_("during its next write"))
+                       : translator.Say(_("at {stage}"),
+                                        {{"stage", NameOf(*server.armed_crash_stage())}}));
     }
 }
 

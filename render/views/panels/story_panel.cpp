@@ -79,7 +79,7 @@ struct StoryIconOf {
         return Icon::kPerson;
     }
     Icon operator()(const OneOf<raft::SnapshotTaken, raft::SnapshotJudged, sim::PersistEvent,
-                                sim::EditEvent> auto& /*event*/) const {
+                                sim::DiskEvent, sim::EditEvent> auto& /*event*/) const {
         return Icon::kDisk;
     }
     Icon operator()(const OneOf<sim::LinkEvent, sim::StallEvent> auto& /*event*/) const {

@@ -100,7 +100,8 @@ const InsideInput& KindOf(const Input& input) {
     if (input.kind == kMessage) return kInsideMessage;
     if (input.kind == kTimer || input.kind == kTick) return kInsideTick;
     if (input.kind == kRequest) return kInsideRequest;
-    return input.kind == kWritten ? kInsideWritten : kInsideLocalAction;
+    return input.kind == kWritten || input.kind == kWriteFailed ? kInsideWritten
+                                                                : kInsideLocalAction;
 }
 
 // Returns the unpaused server that is in the middle of an input, or null. It runs next.
@@ -504,6 +505,8 @@ class InsideServer {
                           (" " + Say(_("from {server}"), {{"server", NameOf(input.message.from)}}));
         } else if (input.kind == Input::Kind::kWritten) {
             description = Say(_("Write {n} is on disk."), {{"n", Text(input.argument)}});
+        } else if (input.kind == Input::Kind::kWriteFailed) {
+            description = Say(_("A disk write has failed."));
         } else if (input.kind == Input::Kind::kRequest) {
             const Request* const request = RequestAt(view_.cluster, input.argument);
             if (request != nullptr) {
@@ -681,10 +684,8 @@ class InsideServer {
         const Index last_index = node_.log().last_index();
         Index previous_last_index = last_index;
         if (log_change != nullptr) {
-            const bool entries_removed = log_change->reason == raft::LogReason::kConflict ||
-                                         log_change->reason == raft::LogReason::kDropped;
-            previous_last_index = entries_removed ? log_change->last_changed_index
-                                                  : log_change->first_changed_index - 1;
+            previous_last_index = log_change->is_truncation() ? log_change->last_changed_index
+                                                              : log_change->first_changed_index - 1;
         }
         add(Say(previous_last_index != last_index ? _("last index {from} → {n}")
                                                   : _("last index {n}"),
@@ -801,6 +802,8 @@ class InsideServer {
             card.note = Say(_("fsync {length}"),
                             {{"length", (low < high ? "≤ " : "") + DurationText(high)}});
         }
+        for (std::string& fault : DiskFaultTexts(disk, view_.translator))
+            card.lines.push_back({.text = std::move(fault), .highlighted = true});
         const auto add = [&](const MsgId& text, const Placeholders& placeholders) {
             card.lines.push_back({.text = Say(text, placeholders)});
         };

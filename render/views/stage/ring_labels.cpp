@@ -242,6 +242,8 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
                                                    {{"size", std::to_string(*bytes)}}),
                                theme.text, true});
     }
+    for (std::string& fault : DiskFaultTexts(server.disk(), view.translator))
+        label.lines.push_back({std::move(fault), theme.alarm, true});
     if (server.clock().rate() != raft::kRatioOne) {
         label.lines.push_back(
             {view.translator.Say(_("Clock rate: {rate}×"),

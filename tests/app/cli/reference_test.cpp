@@ -131,9 +131,10 @@ std::string Bugs() {
         "\n## Injectable bugs\n\nThese are the arguments of [`break`](#break).\n" +
         TableHead({"Bug", "Mistake", "Correct behavior", "Steps of the shortest counterexample"});
     for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
-        const std::string steps =
-            spec.violates_liveness ? "(violates liveness)"
-                                   : std::to_string(spec.model_check_case.At("shortest").Integer());
+        const raft::DataValue* const shortest = spec.model_check_case.Find("shortest");
+        const std::string steps = shortest != nullptr      ? std::to_string(shortest->Integer())
+                                  : spec.violates_liveness ? "(violates liveness)"
+                                                           : "(needs a disk fault)";
         text += Row({Code(spec.name), raft::sim::DescribeBug(spec.bug).english(),
                      spec.correct_rule_text.english(), steps});
     }

@@ -61,7 +61,9 @@ void ShowServer(std::ostringstream& out, const Server& server, Micros now) {
     out << " disk " << disk.durable().hard_state.term << " "
         << Name(disk.durable().hard_state.voted_for) << " " << disk.pending_writes().size() << " "
         << disk.last_write_number() << " " << disk.fsync_generation() << " "
-        << disk.fsync_started_at() << " " << disk.fsync_done_at();
+        << disk.fsync_started_at() << " " << disk.fsync_done_at() << " " << NameOf(disk.condition())
+        << disk.is_blocked() << disk.has_torn_write() << disk.lacks_snapshot()
+        << disk.damaged_indexes().size();
     Show(out, disk.durable().log);
     out << " machine " << server.state_machine().last_applied() << "\n"
         << server.state_machine().Save();

@@ -303,7 +303,7 @@ TEST_CASE("explore: partial-order reduction loses no state, and traces replay in
 
 TEST_CASE("explore: each safety bug has a shortest counterexample, with no redundant step") {
     for (const BugSpec& spec : BugSpecs()) {
-        if (spec.violates_liveness) continue;
+        if (spec.model_check_case.Find("shortest") == nullptr) continue;
         const auto shortest =
             static_cast<std::size_t>(spec.model_check_case.At("shortest").Integer());
         // change-before-commit alone takes as long as all others: RAFTARIUM_SEEDS=2000 has it, too.

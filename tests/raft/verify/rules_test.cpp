@@ -557,7 +557,8 @@ class RunChecker {
                                   cluster_.server(*event->server).node()};
             const bool protocol = std::holds_alternative<NodeEvent>(event->body);
             if (protocol && !cluster_.server(*event->server).up()) continue;  // It then crashed.
-            if (protocol || std::holds_alternative<LifecycleEvent>(event->body))
+            if (protocol || std::holds_alternative<LifecycleEvent>(event->body) ||
+                std::holds_alternative<DiskEvent>(event->body))
                 Check(*event, protocol ? &handled : nullptr);
         }
     }

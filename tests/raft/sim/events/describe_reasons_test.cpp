@@ -155,6 +155,9 @@ TEST_CASE("describe: every enumerator of simulator events has a distinct text") 
     CheckAll<LifecycleChange>([](LifecycleChange change) {
         return MakeSimEvent(S1, LifecycleEvent{change, {}});
     });
+    CheckAll<DiskReason>([](DiskReason reason) {
+        return MakeSimEvent(S1, DiskEvent{reason, 2, 3});
+    });
     CheckAll<RequestStep>([](RequestStep step) { return MakeSimEvent(S1, MakePutEvent(step)); });
     CheckAll<RequestStatus>([](RequestStatus status) {
         return MakeSimEvent(S1, MakePutEvent(RequestStep::kAnswered, status));

@@ -174,6 +174,18 @@ inline constexpr ClaimKind kServerClaims[] = {
     {"{a} is down (since {time}).",
      [](const Claim& c) { return !c.ServerA().up() && StoppedSince(c); }},
     {"{a} is down.", [](const Claim& c) { return !c.ServerA().up(); }},
+    {"{a} cannot start, because its disk has lost synced data. Remove it, which needs a majority, "
+     "and add a server with a new name.",
+     [](const Claim& c) {
+         Cluster copy = c.cluster();
+         return Try(copy, "restart " + PrintServer(c.a())).ok() && !copy.server(c.a()).up();
+     }},
+    {"{a}'s disk is full, so every write to it fails.",
+     [](const Claim& c) { return c.ServerA().disk().condition() == DiskFault::kFull; }},
+    {"The next write to {a}'s disk will fail.",
+     [](const Claim& c) { return c.ServerA().disk().condition() == DiskFault::kWriteError; }},
+    {"{a}'s disk is hung, so no write to it completes.",
+     [](const Claim& c) { return c.ServerA().disk().condition() == DiskFault::kHung; }},
     {"{a} is paused (since {time}).",
      [](const Claim& c) { return c.ServerA().paused() && StoppedSince(c); }},
     {"The link {a} – {b} is cut (since {time}).", IsCutBothWays},

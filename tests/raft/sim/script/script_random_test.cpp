@@ -28,7 +28,7 @@ namespace {
 
 Command AnyFault(ValueGenerator& draw) {
     const auto [from, to] = draw.Two();
-    switch (draw.In(0, 12)) {
+    switch (draw.In(0, 14)) {
         case 0:
             return Crash{draw.Server(), draw.MaybeValue(draw.OneOf(Stage::kAdvance))};
         case 1:
@@ -58,6 +58,11 @@ Command AnyFault(ValueGenerator& draw) {
             return SetLinkLoss{from, to, draw.Fraction()};
         case 11:
             return SetClockRate{draw.Server(), draw.In(1'000, 3'000'000)};
+        case 12:
+            return Crash{.server = draw.Server(), .torn = true};
+        case 13:
+            return draw.Maybe() ? SetDiskFault{draw.Server(), draw.OneOf(DiskFault::kNoSnapshot)}
+                                : SetDiskFault{draw.Server(), DiskFault::kDamaged, Index{3}};
         default:
             return SetServerFsync{draw.Server(), draw.Between()};
     }
