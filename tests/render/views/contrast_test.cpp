@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "render/views/figure_panel.h"
 #include "render/views/views.h"
 #include "render/widgets/imgui_canvas.h"
 #include "tests/render/color_metrics.h"
@@ -43,6 +44,11 @@ Rect BoundsInTopWindow(Color color, const Rect& within) {
 }  // namespace
 
 TEST_CASE("contrast: every line and arc of the cluster picture stands out from the stage") {
+    // Lost messages fade away.
+    using enum raft::MessageType;
+    const FigureSettings without_messages{
+        .hidden_messages = {
+            {kRequestVote}, {kRequestVoteReply}, {kAppendEntries}, {kAppendEntriesReply}}};
     for (const ThemeKind kind : kThemeKinds) {
         for (const std::string servers : {"3", "7", "25"}) {
             CAPTURE(NameOf(kind));
@@ -53,6 +59,7 @@ TEST_CASE("contrast: every line and arc of the cluster picture stands out from t
             screen.Play("cluster " + servers +
                         "\ntimeout S1\nrun until leader S1\ncrash S3\ncut S1 S2\nrun 30ms\n");
             screen.app_state.focused_event = nullptr;
+            screen.app_state.figure_settings = &without_messages;
             RecordingCanvas paper;
             screen.DrawOn(paper, [](const View& view) { DrawRing(view, {{0, 0}, {900, 700}}); });
             const Theme theme = MakeTheme(kind);
