@@ -920,11 +920,11 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
         if (copy.kind == Annotation::Kind::kBrace) copy.kind = Annotation::Kind::kBox;
     }
     for (const Annotation& annotation : annotations) panel.annotations.push_back(&annotation);
-    const std::optional<LargeTextLayout> large_text = LayOutLargeText(view);
-    Theme theme = large_text ? large_text->picture_theme : view.theme;
+    Theme theme = PictureTheme(view);
     theme.font_size.tiny = theme.font_size.large;
     // In a lesson, a note names the subject of the page, so it is as large as the page's text.
-    if (view.InLesson() && !large_text && ImGui::GetIO().DisplaySize.x >= 1000 * theme.scale) {
+    if (view.InLesson() && !LayOutLargeText(view) &&
+        ImGui::GetIO().DisplaySize.x >= 1000 * theme.scale) {
         theme.font_size.tiny = theme.font_size.title * 1.15F * LessonMagnification(view);
         // Notes wrap at a width that is proportional to the scale.
         theme.scale = theme.font_size.tiny / FontSizes().body;

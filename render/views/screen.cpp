@@ -11,6 +11,7 @@
 #include "render/views/actions.h"
 #include "render/views/annotations.h"
 #include "render/views/course/definitions.h"
+#include "render/views/course/large_text.h"
 #include "render/views/course/lesson.h"
 #include "render/views/log_row.h"
 #include "render/views/panels/why_not_card.h"
@@ -264,7 +265,7 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     DrawTopBar(view, layout.top_bar);
     if (IsShown(layout.logs)) RowOf(UpperSideView(view.ui)).draw(view, layout.logs);
     if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
-    DrawStagePanel(view, layout.main_view);
+    DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
     DrawPhenomenonNote(view, layout.main_view);
     DrawWaitingChanges(view, layout.main_view);
     if (IsShown(layout.caption)) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "render/views/actions.h"
+#include "render/views/views.h"
 
 namespace render::views {
 
@@ -29,9 +30,7 @@ float UnzoomedScale(const View& view) {
 }
 
 std::optional<LargeTextLayout> LayOutLargeText(const View& view) {
-    // In unscaled pixels: what the usual layout needs, and what the picture has on a phone.
-    constexpr Vec2 kUsualSizeMin{800, 560};
-    constexpr Vec2 kPictureSizeMin{390, 390};
+    constexpr Vec2 kUsualSizeMin{800, 560};  // What the usual layout needs, in unscaled pixels.
     constexpr float kPictureFraction = 0.48F;
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
     const float scale = view.theme.scale;
@@ -46,14 +45,27 @@ std::optional<LargeTextLayout> LayOutLargeText(const View& view) {
     } else {
         picture.max.y = text.min.y = std::round(top + picture.height() * kPictureFraction);
     }
-    const float picture_scale =
-        Clamp(std::min(picture.width() / kPictureSizeMin.x, picture.height() / kPictureSizeMin.y),
-              UnzoomedScale(view), scale);
-    return LargeTextLayout{
-        {{0, 0}, {screen.x, top}},
-        picture,
-        text,
-        MakeTheme(view.ui.theme, picture_scale / MakeTheme(view.ui.theme).scale)};
+    return LargeTextLayout{{{0, 0}, {screen.x, top}}, picture, text};
+}
+
+Theme ThemeToFit(const View& view, const Rect& area, Vec2 min_size) {
+    const float scale = std::max(std::min(area.width() / min_size.x, area.height() / min_size.y),
+                                 UnzoomedScale(view));
+    if (scale >= view.theme.scale) return view.theme;
+    return MakeTheme(view.ui.theme, scale / MakeTheme(view.ui.theme).scale);
+}
+
+Theme PictureTheme(const View& view) {
+    // The sizes are about what these pictures have on a phone.
+    if (const auto layout = LayOutLargeText(view)) {
+        // The marks for nextIndex make the logs below the cluster much taller.
+        const bool is_tall = view.app_state.narration.visible_parts &&
+                             view.Shows(raft::sim::ScreenPart::kProgress) &&
+                             view.Shows(raft::sim::ScreenPart::kRing);
+        return ThemeToFit(view, layout->picture, {390, is_tall ? 520.0F : 390.0F});
+    }
+    if (view.InLesson() || view.ui.stage_view != ViewById("ring")) return view.theme;
+    return ThemeToFit(view, view.ui.layout.main_view, {390, 280});
 }
 
 View WithTheme(const View& view, const Theme& theme) {

@@ -1,5 +1,5 @@
-// The lesson screen after the user has zoomed in: its text grows in proportion and scrolls, and its
-// picture grows only as far as it fits.
+// Lessons and scenarios after the user has zoomed in: the text grows in proportion and scrolls, and
+// the picture grows only as far as it fits.
 #pragma once
 
 #include <cstddef>
@@ -15,12 +15,17 @@ namespace render::views {
 // Returns what `Theme::scale` would be at a zoom of 100%.
 [[nodiscard]] float UnzoomedScale(const View& view);
 
+// Returns the view's theme, with large text reduced until `area` has `min_size` in unscaled pixels,
+// but never below `UnzoomedScale`.
+[[nodiscard]] Theme ThemeToFit(const View& view, const Rect& area, Vec2 min_size);
+// Returns the theme of a lesson's picture, or else of the main view in the latest layout.
+[[nodiscard]] Theme PictureTheme(const View& view);
+
 // The parts of a lesson's screen, in pixels.
 struct LargeTextLayout {
     Rect title_bar{};
     Rect picture{};
     Rect text{};
-    Theme picture_theme{};  // Its scale is between `UnzoomedScale` and that of the view.
 };
 // Returns the layout if the zoom leaves too little room for the usual one, and otherwise nullopt.
 // The text is beside the picture, or below it in a window in portrait orientation.

@@ -1307,7 +1307,7 @@ void DrawIllustration(const View& view, Rect area, float usual_bottom) {
 }
 
 void DrawLargeTextLesson(const View& view, const LargeTextLayout& layout) {
-    DrawIllustration(WithTheme(view, layout.picture_theme), layout.picture, layout.picture.max.y);
+    DrawIllustration(WithTheme(view, PictureTheme(view)), layout.picture, layout.picture.max.y);
     DrawToast(view, layout.picture, /*has_cluster=*/true);
     NarrationStrip(view, layout.text, layout.text.height()).Draw();
     DrawLessonBar(view, layout.title_bar);
@@ -1404,17 +1404,20 @@ float NarrationHeight(const View& view) {
     // Enough for two lines in a lesson's font size.
     const float text_height =
         (narration.state == State::kInactive ? 128.0F : 150.0F) * view.theme.scale;
-    // Large text scrolls, so it can leave room for the cluster.
-    if (UsesLargeText(view) && !in_game)
-        return std::min(208 * view.theme.scale, ImGui::GetIO().DisplaySize.y * 0.3F);
-    if (in_game || narration.in_sandbox || ChoicesOf(narration, false).empty()) return text_height;
+    const float window_height = ImGui::GetIO().DisplaySize.y;
+    const bool has_choices =
+        !in_game && !narration.in_sandbox && !ChoicesOf(narration, false).empty();
     // A row of choices needs room of its own, or the font would shrink to make it fit.
-    return std::max(text_height,
-                    std::min(208 * view.theme.scale, ImGui::GetIO().DisplaySize.y / 3));
+    const float height =
+        has_choices ? std::max(text_height, std::min(208 * view.theme.scale, window_height / 3))
+                    : text_height;
+    // Large text scrolls, so it can leave room for the cluster.
+    return UsesLargeText(view) ? std::min(height, 0.3F * window_height) : height;
 }
 
 void DrawNarration(const View& view, const Rect& area) {
-    if (view.app_state.game.kind != Game::Kind::kNone) return DrawGameStrip(view, area);
+    if (view.app_state.game.kind != Game::Kind::kNone)
+        return DrawGameStrip(WithTheme(view, ThemeToFit(view, area, {390, 128})), area);
     if (!view.app_state.narration.in_sandbox || view.InLesson())
         return NarrationStrip(view, area, area.height()).Draw();
     const Theme& theme = view.theme;
