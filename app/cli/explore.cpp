@@ -31,7 +31,7 @@ Usage:
   raftarium explore FILE [OPTIONS]
 
 The search starts from a new cluster, or from the end of the script FILE (- for standard input).
-It looks for a safety violation or, if the injected bug affects liveness, for a cycle without
+It looks for a safety violation or, if the bug of --break affects liveness, for a cycle without
 progress. Any message may be delayed, reordered or lost.
 
 {options}
@@ -40,7 +40,7 @@ The default bounds depend on the cluster and on the injected bugs. Every result 
 By default, no snapshot is taken and no leadership transfer is started.
 
 Exit status: 0 nothing found, 1 a run was found, 2 usage or I/O error, 3 undecided (out of time or
-memory, or the cluster uses a feature that the search does not model).
+memory, no cycle was found, or the cluster uses a feature that the search does not model).
 
 Examples:
   $ raftarium explore --break forget-vote -o found.raft

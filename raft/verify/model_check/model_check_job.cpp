@@ -28,11 +28,28 @@ static LocalizedText ListOfOmissions(const std::vector<Omission>& omissions) {
     return list;
 }
 
+static bool AffectsLiveness(const BugSet& bugs) {
+    return std::ranges::any_of(bugs.List(),
+                               [](Bug bug) { return sim::SpecOf(bug).violates_liveness; });
+}
+
+static LocalizedText Joined(const LocalizedText& sentence, const LocalizedText& next) {
+    return FormatText(_("{sentence} {next}"), {{"sentence", sentence}, {"next", next}});
+}
+
+// Returns `why` a search ended early, and what it has shown up to `depth` steps.
+static LocalizedText PartialAnswer(const MsgId& why, const ModelCheckQuery& query,
+                                   std::uint32_t depth) {
+    const MsgId shown = query.shard.count > 1   ? _("Not found in this shard within {steps} steps.")
+                        : query.checks_liveness ? _("Not found within {steps} steps.")
+                                                : _("Not reachable within {steps} steps.");
+    return Joined(why, FormatText(shown, {{"steps", depth}}));
+}
+
 ModelCheckQuery QueryOfCase(const SearchCase& search_case, const BugSet& bugs) {
     return {.setup_lines = SetUpLines(search_case, bugs),
             .bounds = search_case.bounds,
-            .checks_liveness = std::ranges::any_of(
-                bugs.List(), [](Bug bug) { return sim::SpecOf(bug).violates_liveness; })};
+            .checks_liveness = AffectsLiveness(bugs)};
 }
 
 ModelCheckQuery QueryOfText(std::string_view text, const sim::Cluster& current_cluster) {
@@ -109,8 +126,7 @@ void ModelCheckJob::Cancel() {
     if (answer_ != Answer::kSearching) return;
     omissions_ = OmissionsOf(query_.cluster, prepared_cluster_.cluster, explorer_->state_space());
     Conclude(Answer::kUndecided,
-             FormatText(_("Undecided: the search was stopped. Not reachable within {steps} steps."),
-                        {{"steps", depth_}}));
+             PartialAnswer(_("Undecided: the search was stopped."), query_, depth_));
 }
 
 void ModelCheckJob::TryCycle() {
@@ -131,12 +147,29 @@ void ModelCheckJob::OnExhausted() {
             FormatText(_("Undecided: not found within these bounds, but the search omits {what}."),
                        {{"what", ListOfOmissions(omissions_)}}));
     }
-    Conclude(Answer::kNo, query_.shard.count > 1 ? _("Not in this shard. It is unreachable within "
-                                                     "these bounds only if no shard finds it.")
-                          : DependsOnClocks(query_.cluster.options().node)
-                              ? _("Not within these bounds, in which clocks advance only by a "
-                                  "whole election timeout or lease.")
-                              : _("Not within these bounds: all runs were checked."));
+    if (query_.checks_liveness) {
+        return Conclude(Answer::kUndecided,
+                        _("Undecided: no safety violation within these bounds, and no cycle "
+                          "without progress under the few schedules that were tried."));
+    }
+    const NodeOptions& options = query_.cluster.options().node;
+    LocalizedText headline =
+        query_.shard.count > 1 ? _("Not in this shard. It is unreachable within these bounds only "
+                                   "if no shard finds it.")
+        : DependsOnClocks(options) ? _("Not within these bounds, in which clocks advance only by a "
+                                       "whole election timeout or lease.")
+                                   : _("Not within these bounds: all runs were checked.");
+    if (unreduced_depth_) {
+        headline = Joined(headline,
+                          FormatText(_("The memory limit was reached, so the bounds were narrowed "
+                                       "to {count} messages in flight."),
+                                     {{"count", query_.bounds.max_messages_in_flight}}));
+    }
+    if (search_target_.kind == SearchTarget::Kind::kViolation &&
+        search_target_.property_mask == kAnyViolation && AffectsLiveness(options.bugs)) {
+        headline = Joined(headline, _("Not checked: liveness, which an injected bug affects."));
+    }
+    Conclude(Answer::kNo, std::move(headline));
 }
 
 void ModelCheckJob::OnFound() {
@@ -163,9 +196,7 @@ void ModelCheckJob::OnEnd() {
     if (!query_.retry_with_fewer_messages || unreduced_depth_) {
         return Conclude(
             Answer::kUndecided,
-            FormatText(
-                _("Undecided: the memory limit was reached. Not reachable within {steps} steps."),
-                {{"steps", depth_}}));
+            PartialAnswer(_("Undecided: the memory limit was reached."), query_, depth_));
     }
     unreduced_depth_ = std::exchange(depth_, 0);
     query_.bounds.max_messages_in_flight =

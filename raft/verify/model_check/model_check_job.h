@@ -42,7 +42,7 @@ class ModelCheckJob : public Job {
         kYes,
         kNo,  // Unreachable within the bounds, and the model has no omissions.
         // Cancelled, out of memory, not confirmed by replay, or not found in a model with
-        // omissions.
+        // omissions or by the search for cycles, which is not exhaustive.
         kUndecided,
         kRefused,  // The set-up or the target is invalid, or no search can start from the cluster.
     };

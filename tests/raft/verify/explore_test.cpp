@@ -515,7 +515,30 @@ TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has 
         CHECK(std::ranges::count_if(told.steps, &verify::Counterexample::Step::diverges) == 1);
     }
     CHECK(Asked({.setup_lines = {"cluster 3"}, .bounds = {.max_steps = 2}, .checks_liveness = true})
-              .answer() == Answer::kNo);
+              .answer() == Answer::kUndecided);
+}
+
+TEST_CASE("explore: the headline names each limit that the answer depends on") {
+    const auto says = [](const verify::ModelCheckJob& job, const char* words) {
+        return job.Headline().english().find(words) != std::string::npos;
+    };
+    const Cluster stalling = After({"cluster 3", "break equal-timeouts"});
+    CHECK(says(Asked({.cluster = stalling, .bounds = {.max_steps = 2}}), "Not checked: liveness"));
+    CHECK_FALSE(
+        says(Asked({.setup_lines = {"cluster 3"}, .bounds = {.max_steps = 2}}), "Not checked"));
+
+    const verify::ModelCheckJob shard =
+        Asked({.setup_lines = {"cluster 3"}, .memory_limit_bytes = 1, .shard = {0, 2}});
+    CHECK(shard.answer() == Answer::kUndecided);
+    CHECK(says(shard, "Not found in this shard"));
+
+    // The first attempt gets a quarter of the memory, which is less than one block needs.
+    const verify::ModelCheckJob narrowed = Asked({.setup_lines = {"cluster 3"},
+                                                  .bounds = {.max_steps = 3},
+                                                  .memory_limit_bytes = 2'000'000,
+                                                  .retry_with_fewer_messages = true});
+    CHECK(narrowed.answer() == Answer::kNo);
+    CHECK(says(narrowed, "narrowed to 2 messages in flight"));
 }
 
 TEST_CASE("explore: a correct lease survives the clock drift that breaks an overlong one") {
