@@ -18,6 +18,8 @@ namespace {
 
 constexpr int kWaitMsMax = 1000;
 constexpr int kStableLeaderMs = 400;  // Longer than any election timeout.
+// Per server and tick of the recovery phase, in case servers reply to each other forever.
+constexpr std::size_t kDeliveriesPerTickMax = 12;
 constexpr std::size_t kPostedMax = 20'000;
 constexpr std::size_t kRunBytesMax = 30'000'000;
 
@@ -246,8 +248,7 @@ void TestRun::RunRecovery(const std::vector<NodeId>& isolated) {
     for (int ms = kTickMs; ms <= limit_ms; ms += kTickMs) {
         recovery_elapsed_ms_ = ms;
         for (const NodeId id : connected) Tick(id);
-        // Bound the deliveries per tick, in case servers reply to each other forever.
-        for (const std::size_t end = next_message + 12 * ids_.size();
+        for (const std::size_t end = next_message + kDeliveriesPerTickMax * ids_.size();
              next_message < std::min(end, posted_messages_.size()); ++next_message) {
             if (is_connected(posted_messages_[next_message].message.to)) Deliver(next_message);
         }
@@ -266,18 +267,28 @@ void TestRun::RunRecovery(const std::vector<NodeId>& isolated) {
             return;
         }
     }
-    if (!leader_term || limit_ms - leader_since_ms < kStableLeaderMs)
-        return FailWithoutLeader(first_turn, seconds);
-    const NodeId leader = *AgreedLeader(connected);
-    const NodeId lagging_server =
-        is_lagging(leader) ? leader : *std::ranges::find_if(connected, is_lagging);
-    Fail(TestFailure::Kind::kLiveness, _("No progress"),
-         FormatText(_("the leader {leader} was sent {command}, and after {seconds} seconds without "
-                      "faults {server} has not applied it (§5.3)"),
-                    {{"leader", PrintServer(leader)},
-                     {"seconds", seconds},
-                     {"command", command},
-                     {"server", PrintServer(lagging_server)}}));
+    if (!leader_term || limit_ms - leader_since_ms < kStableLeaderMs) {
+        FailWithoutLeader(first_turn, seconds);
+    } else {
+        const NodeId leader = *AgreedLeader(connected);
+        const NodeId lagging_server =
+            is_lagging(leader) ? leader : *std::ranges::find_if(connected, is_lagging);
+        Fail(TestFailure::Kind::kLiveness, _("No progress"),
+             FormatText(
+                 _("the leader {leader} was sent {command}, and after {seconds} seconds without "
+                   "faults {server} has not applied it (§5.3)"),
+                 {{"leader", PrintServer(leader)},
+                  {"seconds", seconds},
+                  {"command", command},
+                  {"server", PrintServer(lagging_server)}}));
+    }
+    if (next_message == posted_messages_.size()) return;
+    failure_->detail = FormatText(
+        _("{detail}; the test delivers at most {limit} messages per tick, and {count} were still "
+          "waiting"),
+        {{"detail", failure_->detail},
+         {"limit", kDeliveriesPerTickMax * ids_.size()},
+         {"count", posted_messages_.size() - next_message}});
 }
 
 std::optional<NodeId> TestRun::AgreedLeader(const std::vector<NodeId>& connected) const {

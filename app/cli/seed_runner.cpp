@@ -76,7 +76,11 @@ std::optional<std::uint64_t> SeedRunner::Next() {
         n > 0 && options_.time_limit &&
         elapsed_seconds() * raft::kSecond >= static_cast<double>(*options_.time_limit);
     std::uint64_t seed = 0;
-    if (out_of_time || stopped() || !NthSeed(options_, n, seed)) return std::nullopt;
+    if (stopped() || !NthSeed(options_, n, seed)) return std::nullopt;
+    if (out_of_time) {
+        ran_out_of_time_ = true;
+        return std::nullopt;
+    }
     return current_seed = seed;
 }
 

@@ -54,6 +54,8 @@ class SeedRunner {
     // Whether `Stop` was called or a signal arrived. Runs in progress should then end early.
     [[nodiscard]] bool stopped() const { return stopped_ || interrupted(); }
     [[nodiscard]] bool interrupted() const { return signals_.received(); }
+    // Whether the time limit has kept a seed from being run.
+    [[nodiscard]] bool ran_out_of_time() const { return ran_out_of_time_; }
     // The wall-clock time since construction.
     [[nodiscard]] double elapsed_seconds() const {
         return std::chrono::duration<double>(std::chrono::steady_clock::now() - start_time_)
@@ -66,6 +68,7 @@ class SeedRunner {
     std::chrono::steady_clock::time_point start_time_ = std::chrono::steady_clock::now();
     std::atomic<std::uint64_t> seeds_taken_ = 0;
     std::atomic<bool> stopped_ = false;
+    std::atomic<bool> ran_out_of_time_ = false;
 };
 
 }  // namespace app::cli

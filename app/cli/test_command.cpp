@@ -44,7 +44,8 @@ container or virtual machine; docs/your-raft explains how.
 
 A failure is shrunk to the necessary steps, explained, and saved as a file for the window.
 
-Exit status: 0 all runs passed, 1 a run failed, 2 usage, build or I/O error.
+Exit status: 0 no run failed, 1 a run failed, 2 usage, build or I/O error, or most runs could not
+be completed.
 
 Examples:
   $ raftarium test --stage log 6.5840/src/raft1
@@ -89,6 +90,7 @@ struct Tester {
     std::optional<blackbox::TestLevel> replayed_level{};
     MsgId passed_message{};  // The summary of a stage, and that of a replay.
     MsgId replay_passed_message{};
+    MsgId scope_message{};  // What no stage checks.
 };
 
 // ---- Programs that speak the line protocol ----
@@ -142,8 +144,10 @@ Result<Tester> ProgramTester(const TestCommandOptions& options,
     Tester tester{
         .passed_message = _("{stage}: passed. Runs {runs}, leaders {leaders}, commits {commits}, "
                             "crashes {crashes}; {rate} inputs per second."),
-        .replay_passed_message =
-            _("{stage}: these steps no longer fail. Run the full test again.")};
+        .replay_passed_message = _("{stage}: these steps no longer fail. Run the full test again."),
+        .scope_message =
+            _("Not checked: client sessions, reads and membership changes, because the test uses "
+              "none of them.")};
     blackbox::TestPlan plan{.network = options.network.value_or(blackbox::TestNetwork::kUdp)};
     if (replay_text) {
         const auto parsed_plan = blackbox::ReadPlan(*replay_text);
@@ -218,7 +222,9 @@ Result<Tester> LabTester(const TestCommandOptions& options,
         .passed_message = _("{stage}: passed. Runs {runs}, leaders {leaders}, commits {commits}, "
                             "crashes {crashes}; {simulated} simulated seconds."),
         .replay_passed_message = _("{stage}: these steps no longer fail, with {timings} "
-                                   "different timings. Run the full test again.")};
+                                   "different timings. Run the full test again."),
+        .scope_message = _("Not checked: client sessions, reads, membership changes, data races, "
+                           "and whether snapshots shorten the log.")};
     blackbox::LabPlan plan;
     if (replay_text) {
         const auto parsed_plan = blackbox::ReadLabPlan(*replay_text);
@@ -400,7 +406,8 @@ class StageRunner {
                          {"undecided", undecided_runs_.count},
                          {"failures", failure_count_},
                          {"seconds", runner_.elapsed_seconds()},
-                         {"interrupted", runner_.interrupted()}});
+                         {"interrupted", runner_.interrupted()},
+                         {"out_of_time", runner_.ran_out_of_time()}});
             return Print(ToJsonLine(json) + "\n");
         }
         if (failure_count_ > 0) return;
@@ -408,7 +415,10 @@ class StageRunner {
             return raft::FormatArg(name, raft::sim::GroupDigits(totals_[name]));
         };
         const MsgId passed_message =
-            options_.replay_path.empty() ? tester_.passed_message : tester_.replay_passed_message;
+            undecided_runs_.count > 0
+                ? _("{stage}: {passed} of {runs} runs passed, and the others were not checked.")
+            : options_.replay_path.empty() ? tester_.passed_message
+                                           : tester_.replay_passed_message;
         const MsgId interrupted_message = _("{stage}: interrupted after {runs} runs.");
         const auto rate = static_cast<std::uint64_t>(static_cast<double>(totals_["inputs"]) /
                                                      runner_.elapsed_seconds());
@@ -416,6 +426,7 @@ class StageRunner {
             FormatText(runner_.interrupted() ? interrupted_message : passed_message,
                        {{"stage", NameOf(stage_)},
                         sum("runs"),
+                        {"passed", raft::sim::GroupDigits(totals_["runs"] - undecided_runs_.count)},
                         sum("leaders"),
                         sum("commits"),
                         sum("crashes"),
@@ -424,6 +435,11 @@ class StageRunner {
                         {"timings", blackbox::LabRunner::kReplayTimingSeedCount}})
                 .In(language_) +
             "\n");
+        if (runner_.ran_out_of_time()) {
+            const MsgId note =
+                _("Not checked: the remaining seeds, because the time limit was reached.");
+            campaign_.Report(std::string(note.In(language_)) + "\n");
+        }
         campaign_.Report(
             deviating_runs_.Describe(_("However, in {count} runs it deviated from a rule "
                                        "without violating a property. With seed {seed}:"),
@@ -501,9 +517,7 @@ Result<int> TestMain(CommandLine& args) {
         if (code != 0) return code;
     }
     if (!options.campaign.json_output) {
-        const MsgId scope =
-            _("Not checked: client sessions, reads and membership changes, because the test uses "
-              "none of them.");
+        const MsgId& scope = tester.value().scope_message;
         options.campaign.Report(std::string(scope.In(options.campaign.language)) + "\n");
     }
     return 0;

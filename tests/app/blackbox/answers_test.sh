@@ -50,6 +50,17 @@ answering 'no state machine had' \
     "{$follower,\"keep\":{\"log\":[],\"snapshot\":{\"lastIncludedIndex\":999999999,\"lastIncludedTerm\":1,\"data\":\"\"}}}"
 answering 'both elected in term 1' '{"role":"leader","term":1}'
 answering 'No winner' '{"role":"candidate","term":1}'
+# A failure says when the limit on deliveries has held messages back, and only then.
+"$program" test --jobs 1 --seeds 1 -- sh -c 'while read -r line; do echo "$0"; done' "{$follower}" |
+    grep -q "still waiting" && fail "no message was waiting"
+printf '# test-plan: elections 1 3 udp\n# step: 1 recover 0\n' >recovery.raft
+"$program" test --replay recovery.raft -- python3 -uc '
+import json, sys
+for line in map(json.loads, sys.stdin):
+    peer = line["peers"][0] if line["type"] == "start" else peer
+    count = 13 if line["type"] == "tick" else 0
+    print(json.dumps({"role": "follower", "term": 0, "send": [{"type": "Hi", "to": peer}] * count}))' >said 2>&1
+grep -q "at most 36 messages per tick, and 750 were still waiting" said || fail "a backlog: $(tail -n 3 said)"
 ends 1 "| by name" -- sh -c 'echo by name >/dev/stderr'
 ends 2 "udp or tcp" --network ip cat
 for plan in 'log 1 3 ip' $'log 1 3 udp\n# step: 1 recover 1 2 3' $'log 1 3 udp\n# step: 1 recover 4'; do

@@ -9,6 +9,12 @@ call=(test --stage elections --seeds 1..7 --servers 3 --jobs 1 --json python3 te
 whole=$("$program" "${call[@]}" | inputs)
 [ "$whole" -gt 0 ] && [ "$(shards "${call[@]}" | inputs)" = "$whole" ] || fail "the shards of raftarium test do not add up"
 
+# A time limit that leaves seeds unrun is part of the verdict.
+timed() { "$program" test --stage elections --jobs 1 --time 1us "$@" python3 tests/app/blackbox/small_raft.py; }
+timed --seeds 1..2 | grep '^Not checked: the remaining seeds' >/dev/null || fail "the time limit is silent"
+timed --seeds 1..2 --json | grep '"out_of_time":true' >/dev/null || fail "the time limit is not in the JSON"
+timed --seeds 1..1 --json | grep '"out_of_time":false' >/dev/null || fail "all seeds were run"
+
 "$program" experiment failover runs 20 --csv >"$folder/whole" || fail "no experiment"
 diff <(shards experiment failover runs 20 | sort) <(sort "$folder/whole") || fail "experiment"
 "$program" experiment figure-16 runs 30 --csv >"$folder/whole"

@@ -35,6 +35,22 @@ if is_full; then
     unfinished leaks-goroutines '(Memory limit|Busy loop)'
 fi
 
+# A run that could not be completed does not count as passed. This solution dies in its first run.
+package=$("$tests/make_layout" 2025 killed)
+cat >"$package/killed.go" <<END
+package raft
+
+import "os"
+
+func init() {
+	if self, _ := os.FindProcess(os.Getpid()); os.Mkdir("$folder/was-killed", 0o700) == nil {
+		_ = self.Kill()
+	}
+}
+END
+ends 0 '^elections: 2 of 3 runs passed, and the others were not checked' --stage elections --seeds 1..3 killed
+says '^Not checked: .*whether snapshots shorten the log'
+
 package=$("$tests/make_layout" 2025 broken)
 echo 'func unfinished() { return 1 }' >>"$package/raft.go"
 ends 2 "^raft1/raft\.go:$(wc -l <"$package/raft.go"):[0-9]+: too many return values" broken
