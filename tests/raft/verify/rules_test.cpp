@@ -497,8 +497,11 @@ std::size_t KindOf(const Event& event) {
         if constexpr (requires { body.reason; }) return static_cast<std::size_t>(body.reason);
         if constexpr (requires { body.step; })
             return static_cast<std::size_t>(body.step) * 8 + static_cast<std::size_t>(body.status) +
-                   (body.read_mode ? 64 : 0);
-        if constexpr (requires { body.fate; })
+                   (body.read_mode ? 128 : 0);
+        if constexpr (requires {
+                          body.message;
+                          body.fate;
+                      })
             return static_cast<std::size_t>(body.fate) * 16 +
                    static_cast<std::size_t>(TypeOf(body.message));
         return 0;
