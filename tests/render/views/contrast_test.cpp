@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "render/views/figure_panel.h"
+#include "render/views/annotations.h"
 #include "render/views/views.h"
 #include "render/widgets/imgui_canvas.h"
 #include "tests/render/color_metrics.h"
