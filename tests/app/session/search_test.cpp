@@ -93,8 +93,8 @@ TEST_CASE("search: the FAQ leaves room for other results") {
         CHECK_MESSAGE(std::ranges::count(first_page, Kind::kQuestion, &SearchResult::kind) <= 5,
                       std::string(query));
     }
-    // The other good answer is about the replies between servers.
-    CHECK(RankOf("duplicates", "lost reply") < 2);
+    CHECK(RankOf("lost-reply", "lost reply") == 0);
+    CHECK(RankOf("large-entries", "large entries") == 0);
 }
 
 TEST_CASE("search: a question in other words finds its answer among the first three results") {
