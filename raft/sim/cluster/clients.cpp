@@ -585,6 +585,13 @@ Status Clients::OpenClientSession(Simulation& sim, ClientId client_id, std::opti
 Status Clients::ResendLastCommand(Simulation& sim, ClientId client_id, std::optional<NodeId> to) {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     Client& client = ClientOf(client_id);
+    // The user has given up on the reply to the only attempt, which would otherwise wait forever.
+    if (Request* const lost = RequestOf(client.last_request_id);
+        lost != nullptr && lost->waiting() && lost->is_single_attempt && lost->lost_on) {
+        Reply no_reply{lost->id, {}, lost->last_contacted_server, RequestStatus::kFailed};
+        no_reply.cause = lost->cause;
+        FinishRequest(sim, *lost, no_reply);
+    }
     to = OnlyServer(sim, client, to);
     const Request* const last_request = RequestOf(client.last_request_id);
     if (last_request == nullptr) {

@@ -116,6 +116,7 @@ EventDescription DescribeTransit(const EventFormatter& formatter, const RequestE
         {{"message", formatter.FormatText(SpecOf(event.step).text, {{"command", event.command}})},
          {"from", is_reply ? server : other_end},
          {"to", is_reply ? other_end : server},
+         {"content", ""},
          {"due", ""}});
 }
 

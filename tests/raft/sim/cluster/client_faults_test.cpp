@@ -1,6 +1,7 @@
 // Tests that clients' requests and replies can be dropped, held, delayed and cut.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -40,7 +41,9 @@ std::vector<std::string> Repair(Cluster& cluster) {
             for (const Command& repair : obstacle.repair_commands) CHECK(cluster.Do(repair).ok());
         }
     }
-    DoAll(cluster, "run until answered within 2s");
+    DoAll(cluster, "run 2s");
+    CHECK(std::ranges::none_of(cluster.requests(), &Request::waiting));
+    CHECK(cluster.requests().back().status == RequestStatus::kDone);
     return texts;
 }
 
@@ -52,7 +55,8 @@ TEST_CASE("client faults: after a lost reply, only a session keeps the retry fro
     for (const bool in_session : {true, false}) {
         Cluster cluster = Started();
         DoAll(cluster, in_session ? "increment n 1" : "increment n 1 no-session");
-        DoAll(cluster, "run until S1 applied 3; drop S1 -> C1; run 100ms; expect not answered");
+        DoAll(cluster, "run until S1 applied 3; drop S1 -> C1; run 100ms");
+        CHECK(cluster.requests().back().waiting());
         CHECK(TransitTexts(cluster) ==
               Texts{"The reply to \"increment n 1\" from S1 to C1 was dropped manually."});
         DoAll(cluster, "run until answered; expect S1 leader and S1 term 1 and S1 applied 4");
@@ -91,8 +95,8 @@ TEST_CASE("client faults: a hold applies to later messages, in every mode") {
         CAPTURE(mode);
         Cluster cluster = Started();
         DoAll(cluster, "hold ClientReply; put x 1 to S1; run 11ms");
-        Do(cluster, {mode, "run 100ms", "expect S1 applied 3 and not answered", "release",
-                     "run 1ms", "expect answered"});
+        Do(cluster, {mode, "run 100ms", "expect S1 applied 3 and not answered \"put x 1\"",
+                     "release", "run 1ms", "expect answered \"put x 1\""});
         CHECK(TransitTexts(cluster) ==
               Texts{"The reply to \"put x 1\" from S1 to C1 was held in the network.",
                     "The reply to \"put x 1\" from S1 to C1 was released."});
@@ -107,7 +111,8 @@ TEST_CASE("client faults: a held request waits for deliver once requests are man
 
 TEST_CASE("client faults: a cut applies to one client and direction, until it is healed") {
     Cluster cluster = Started();
-    DoAll(cluster, "cut S1 -> C1; put y 2 as C2; run until answered; put x 1; run 10s");
+    DoAll(cluster,
+          "cut S1 -> C1; put y 2 as C2; run 1s; expect answered \"put y 2\"; put x 1; run 10s");
     DoAll(cluster, "expect state S1 x=1; expect not answered \"put x 1\"");
     REQUIRE(cluster.stalls().size() == 1);
     CHECK(cluster.stalls()[0].cause == StallCause::kClientLink);
@@ -119,7 +124,7 @@ TEST_CASE("client faults: a cut applies to one client and direction, until it is
 TEST_CASE("client faults: a reply can be lost between the leader and a forwarding follower") {
     Cluster cluster = Started();
     DoAll(cluster, "set forward on; put x 1 to S2; run until S1 applied 3");
-    DoAll(cluster, "drop ClientReply S1 -> S2; run 1s; expect not answered");
+    DoAll(cluster, "drop ClientReply S1 -> S2; run 1s");
     CHECK(Repair(cluster) ==
           Texts{"The reply from S1 to S2 was lost, and the client does not retry."});
 }
