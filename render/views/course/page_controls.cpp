@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "render/views/course/large_text.h"
 #include "render/views/course/lesson.h"
 #include "render/views/views.h"
 
@@ -97,7 +98,8 @@ void LeaveSideRun(const View& view) {
 void DrawPageControls(const View& view) {
     std::size_t number = 0;
     for (const ActionMarks::Mark& mark : std::exchange(view.ViewState<ActionMarks>().marks, {}))
-        DrawActionMark(view, mark, "###action-mark-" + std::to_string(++number));
+        DrawActionMark(WithTheme(view, PictureTheme(view)), mark,
+                       "###action-mark-" + std::to_string(++number));
     // The narration strip has this button, but neither a slide nor a bare view shows one.
     if (view.app_state.narration.in_side_run() && view.InLesson() &&
         (view.OnSlide() || view.ui.slide))
