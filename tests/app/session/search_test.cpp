@@ -56,6 +56,8 @@ TEST_CASE("search: the words that students use lead first to the run that explai
           {"脑裂", "minority-partition"},
           {"rollback", "lesson-07-log-repair"},
           {"one-way network", "symptom-deaf-leader"},
+          {"torn write", "torn-write"},
+          {"disk full", "symptom-disk-full"},
           {"lesson 7", "lesson-07-log-repair"}}) {
         const std::string typed = query;
         INFO(typed);

@@ -37,6 +37,7 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         {"highest-term", kRefuses},
         {"vote-rejected", kOutside},
         {"slow-disks", kSlow},
+        {"disk-full", kFailingDisk},
         {"done-and-gone", kNoEntry}};
     CHECK(std::ranges::count_if(session::Scenarios(), [](const auto& scenario) {
               return scenario.id.starts_with("symptom-");
