@@ -205,11 +205,16 @@ constexpr RuleSpec kRuleSpecs[] = {
      "",
      _("Restart as a follower, with the state on disk"),
      {0, "§5.2"}},
-    {Rule::kStopOnFailedWrite, "stop-on-failed-write", "", _("If a disk write fails, stop"), {}},
+    {Rule::kStopOnFailedWrite,
+     "stop-on-failed-write",
+     "",
+     _("If a disk write fails, stop (not in the paper)"),
+     {}},
     {Rule::kCheckDisk,
      "check-disk",
      "",
-     _("On restart, discard a torn write, but refuse to start if synced data is lost"),
+     _("On restart, discard a torn write, but refuse to start if synced data is lost (not in the "
+       "paper)"),
      {}},
 
     {Rule::kRedirect,
