@@ -455,11 +455,11 @@ TEST_CASE("why not: a slow disk is named, and crashing or restarting its server 
          {"S2's disk is hung", "\n  disk S2 ok  #"}},
         {"crash S2; disk S3 full; put x 1; run 1s",
          "answered C1",
-         {"S3's disk is full", "restart S3; disk S3 ok"}},
+         {"S3's disk is full", "\n  restart S2  #"}},
         {"crash S3; disk S3 damaged; put x 1; run 1s",
          "S3 commit 2",
          {"S3 cannot start"},
-         {"restart S3"}},
+         {"  # works in"}},
     });
 }
 

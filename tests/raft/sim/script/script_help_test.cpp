@@ -109,7 +109,7 @@ TEST_CASE("completion: a prefix expands to its possible continuations") {
     CHECK(Complete("crash ") ==
           std::vector<std::string>{"crash S1", "crash S2", "crash S3", "crash S4", "crash S5"});
     CHECK(Complete("crash S", {.server_count = 1}) == std::vector<std::string>{"crash S1"});
-    CHECK(Complete("crash S3 ") == std::vector<std::string>{"crash S3 at"});
+    CHECK(Complete("crash S3 ") == std::vector<std::string>{"crash S3 at", "crash S3 torn"});
     CHECK(Complete("crash S3 at p") == std::vector<std::string>{"crash S3 at persist"});
     CHECK(Complete("set backoff ") ==
           std::vector<std::string>{"set backoff naive", "set backoff fast"});
@@ -170,7 +170,7 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     const auto crash = Suggest("cra");
     REQUIRE(crash.size() >= 1);
     CHECK(crash[0].line == "crash ");
-    CHECK(crash[0].display_text == "crash SERVER [at STAGE]");
+    CHECK(crash[0].display_text == "crash SERVER [at STAGE] [torn]");
     CHECK(crash[0].description == FindCommand("crash")->summary);
 
     const auto server = Suggest("crash S3");
@@ -178,7 +178,7 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     CHECK(Suggest("crash ")[2].line == "crash S3 ");
     CHECK(Suggest("crash ")[2].display_text == "crash S3");
     CHECK(Suggest("crash ")[2].description == FindCommand("crash")->summary);
-    CHECK(Suggest("crash S3 at pers")[0].line == "crash S3 at persist");
+    CHECK(Suggest("crash S3 at pers")[0].line == "crash S3 at persist ");
     CHECK(Suggest("und")[0].line == "undo");
 
     const auto option = Suggest("set heart");
@@ -195,7 +195,7 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     const auto later = Suggest("at 5ms cra");
     REQUIRE(later.size() >= 1);
     CHECK(later[0].line == "at 5ms crash ");
-    CHECK(later[0].display_text == "at 5ms crash SERVER [at STAGE]");
+    CHECK(later[0].display_text == "at 5ms crash SERVER [at STAGE] [torn]");
 }
 
 TEST_CASE("at: completion, parsing and execution agree on what can be scheduled") {
