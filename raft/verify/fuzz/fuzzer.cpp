@@ -314,7 +314,7 @@ class FuzzRun {
         if (rng_.OneIn(8)) SetCount(kSessions, rng_.In(1, 3));
         if (rng_.OneIn(3)) SetCount(kSnapshotEvery, rng_.In(1, 1 << rng_.In(0, 3)));
         if (rng_.OneIn(3)) SetCount(kChunk, rng_.In(4, 32));
-        if (rng_.OneIn(8 * rarity)) ChooseSizes();
+        if (rng_.OneIn(8 * rarity) && !IsFixed(kChunk)) ChooseSizes();
         if (!features_.uses_leases) return;
         if (rng_.OneIn(2)) SetDuration(kLease, rng_.In(50, 400) * kMillisecond);
         SetRatio(kClockDriftBound, features_.drift_bound);

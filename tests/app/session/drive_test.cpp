@@ -39,6 +39,7 @@ const std::vector<std::string> kShapes = {
     "partition {S S} {S S S}",
     "latency S S D..D",
     "loss S S N%",
+    "bandwidth S S NkB/s",
     "clock S 1.N",
     "fsync S D",
     "run D",
