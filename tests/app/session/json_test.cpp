@@ -80,8 +80,8 @@ TEST_CASE("json: the whole state has every part, in order") {
     std::string keys;
     for (const auto& [key, value] : state.items()) keys += key + " ";
     CHECK(keys ==
-          "ok now_us servers messages requests cuts violations violation_count verdicts bugs "
-          "stalls stall_count branch branches bookmarks ");
+          "ok now_us servers messages requests client_messages cuts violations violation_count "
+          "verdicts bugs stalls stall_count branch branches bookmarks ");
     CHECK(ToJsonLine(state.at("cuts")) == R"([["S1","S2"]])");
     CHECK(ToJsonLine(state.at("messages")) == "[]");
     CHECK(ToJsonLine(state.at("violations")) == "[]");
