@@ -36,7 +36,7 @@ endif()
 # The sources that decide how a package for students plays. Their digest is alone in a generated
 # file, so an edit recompiles nothing else.
 set(patterns raft/*.h raft/*.cpp render/*.h render/*.cpp app/session/*.h app/session/*.cpp
-    app/web/*.h app/web/*.cpp app/web/*.js app/web/*.html app/web/*.py app/export/package_file.cpp
+    app/web/*.h app/web/*.cpp app/web/*.js app/web/*.html app/web/*.css app/web/*.py app/export/package_file.cpp
     assets/*.raft assets/*.json assets/*.po)
 list(TRANSFORM patterns PREPEND ${PROJECT_SOURCE_DIR}/)
 file(GLOB_RECURSE paths CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${patterns})

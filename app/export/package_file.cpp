@@ -11,6 +11,7 @@
 #include "app/os/files.h"
 #include "app/session/package_player.h"
 #include "app/session/session_file.h"
+#include "render/views/course/lesson.h"
 #include "render/widgets/svg_canvas.h"
 
 namespace app::exports {
@@ -22,6 +23,30 @@ namespace {
 
 // app/web/pack.py puts this element into standalone.html, empty, and the digest of its sources too.
 constexpr std::string_view kPackageStartTag = R"(<script id="package" type="application/json">)";
+
+// The page shows the contents of this element while the rest of the file loads.
+constexpr std::string_view kContentStartTag = R"(<div id="content">)";
+
+// Returns the package's table of contents in every language, of which the style sheet shows one.
+std::string FirstPage(const render::views::PackageSummary& summary) {
+    std::string html;
+    for (const std::string_view code : raft::Languages()) {
+        const raft::Language language = *raft::LanguageOf(code);
+        // Not `Title`: its default needs a catalog that the web app may not have downloaded.
+        const std::string title = !summary.title.empty()     ? summary.title
+                                  : summary.rows.size() == 1 ? summary.Title().In(language)
+                                                             : "Raftarium";
+        html.append(R"(<div class="course first" lang=")").append(code).append("\"><h1>");
+        html.append(render::EscapeXml(title)).append("</h1><ul>");
+        for (const auto& row : summary.rows) {
+            const std::string name =
+                render::views::NumberedTitle(row.lesson_number, row.title.In(language));
+            html.append("<li><b>").append(render::EscapeXml(name)).append("</b></li>");
+        }
+        html += "</ul></div>";
+    }
+    return html;
+}
 
 // There is one item, because platforms combine the scores of several in surprising ways. Its
 // identifier is constant, so that a replaced package is still the same item. There is no mastery
@@ -82,6 +107,8 @@ Result<std::string> EncodePackage(const render::views::Package& package,
     for (const char c : session::PackageAsJson(package))
         json += c == '<' ? "\\u003c" : std::string(1, c);
     page.value().insert(tag_at + kPackageStartTag.size(), json);
+    if (const std::size_t at = page.value().find(kContentStartTag); at != std::string::npos)
+        page.value().insert(at + kContentStartTag.size(), FirstPage(player.value().summary()));
     if (!package.is_scorm) return page;
     const std::string title =
         package.title.empty() ? player.value().summary().Title().english() : package.title;

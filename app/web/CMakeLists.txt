@@ -5,7 +5,6 @@
 add_library(app_web OBJECT
     browser_glyphs.cpp
     console.cpp
-    screen_reader.cpp
     web_platform.cpp)
 target_link_libraries(app_web PUBLIC app_export imgui_backends)
 target_compile_options(app_web PRIVATE -fno-exceptions)
@@ -18,7 +17,7 @@ target_link_libraries(program PRIVATE app_web)
 set_target_properties(program PROPERTIES OUTPUT_NAME raftarium)
 target_link_options(program PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
     -sALLOW_MEMORY_GROWTH=1 -sSTACK_SIZE=1MB -sENVIRONMENT=web -sMODULARIZE=1
-    -sEXPORT_NAME=Raftarium -sINVOKE_RUN=0 -sEXPORTED_RUNTIME_METHODS=FS,ccall,ENV,callMain
+    -sEXPORT_NAME=Raftarium -sINVOKE_RUN=0 -sEXPORTED_RUNTIME_METHODS=FS,ccall,ENV,callMain,UTF8ToString
     -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0
     # A function that is inlined into its caller cannot be moved to the second download.
     -sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=40)

@@ -3,7 +3,10 @@
 
 let canvas = document.querySelector('canvas');
 let webgl = null;  // The canvas's context, if a GPU draws it.
-const splash = document.querySelector('main');
+const root = document.documentElement;
+const header = document.querySelector('header');
+const content = document.getElementById('content');
+const splash = document.getElementById('splash');
 const progressBar = document.querySelector('progress');
 const urlOptions = new URLSearchParams(location.hash.slice(1));
 let chinese = /^zh/.test(urlOptions.get('lang') ?? navigator.language);
@@ -12,7 +15,8 @@ let chinese = /^zh/.test(urlOptions.get('lang') ?? navigator.language);
 function fatal(english, inChinese) {
   if (canvas.hidden) return;
   splash.textContent = chinese ? inChinese : english;
-  for (const part of document.body.children) part.hidden = part !== splash;
+  document.querySelector('dialog').remove();
+  for (const part of document.querySelectorAll('body > *, main > *')) part.hidden = !part.contains(splash);
   if (window.parent !== window) window.parent.postMessage({raftarium: {failed: true}}, '*');
 }
 
@@ -46,14 +50,18 @@ const filesAsText = {};
 // Whether this is standalone.html, which contains the program with the Chinese catalog (pack.py).
 const isStandalone = Boolean(window.inlinedProgram);
 
-// Decodes the output of `base91` in pack.py. `text` begins with its 91 digits.
-function decodeBase91(text) {
-  const values = new Map([...text.slice(0, 91)].map((digit, value) => [digit, value]));
-  const bytes = new Uint8Array((text.length - 91) / 16 * 13);
-  let bits = 0, bitCount = 0, length = 0;
-  for (let at = 91; at < text.length; at += 2) {
-    bits = bits << 13 | values.get(text[at]) * 91 + values.get(text[at + 1]);
-    for (bitCount += 13; bitCount >= 8; bitCount -= 8) bytes[length++] = bits >> bitCount - 8;
+// Decodes the output of `base116` in pack.py. `text` begins with its 116 digits.
+function decodeBase116(text) {
+  const values = new Uint8Array(128);
+  for (let value = 0; value < 116; ++value) values[text.charCodeAt(value)] = value;
+  const bytes = new Uint8Array((text.length - 116) / 7 * 6);
+  let length = 0;
+  for (let at = 116; at < text.length;) {
+    let block = 0;
+    for (const end = at + 7; at < end; ++at) block = block * 116 + values[text.charCodeAt(at)];
+    for (const half of [block / 2 ** 24, block]) {
+      for (let shift = 16; shift >= 0; shift -= 8) bytes[length++] = half >> shift;
+    }
   }
   // An xz stream ends with "YZ", so the zeros after it are padding.
   while (length > 0 && bytes[length - 1] === 0) length -= 1;
@@ -61,7 +69,7 @@ function decodeBase91(text) {
 }
 
 async function streamOf(name, asked) {
-  if (isStandalone && name === 'program.bin') return new Response(decodeBase91(inlinedProgram)).body;
+  if (isStandalone && name === 'program.bin') return new Response(decodeBase116(inlinedProgram)).body;
   if (!canFetch) {
     if (!filesAsText[name]) await runScript(`${name}.js`);
     const bytes = Uint8Array.from(atob(filesAsText[name]), letter => letter.charCodeAt(0));
@@ -77,7 +85,7 @@ const fetchTranslations = () => streamOf('chinese.bin')
     .then(bytes => new Response(bytes.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer())
     .catch(() => null);
 
-// Yields the four parts that pack.py concatenated, each as soon as it is complete.
+// Yields the parts that pack.py concatenated, each as soon as it is complete.
 async function* programParts() {
   try {
     const packed = await streamOf('program.bin', window.asked);
@@ -95,7 +103,9 @@ async function* programParts() {
       }
       return bytes.buffer;
     };
-    const lengths = new Uint32Array(await take(4 * 4));
+    const [count] = new Uint32Array(await take(4));
+    const lengths = new Uint32Array(await take(4 * count));
+    progressBar.value = 0;
     progressBar.max = lengths.reduce((sum, length) => sum + length);
     for (const length of lengths) yield await take(length);
   } catch (error) {
@@ -140,8 +150,44 @@ function requestGpu() {
   return null;
 }
 
+// A large screen gets larger text. Device pixels are counted, since zooming does not change them.
+function fitText() {
+  const isLarge = window.parent === window && matchMedia('(pointer: fine)').matches &&
+      innerWidth * devicePixelRatio >= 1800 && innerHeight * devicePixelRatio >= 850;
+  root.style.setProperty('--screen', isLarge ? 1.25 : 1);
+}
+
+// The id of the built-in lesson whose beginning the URL names, or undefined.
+const linkedLesson = /^#(lesson-[\w-]+)(&(lang|theme)=\w+)*$/.exec(location.hash)?.[1];
+
+// Shows the page that the program will begin with, as first_pages.js has saved it. A returning
+// visitor may continue elsewhere, and has the program in the cache.
+async function showFirstPage() {
+  const name = location.hash ? linkedLesson : 'start';
+  if (!name || !canFetch || isStandalone || location.search === '?view' ||
+      navigator.serviceWorker?.controller) return;
+  const language = chinese ? 'zh' : 'en';
+  const page = await (await fetch(`first/${name}.${language}.json`)).json();
+  if (splash.hidden || canvas.hidden) return;
+  const theme = urlOptions.get('theme') ?? (root.classList.contains('dark') ? 'dark' : 'light');
+  Object.assign(root, {className: `${page.layout} ${theme}`, lang: language});
+  document.title = page.title;
+  header.innerHTML = page.header;
+  content.innerHTML = page.content;
+  for (const control of document.querySelectorAll('[data-key]')) {
+    control.disabled = true;
+    control.removeAttribute('href');
+  }
+  splash.hidden = true;
+}
+
 async function load() {
   splash.textContent = 'Raftarium';
+  splash.hidden = content.hasChildNodes();  // An exported package has its table of contents there.
+  fitText();
+  window.addEventListener('resize', fitText);
+  showFirstPage().catch(() => {});  // The program will show the same.
+  progressBar.ariaLabel = chinese ? '正在加载' : 'Loading';
   progressBar.hidden = false;
   const translations = chinese && !isStandalone ? fetchTranslations() : null;
   if (!await canRun()) return;

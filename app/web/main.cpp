@@ -5,6 +5,7 @@
 #include <emscripten/html5.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
@@ -26,13 +27,13 @@
 #include "app/session/main_loop.h"
 #include "app/session/package_player.h"
 #include "app/web/browser_glyphs.h"
-#include "app/web/screen_reader.h"
 #include "app/web/web_platform.h"
 #include "imgui.h"
 #include "imgui_internal.h"
 #include "raft/base/embedded_catalogs.h"
 #include "raft/sim/events/translator.h"
 #include "render/views/actions.h"
+#include "render/views/html/html_page.h"
 
 namespace {
 
@@ -103,6 +104,7 @@ app::session::Session Opened(const LaunchRequest& request, app::session::Session
     return std::move(session.value());
 }
 
+using render::views::HtmlPage;
 using render::views::Page;
 
 // The whole application state. It lives as long as the page.
@@ -113,6 +115,7 @@ struct WebApp {
         if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Page::kStart);
     }
     void Begin();
+    [[nodiscard]] HtmlPage& html_page() { return ui.view_state.Of<HtmlPage>(); }
     // Loads the package that app/web/page.js has left in the file system, if there is one.
     void LoadPackage();
     // Returns the saved settings or, on the first visit, defaults that match the browser.
@@ -139,7 +142,9 @@ struct WebApp {
     app::session::Stopwatch clock{};
     std::string clipboard{};
     std::string returned_string{};  // Backs the strings returned to JavaScript.
-    app::web::ScreenReaderFeed screen_reader{};
+    bool is_embedded_view = false;  // In a <raftarium-view>.
+    // The parts of the HTML page that JavaScript has.
+    std::array<std::string, HtmlPage::kPartCount> sent_html{};
 
     // In an exported package: its player, and the revision of the last report to the page.
     std::optional<app::session::PackagePlayer> package_player{};
@@ -162,6 +167,8 @@ app::session::Surface BeginFrame() {
                                   surface.framebuffer_size.y / surface.size.y};
     // Not capped, so that the one frame after a long wait ends the timer that it waited for.
     io.DeltaTime = std::max(static_cast<float>(web_app->clock.Lap()) / 1e6F, 1e-5F);
+    web_app->html_page().is_enabled = true;
+    web_app->html_page().keeps_drawn_layout = web_app->is_embedded_view;
     return surface;
 }
 
@@ -347,6 +354,7 @@ void WebApp::Begin() {
 void WebApp::OpenView(const std::string& address, const std::string& suspended_state) {
     const auto state = app::Json::parse(suspended_state, nullptr, false);
     const bool resumes = state.is_object();
+    is_embedded_view = true;
     const auto link = app::session::ParseLink(address);
     view_link = link.ok() ? link.value() : app::session::Link();
     LaunchRequest request = launch;
@@ -405,10 +413,15 @@ std::string WebApp::SuspendView() {
 
 extern "C" {
 
-// The canvas has been resized and cleared. REQUIRES: all lengths are positive.
+// The canvas has been resized and cleared. The window is as large as the canvas and the HTML beside
+// it together. REQUIRES: all lengths are positive.
 EMSCRIPTEN_KEEPALIVE void resize_surface(float width, float height, float pixels_wide,
-                                         float pixels_tall) {
-    web_app->surface = {{width, height}, {pixels_wide, pixels_tall}, 1};
+                                         float pixels_tall, float window_width,
+                                         float window_height) {
+    using render::views::SuggestedScale;
+    const float density =
+        SuggestedScale({window_width, window_height}) / SuggestedScale({width, height});
+    web_app->surface = {{width, height}, {pixels_wide, pixels_tall}, density};
     web_app->rasterizer.reset();
     web_app->loop->Wake();
 }
@@ -534,6 +547,13 @@ EMSCRIPTEN_KEEPALIVE bool takes_tab(int backward) {
     return web_app->ui.keyboard_focus.TakesTab(backward != 0);
 }
 
+// Whether Shift+Tab should leave the canvas, since nothing in it has the keyboard.
+EMSCRIPTEN_KEEPALIVE bool lacks_focus() {
+    const render::views::UiState& ui = web_app->ui;
+    return ui.keyboard_focus.current() == 0 && ui.dialogs.empty() && !ui.menu_popup_opened &&
+           (ui.page == Page::kSession || IsCoursePage(ui.page));
+}
+
 // Returns the text cursor's x (`component` = 0), y (1) or height (2).
 EMSCRIPTEN_KEEPALIVE float caret(int component) {
     const ImGuiPlatformImeData& ime_data = ImGui::GetCurrentContext()->PlatformImeData;
@@ -599,10 +619,25 @@ EMSCRIPTEN_KEEPALIVE void load_translations(const char* code, const char* bytes,
     if (web_app != nullptr) web_app->loop->Wake();
 }
 
+// Returns the text of an `HtmlPage::Part`, or null if it is the same as at the last call.
+EMSCRIPTEN_KEEPALIVE const char* take_html(std::size_t part) {
+    const std::string& text = web_app->html_page().parts.at(part);
+    std::string& sent = web_app->sent_html.at(part);
+    return text == sent ? nullptr : (sent = text).c_str();
+}
+
+// The user has operated the HTML control with this key. `value` is the text of a field.
+EMSCRIPTEN_KEEPALIVE void operate(const char* key, const char* value) {
+    web_app->loop->Wake();
+    // Each input gets a frame of its own.
+    web_app->loop->input_sequencer().BeforePress();
+    web_app->html_page().input.key = key;
+    web_app->html_page().input.value = value;
+}
+
 // Returns new screen reader announcements, one per line. Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* take_announcements() {
-    web_app->returned_string =
-        web_app->screen_reader.TakeAnnouncements(web_app->session.visible_session(), web_app->ui);
+    web_app->returned_string = std::exchange(web_app->html_page().announcements, {});
     return web_app->returned_string.c_str();
 }
 

@@ -7,9 +7,11 @@ BUILD contains raftarium.js, raftarium.wasm, source_digest.txt and assets/. PAGE
 import base64
 import gzip
 import hashlib
+import json
 import lzma
 import pathlib
 import re
+import shutil
 import struct
 import subprocess
 import sys
@@ -47,11 +49,6 @@ def read_leb128(module, at):
     return sum((byte & 127) << 7 * i for i, byte in enumerate(digits[0])), digits.end()
 
 
-def leb128(number):
-    """Encodes a number below 2**31 in five bytes, which are valid as both signed and unsigned."""
-    return bytes(number >> 7 * i & 127 | (128 if i < 4 else 0) for i in range(5))
-
-
 def data_segments(module):
     """Yields the memory address, file offset and length of each data segment."""
     at = 8  # After the magic number and the version.
@@ -68,48 +65,53 @@ def data_segments(module):
 
 
 def late_texts():
-    """Yields the embedded texts that the start page does not read."""
-    for path in sorted(root.glob("assets/scenarios/*.raft")):
-        # The start page lists the header comments, and the default scenario is open behind it.
-        if path.stem != "first-election":
-            yield re.sub(rb"\A(#.*\n)*", b"", path.read_bytes())
+    """Yields the name and bytes of each embedded text that the start page does not read."""
     for path in sorted(root.glob("assets/data/*.json")):
         if path.name not in ("bugs.json", "profiles.json"):
-            yield path.read_bytes()
-    yield from (path.read_bytes() for path in build.glob("assets/fonts/characters.txt"))
+            yield path.name, path.read_bytes()
+    yield from ((path.name, path.read_bytes()) for path in build.glob("assets/fonts/characters.txt"))
+    # A lesson can start when its script and everything before it have arrived.
+    for path in sorted(root.glob("assets/scenarios/*.raft"), key=lambda one: (one not in lessons, one)):
+        # The start page lists the header comments, and the default scenario is open behind it.
+        if path.stem != "first-election":
+            yield path.stem, re.sub(rb"\A(#.*\n)*", b"", path.read_bytes())
 
 
-def defer_texts(first, rest):
-    """Returns both modules, with `late_texts` blank in memory until `rest` is instantiated."""
+def defer_texts(first):
+    """Returns the module with `late_texts` blank, and the name, address and bytes of each."""
     first = bytearray(first)
     segments = list(data_segments(first))
     moved = []
-    for text in late_texts():
+    for name, text in late_texts():
         at = first.index(text)
         [address] = (base + at - start for base, start, length in segments
                      if start <= at < start + length)
         first[at:at + len(text)] = b"\n" * len(text)
-        moved.append(SEGMENT_START + leb128(address) + SEGMENT_END + leb128(len(text)) + text)
-    section = leb128(len(moved)) + b"".join(moved)
-    return first, rest + bytes([DATA_SECTION]) + leb128(len(section)) + section
+        moved.append((name, address, text))
+    return first, moved
+
+
+def our_script(*names):
+    """Returns these JavaScript files without their indentation and comment lines."""
+    return re.sub(rb"(?m)^ *(//.*)?", b"", b"".join((sources / f"{name}.js").read_bytes() for name in names))
 
 
 def script():
-    """Returns the program's JavaScript, without our indentation and comment lines."""
-    names = "storage", "package", "projector", "page"
-    ours = b"".join((sources / f"{name}.js").read_bytes() for name in names)
+    """Returns the program's JavaScript."""
+    table = json.dumps([[name, address] for name, address, _ in texts])
     return b"\n".join((b"'use strict';", (build / "raftarium.js").read_bytes(),
-                       re.sub(rb"(?m)^ *(//.*)?", b"", ours)))
+                       b"const kLateTexts = %s;" % table.encode(),
+                       our_script("storage", "package", "projector", "html", "page")))
 
 
-def program(catalog, modules):
-    """Returns program.bin: four lengths and the four parts that load.js reads, xz-compressed."""
-    parts = [script(), catalog, *modules]
+def program(catalog):
+    """Returns program.bin: the number of parts, their lengths and the parts, xz-compressed."""
+    parts = [script(), catalog, first, rest, *(text for _, _, text in texts)]
     # xz needs a decompressor in load.js, but its output is a fifth smaller than gzip's.
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
            "dict_size": 1 << 23, "lc": 4, "pb": 0}
-    return lzma.compress(struct.pack("<4I", *map(len, parts)) + b"".join(parts),
-                         check=lzma.CHECK_CRC32, filters=[how])
+    table = struct.pack(f"<{1 + len(parts)}I", len(parts), *map(len, parts))
+    return lzma.compress(table + b"".join(parts), check=lzma.CHECK_CRC32, filters=[how])
 
 
 def language_name():
@@ -146,31 +148,44 @@ def license_comment():
     return b"<!--\n%s-->\n" % re.sub("--+", "-", notices).encode()
 
 
-def base91(data):
-    """Returns the 91 digits, and then two of them for every 13 bits of `data`, padded with zeros."""
-    # The text goes into a JavaScript string, and a "<" could begin an HTML comment.
-    digits = bytes(code for code in range(ord("!"), ord("~") + 1) if code not in b"'\\<")
+def base116(data):
+    """Returns the 116 digits, and then seven of them for every six bytes of `data`, padded with zeros."""
+    # The text goes into a JavaScript string, and a "<" could begin an HTML comment. The control
+    # characters are those that no parser or file transfer changes, unlike NUL, CR or ESC.
+    codes = *range(0x01, 0x09), *range(0x0E, 0x1A), *range(0x1C, 0x7F)
+    digits = bytes(code for code in codes if code not in b"'\\<")
     text = bytearray(digits)
-    for at in range(0, len(data), 13):
-        block = int.from_bytes(data[at:at + 13].ljust(13, b"\0"), "big")
-        for shift in range(7 * 13, -1, -13):
-            text.extend(digits[digit] for digit in divmod(block >> shift & 0x1FFF, 91))
+    for at in range(0, len(data), 6):
+        block = int.from_bytes(data[at:at + 6].ljust(6, b"\0"), "big")
+        text.extend(digits[block // 116**power % 116] for power in range(6, -1, -1))
     return bytes(text)
+
+
+def index_page():
+    """Returns index.html with the style sheet inside, which saves a round trip."""
+    style = re.sub(rb"(?s)/\*.*?\*/", b"", (sources / "page.css").read_bytes())
+    style = re.sub(rb"\s*([{};,])\s*|(:) ", rb"\1\2", style).strip()
+    return (sources / "index.html").read_bytes().replace(
+        b'<link rel="stylesheet" href="page.css">', b"<style>%s</style>" % style)
 
 
 def standalone(files, whole_program):
     """Returns the whole app as one page. app/export/package_file.cpp fills in its element "package"."""
-    # Base64 and Base85 would exceed 2 MiB, PHP's default upload limit.
-    inlined = base91(whole_program)
+    # Base64 and Base91 would exceed 2 MiB, PHP's default upload limit.
+    inlined, step = base116(whole_program), 100_000
+    # The browser runs each piece when it arrives, which moves the progress bar.
+    pieces = b"".join(b"<script>inlinedProgram += '%s'; bar.value = %d;</script>\n"
+                      % (inlined[at:at + step], at) for at in range(0, len(inlined), step))
     assert not re.search(rb"</script|<!--", files["load.js"], re.I)
     scripts = (b"<!-- Sources: %s -->\n"
                b'<script id="package" type="application/json"></script>\n'
-               b"<script>window.inlinedProgram = '%s';</script>\n<script>%s</script>"
-               % ((build / "source_digest.txt").read_bytes(), inlined, files["load.js"]))
-    html = files["index.html"]
+               b"<script>var inlinedProgram = '', bar = document.querySelector('progress');\n"
+               b"bar.hidden = false; bar.max = %d;</script>\n%s<script>%s</script>"
+               % ((build / "source_digest.txt").read_bytes(), len(inlined), pieces, files["load.js"]))
+    html = files["index.html"].replace(
+        b"icon.svg", b"data:image/svg+xml;base64," + base64.b64encode(files["icon.svg"]))
     for pattern, replacement in (
             (rb" *if \(origin.*\n", b""),
-            (rb"icon\.svg", b"data:image/svg+xml;base64," + base64.b64encode(files["icon.svg"])),
             (rb"(?s)<p>Raftarium's load\.js.*?</p>",
              "<p>This file is incomplete, or scripts are blocked here. Download it, and open it in a "
              'browser.<br><span lang="zh-CN">此文件不完整，或此处禁止运行脚本。请下载后用浏览器打开。'
@@ -181,22 +196,26 @@ def standalone(files, whole_program):
     return html + license_comment()
 
 
-modules, catalog = defer_texts(*split()), chinese()
+lessons = sorted(root.glob("assets/scenarios/lesson-*.raft"))
+(first, rest), catalog = split(), chinese()
+first, texts = defer_texts(first)
 # The names avoid .xz and .gz, which some servers decompress or reject.
-files = {"program.bin": program(language_name(), modules),
+files = {"program.bin": program(language_name()), "index.html": index_page(),
          "chinese.bin": gzip.compress(catalog, 9, mtime=0)}
-for name in "index.html", "load.js", "offline.js", "embed.js", "example.html":
+for name in "offline.js", "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
 xz = root / "build/third_party/xz/node_modules/xz-decompress/dist/package/xz-decompress.min.js"
-files["load.js"] = b"'use strict';" + xz.read_bytes() + b"\n" + files["load.js"]
+files["load.js"] = b"'use strict';" + xz.read_bytes() + b"\n" + our_script("load")
 files["icon.svg"] = (root / "app/packaging/raftarium.svg").read_bytes()
 # The catalog repeats the program's English messages, so it is half as large in the same stream.
-files["standalone.html"] = standalone(files, program(catalog, modules))
+files["standalone.html"] = standalone(files, program(catalog))
 for name in "program.bin", "chinese.bin", "standalone.html":
     files[name + ".js"] = b"filesAsText['%s'] = '%s';\n" % (name.encode(), base64.b64encode(files[name]))
 digest = hashlib.sha256(b"".join(files.values())).hexdigest()[:12]
 files["offline.js"] = files["offline.js"].replace(b"@VERSION@", digest.encode())
 
-page.mkdir(parents=True, exist_ok=True)
+shutil.rmtree(page / "first", ignore_errors=True)
+(page / "first").mkdir(parents=True)
+run("node", sources / "first_pages.js", build, page / "first", *(path.stem for path in lessons))
 for name, contents in files.items():
     (page / name).write_bytes(contents)

@@ -165,5 +165,5 @@ function revealFrame() {
     frame.style.maxHeight = `calc(100vh - ${kNavigationBarHeight}px)`;
     frame.scrollIntoView({block: 'end', behavior: 'instant'});
   }
-  canvas.focus({preventScroll: true});
+  focusPage('h1');
 }

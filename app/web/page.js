@@ -27,7 +27,7 @@ function notify(english, inChinese, text = '') {
 }
 aside.querySelector('button').addEventListener('click', () => {
   aside.hidden = true;
-  canvas.focus({preventScroll: true});
+  focusPage();
 });
 
 // ---- Frames ----
@@ -57,6 +57,7 @@ function draw() {
   if (!isRunning || !drawsFrames || canvas.hidden) return;
   const seconds = program._draw_frame();
   drawProjector();
+  updateHtml(program);
   updateTextFocus();
   updateLanguage();
   pushHistoryGuard();
@@ -77,7 +78,8 @@ function fit(module) {
   shownSize = [wide, tall];
   canvas.width = Math.max(Math.round(wide * pixelRatio), 1);
   canvas.height = Math.max(Math.round(tall * pixelRatio), 1);
-  module._resize_surface(wide, tall, canvas.width, canvas.height);
+  const windowSize = hasLayout('drawn') ? shownSize : [document.body.clientWidth, innerHeight];
+  module._resize_surface(wide, tall, canvas.width, canvas.height, ...windowSize);
 }
 
 // ---- Drawing with a GPU ----
@@ -177,10 +179,14 @@ const touches = new Map();
 let press = null;  // The current touch. Its `kind` is empty until the gesture is recognized.
 let pinch = 0;
 
-const button = (which, down) => { program._button(which, down); wake(); };
+function button(which, down) {
+  hasLayout('drawn') ? call('button', which, down) : program._button(which, down);
+  wake();
+}
 
 function point(event) {
-  program._pointer(event.clientX, event.clientY, event.pointerType === 'touch' ? 1 : 0);
+  const {left, top} = canvas.getBoundingClientRect();
+  program._pointer(event.clientX - left, event.clientY - top, event.pointerType === 'touch' ? 1 : 0);
   wake();
 }
 
@@ -219,6 +225,7 @@ canvas.addEventListener('pointerdown', event => {
 canvas.addEventListener('pointermove', event => {
   if (touches.has(event.pointerId)) touches.set(event.pointerId, event);
   if (touches.size === 2) {
+    if (!hasLayout('drawn')) return;  // The browser zooms the whole page.
     const now = pinchDistance();
     program._zoom_by(now / pinch);
     pinch = now;
@@ -250,10 +257,16 @@ function onPointerUp(event) {
 }
 canvas.addEventListener('pointerup', onPointerUp);
 canvas.addEventListener('pointercancel', onPointerUp);
+// The pointer has moved on to the HTML beside the canvas.
+canvas.addEventListener('pointerleave', ({pointerType}) => {
+  if (pointerType !== 'mouse' || hasLayout('drawn')) return;
+  program._pointer(-1, -1, 0);
+  wake();
+});
 canvas.addEventListener('contextmenu', event => event.preventDefault());
 canvas.addEventListener('wheel', event => {
   // When embedded, the wheel scrolls the host page until the canvas has the focus.
-  if (embedded && document.activeElement !== canvas) return;
+  if (!hasLayout('drawn') || (embedded && document.activeElement !== canvas)) return;
   event.preventDefault();
   // Firefox reports pixels, like other browsers, only if `deltaMode` is read after the deltas.
   const {deltaX, deltaY, deltaMode} = event;
@@ -264,8 +277,16 @@ canvas.addEventListener('wheel', event => {
 
 // ---- Keys and text ----
 
-const call = (name, ...values) => program.ccall(
-    name, 'number', values.map(value => typeof value === 'string' ? 'string' : 'number'), values);
+// While a lesson runs before the other scripts have arrived: the input that could open one of them.
+let heldCalls = null;
+
+function call(name, ...values) {
+  const staysInLesson = name === 'is_shortcut' ||
+      (name === 'operate' && /^(next|back|act|choice .*)$/.test(values[0]) && !heldCalls?.length);
+  if (heldCalls && !staysInLesson) return void heldCalls.push([name, ...values]);
+  return program.ccall(
+      name, 'number', values.map(value => typeof value === 'string' ? 'string' : 'number'), values);
+}
 const mac = /Mac|iP/.test(navigator.platform);
 
 // Input methods work only with text fields, so a hidden one has the focus during text entry.
@@ -274,18 +295,20 @@ function updateTextFocus() {
   if (!document.hasFocus()) return;
   const wanted = program._wants_text() ? textInput : canvas;
   const now = document.activeElement;
-  if (now !== wanted && (now === textInput || now === canvas)) wanted.focus({preventScroll: true});
+  if (now !== wanted && (now === textInput || (wanted === textInput && !now.matches('input'))))
+    wanted.focus({preventScroll: true});
 }
 
 // Moves the text field to the caret, so that composed text and candidates appear there.
 function placeTextInput() {
   const [x, y, tall] = [0, 1, 2].map(which => program._caret(which));
+  const {left, top} = canvas.getBoundingClientRect();
   textInput.style.width = '1px';
   const wide = Math.min(textInput.scrollWidth + 2, canvas.clientWidth);
   Object.assign(textInput.style, {
     width: `${wide}px`,
-    left: `${Math.min(x, canvas.clientWidth - wide)}px`,
-    top: `${y + (tall - textInput.offsetHeight) / 2}px`
+    left: `${left + Math.min(x, canvas.clientWidth - wide)}px`,
+    top: `${top + y + (tall - textInput.offsetHeight) / 2}px`
   });
 }
 
@@ -324,10 +347,13 @@ function key(event) {
   if (!pastes) event.preventDefault();
   if (sign && !event.altKey) call('text', event.key);
 }
-for (const element of [canvas, textInput]) {
-  element.addEventListener('keydown', key);
-  element.addEventListener('keyup', key);
-}
+document.addEventListener('keydown', event => {
+  const isOnCanvas = event.target === textInput || (event.target === canvas && hasLayout('drawn'));
+  // The text view comes before the canvas.
+  if (isOnCanvas && event.key === 'Tab' && event.shiftKey && program._lacks_focus()) return;
+  if (isOnCanvas || !isForHtml(event)) key(event);
+});
+document.addEventListener('keyup', key);
 textInput.addEventListener('input', event => {
   if (event.isComposing) return placeTextInput();
   if (textInput.value) call('text', textInput.value);
@@ -434,7 +460,6 @@ let progressStore = null;  // In an exported package; see package.js.
 // Passes the package and the student's earlier progress to the program.
 function openPackage(FS) {
   const contents = JSON.parse(packageText);
-  if (contents.title) document.title = contents.title;
   progressStore =
       contents.scorm ? new ScormProgress(ScormProgress.findApi()) : new BrowserProgress(packageText);
   FS.writeFile('/tmp/package.json', packageText);
@@ -503,18 +528,12 @@ document.addEventListener('drop', event => {
 
 // ---- Screen readers and embedding pages ----
 
-const said = document.getElementById('said');
 const read = name => program.ccall(name, 'string', [], []);
 let done = '';
 
 function announce() {
   const news = read('take_announcements').trim();
-  if (news) {
-    const lines = document.createElement('p');
-    lines.textContent = news;
-    said.append(lines);
-    while (said.children.length > 20) said.firstChild.remove();
-  }
+  if (news) say(`${news}\n`);
   const now = read('last_command');
   if (embedded && (news || now !== done))
     tellParent({command: now !== done ? now : '', announcement: news});
@@ -541,23 +560,6 @@ window.addEventListener('message', ({source, data}) => {
     source.postMessage({raftarium: reply}, {targetOrigin: '*'});
     if (isCommand) wake();
   }).catch(reportCrash);
-});
-for (const button of document.querySelectorAll('.spoken button')) {
-  button.addEventListener('click', () => {
-    for (const down of [1, 0]) call('key', button.value, button.value, down, 0, 0);
-    wake();
-  });
-}
-document.querySelector('.spoken form').addEventListener('submit', async event => {
-  event.preventDefault();
-  await running;
-  const field = event.target.elements[0];
-  const result = answer(field.value);
-  const line = document.createElement('p');
-  line.textContent = result.error ?? (result.help || 'ok');
-  said.append(line);
-  field.value = '';
-  wake();
 });
 
 // ---- Inside a <raftarium-view> ----
@@ -624,7 +626,7 @@ const viewCalls = {
 // ---- Languages ----
 
 let translations = null;  // The Chinese catalog, or a promise of it, once requested.
-let language = 'en';
+let language = '';
 
 function installTranslations(module, bytes) {
   module.ccall('load_translations', null, ['string', 'array', 'number'],
@@ -635,10 +637,7 @@ async function updateLanguage() {
   const now = read('language');
   chinese = now === 'zh';
   if (now === language) return;
-  document.documentElement.lang = language = now;
-  const labels = chinese ? ['返回', '继续', '命令'] : ['Back', 'Continue', 'Command'];
-  document.querySelectorAll('.spoken button, .spoken span')
-      .forEach((element, i) => { element.textContent = labels[i]; });
+  root.lang = language = now;
   if (!chinese || await translations) return;
   translations = fetchTranslations();
   const bytes = await translations;
@@ -673,7 +672,7 @@ const page = {
     if (wanted === isFullscreen) return;
     isFullscreen = wanted;
     const done =
-        wanted ? document.documentElement.requestFullscreen?.() : document.exitFullscreen();
+        wanted ? root.requestFullscreen?.() : document.exitFullscreen();
     done?.catch(() => { program._set_fullscreen(0); isFullscreen = false; });
   },
   font(family, weight, bytes) {
@@ -816,6 +815,10 @@ async function instantiate(first, script, catalog) {
   });
   installTranslations(module, catalog);
   module.complete = rest => WebAssembly.instantiate(rest, {primary});
+  module.addText = (address, bytes) => {
+    const {buffer} = Object.values(primary).find(one => one instanceof WebAssembly.Memory);
+    new Uint8Array(buffer).set(new Uint8Array(bytes), address);
+  };
   return module;
 }
 
@@ -833,24 +836,39 @@ function show(module) {
   const base = packageText ? '' : own;
   try {
     module.callMain([base, link, kFetched, appearance]);
-    fit(module);
-    if (!hosted) module._draw_only();
+    // The first frame decides the layout, and thereby the size of the canvas.
+    for (let i = 0; i < 2; ++i) {
+      fit(module);
+      if (hosted) break;
+      module._draw_only();
+      updateHtml(module);
+    }
   } catch (error) {
     if (error instanceof CodeNotLoaded) return false;
     throw error;
   }
   queuedCalls.length = 0;  // Discard input from before the first frame.
   splash.hidden = !canvas.hidden;
+  canvas.classList.remove('blank');
   performance.mark('first picture');
-  if (!embedded) canvas.focus({preventScroll: true});
+  if (!embedded && document.activeElement === document.body) focusPage('h1');
   return true;
 }
 
 function run(module) {
   program = module;
-  isRunning = progressBar.hidden = true;
+  isRunning = true;
   for (const [name, values] of queuedCalls) program[name](...values);
   new ResizeObserver(() => { fit(program); draw(); }).observe(canvas);
+  performance.mark('running');
+}
+
+function finishLoading() {
+  progressBar.hidden = true;
+  const held = heldCalls ?? [];
+  heldCalls = null;
+  for (const one of held) call(...one);
+  wake();
   resolveRunning();
   performance.mark('whole');
   if (progressStore instanceof ScormProgress) revealFrame();
@@ -862,6 +880,7 @@ async function start(nextPart, requestedTranslations) {
   // In standalone.html, this is the whole Chinese catalog; elsewhere, only the language's name.
   const catalog = nextPart();
   const [first, rest] = [nextPart(), nextPart()].map(part => part.then(WebAssembly.compile));
+  const texts = kLateTexts.map(() => nextPart());
   await takeNewVersion();
   const reading = embedded || packageText ? null : FileStore.read().catch(() => null);
   const script = urlOptions.get('src') && await fetch(urlOptions.get('src'))
@@ -878,8 +897,18 @@ async function start(nextPart, requestedTranslations) {
   const shown = quick && show(quick);
   const module = shown ? quick : await instantiate(...parts);
   await module.complete(await rest);
-  if (!shown) show(module);
-  run(module);
+  // A lesson starts as soon as its own script has arrived.
+  const startsEarly = !known && !embedded && !packageText;
+  for (const [i, [name, address]] of kLateTexts.entries()) {
+    module.addText(address, await texts[i]);
+    if (!startsEarly || name !== linkedLesson) continue;
+    heldCalls = [];
+    show(module);
+    run(module);
+  }
+  if (!isRunning && !shown) show(module);
+  if (!isRunning) run(module);
+  finishLoading();
 }
 window.addEventListener('error', ({error}) => {
   if (error instanceof WebAssembly.RuntimeError) reportCrash(error);

@@ -7,48 +7,19 @@
 // wait for the remaining code.
 'use strict';
 const {readFileSync, writeFileSync} = require('fs');
+const {startProgram} = require('./headless.js');
 
 const build = process.argv[2];
-const Raftarium = require(`${build}/raftarium.js`);
 const counting = new WebAssembly.Module(readFileSync(`${build}/counting.wasm`));
 
-// Stubs for the browser: every call succeeds, and nothing is drawn.
-const stub = answers => new Proxy(answers, {get: (own, name) => own[name] ?? (() => 1)});
-const create = () => ({});
-const graphics = stub({
-  createShader: create, createProgram: create, createBuffer: create, createTexture: create,
-  createVertexArray: create, getActiveUniform: () => ({name: '', size: 1}), getParameter: () => 4096,
-  getShaderInfoLog: () => '', getProgramInfoLog: () => '', getSupportedExtensions: () => [],
-  canvas: {},
-});
-const page = stub({measureLetter: () => [16, 0, 0, 16, 16], paintLetter: () => []});
-Object.assign(globalThis, {
-  window: {}, WebGLRenderingContext: class {},
-  document: {querySelector: () => ({getContext: () => graphics})},
-});
-
-// `tick` is the number of milliseconds that pass between two reads of the clock.
-async function visit(language, hasGpu, [wide, tall, pixelRatio, appearance, tick]) {
-  let exported;
-  let now = 0;
-  performance.now = () => now += tick;
-  page.hasGpu = hasGpu;
-  const program = await Raftarium({
-    page,
-    preRun: [({ENV}) => Object.assign(ENV, {HOME: '/home/1', LANG: `${language}.UTF-8`})],
-    instantiateWasm(imports, use) {
-      WebAssembly.instantiate(counting, imports).then(instance => {
-        exported = instance.exports;
-        use(instance);
-      });
-    },
-  });
-  const catalog = readFileSync(`${build}/assets/zh.mo`);
-  program.ccall('load_translations', null, ['string', 'array', 'number'],
-                ['zh', catalog, catalog.length]);
-  program.callMain(['https://example.org/raftarium/', '', '/tmp/fetched.raft', appearance]);
-  program._resize_surface(wide, tall, wide * pixelRatio, tall * pixelRatio);
-  for (let i = 0; i < 3; ++i) program._draw_only();
+async function visit(locale, hasGpu, [wide, tall, pixelRatio, appearance, tick]) {
+  const {program, exported} = await startProgram(build, counting, {locale, hasGpu, appearance, tick});
+  // The canvas has the whole window at first, and then only a part of it.
+  for (const [width, height] of [[wide, tall], [wide, tall * 0.42], [wide * 0.55, tall - 50]]) {
+    program._resize_surface(width, height, width * pixelRatio, height * pixelRatio, wide, tall);
+    for (let i = 0; i < 2; ++i) program._draw_only();
+    for (const part of [0, 0, 5]) program._take_html(part);
+  }
   // The program will not run again, so the profile can overwrite its memory.
   const {buffer} = Object.values(exported).find(one => one instanceof WebAssembly.Memory);
   return new Uint8Array(buffer, 0, exported.__write_profile(0, buffer.byteLength));

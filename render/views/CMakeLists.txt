@@ -44,6 +44,11 @@ raftarium_library(render_views
     dialogs/settings_dialog.cpp
     dialogs/share_dialogs.cpp
     dialogs/typed_input.cpp
+    html/actions_html.cpp
+    html/html_page.cpp
+    html/html_writer.cpp
+    html/narration_html.cpp
+    html/picture_html.cpp
     pages/experiment_charts.cpp
     pages/experiment_page.cpp
     pages/state_editor_page.cpp

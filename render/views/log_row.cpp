@@ -186,17 +186,6 @@ void DrawLostMark(Canvas& canvas, const Theme& theme, const Rect& box) {
     canvas.Line({box.min.x, box.max.y}, {box.max.x, box.min.y}, stroke);
 }
 
-// Returns the values in the node's snapshot if the view shows state machines, and otherwise "".
-std::string SnapshotValues(const View& view, const raft::Node& node) {
-    constexpr std::size_t kBytesMax = 1024;  // The snapshot is parsed in every frame.
-    const auto& snapshot = node.snapshot();
-    if (!view.Shows(raft::sim::ScreenPart::kValues) || !snapshot ||
-        snapshot->data->size() > kBytesMax)
-        return {};
-    const auto machine = raft::StateMachine::Restored(*snapshot->data, node.log().base().index);
-    return machine ? StateMachineText(*machine) : "";
-}
-
 // Draws the entries that a snapshot replaced as one block. Its last column shows lastIncludedTerm.
 void DrawSnapshotBlock(const View& view, Canvas& canvas, const raft::Node& node,
                        const LogRowLayout& layout) {
@@ -373,6 +362,16 @@ bool PrefersLargeCommands(const View& view, Index first, Index last) {
     if (terms_differ || (view.InLesson() && SettingsOf(view).has_several_terms))
         return TeachesConfigurations(view, first, last);
     return has_command;
+}
+
+std::string SnapshotValues(const View& view, const raft::Node& node) {
+    constexpr std::size_t kBytesMax = 1024;  // The snapshot is parsed in every frame.
+    const auto& snapshot = node.snapshot();
+    if (!view.Shows(raft::sim::ScreenPart::kValues) || !snapshot ||
+        snapshot->data->size() > kBytesMax)
+        return {};
+    const auto machine = raft::StateMachine::Restored(*snapshot->data, node.log().base().index);
+    return machine ? StateMachineText(*machine) : "";
 }
 
 bool HasLongLogs(const View& view) {

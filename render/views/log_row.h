@@ -84,4 +84,7 @@ void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme)
 [[nodiscard]] float ColumnLeftX(const LogRowLayout& layout, raft::Index index);
 [[nodiscard]] Rect CellRect(const Theme& theme, const LogRowLayout& layout, raft::Index index);
 
+// Returns the values in the node's snapshot if the view shows state machines, and otherwise "".
+[[nodiscard]] std::string SnapshotValues(const View& view, const raft::Node& node);
+
 }  // namespace render::views

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "render/views/actions.h"
+#include "render/views/html/html_page.h"
 #include "render/views/screen.h"
 #include "render/views/views.h"
 
@@ -29,10 +30,8 @@ void ExpireToast(const View& view) {
 
 }  // namespace
 
-void DrawToast(const View& view, const Rect& area, bool has_cluster) {
-    std::string& toast = view.ui.toast_text;
-    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) toast.clear();
-    ExpireToast(view);
+std::string ToastText(const View& view) {
+    if (!view.ui.toast_text.empty()) return view.ui.toast_text;
     // The caption shows the results of requests, unless it is hidden or narration takes its place.
     // It never shows a file path. The figure dialog shows its own result.
     const Notice& notice = view.app_state.notice;
@@ -41,12 +40,19 @@ void DrawToast(const View& view, const Rect& area, bool has_cluster) {
     const bool shows_notice =
         notice.is_user_response && !notice.is_outdated &&
         (!has_caption || (notice.may_contain_path && !view.ui.IsOpen(Dialog::kFigure)));
-    if (toast.empty() && !shows_notice) return;
+    return shows_notice ? view.translator.Say(notice.text) : "";
+}
+
+void DrawToast(const View& view, const Rect& area, bool has_cluster) {
+    if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return;
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) view.ui.toast_text.clear();
+    ExpireToast(view);
+    const std::string text = ToastText(view);
+    if (text.empty()) return;
     const Theme& theme = view.theme;
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
     const TextStyle style{theme.tooltip_title_text, theme.font_size.small, FontKind::kSemiBold,
                           Align::kCenter};
-    const std::string text = toast.empty() ? view.translator.Say(notice.text) : toast;
     const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, text,
                                  area.width() - 4 * theme.spacing.large);
     Vec2 half_size{0, style.size * static_cast<float>(lines.size() + 1) / 2};

@@ -13,6 +13,7 @@
 #include "render/views/course/definitions.h"
 #include "render/views/course/large_text.h"
 #include "render/views/course/lesson.h"
+#include "render/views/html/html_page.h"
 #include "render/views/log_row.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
@@ -370,7 +371,7 @@ auto DrawFunctionOf(Dialog dialog) -> void (*)(const View&, Vec2) {
 
 void DrawDialogs(const View& view, Vec2 screen) {
     if (view.app_state.damaged_file_error != nullptr) return DrawDamagedFileDialog(view, screen);
-    if (const std::optional<Dialog> top = view.ui.top_dialog()) {
+    if (const auto top = view.ui.top_dialog(); top && !view.ViewState<HtmlPage>().has_dialog) {
         const auto draw = DrawFunctionOf(*top);
         draw(view, screen);
     }
@@ -466,6 +467,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         ui.in_present_mode = false;
     const ScreenLayout layout = ui.layout = LayOutFor(context, size);
     BeginInput(ui);
+    ChooseHtmlLayout(context);
     BeginScreen(theme, size);
     const bool page_covers_screen = DrawWhatIf(context, size) ||
                                     DrawExperimentPage(context, size) ||
@@ -484,6 +486,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         DrawPageControls(context);
     }
     HandleKeys(context);
+    WriteHtmlPage(context);
     ImGui::End();
 
     DrawHoverTooltip(context, hovered_before);

@@ -357,6 +357,17 @@ QuorumTally CountAnswers(MarkShape shape, const raft::Configuration& configurati
     return tally;
 }
 
+std::string TallyText(const View& view, const QuorumTally& tally) {
+    if (tally.rows.empty()) return {};
+    return view.translator.Say(tally.rows.size() > 1
+                                   ? _("old {old_yes} of {old_all}, new {yes} of {all}")
+                                   : _("{yes} of {all}"),
+                               {{"old_yes", std::to_string(tally.rows.front().votes.granted_count)},
+                                {"old_all", std::to_string(tally.rows.front().voter_count)},
+                                {"yes", std::to_string(tally.rows.back().votes.granted_count)},
+                                {"all", std::to_string(tally.rows.back().voter_count)}});
+}
+
 Vec2 TallySize(const View& view, Canvas& canvas, const QuorumTally& tally, float mark_size) {
     float width = 0;
     for (const QuorumTally::Row& row : tally.rows)

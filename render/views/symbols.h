@@ -91,6 +91,8 @@ struct QuorumTally {
 [[nodiscard]] QuorumTally CountAnswers(
     MarkShape shape, const raft::Configuration& configuration,
     const std::function<raft::VoteResponse(raft::NodeId)>& answer_of);
+// Returns "2 of 5" or, for a joint configuration, "old 2 of 3, new 1 of 5".
+[[nodiscard]] std::string TallyText(const View& view, const QuorumTally& tally);
 // Returns the size of `tally` if each of its marks has the side `mark_size`.
 [[nodiscard]] Vec2 TallySize(const View& view, Canvas& canvas, const QuorumTally& tally,
                              float mark_size);

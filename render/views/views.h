@@ -18,6 +18,9 @@ namespace render::views {
 // Draws the navigation, the title, the safety badge and the menus' buttons into the current window.
 // The start page draws it too; its height is `TopBarHeight`.
 void DrawTopBar(const View& view, const Rect& rect);
+// Return that bar's title, which is empty in the plain sandbox, and the texts of its badges.
+[[nodiscard]] std::string TitleWithSystem(const View& view);
+[[nodiscard]] std::vector<std::string> StatusTexts(const View& view);
 // Draws Back, Play, Step, the time, the speed, Undo, the slim timeline and Details.
 void DrawTransportBar(const View& view, const Rect& rect);
 
@@ -193,6 +196,8 @@ void DrawDamagedFileDialog(const View& view, Vec2 screen);
 void OpenBookmarkDialog(const View& view);
 // Opens the prompt for a script path, prefilled with an unused one.
 void OpenSaveDialog(const View& view);
+// Returns the cluster at the end of the first branch, valid until the next call.
+[[nodiscard]] const raft::sim::Cluster& FirstRunOf(const View& view);
 // In a lesson, draws the logs at the end of the first branch beside the current logs.
 void DrawFutures(const View& view, const Rect& area);
 // Draws the full-screen what-if page. Returns false, drawing nothing, if it is closed.
@@ -249,6 +254,8 @@ struct TextColumn {
 // Draws `UiState::toast_text` at the bottom of `area` until the next click or action. If `area`
 // `has_cluster`, it goes to the top instead, away from the card of the message in focus.
 void DrawToast(const View& view, const Rect& area, bool has_cluster = false);
+// Returns the text that `DrawToast` shows, or "".
+[[nodiscard]] std::string ToastText(const View& view);
 // Lists the waiting membership changes in a corner of `stage`, each with a button that cancels it.
 void DrawWaitingChanges(const View& view, const Rect& stage);
 // Draws the caption, as large as fits `panel` without being cut off.

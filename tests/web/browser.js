@@ -36,7 +36,7 @@ async function serve(folder, options = {}) {
   const types = {'.html': 'text/html', '.js': 'text/javascript', '.svg': 'image/svg+xml'};
   const site = {sent: new Map()};
   const server = http.createServer((request, response) => {
-    const name = path.basename(request.url.split('?')[0].replace(/\/$/, '/index.html'));
+    const [name] = /(first\/)?[^/]*$/.exec(request.url.split('?')[0].replace(/\/$/, '/index.html'));
     try {
       let bytes = name in files ? files[name] : readFileSync(path.join(folder, name));
       if (typeof bytes === 'function') return bytes(response);
@@ -76,7 +76,7 @@ const kBrowsers = {
 };
 
 const kKeys = {
-  Enter: '\uE006', Shift: '\uE008', Control: '\uE009', Alt: '\uE00A', Escape: '\uE00C',
+  Tab: '\uE004', Enter: '\uE006', Shift: '\uE008', Control: '\uE009', Alt: '\uE00A', Escape: '\uE00C',
   Space: ' ', PageUp: '\uE00E', PageDown: '\uE00F', ArrowLeft: '\uE012',
   End: '\uE010', Home: '\uE011', F5: '\uE035',
 };

@@ -4,12 +4,13 @@
 const assert = require('assert/strict');
 const {execFileSync} = require('child_process');
 const {randomBytes} = require('crypto');
-const {mkdtempSync, readFileSync, writeFileSync} = require('fs');
+const {mkdtempSync, readdirSync, readFileSync, writeFileSync} = require('fs');
 const {after, test} = require('node:test');
 const {tmpdir} = require('os');
 const {pathToFileURL} = require('url');
 const {Browser, serve, until} = require('./browser.js');
 const {platformFiles} = require('./platform.js');
+const {finishLesson, solutionsOf} = require('./student.js');
 
 const [native, name] = process.argv.slice(2);
 const folder = process.env.RAFTARIUM_PAGE ?? 'build/page';
@@ -27,7 +28,10 @@ after(() => browser?.close());
 // passes off the browser's emulated GPU as a real one, so that the app draws with WebGL.
 function prelude(
     {size = [360, 560], language = 'en-US', offline = false, still = false, gpu = false}) {
-  if (size) document.write(`<style>#canvas { width: ${size[0]}px; height: ${size[1]}px }</style>`);
+  if (size) {
+    document.write(`<style>#canvas { width: ${size[0]}px; height: ${size[1]}px }
+        .lesson #canvas { height: ${size[1] / 2}px }</style>`);
+  }
   Object.defineProperty(navigator, 'language', {value: language});
   if (!offline) delete Navigator.prototype.serviceWorker;
   if (still) window.matchMedia = query => ({matches: query.includes('reduced-motion')});
@@ -49,9 +53,10 @@ function prelude(
     const added = changes.flatMap(change => [...change.addedNodes]);
     heard.push(...added.flatMap(node => node.textContent.split('\n')));
   }).observe(document.getElementById('said'), {childList: true}));
-  // Extend the timeouts for storage and for a long press, which expire on a loaded machine.
+  // Extend the timeouts for storage and for a long press, which expire on a loaded machine, and
+  // remove the pause between announcements.
   const {setTimeout} = window;
-  window.longer = {2000: 1e6, 400: 5000, 500: 1e6};
+  window.longer = {2000: 1e6, 400: 5000, 500: 1e6, 450: 0, 15000: 1e6};
   window.setTimeout = (what, after) =>
       longer[after] === 0 ? queueMicrotask(what) : setTimeout(what, longer[after] ?? after);
 }
@@ -69,7 +74,7 @@ const waitForAnnouncement = text =>
 const pageText = () => browser.script('return document.body.innerText');
 const waitForText = text => until(`"${text}"`, async () => (await pageText()).includes(text));
 const ask = line => run(text => JSON.stringify(answer(text)), line);
-const waitForStart = () => waitInPage('the program', () => splash.hidden && program.FS.cwd());
+const waitForStart = () => waitInPage('the program', () => progressBar.hidden && isRunning);
 const waitForIdle = () => waitInPage('drawing to stop', () => !frameRequest);
 
 // Waits until the last input has been processed.
@@ -106,8 +111,16 @@ async function palette(words) {
   await press('Enter');
 }
 
-async function click(kind, at) {
-  if (kind === 'touch' && name === 'webkit') {
+// `where` is a position in the window, or the beginning of a button's accessible name.
+async function click(kind, where) {
+  const at = Array.isArray(where) ? where : await waitInPage(`the button "${where}"`, label => {
+    const control = [...document.querySelectorAll('button:enabled, a[href]')].find(
+        one => (one.getAttribute('aria-label') ?? one.textContent).startsWith(label));
+    control.scrollIntoView({block: 'nearest'});
+    const {x, y, width, height} = control.getClientRects()[0];
+    return [Math.round(x + width / 2), Math.round(y + height / 2)];
+  }, where);
+  if (kind === 'touch' && name === 'webkit' && at === where) {
     // WebKit's driver turns touches into mouse events, so dispatch the touch events directly.
     await run((clientX, clientY) => {
       canvas.setPointerCapture = () => {};
@@ -180,19 +193,19 @@ function withEachRenderer(register, title, body) {
 
 // ---- The lesson on leader election ----
 
-// Positions on a canvas of 360 by 560 pixels.
-const kStartCourse = [90, 165];
-const kOn = [170, 525], kS3 = [243, 200], kS5 = [58, 138];
+const kStartCourse = 'Start the course';
+// Positions on the picture, which has 360 by 280 pixels and begins below the title.
+const kS3 = [243, 232], kS5 = [58, 160];
 const kSteps = [
   {text: 'Here is a cluster of five'},
   {text: 'Which server will time out first?', clicks: [kS3], keys: ['3']},
-  {text: 'S3 has the least time left', keys: ['3', 't']},
+  {text: 'S3 has the least time left', clicks: ['Trigger S3'], keys: ['3', 't']},
   {text: 'S3 times out first'},
-  {text: 'How many of the five', clicks: [[180, 442]], keys: ['3']},
+  {text: 'How many of the five', clicks: ['3'], keys: ['3']},
   {text: 'S3 needs three'},
   {text: 'Three votes are a majority'},
   {text: 'Now crash the leader', clicks: [kS3], keys: ['3', 'c']},
-  {text: 'Who tells the other servers?', clicks: [[92, 408]], keys: ['3']},
+  {text: 'Who tells the other servers?', clicks: ['Nobody'], keys: ['3']},
   {text: 'The heartbeats simply stop'},
   {text: 'Make S5 the leader', reminder: 'S5 is not the leader yet',
    clicks: [kS5, [150, 216]], keys: ['5', 't']},
@@ -209,7 +222,7 @@ function speedUpClock() {
 for (const device of ['mouse', 'keys', 'touch']) {
   testAll(`lesson 1 to its end by ${device}, each text read aloud once`, async () => {
     await visit(kElectionLesson, {also: speedUpClock});
-    for (const {text, reminder, clicks = [kOn], keys = ['Space']} of kSteps) {
+    for (const {text, reminder, clicks = ['Continue'], keys = ['Space']} of kSteps) {
       await waitForAnnouncement(text);
       // The reminder's delay elapses only while frames are drawn.
       if (reminder) {
@@ -223,6 +236,105 @@ for (const device of ['mouse', 'keys', 'touch']) {
     }
   });
 }
+
+// ---- Accessibility ----
+
+testAll('every lesson can be finished by roles and names, and its tasks by named buttons', async () => {
+  await visit(kLesson, {size: [240, 240], still: true, also: () => {
+    // Time passes only when the student waits.
+    let now = 0;
+    performance.now = () => now += 0.01;
+    window.advance = () => { now += 500; draw(); };
+  }});
+  const files = readdirSync('assets/scenarios').filter(file => /^(lesson-|your-raft)/.test(file));
+  assert.ok(files.length >= 30);
+  const failures = [];
+  for (const file of files) {
+    const solutions = solutionsOf(`assets/scenarios/${file}`);
+    await run(link => { call('open_link', link); draw(); draw(); }, `#${file.slice(0, -5)}`);
+    const result = await run(finishLesson, solutions).catch(error => error.message);
+    const tasks = solutions.length;
+    if (!new RegExp(tasks > 0 ? `on your own: ${tasks} of ${tasks}` : '^($|Right)').test(result))
+      failures.push(`${file}: ${result}`);
+  }
+  assert.deepEqual(failures, []);
+});
+
+testAll('a glossary link opens a dialog, and Escape returns the focus to the link', async () => {
+  await visit(kElectionLesson);
+  assert.equal(await run(() => document.title), '1. Leader election – Raftarium');
+  await run(() => content.querySelector('a').focus());
+  await press('Enter');
+  await waitInPage('the definition', () => dialog.open && dialog.contains(document.activeElement));
+  await press('Escape');
+  await waitInPage('the link', () => !dialog.open && document.activeElement.matches('.texts a'));
+  await waitForText('Here is a cluster of five');
+});
+
+testAll("the sandbox's text view appears with the focus, acts, and announces errors", async () => {
+  await visit(kMoment, {size: null});
+  await press('Shift+Tab');
+  await waitInPage('the text view', () => getComputedStyle(textView).clipPath === 'none');
+  await click('mouse', 'Crash S');
+  await waitForAnnouncement(' crashed');
+  await waitForText('Crashed');
+  await run(() => textView.querySelector('input').focus());
+  await press(...'crsh', 'Enter');
+  await waitForAnnouncement('crsh');
+});
+
+if (name === 'chromium') {
+  testAll('zooming does not shrink the text, and at 320 pixels nothing overlaps or is cut off', async () => {
+    const resize = (width, height, deviceScaleFactor) => browser.devtools(
+        'Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor, mobile: false});
+    const fontSize = () => run(() => getComputedStyle(content.querySelector('p.strong')).fontSize);
+    const faultsOfLayout = () => run(() => {
+      const boxes = [...document.querySelectorAll('h1, button, canvas, .texts p:not(:has(button))')]
+          .map(one => [one.textContent, one.getBoundingClientRect()]);
+      const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+          Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+      return boxes.filter(([, box], i) => box.left < 0 || box.right > innerWidth ||
+          boxes.slice(0, i).some(([, other]) => overlap(box, other))).map(([text]) => text);
+    });
+    try {
+      await resize(1280, 720, 1);
+      await visit(`${kElectionLesson}&page=7`, {size: null});
+      const size = await fontSize();
+      await resize(640, 360, 2);
+      await waitForFrames();
+      assert.equal(await fontSize(), size);
+      await resize(320, 256, 1);
+      await click('mouse', 'Text view');
+      for (const link of [`${kElectionLesson}&page=7`, `${kElectionLesson}&page=10&lang=zh`]) {
+        await run(one => { call('open_link', one); wake(); }, link);
+        await waitForIdle();
+        assert.deepEqual(await faultsOfLayout(), []);
+      }
+      await visit('', {size: null, still: true});
+      assert.deepEqual(await faultsOfLayout(), []);
+    } finally {
+      await browser.devtools('Emulation.clearDeviceMetricsOverride');
+    }
+  });
+}
+
+testAll('the first page is visible before the program, and a lesson runs before its end', async () => {
+  const bytes = readFileSync(`${folder}/program.bin`);
+  const kLastBytes = 100_000;
+  let response;
+  const there = await site({files: {'program.bin'(one) { response = one; }}});
+  await browser.go(`${there.url}${kElectionLesson}`);
+  await waitForText('Here is a cluster of five');
+  assert.ok(await run(() => splash.hidden && !progressBar.hidden));
+  response.write(bytes.subarray(0, -kLastBytes));
+  await click('mouse', 'Continue');
+  await waitForAnnouncement('Which server will time out first?');
+  // Another script must wait for its text.
+  await run(() => { location.hash = '#your-raft'; });
+  await waitForFrames();
+  response.end(bytes.subarray(-kLastBytes));
+  await waitForAnnouncement(/^say "(.*?)"/m.exec(readFileSync('assets/scenarios/your-raft.raft', 'utf8'))[1]);
+});
 
 testExtended('a demonstration is read aloud once', async () => {
   await visit('#leader-crash', {also: speedUpClock});
@@ -392,10 +504,10 @@ testAll('Back closes a dialog, then opens the start page, then leaves', async ()
   await press('Control+k');
   await waitInPage('the palette', () => program._wants_text());
   await run(() => { heard.length = 0; history.back(); });
-  await waitInPage('the lesson', () => !program._wants_text());
+  await waitInPage('the lesson', () => !program._wants_text() && hasLayout('lesson'));
   assert.deepEqual(await run(() => heard), []);
   await run(() => history.back());
-  await waitForAnnouncement('Enter to open the next lesson');
+  await waitForAnnouncement('See how Raft works');
   await signal.after(goBack);
 });
 
@@ -567,14 +679,15 @@ function pageInZip(path) {
   return readFileSync(`${path}.files/index.html`);
 }
 
-// Waits until the latest announcement contains `text`, and then presses the keys.
+// Waits until the running program shows `text`, and then presses the keys.
 async function at(text, ...keys) {
-  await waitInPage(`"${text}"`, one => said.lastChild?.textContent.includes(one), text);
+  await waitInPage(`"${text}"`, one => isRunning && !hasLayout('busy') && content.textContent.includes(one),
+                   text);
   await waitForFrames();
   await press(...keys);
 }
 
-const kContents = 'Press Enter to open the next lesson';
+const kContents = 'Only your first answer to each question counts';
 
 async function readToQuestion() {
   await at('S1 leads three servers', 'PageDown');
@@ -625,7 +738,7 @@ testAll('an exported HTML file runs from disk without a network, up to a graded 
     await at("A server's role is not persistent");
     const submission = await catchDownload();
     await press('Enter');
-    await waitInPage('the dialog', () => program._wants_text());
+    await waitInPage('the dialog', () => dialog.open);
     await press('4', '2', 'Enter');
     const csv = execFileSync(native, ['grade', await submission(), '--lesson', kOwnLesson, '--csv']);
     assert.match(csv.toString(), /^42,(.*,)?50(\.0*)?(,|\r?$)/m);
@@ -650,17 +763,32 @@ testAll('in an exported HTML file, a built-in lesson ends with Hand in, and scor
   }
   const submission = await catchDownload();
   await press('Enter');
-  await waitInPage('the dialog', () => program._wants_text());
+  await waitInPage('the dialog', () => dialog.open);
   await press('4', '2', 'Enter');
   const csv = execFileSync(
       native, ['grade', await submission(), '--lesson', kElectionLesson.slice(1), '--csv']);
   assert.match(csv.toString(), /^42,.*,100\.00\r?$/m);
 });
 
+testAll('an exported HTML file shows its contents while it loads', async () => {
+  const html = readFileSync(exportLessons('lessons.html'));
+  const {url} = await serve(folder, {files: {
+    'slow.html': response => response.writeHead(200, {'Content-Type': 'text/html'})
+        .write(html.subarray(0, 300_000)),
+    'frame.html': '<script>onload = () => setTimeout(() => document.body.innerHTML = "<iframe src=slow.html></iframe>")</script>',
+  }});
+  await browser.go(`${url}frame.html`);
+  await waitInPage('the title and the progress', () => {
+    const {body} = frames[0].document;
+    return body.innerText.includes('Counting') && body.querySelector('progress').value > 0;
+  });
+  await run(() => document.body.replaceChildren());
+});
+
 testAll('an exported HTML file contains the Chinese translation', async () => {
   const files = {'index.html': readFileSync(exportLessons('lessons.html')), 'chinese.bin': ''};
   await browser.go((await site({language: 'zh-CN', files})).url);
-  await at('按回车键打开下一课');
+  await at('开始课程');
 });
 
 // Opens a SCORM package on a new origin, as on another device, and enters its frame.
@@ -824,7 +952,7 @@ testExtended('under a strict CSP, the error suggests a policy that works', async
   await under("default-src 'self'");
   await waitForText('for this folder: ');
   await under(/for this folder: (.*)/.exec(await pageText())[1]);
-  await waitForText('Enter to open the next lesson');
+  await until('the program', () => browser.script('return !document.querySelector("canvas.blank")'));
 });
 
 testExtended('a missing file is named', async () => {
@@ -851,13 +979,13 @@ testAll('the app runs without WebGL', async () => {
 
 testExtended('the splash screen covers the canvas during the download', async () => {
   const there = await site({files: {'program.bin'() {}}});
-  await browser.go(there.url);
+  await browser.go(there.url + kMoment);
   const seen = await run(() => {
     const top = document.elementFromPoint(100, 100);
     return [top.innerText, getComputedStyle(top).backgroundColor];
   });
   there.close();
-  assert.deepEqual(seen, ['Raftarium', 'rgb(244, 245, 247)']);
+  assert.deepEqual(seen, ['Raftarium', 'rgb(243, 244, 248)']);
 });
 
 withEachRenderer(testExtended, 'the first frame needs under 0.7 MB, and a click on it is queued', async renderer => {
@@ -872,13 +1000,13 @@ withEachRenderer(testExtended, 'the first frame needs under 0.7 MB, and a click 
     }}});
     await browser.go(there.url);
     await waitInPage('the first frame (has it grown, or does profile_startup.js miss a function?)',
-               () => splash.hidden);
+               () => !canvas.matches('.blank'));
     await click('mouse', kStartCourse);
     sendRest();
     await waitForAnnouncement(text);
     const others = [...there.sent.values()].reduce((sum, length) => sum + length);
     assert.ok(
-        others < (language === 'en-US' ? 40_000 : 200_000), `${others} bytes beside the program`);
+        others < (language === 'en-US' ? 50_000 : 230_000), `${others} bytes beside the program`);
   }
 });
 
@@ -994,26 +1122,25 @@ withEachRenderer(testExtended, 'loading Chinese leaves glyphs intact, and drawin
     window.fetch = async file => (/chinese/.test(file) && await allowed, fetch(file));
   }});
   await waitForIdle();
-  const before = await pixels(0, 44, 360, 230);
+  const before = await pixels(0, 0, 360, 560);
   await run(() => allow());
-  await click('mouse', [282, 20]);
-  await waitForAnnouncement('下一课');
-  await click('mouse', [250, 20]);
-  await click('mouse', [180, 20]);  // An empty spot, so that no tooltip covers the text.
+  await click('mouse', '中文');
+  await waitForText('开始课程');
+  await click('mouse', 'English');
   await waitForIdle();
   assert.equal(
-      (await pixels(0, 44, 360, 230)).filter((red, i) => Math.abs(red - before[i]) > 4).length, 0);
+      (await pixels(0, 0, 360, 560)).filter((red, i) => Math.abs(red - before[i]) > 4).length, 0);
 });
 
-testAll('any Chinese character in a custom lesson is drawn, in bold', async () => {
+testAll('any Chinese character in a custom scenario is drawn, in bold', async () => {
   const texts = [...'领啊瞌喆?'];  // Only the first occurs in the built-in texts.
   const lesson =
-      `# lesson: 1\ncluster 3\nshow ring\n${texts.map(text => `say "${text}"\n`).join('')}`;
+      `cluster 3\n${texts.map(text => `say "${text}"\n`).join('')}`;
   await visit('#src=own.raft&lang=zh', {also: speedUpClock, files: {'own.raft': lesson}});
   const ink = {};
   for (const text of texts) {
     await waitForAnnouncement(text);
-    ink[text] = (await pixels(8, 310, 80, 40)).reduce((sum, red) => sum + 255 - red, 0);
+    ink[text] = (await pixels(8, 170, 80, 120)).reduce((sum, red) => sum + 255 - red, 0);
     await press('Space');
   }
   assert.equal(new Set(Object.values(ink)).size, texts.length, JSON.stringify(ink));
@@ -1043,28 +1170,6 @@ withEachRenderer(testExtended, 'a resize redraws before the browser paints', asy
     }).observe(canvas);
   }));
   assert.deepEqual(corner, [400, 255]);
-});
-
-testExtended('buttons do not overlap at a width of 360 pixels', async () => {
-  // Counts the borders that a vertical line crosses.
-  const borders = async (x, from, to) => (await pixels(x, from, 1, to - from))
-      .filter((red, i, all) => red < 245 && all[i - 1] >= 245).length;
-  // Checks that the blue button in the row at `y` is followed by a gap.
-  const expectGap = async (y, tall) => {
-    const end = (await pixels(0, y, 360, 1)).findLastIndex(red => red < 100);
-    assert.ok(end > 150);
-    assert.equal(Math.min(...await pixels(end + 3, y, 6, tall)), 255);
-  };
-  await visit('', {still: true});
-  await expectGap(152, 34);  // Above the labels.
-  await press('Enter');
-  await waitForAnnouncement('A key-value store is kept');
-  await waitForFrames();
-  await expectGap(514, 30);
-  await run(link => { location.hash = link; }, `${kElectionLesson}&page=5`);
-  await waitForAnnouncement('How many of the five');
-  await waitForFrames();
-  assert.equal(await borders(280, 512, 560), 0, 'an answer overlaps the footer');
 });
 
 // ---- Input ----

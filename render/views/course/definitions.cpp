@@ -9,6 +9,7 @@
 #include "raft/base/text.h"
 #include "raft/course/glossary.h"
 #include "render/views/course/lesson.h"
+#include "render/views/html/html_page.h"
 
 namespace render::views {
 
@@ -85,6 +86,19 @@ const Scenario* LessonOfTerm(const View& view, const GlossaryEntry& entry) {
     return lesson == scenarios.end() ? nullptr : &*lesson;
 }
 
+// Papers and exams in any language use the English term.
+std::string TermTitle(const GlossaryEntry& entry, Language language) {
+    const std::string word = entry.word.In(language);
+    return word == entry.word.english() ? word : word + " · " + entry.word.english();
+}
+
+std::string TermLessonText(const View& view, const Scenario& lesson) {
+    return view.translator.Say(
+        lesson.id == view.app_state.script_path_or_id ? _("Explained in this lesson")
+                                                      : _("Lesson {n}: {title}"),
+        {{"n", lesson.lesson_number}, {"title", lesson.title.In(view.ui.language)}});
+}
+
 // Wraps the card's text to `width`. `height` gets the height of all lines.
 std::vector<DefinitionLine> DefinitionLines(const View& view, const GlossaryEntry& entry,
                                             float width, float& height) {
@@ -99,19 +113,12 @@ std::vector<DefinitionLine> DefinitionLines(const View& view, const GlossaryEntr
         }
         height += gap_below;
     };
-    // Papers and exams in any language use the English term.
-    const std::string word = entry.word.In(language);
-    add(word == entry.word.english() ? word : word + " · " + entry.word.english(),
-        {theme.text, theme.font_size.title, FontKind::kSemiBold}, theme.spacing.tight);
+    add(TermTitle(entry, language), {theme.text, theme.font_size.title, FontKind::kSemiBold},
+        theme.spacing.tight);
     add(entry.definition.In(language), {theme.text, theme.font_size.large}, theme.spacing.small);
     const TextStyle muted_style{theme.text_muted, theme.font_size.small};
-    if (const Scenario* const lesson = LessonOfTerm(view, entry)) {
-        add(view.translator.Say(
-                lesson->id == view.app_state.script_path_or_id ? _("Explained in this lesson")
-                                                               : _("Lesson {n}: {title}"),
-                {{"n", lesson->lesson_number}, {"title", lesson->title.In(language)}}),
-            muted_style, 0);
-    }
+    if (const Scenario* const lesson = LessonOfTerm(view, entry))
+        add(TermLessonText(view, *lesson), muted_style, 0);
     if (!entry.paper_section.empty())
         add(CitationText(entry.paper_section, language), muted_style, 0);
     return lines;
@@ -256,6 +263,47 @@ void DrawHoveredDefinition(const View& view, Vec2 screen) {
     if (!hovered_term || view.ui.IsOpen(Dialog::kDefinition)) return;
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
     DrawDefinitionCard(view, canvas, *hovered_term, screen, 0);
+}
+
+void WriteWithTerms(const View& view, HtmlWriter& html, std::string_view text,
+                    std::vector<const GlossaryEntry*>& linked_terms) {
+    std::size_t written = 0;
+    for (const auto& [begin, length, entry] : raft::course::FindGlossaryTerms(text)) {
+        // Elsewhere, the definition would be drawn.
+        if (HtmlLayoutOf(view) != HtmlLayout::kLesson) break;
+        if (entry->is_common_word || std::ranges::count(linked_terms, entry) > 0) continue;
+        linked_terms.push_back(entry);
+        html.Text(text.substr(written, begin - written));
+        const Scenario* const lesson = LessonOfTerm(view, *entry);
+        if (html.OpenControl("a", "term " + entry->word.english(),
+                             {{"href", "#" + (lesson != nullptr ? lesson->id : "")},
+                              {"title", entry->definition.In(view.ui.language)}})) {
+            view.ui.definition = {entry};
+            view.ui.Open(Dialog::kDefinition);
+        }
+        html.Text(text.substr(begin, length));
+        html.Close();
+        written = begin + length;
+    }
+    html.Text(text.substr(written));
+}
+
+void WriteDefinition(const View& view, HtmlWriter& html) {
+    const GlossaryEntry& entry = *view.ui.definition.entry;
+    const Language language = view.ui.language;
+    html.Add("h2", TermTitle(entry, language));
+    html.Add("p", entry.definition.In(language));
+    const Scenario* const lesson = LessonOfTerm(view, entry);
+    if (lesson != nullptr) html.Add("p", TermLessonText(view, *lesson), {{"class", "muted"}});
+    if (!entry.paper_section.empty())
+        html.Add("p", CitationText(entry.paper_section, language), {{"class", "muted"}});
+    if (lesson != nullptr && lesson->id != view.app_state.script_path_or_id &&
+        html.Button("lesson",
+                    view.translator.Say(_("Open lesson {n}"), {{"n", lesson->lesson_number}}),
+                    {{"class", "primary"}})) {
+        VisitLesson(view, *lesson);
+        view.ui.Close(Dialog::kDefinition);
+    }
 }
 
 }  // namespace render::views

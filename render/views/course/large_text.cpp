@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "render/views/actions.h"
+#include "render/views/html/html_page.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -37,6 +38,7 @@ std::optional<LargeTextLayout> LayOutLargeText(const View& view) {
     if (!UsesLargeText(view) || !view.InLesson() ||
         (screen.x >= kUsualSizeMin.x * scale && screen.y >= kUsualSizeMin.y * scale))
         return std::nullopt;
+    if (HtmlLayoutOf(view) == HtmlLayout::kLesson) return LargeTextLayout{.picture = {{}, screen}};
     const float top = std::round(32 * scale);
     Rect picture{{0, top}, screen};
     Rect text = picture;

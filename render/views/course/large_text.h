@@ -28,7 +28,8 @@ struct LargeTextLayout {
     Rect text{};
 };
 // Returns the layout if the zoom leaves too little room for the usual one, and otherwise nullopt.
-// The text is beside the picture, or below it in a window in portrait orientation.
+// The text is beside the picture, or below it in a window in portrait orientation. Where it is
+// HTML, the picture has the whole canvas.
 [[nodiscard]] std::optional<LargeTextLayout> LayOutLargeText(const View& view);
 
 // Returns a copy of `view` that draws with `theme`, which must outlive it.

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <cstdlib>
 #include <functional>
+#include <limits>
 #include <numeric>
 #include <optional>
 #include <string>
@@ -26,6 +27,7 @@
 #include "render/views/course/large_text.h"
 #include "render/views/course/lesson.h"
 #include "render/views/course/review_page.h"
+#include "render/views/html/html_page.h"
 #include "render/views/log_row.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
@@ -96,6 +98,18 @@ void OpenNextScript(const View& view) {
     id.empty() ? view.ui.Open(Page::kStart) : view.PostIntent(OpenScenario{id});
 }
 
+void ShowAllPanels(const View& view) {
+    view.ui.shows_all_panels = true;
+}
+
+void OpenPalette(const View& view) {
+    view.ui.Open(Dialog::kPalette);
+}
+
+void OpenHandIn(const View& view) {
+    view.ui.Open(Dialog::kHandIn);
+}
+
 // Lays out and draws a page's texts, its choices and the row of buttons below them.
 class NarrationStrip {
   public:
@@ -132,6 +146,12 @@ class NarrationStrip {
         }
         if (needed_height > area_.height() + slack)
             area_.min.y = area_.max.y - std::min(needed_height, height_limit);
+    }
+
+    [[nodiscard]] static PageContent ContentOf(const View& view) {
+        const NarrationStrip strip(view);
+        return {strip.texts_,          strip.choices_,          OffersChoices(strip.narration_),
+                strip.StepBackLabel(), strip.MainButtonLabel(), strip.Links(false)};
     }
 
     // The bounds that the strip needs, including its padding.
@@ -177,19 +197,17 @@ class NarrationStrip {
     // The font size of labels and hints, as `Text::size_factor`.
     static constexpr float kMinorFontScale = 0.85F;
 
-    struct Text {
-        std::string content{};
-        Color color{};
-        float size_factor = 1;  // Font size relative to the main text.
-        FontKind font = FontKind::kSemiBold;
-        std::string command{};      // The command that a click runs; empty if it is not a link.
-        bool is_transient = false;  // It appears while the page is shown, as a hint does.
-        // If positive, it may make room for passing texts; the highest first.
-        int eviction_priority = 0;
-        // It continues the last line of the previous text, if it fits there.
-        bool continues_line = false;
-        bool is_action = false;  // It asks for the page's action.
-    };
+    using Text = PageText;
+
+    // Only for `ContentOf`: a strip that is never narrow, and has no layout.
+    explicit NarrationStrip(const View& view)
+        : view_(view),
+          theme_(view.theme),
+          narration_(view.app_state.narration),
+          area_{{}, {std::numeric_limits<float>::max(), 0}},
+          scrolls_(false),
+          choices_(ChoicesOf(narration_, false)),
+          texts_(Texts()) {}
 
     // Returns whether the strip is as narrow as a phone, and not only because of large text.
     [[nodiscard]] bool IsOnPhone() const {
@@ -483,10 +501,8 @@ class NarrationStrip {
     // Makes `content` a link that runs `command_line` as if it were typed.
     void DrawCommandLink(const std::string& command_line, const std::string& content, Vec2 at,
                          const TextStyle& style) {
-        if (!TextLink(view_, ("###link-" + content).c_str(), content, at, style).clicked) return;
-        const TypedInput typed = ParseTypedInput(view_, command_line);
-        if (typed.error) view_.ui.toast_text = view_.translator.Say(typed.error->error);
-        if (typed.intent && !typed.error) view_.PostIntent(*typed.intent);
+        if (TextLink(view_, ("###link-" + content).c_str(), content, at, style).clicked)
+            RunTypedLine(view_, command_line);
     }
 
     // Returns whether keys are named on the controls. A phone has no keyboard.
@@ -670,14 +686,6 @@ class NarrationStrip {
         }
     }
 
-    // Returns whether `text` contains a log such as "[1:x=1 2:y=2]", unlike "matchIndex[S2]".
-    [[nodiscard]] static bool IsLogChoice(std::string_view text) {
-        const std::size_t open_bracket = text.find('[');
-        return open_bracket != text.npos &&
-               (open_bracket == 0 ||
-                std::isalpha(static_cast<unsigned char>(text[open_bracket - 1])) == 0);
-    }
-
     [[nodiscard]] bool IsExercise() const { return narration_.lesson_number == "practice"; }
 
     // Draws a choice such as "No. Log: [1:x=1 2:y=2]" with the bracketed part as log cells.
@@ -741,6 +749,13 @@ class NarrationStrip {
                                                                   : _("Back to the question"));
     }
 
+    // Returns the label of the link to the previous page, or "" if there is none.
+    [[nodiscard]] const char* StepBackLabel() const {
+        if (!narration_.can_go_back || narration_.in_sandbox) return "";
+        const bool undoes_answer_part = !narration_.built_answer.empty() && !Solved();
+        return view_.Say(undoes_answer_part ? _("Undo") : _("Back"));
+    }
+
     // Returns the label of the main button, or "" if there is none.
     [[nodiscard]] const char* MainButtonLabel() const {
         switch (narration_.state) {
@@ -795,10 +810,8 @@ class NarrationStrip {
             y += footer.height();
         }
         Rect free_area = footer;  // The space between the links at both ends.
-        if (narration_.can_go_back && !narration_.in_sandbox) {
-            const bool undoes_answer_part = !narration_.built_answer.empty() && !Solved();
-            const std::string back_label =
-                std::string("◀ ") + view_.Say(undoes_answer_part ? _("Undo") : _("Back"));
+        if (*StepBackLabel() != '\0') {
+            const std::string back_label = std::string("◀ ") + StepBackLabel();
             if (TextLink(view_, "###tell-back", back_label, {footer.min.x, y}, link_style).clicked)
                 view_.PostIntent(NarratorRequest{Navigation::kBack});
             free_area.min.x +=
@@ -856,12 +869,12 @@ class NarrationStrip {
                       {theme_.text_muted, theme_.font_size.small});
     }
 
-    // Draws the links at the right end, such as hint, retry or all panels. With large text, a link
-    // that would pass `min_x` starts another row. Returns the left end of the last link.
+    // Draws the links at the right end. With large text, a link that would pass `min_x` starts
+    // another row. Returns the left end of the last link.
     Vec2 DrawRightEnd(Vec2 end, float min_x, const TextStyle& style) {
         Vec2 left = end;
-        const auto clicked = [&](const char* id, const MsgId& label) {
-            const char* const text = view_.Say(label);
+        for (const PageLink& link : Links(ShowsKeyHints())) {
+            const char* const text = view_.Say(link.label);
             const float width = canvas_->MeasureText(text, style).x;
             if (scrolls_ && end.x - width < min_x) {
                 end = {area_.max.x, end.y + 1.6F * style.size};
@@ -869,22 +882,28 @@ class NarrationStrip {
             }
             left = end - Vec2{width, 0};
             end.x = left.x - (IsNarrow(area_, theme_) ? theme_.spacing.large : theme_.spacing.huge);
-            return TextLink(view_, id, text, left, style).clicked;
-        };
+            if (TextLink(view_, link.id, text, left, style).clicked) Follow(view_, link);
+        }
+        return left;
+    }
+
+    // Returns the links such as hint, retry or all panels, from right to left.
+    [[nodiscard]] std::vector<PageLink> Links(bool names_keys) const {
+        std::vector<PageLink> links;
         const auto link = [&](const char* id, const MsgId& label, const Intent& intent) {
-            if (clicked(id, label)) view_.PostIntent(intent);
+            links.push_back({id, label, intent});
         };
         const bool narrow = IsNarrow(area_, theme_) && !scrolls_;
         const auto clock_link = [&] {
             const bool playing = view_.app_state.playing;
             const MsgId with_key = playing ? _("Pause (Space)") : _("Play (Space)");
             const MsgId plain = playing ? _("Pause") : _("Play");
-            link("###tell-clock", ShowsKeyHints() ? with_key : plain,
+            link("###tell-clock", names_keys ? with_key : plain,
                  playing ? Intent{Pause{}} : Intent{Play{}});
         };
         if (narration_.in_sandbox) {
-            if (!narrow && clicked("###tell-sandbox", _("Open in sandbox")))
-                view_.ui.shows_all_panels = true;
+            if (!narrow)
+                links.push_back({"###tell-sandbox", _("Open in sandbox"), {}, ShowAllPanels});
             clock_link();
         } else if (narration_.build_command && narration_.state == State::kQuestion && !Solved()) {
             if (!narration_.built_answer.empty())
@@ -907,8 +926,7 @@ class NarrationStrip {
             link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
             if (narration_.has_more_hints)
                 link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
-            if (!narrow && clicked("###tell-command", _("Type a command")))
-                view_.ui.Open(Dialog::kPalette);
+            if (!narrow) links.push_back({"###tell-command", _("Type a command"), {}, OpenPalette});
             clock_link();
         } else if (narration_.state == State::kEnded && narration_.is_scene) {
             link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
@@ -918,26 +936,24 @@ class NarrationStrip {
                  OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
         } else if (narration_.state == State::kEnded && !narration_.chosen_bugs &&
                    !IsToBeHandedIn(view_) && !view_.ReportsScore()) {
-            DrawLinksAtLessonEnd(clicked, narrow);
+            AddLinksAtLessonEnd(links, narrow);
         }
-        return left;
+        return links;
     }
 
-    // `clicked` draws a link, given its id and label, and returns whether it was clicked.
-    void DrawLinksAtLessonEnd(const std::function<bool(const char*, const MsgId&)>& clicked,
-                              bool narrow) {
+    void AddLinksAtLessonEnd(std::vector<PageLink>& links, bool narrow) const {
         const bool is_in_course = !narration_.is_homework && view_.app_state.package == nullptr;
         if (const Scenario* const skipped = SkippedLesson(view_)) {
-            if (clicked("###tell-optional", _("Optional lesson")))
-                view_.PostIntent(OpenScenario{skipped->id});
+            links.push_back({"###tell-optional", _("Optional lesson"), OpenScenario{skipped->id}});
             if (narrow) return;
         }
         if (const std::string question = NextReviewQuestion(view_.ui);
-            is_in_course && !question.empty() &&
-            clicked("###tell-review", narrow ? _("Review") : _("Review questions")))
-            view_.PostIntent(OpenScenario{question});
-        if (is_in_course && narrow) return;
-        if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.Open(Dialog::kHandIn);
+            is_in_course && !question.empty()) {
+            links.push_back({"###tell-review", narrow ? _("Review") : _("Review questions"),
+                             OpenScenario{question}});
+        }
+        if (!is_in_course || !narrow)
+            links.push_back({"###tell-hand-in", _("Hand in"), {}, OpenHandIn});
     }
 
     const View& view_;
@@ -974,15 +990,9 @@ float DrawLessonBarControls(const View& view, const Rect& bar) {
         view.ui.language = next_language;
     if (narration.is_scene) return at.x;
     const bool narrow = IsNarrow(bar, theme);
-    // A learning platform's frame can be small.
-    if (view.ReportsScore() && !narrow && !view.ui.fullscreen &&
-        link("###lesson-full-screen", view.Say(_("Full screen"))))
-        view.ui.fullscreen = true;
-    if (ReviewedCard(view) != nullptr && narration.state != State::kEnded &&
-        link("###lesson-skip", view.Say(_("Skip"))))
-        OpenNextScript(view);
-    if (narration.is_homework && !narrow && link("###lesson-hand-in", view.Say(_("Hand in"))))
-        view.ui.Open(Dialog::kHandIn);
+    for (const PageLink& one : TitleBarLinks(view, narrow)) {
+        if (link(one.id, view.Say(one.label))) Follow(view, one);
+    }
     if (narrow) {
         const std::string progress =
             std::to_string(narration.page) + "/" + std::to_string(narration.page_count);
@@ -1002,7 +1012,6 @@ float DrawLessonBarControls(const View& view, const Rect& bar) {
 
 void DrawLessonBar(const View& view, const Rect& bar) {
     const Theme& theme = view.theme;
-    const Narration& narration = view.app_state.narration;
     BeginPanel("###lesson-bar", bar, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = bar.center().y;
@@ -1013,13 +1022,7 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     }
     TooltipForLastItem(view, view.Say(_("Back to the course")));
     DrawIcon(canvas, Icon::kLogo, at + Vec2{logo_size / 2, 0}, logo_size, theme.accent);
-    std::string title = view.translator.Say(view.app_state.title);
-    if (narration.lesson_number == "practice")
-        title =
-            view.Say(ReviewedCard(view) != nullptr ? _("Review") : _("Practice")) + (" · " + title);
-    title = NumberedTitle(narration.lesson_number, std::move(title));
-    if (!narration.slide.title.empty()) title = view.translator.Say(narration.slide.title);
-    if (view.ui.slide && !view.ui.slide->title.empty()) title = view.ui.slide->title;
+    const std::string title = LessonTitle(view);
     const float left = at.x + logo_size + theme.spacing.medium;
     const float right = view.shows_controls ? DrawLessonBarControls(view, bar) : bar.max.x;
     const float size = IsNarrow(bar, theme) ? theme.font_size.body : theme.font_size.large;
@@ -1176,38 +1179,6 @@ void DrawDetourBanner(const View& view, Rect& area) {
     area.min.y = banner.max.y;
 }
 
-// A note on the illustration, at the right end of the row above it.
-struct StatusNote {
-    std::string text{};
-    Color color{};
-    std::optional<Icon> icon{};  // Drawn before the text.
-};
-
-// Says that the run is not Raft's, what the warning signs on servers mean, and the lesson's result.
-std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
-    const Theme& theme = view.theme;
-    const Narration& narration = view.app_state.narration;
-    const raft::sim::ClusterOptions& options = view.cluster.options();
-    std::vector<StatusNote> notes;
-    if (!options.node.bugs.empty() || narration.departs_from_raft) {
-        // A lesson of the course says in its own words which rule is broken.
-        const bool is_in_course = narration.lesson_number.find_first_of("0123456789") == 0;
-        const MsgId text = narrow ? _("Not Raft")
-                           : is_in_course || options.node.bugs.empty()
-                               ? _("This is not correct Raft.")
-                               : _("Bug injected: {bugs}. This is not correct Raft.");
-        notes.push_back({view.translator.Say(text, {{"bugs", raft::sim::BugNames(options, ", ")}}),
-                         theme.bug_banner});
-    }
-    if (!view.cluster.violations().empty() && view.Shows(Part::kRing) && !view.OnSlide())
-        notes.push_back({view.Say(_("safety violation")), theme.alarm, Icon::kWarning});
-    if (const raft::LocalizedText result = ResultText(narration.score);
-        !result.empty() && !narration.is_scene && view.shows_controls && !narrow &&
-        !UsesLargeText(view))
-        notes.push_back({view.translator.Say(result), theme.accent});
-    return notes;
-}
-
 // Draws the example's label and the notes at the top of `area`, and removes that row from `area`.
 // The row is there even if it is empty, so that a note never resizes the illustration.
 void DrawStatusRow(const View& view, Rect& area) {
@@ -1327,6 +1298,74 @@ int DigitNamedBy(std::string_view text) {
 
 }  // namespace
 
+void Follow(const View& view, const PageLink& link) {
+    link.handler != nullptr ? link.handler(view) : view.PostIntent(link.intent);
+}
+
+PageContent PageContentOf(const View& view) {
+    return NarrationStrip::ContentOf(view);
+}
+
+std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
+    const Theme& theme = view.theme;
+    const Narration& narration = view.app_state.narration;
+    const raft::sim::ClusterOptions& options = view.cluster.options();
+    std::vector<StatusNote> notes;
+    if (!options.node.bugs.empty() || narration.departs_from_raft) {
+        // A lesson of the course says in its own words which rule is broken.
+        const bool is_in_course = narration.lesson_number.find_first_of("0123456789") == 0;
+        const MsgId text = narrow ? _("Not Raft")
+                           : is_in_course || options.node.bugs.empty()
+                               ? _("This is not correct Raft.")
+                               : _("Bug injected: {bugs}. This is not correct Raft.");
+        notes.push_back({view.translator.Say(text, {{"bugs", raft::sim::BugNames(options, ", ")}}),
+                         theme.bug_banner});
+    }
+    if (!view.cluster.violations().empty() && view.Shows(Part::kRing) && !view.OnSlide())
+        notes.push_back({view.Say(_("safety violation")), theme.alarm, Icon::kWarning});
+    if (const raft::LocalizedText result = ResultText(narration.score);
+        !result.empty() && !narration.is_scene && view.shows_controls && !narrow &&
+        (!UsesLargeText(view) || HtmlLayoutOf(view) == HtmlLayout::kLesson))
+        notes.push_back({view.translator.Say(result), theme.accent});
+    return notes;
+}
+
+std::string LessonTitle(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    std::string title = view.translator.Say(view.app_state.title);
+    if (narration.lesson_number == "practice")
+        title =
+            view.Say(ReviewedCard(view) != nullptr ? _("Review") : _("Practice")) + (" · " + title);
+    title = NumberedTitle(narration.lesson_number, std::move(title));
+    if (!narration.slide.title.empty()) title = view.translator.Say(narration.slide.title);
+    if (view.ui.slide && !view.ui.slide->title.empty()) title = view.ui.slide->title;
+    return title;
+}
+
+std::vector<PageLink> TitleBarLinks(const View& view, bool narrow) {
+    const Narration& narration = view.app_state.narration;
+    std::vector<PageLink> links;
+    // A learning platform's frame can be small.
+    if (view.ReportsScore() && !narrow && !view.ui.fullscreen) {
+        links.push_back(
+            {"###lesson-full-screen", _("Full screen"), {}, [](const View& clicked_view) {
+                 clicked_view.ui.fullscreen = true;
+             }});
+    }
+    if (ReviewedCard(view) != nullptr && narration.state != State::kEnded)
+        links.push_back({"###lesson-skip", _("Skip"), {}, OpenNextScript});
+    if (narration.is_homework && !narrow)
+        links.push_back({"###lesson-hand-in", _("Hand in"), {}, OpenHandIn});
+    return links;
+}
+
+bool IsLogChoice(std::string_view text) {
+    const std::size_t open_bracket = text.find('[');
+    return open_bracket != text.npos &&
+           (open_bracket == 0 ||
+            std::isalpha(static_cast<unsigned char>(text[open_bracket - 1])) == 0);
+}
+
 float LessonMagnification(const View& view) {
     if (!view.InLesson() || view.OnSlide() || !view.shows_controls) return 1;
     const ImVec2 window = ImGui::GetIO().DisplaySize;
@@ -1435,6 +1474,14 @@ void DrawNarration(const View& view, const Rect& area) {
 }
 
 void DrawLesson(const View& view, Vec2 screen) {
+    if (HtmlLayoutOf(view) == HtmlLayout::kLesson) {
+        view.ViewState<LessonLayout>() = {{{}, screen}};
+        DrawPicture(WithTheme(view, PictureTheme(view)), {{}, screen}, screen.y);
+        // The buttons of a task's settings are not on the canvas.
+        if (view.app_state.narration.solution_step && view.app_state.narration.choices.empty())
+            DrawShownStep(view);
+        return;
+    }
     if (const auto layout = LayOutLargeText(view)) return DrawLargeTextLesson(view, *layout);
     // The page around a bare view has its own title.
     const float bar_height = IsInteractiveSlide(view.ui) ? 0 : 48 * view.theme.scale;

@@ -1,11 +1,13 @@
 // The parts of the lesson screen that are shared between source files.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "render/views/view.h"
+#include "render/widgets/icons.h"
 
 namespace render::views {
 
@@ -24,6 +26,60 @@ struct ActionMarks {
     };
     std::vector<Mark> marks{};
 };
+
+// ---- What a page says and offers, for both the drawn strip and the web app's HTML ----
+
+// A paragraph.
+struct PageText {
+    std::string content{};
+    Color color{};
+    float size_factor = 1;  // Font size relative to the main text.
+    FontKind font = FontKind::kSemiBold;
+    std::string command{};      // The command that a click runs; empty if it is not a link.
+    bool is_transient = false;  // It appears while the page is shown, as a hint does.
+    // If positive, it may make room for passing texts; the highest first.
+    int eviction_priority = 0;
+    // It continues the last line of the previous text, if it fits there.
+    bool continues_line = false;
+    bool is_action = false;  // It asks for the page's action.
+};
+
+// A minor button, such as Hint. It posts `intent`, unless it has a `handler`.
+struct PageLink {
+    const char* id = "";
+    MsgId label{};
+    Intent intent{};
+    void (*handler)(const View&) = nullptr;
+};
+void Follow(const View& view, const PageLink& link);
+
+struct PageContent {
+    std::vector<PageText> texts{};
+    std::vector<Narration::Choice> choices{};
+    bool offers_choices = false;    // If false, `choices` are those of the answer being explained.
+    std::string back_label{};       // Empty if there is no way back.
+    std::string main_label{};       // Empty if there is no main button.
+    std::vector<PageLink> links{};  // From right to left.
+};
+// Returns the content of the page, with nothing left out for lack of room.
+[[nodiscard]] PageContent PageContentOf(const View& view);
+
+// A note on the illustration, at the right end of the row above it.
+struct StatusNote {
+    std::string text{};
+    Color color{};
+    std::optional<Icon> icon{};  // Drawn before the text.
+};
+// Says that the run is not Raft's, what the warning signs on servers mean, and the lesson's result.
+[[nodiscard]] std::vector<StatusNote> StatusNotes(const View& view, bool narrow);
+
+// Return the title of the lesson's screen, and the links beside it.
+[[nodiscard]] std::string LessonTitle(const View& view);
+[[nodiscard]] std::vector<PageLink> TitleBarLinks(const View& view, bool narrow);
+// Returns whether `text` contains a log such as "[1:x=1 2:y=2]", unlike "matchIndex[S2]".
+[[nodiscard]] bool IsLogChoice(std::string_view text);
+
+// ---- Drawing ----
 
 // Returns the action that the page asks for; null if there is none, and in a figure or a video.
 [[nodiscard]] const Narration::RequestedAction* RequestedActionOf(const View& view);

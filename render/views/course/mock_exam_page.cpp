@@ -12,6 +12,7 @@
 #include "render/views/actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
+#include "render/views/html/html_page.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
@@ -414,6 +415,47 @@ void DrawMockExamPage(const View& view, Vec2 screen) {
     EndPanel();
     DrawExamFooter(view, footer);
     DrawExamHeader(view, header);
+}
+
+void WriteMockExam(const View& view, HtmlWriter& html) {
+    MockExam& exam = view.ui.mock_exam;
+    const std::size_t count = exam.questions.size();
+    const std::size_t index = exam.page_index;
+    if (count == 0) return;
+    const auto add = [&](const char* tag, const raft::LocalizedText& text) {
+        AddAnnounced(view, html, tag, text.In(view.ui.language));
+    };
+    if (index == count) {
+        add("h2", raft::FormatText(_("Your score: {right} of {all}"),
+                                   {{"right", exam.Score()}, {"all", count}}));
+        if (html.Button("next", view.Say(_("Go through the answers")))) exam.page_index = 0;
+        if (html.Button("again", view.Say(_("New exam")))) StartNewExam(view.ui);
+        return;
+    }
+    const Question& question = exam.questions[index];
+    add("h2", raft::FormatText(_("Question {n} of {all}"), {{"n", index + 1}, {"all", count}}));
+    add("p", question.text);
+    add("p", question.figure.description);
+    for (std::size_t i = 0; i < question.choices.size(); ++i) {
+        if (html.Button("choice " + std::to_string(i),
+                        question.choices[i].text.In(view.ui.language),
+                        {{"aria-pressed", AriaState(exam.selected_choices[index][i])},
+                         {"aria-disabled", exam.is_submitted ? "true" : ""}}) &&
+            !exam.is_submitted)
+            exam.Toggle(i);
+    }
+    if (exam.is_submitted) {
+        add("p", exam.IsRight(index)      ? _("Correct.")
+                 : exam.IsAnswered(index) ? _("Incorrect.")
+                                          : _("Not answered."));
+        add("p", question.explanation);
+    }
+    if (index > 0 && html.Button("back", view.Say(_("Back")))) exam.page_index -= 1;
+    if (exam.is_submitted || index + 1 < count) {
+        if (html.Button("next", view.Say(_("Next question")))) exam.page_index += 1;
+    } else if (html.Button("submit", view.Say(_("Submit the exam")))) {
+        SubmitExam(view.ui);
+    }
 }
 
 }  // namespace render::views

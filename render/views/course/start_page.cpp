@@ -19,6 +19,7 @@
 #include "render/views/course/lesson.h"
 #include "render/views/course/review_page.h"
 #include "render/views/course/search.h"
+#include "render/views/html/html_page.h"
 #include "render/views/layout.h"
 #include "render/views/views.h"
 
@@ -38,7 +39,10 @@ struct RowList {
     bool enter_pressed = false;
     std::array<char, 512> field_text{};       // The search terms or a file path; NUL-terminated.
     std::set<std::string> expanded_groups{};  // Ids of the expanded groups.
-    std::string group_to_reveal{};            // The group that was expanded in the previous frame.
+    // If set, the rows are written there instead of being drawn.
+    HtmlWriter* html = nullptr;
+    int depth = 0;                  // The number of groups around the current row.
+    std::string group_to_reveal{};  // The group that was expanded in the previous frame.
 
     void ClearText() {
         if (field_text[0] == '\0') return;
@@ -86,8 +90,15 @@ bool RowButton(const View& view, RowList& list, const std::string& id, const Rec
     return clicked || (is_selected && list.enter_pressed);
 }
 
-void DrawParagraph(const View& view, std::string_view text, const TextStyle& style,
-                   float space_below) {
+// Text that is larger than a dialog's title is the page's heading.
+void DrawParagraph(const View& view, const RowList& list, std::string_view text,
+                   const TextStyle& style, float space_below) {
+    if (list.html != nullptr) {
+        const bool is_heading = style.size > view.theme.font_size.title;
+        return list.html->Add(is_heading ? "h1" : "p", text,
+                              {{"tabindex", is_heading ? "-1" : ""},
+                               {"class", style.color == view.theme.text ? "" : "muted"}});
+    }
     const float width = std::max(ImGui::GetContentRegionAvail().x, style.size);
     const Rect rect =
         ReserveRow(WrappedHeight(view, text, style.font, style.size, width) + space_below);
@@ -97,6 +108,12 @@ void DrawParagraph(const View& view, std::string_view text, const TextStyle& sty
 // Draws the list's text field, which is a row too: it takes the focus when the arrow keys reach it.
 // Returns true if the text was edited.
 bool DrawListField(const View& view, RowList& list, const MsgId& hint) {
+    if (list.html != nullptr) {
+        const auto text = list.html->SearchField("search", view.Say(hint), list.field_text.data());
+        if (text)
+            list.field_text.at(text->copy(list.field_text.data(), list.field_text.size() - 1)) = 0;
+        return text.has_value();
+    }
     const Theme& theme = view.theme;
     Rect rect = ReserveRow(36 * theme.scale + theme.spacing.small);
     const ImVec2 cursor = ImGui::GetCursorScreenPos();
@@ -129,7 +146,24 @@ struct OutlineRow {
     bool done = false;
 };
 
+// A row with a caret is the heading of a group.
+bool WriteOutlineRow(RowList& list, const OutlineRow& row, Icon icon) {
+    HtmlWriter& html = *list.html;
+    const bool is_group = icon == Icon::kCaretDown || icon == Icon::kCaretRight;
+    html.Open(!is_group ? "div" : list.depth == 0 ? "h2" : list.depth == 1 ? "h3" : "h4");
+    const bool pressed = html.OpenControl(
+        "button", "row " + row.id,
+        {{"class", "row"}, {"aria-expanded", is_group ? AriaState(icon == Icon::kCaretDown) : ""}});
+    html.Add("b", row.title + " ");
+    if (!row.section.empty()) html.Add("small", row.section + " ", {{"class", "muted"}});
+    html.Add("small", row.detail, {{"class", row.done ? "good" : "accent"}});
+    html.Close();
+    html.Close();
+    return pressed;
+}
+
 bool DrawOutlineRow(const View& view, RowList& list, const OutlineRow& row, Icon icon) {
+    if (list.html != nullptr) return WriteOutlineRow(list, row, icon);
     const Theme& theme = view.theme;
     const Rect rect = ReserveRow(36 * theme.scale);
     const bool activated = RowButton(view, list, row.id, rect);
@@ -176,7 +210,11 @@ template <class DrawRows>
 void DrawOuterGroup(const View& view, RowList& list, const OutlineRow& row, DrawRows draw_rows) {
     if (!DrawGroup(view, list, row)) return;
     ImGui::Indent(16 * view.theme.scale);
+    if (list.html != nullptr) list.html->Open("div", {{"class", "group"}});
+    list.depth += 1;
     draw_rows();
+    list.depth -= 1;
+    if (list.html != nullptr) list.html->Close();
     ImGui::Unindent(16 * view.theme.scale);
 }
 
@@ -203,8 +241,24 @@ struct TextRow {
     bool is_open = false;  // It is the open script.
 };
 
+bool WriteTextRow(const View& view, RowList& list, const TextRow& row) {
+    HtmlWriter& html = *list.html;
+    list.row_count += 1;
+    html.OpenItem();
+    const bool pressed = html.Button(
+        "open " + row.id, row.title,
+        {{"class", row.is_done ? "done" : ""}, {"aria-current", row.is_open ? "true" : ""}});
+    if (row.is_done) html.Add("span", view.Say(_("done", "a lesson")), {{"class", "spoken"}});
+    html.Add("small", row.tag, {{"class", "accent"}});
+    html.Add("p", row.text, {{"class", row.link_text.empty() ? "muted" : ""}});
+    html.Add("p", row.link_text, {{"class", "accent"}});
+    html.CloseItem();
+    return pressed;
+}
+
 // Returns true if the row was clicked or entered.
 bool DrawTextRow(const View& view, RowList& list, const TextRow& row) {
+    if (list.html != nullptr) return WriteTextRow(view, list, row);
     const Theme& theme = view.theme;
     const float pad = theme.spacing.small;
     const float indent = 26 * theme.scale;
@@ -292,8 +346,12 @@ bool DrawSearch(const View& view, RowList& list) {
         // An action needs the cluster, which this page covers.
         if (result.kind != SearchResult::Kind::kAction) DrawResultRow(view, list, result);
     }
+    if (list.html != nullptr) {
+        AnnounceIfNew(view, view.translator.Count(list.row_count - rows_above, _("{n} result"),
+                                                  _("{n} results")));
+    }
     if (list.row_count == rows_above)
-        DrawParagraph(view, view.Say(_("No results.")),
+        DrawParagraph(view, list, view.Say(_("No results.")),
                       {view.theme.text_muted, view.theme.font_size.body}, 0);
     return true;
 }
@@ -452,10 +510,10 @@ void DrawFileBrowser(const View& view, StartPage& page) {
     if (DrawOutlineRow(view, list, {"back", view.Say(_("Back to the course"))}, Icon::kCaretLeft))
         return SetBrowsing(page, false);
     DrawListField(view, list, _("Path to a .raft file (or drop a real cluster's logs here)"));
-    DrawParagraph(view, page.folder.path,
+    DrawParagraph(view, list, page.folder.path,
                   {theme.text_muted, theme.font_size.small, FontKind::kMono}, theme.spacing.small);
     if (!page.folder.error.empty())
-        DrawParagraph(view, page.folder.error.In(view.ui.language),
+        DrawParagraph(view, list, page.folder.error.In(view.ui.language),
                       {theme.alarm, theme.font_size.small}, 0);
     for (const FileRow& file : page.folder.files) {
         const std::string name = file.name == ".." ? view.Say(_("Parent folder")) : file.name;
@@ -502,6 +560,8 @@ CourseStep NextCourseStep(const View& view) {
 
 bool DrawLargeButton(const View& view, RowList& list, const char* id, const MsgId& label,
                      const Rect& rect, bool primary) {
+    if (list.html != nullptr)
+        return list.html->Button(id, view.Say(label), {{"class", primary ? "primary" : "large"}});
     const Theme& theme = view.theme;
     const bool activated = RowButton(view, list, id, rect, primary);
     ImguiCanvas canvas = WindowCanvas(view);
@@ -519,14 +579,19 @@ bool DrawLargeButton(const View& view, RowList& list, const char* id, const MsgI
 // Draws the button that lists the lectures in `button`, and that list if it is expanded.
 void DrawLectures(const View& view, RowList& list, const Rect& button) {
     const std::string id = "lectures";
-    if (DrawLargeButton(view, list, id.c_str(), _("Lectures"), button, false) &&
-        list.expanded_groups.erase(id) == 0)
-        list.expanded_groups.insert(id);
-    const bool expanded = list.expanded_groups.contains(id);
-    ImguiCanvas canvas = WindowCanvas(view);
-    DrawIcon(canvas, expanded ? Icon::kCaretDown : Icon::kCaretRight,
-             {button.max.x - view.theme.spacing.large, button.center().y}, 12 * view.theme.scale,
-             view.theme.text_muted);
+    bool expanded = false;
+    if (list.html != nullptr) {
+        expanded = list.html->Disclosure(id, view.Say(_("Lectures")));
+    } else {
+        if (DrawLargeButton(view, list, id.c_str(), _("Lectures"), button, false) &&
+            list.expanded_groups.erase(id) == 0)
+            list.expanded_groups.insert(id);
+        expanded = list.expanded_groups.contains(id);
+        ImguiCanvas canvas = WindowCanvas(view);
+        DrawIcon(canvas, expanded ? Icon::kCaretDown : Icon::kCaretRight,
+                 {button.max.x - view.theme.spacing.large, button.center().y},
+                 12 * view.theme.scale, view.theme.text_muted);
+    }
     const auto& topics = view.app_state.topics;
     const auto lectures = std::ranges::find(topics, 'L', &Topic::code_letter);
     if (!expanded || lectures == topics.end()) return;
@@ -538,10 +603,10 @@ void DrawLectures(const View& view, RowList& list, const Rect& button) {
 void DrawIntroduction(const View& view, RowList& list) {
     const Theme& theme = view.theme;
     const AppState& app_state = view.app_state;
-    DrawParagraph(view, view.Say(_("See how Raft works")),
+    DrawParagraph(view, list, view.Say(_("See how Raft works")),
                   {theme.text, theme.font_size.title * 1.9F, FontKind::kSemiBold},
                   theme.spacing.tight);
-    DrawParagraph(view, view.Say(_("Watch a cluster elect a leader. Then try to break it.")),
+    DrawParagraph(view, list, view.Say(_("Watch a cluster elect a leader. Then try to break it.")),
                   {theme.text_muted, theme.font_size.large}, theme.spacing.medium);
     const CourseStep step = NextCourseStep(view);
     // A presentation remote has no other key than Page Down.
@@ -559,7 +624,7 @@ void DrawIntroduction(const View& view, RowList& list) {
         (step.lesson->lesson_number != "0" || step.request.resume_page > 1)) {
         const std::string title =
             NumberedTitle(step.lesson->lesson_number, step.lesson->title.In(view.ui.language));
-        DrawParagraph(view, view.translator.Say(_("Up next: {lesson}"), {{"lesson", title}}),
+        DrawParagraph(view, list, view.translator.Say(_("Up next: {lesson}"), {{"lesson", title}}),
                       {theme.text_muted, theme.font_size.small}, theme.spacing.small);
     }
     const Rect row = ReserveRow(46 * theme.scale);
@@ -663,12 +728,12 @@ void DrawPackageRow(const View& view, RowList& list, const PackageSummary::Row& 
 
 void DrawPackage(const View& view, RowList& list, const PackageSummary& package) {
     const Theme& theme = view.theme;
-    DrawParagraph(view, package.Title().In(view.ui.language),
+    DrawParagraph(view, list, package.Title().In(view.ui.language),
                   {theme.text, theme.font_size.title * 1.5F, FontKind::kSemiBold},
                   theme.spacing.small);
     if (package.score_percent) {
         const std::string percent = std::to_string(std::lround(*package.score_percent));
-        DrawParagraph(view, view.translator.Say(_("Your score: {n}%"), {{"n", percent}}),
+        DrawParagraph(view, list, view.translator.Say(_("Your score: {n}%"), {{"n", percent}}),
                       {theme.text, theme.font_size.large}, theme.spacing.tight);
         const MsgId rules =
             package.reports_score
@@ -676,7 +741,7 @@ void DrawPackage(const View& view, RowList& list, const PackageSummary& package)
                     "score goes to your teacher as evidence of practice.")
                 : _("Only your first answer to each question counts, even if you start over. At "
                     "the end of a lesson, Hand in saves a file for your teacher.");
-        DrawParagraph(view, view.Say(rules), {theme.text_muted, theme.font_size.small},
+        DrawParagraph(view, list, view.Say(rules), {theme.text_muted, theme.font_size.small},
                       theme.spacing.medium);
     }
     const auto next = std::ranges::find(package.rows, false, &PackageSummary::Row::is_complete);
@@ -806,12 +871,29 @@ void DrawStartPage(const View& view, Vec2 screen) {
         DrawMockExamPage(view, screen);
     } else if (view.ui.page == Page::kRealSystems) {
         DrawRealSystemsPage(view, screen);
+    } else if (HtmlLayoutOf(view) == HtmlLayout::kStart) {
+        DrawDemo(view, view.ViewState<StartPage>().demo_ui, {{}, screen});
     } else {
         const float bar_height = TopBarHeight(screen, theme.scale);
         DrawTopBar(view, {{0, 0}, {screen.x, bar_height}});
         DrawStartBody(view, {{0, bar_height}, screen});
     }
     ImGui::End();
+}
+
+void WriteCoursePanel(const View& view, HtmlWriter& html) {
+    StartPage& page = view.ViewState<StartPage>();
+    page.list.html = &html;
+    page.list.row_count = 0;
+    html.Open("div", {{"class", "course"}});
+    if (view.app_state.package != nullptr) {
+        DrawPackage(view, page.list, *view.app_state.package);
+    } else {
+        DrawIntroduction(view, page.list);
+        if (!DrawSearch(view, page.list)) DrawOutline(view, page);
+    }
+    html.Close();
+    page.list.html = nullptr;
 }
 
 void DrawScenarioPicker(const View& view, Vec2 screen) {

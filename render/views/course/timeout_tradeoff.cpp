@@ -9,6 +9,7 @@
 
 #include "raft/verify/experiment/timeout_costs.h"
 #include "render/views/course/lesson.h"
+#include "render/views/html/html_page.h"
 
 namespace render::views {
 
@@ -58,6 +59,37 @@ std::string OneDecimal(float value) {
     return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10);
 }
 
+constexpr MsgId kElectionsTitle{_("Unnecessary elections per run")};
+constexpr MsgId kDowntimeTitle{_("Time without a leader after a crash (s)")};
+
+float TotalElections(const TimeoutCosts& cost) {
+    return static_cast<float>(cost.needless_elections);
+}
+
+float TotalDowntime(const TimeoutCosts& cost) {
+    return static_cast<float>(cost.leaderless_time) / 1e6F;
+}
+
+// If a run was cut off with no leader elected, the mean is only a lower bound.
+std::string MeanCostText(const TimeoutCosts& cost, float total) {
+    return (cost.timed_out_runs > 0 ? "≥ " : "") +
+           OneDecimal(total / static_cast<float>(cost.run_count));
+}
+
+std::string TimeoutRangeText(const View& view, std::size_t step) {
+    return view.translator.Say(_("Election timeout: {least} to {most} ms"),
+                               {{"least", std::to_string(kTimeoutsMs[step])},
+                                {"most", std::to_string(2 * kTimeoutsMs[step])}});
+}
+
+std::string TradeoffConditions(const View& view, const TradeoffState& state) {
+    return view.translator.Say(
+        _("Round-trip time: {time}\nMean of {n} runs with 2% message loss, in "
+          "which the leader crashes after 5 s."),
+        {{"time", DurationText(state.round_trip)},
+         {"n", std::to_string(state.costs[state.timeout_index].run_count)}});
+}
+
 // Draws `title` with the mean of a cost at the chosen timeout, above a bar. The longest bar is that
 // of the worst timeout.
 void DrawCostBar(const View& view, const Rect& area, const TradeoffState& state, const MsgId& title,
@@ -70,8 +102,7 @@ void DrawCostBar(const View& view, const Rect& area, const TradeoffState& state,
     float mean_max = 1;
     for (const TimeoutCosts& cost : state.costs) mean_max = std::max(mean_max, mean(cost));
     const TimeoutCosts& chosen = state.costs[state.timeout_index];
-    // If a run was cut off with no leader elected, the mean is only a lower bound.
-    const std::string value = (chosen.timed_out_runs > 0 ? "≥ " : "") + OneDecimal(mean(chosen));
+    const std::string value = MeanCostText(chosen, total_of(chosen));
     const TextStyle value_style{theme.text, font_size * 1.4F, FontKind::kSemiBold, Align::kRight};
     const float y = area.min.y + font_size * 0.7F;
     canvas.Text({area.max.x, y}, value, value_style);
@@ -93,10 +124,7 @@ void DrawTimeoutSlider(const View& view, const Rect& area, std::size_t& step, fl
         step = static_cast<std::size_t>(std::lround(*fraction * last_step));
     }
     WindowCanvas(view).Text(
-        {area.center().x, area.min.y + font_size * 0.7F},
-        view.translator.Say(_("Election timeout: {least} to {most} ms"),
-                            {{"least", std::to_string(kTimeoutsMs[step])},
-                             {"most", std::to_string(2 * kTimeoutsMs[step])}}),
+        {area.center().x, area.min.y + font_size * 0.7F}, TimeoutRangeText(view, step),
         {view.theme.accent, font_size * 1.15F, FontKind::kSemiBold, Align::kCenter});
 }
 
@@ -122,22 +150,27 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
     };
     DrawTimeoutSlider(view, next_row(3.2F), state.timeout_index, font_size);
     next_row(0.4F);
-    DrawCostBar(
-        view, next_row(3.6F), state, _("Unnecessary elections per run"),
-        [](const TimeoutCosts& cost) { return static_cast<float>(cost.needless_elections); },
-        font_size);
-    DrawCostBar(
-        view, next_row(3.4F), state, _("Time without a leader after a crash (s)"),
-        [](const TimeoutCosts& cost) { return static_cast<float>(cost.leaderless_time) / 1e6F; },
-        font_size);
-    const std::string conditions =
-        view.translator.Say(_("Round-trip time: {time}\nMean of {n} runs with 2% message loss, in "
-                              "which the leader crashes after 5 s."),
-                            {{"time", DurationText(state.round_trip)},
-                             {"n", std::to_string(state.costs[state.timeout_index].run_count)}});
-    DrawWrappedText(view, next_row(3).min, conditions, FontKind::kRegular, font_size * 0.85F,
-                    theme.text_muted, 2 * half_width);
+    DrawCostBar(view, next_row(3.6F), state, kElectionsTitle, TotalElections, font_size);
+    DrawCostBar(view, next_row(3.4F), state, kDowntimeTitle, TotalDowntime, font_size);
+    DrawWrappedText(view, next_row(3).min, TradeoffConditions(view, state), FontKind::kRegular,
+                    font_size * 0.85F, theme.text_muted, 2 * half_width);
     EndPanel();
+}
+
+void WriteTimeoutTradeoff(const View& view, HtmlWriter& html) {
+    const auto& state = view.ViewState<TradeoffState>();
+    if (state.costs.back().run_count == 0) return;  // The chart has not been drawn yet.
+    html.Add("p", TradeoffConditions(view, state));
+    for (std::size_t step = 0; step < kTimeoutsMs.size(); ++step) {
+        const TimeoutCosts& cost = state.costs[step];
+        html.Add("h3", TimeoutRangeText(view, step));
+        for (const auto& [title, total] : {std::pair{kElectionsTitle, TotalElections(cost)},
+                                           std::pair{kDowntimeTitle, TotalDowntime(cost)}}) {
+            html.AddItem(view.translator.Say(
+                _("{source}: {sentence}"),
+                {{"source", view.Say(title)}, {"sentence", MeanCostText(cost, total)}}));
+        }
+    }
 }
 
 }  // namespace render::views

@@ -337,10 +337,7 @@ void ActivateMenuRow(const View& view, MenuState& state, const MenuRow& row) {
     view.ui.toast_text = view.Say(row.disabled_reason);
     if (!row.disabled_reason.empty()) return;
     if (row.submenu_page) return GoToMenuPage(view, state, *row.submenu_page, row.bug_topic);
-    if (row.prerequisite_command) view.Do(*row.prerequisite_command);
-    const auto* const command = row.intent.As<sim::Command>();
-    command != nullptr ? DoClusterCommand(view, *command) : view.PostIntent(row.intent);
-    if (command != nullptr && command->Is<sim::MakeCluster>()) view.PostIntent(Play{});
+    PerformMenuRow(view, row);
     state.was_closed_by_row = !row.checked;
     if (state.was_closed_by_row) ImGui::CloseCurrentPopup();
 }
@@ -458,16 +455,6 @@ void AddSingleLinkRows(const View& view, NodeId id, Menu& menu) {
     }
 }
 
-Menu LessonMenuOf(const View& view, const Target& target) {
-    Menu menu = MenuOf(view, target, {.page = MenuPage::kAll});
-    std::erase_if(menu.rows,
-                  [&](const MenuRow& row) { return !IsForLesson(row, view.app_state.narration); });
-    for (MenuRow& row : menu.rows) row.has_separator = false;
-    if (const sim::Server* const server = ServerAt(view.cluster, target))
-        AddSingleLinkRows(view, server->id(), menu);
-    return menu;
-}
-
 // Returns the server that a client request is addressed to; nullopt for other commands.
 std::optional<NodeId> RecipientOf(const sim::Command& command) {
     if (const auto* const put = command.As<sim::ClientCommand>()) return put->to;
@@ -515,6 +502,23 @@ void DrawPointer(const View& view, Vec2 tip, bool is_pressed) {
 }
 
 }  // namespace
+
+Menu LessonMenuOf(const View& view, const Target& target) {
+    Menu menu = MenuOf(view, target, {.page = MenuPage::kAll});
+    std::erase_if(menu.rows,
+                  [&](const MenuRow& row) { return !IsForLesson(row, view.app_state.narration); });
+    for (MenuRow& row : menu.rows) row.has_separator = false;
+    if (const sim::Server* const server = ServerAt(view.cluster, target))
+        AddSingleLinkRows(view, server->id(), menu);
+    return menu;
+}
+
+void PerformMenuRow(const View& view, const MenuRow& row) {
+    if (row.prerequisite_command) view.Do(*row.prerequisite_command);
+    const auto* const command = row.intent.As<sim::Command>();
+    command != nullptr ? DoClusterCommand(view, *command) : view.PostIntent(row.intent);
+    if (command != nullptr && command->Is<sim::MakeCluster>()) view.PostIntent(Play{});
+}
 
 void DrawMenu(const View& view) {
     UiState& ui = view.ui;

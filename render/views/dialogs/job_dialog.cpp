@@ -4,8 +4,10 @@
 #include <optional>
 #include <string>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/views/cluster_display.h"
+#include "render/views/html/html_page.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -129,8 +131,29 @@ bool IsJobActive(const View& view) {
     return view.app_state.job_cluster != nullptr || view.app_state.fuzz_progress != nullptr;
 }
 
+void WriteJobDialog(const View& view, HtmlWriter& html) {
+    const FuzzProgress* const fuzz_progress =
+        view.app_state.job_cluster == nullptr ? view.app_state.fuzz_progress : nullptr;
+    const bool is_finished = fuzz_progress != nullptr && fuzz_progress->is_finished();
+    const bool found_failure = is_finished && !fuzz_progress->failure_name.empty();
+    const bool own_rules_failed = found_failure && fuzz_progress->uses_student_rules;
+    if (!is_finished) view.ui.needs_another_frame = true;
+    AddAnnounced(view, html, "h2", TitleOfWork(view));
+    const std::string detail = DetailOfWork(view);
+    for (const std::string_view line : raft::SplitAt(detail, '\n')) html.Add("p", line);
+    if (is_finished) AnnounceIfNew(view, detail);
+    if (found_failure && html.Button("failure", view.Say(own_rules_failed ? _("Replay the failure")
+                                                                          : _("Open as a script"))))
+        view.PostIntent(OpenFailingRun{});
+    if (html.Button("close", view.Say(own_rules_failed ? _("Change that answer")
+                                      : is_finished    ? _("Close")
+                                                       : _("Cancel"))))
+        view.PostIntent(own_rules_failed ? Intent(ChangeAnswer{}) : Intent(CancelJob{}));
+}
+
 void DrawJobDialog(const View& view, Vec2 screen) {
     if (!IsJobActive(view)) return;
+    if (HtmlLayoutOf(view) != HtmlLayout::kDrawn && view.app_state.fuzz_progress != nullptr) return;
     const Theme& theme = view.theme;
     const FuzzProgress* const fuzz_progress =
         view.app_state.job_cluster == nullptr ? view.app_state.fuzz_progress : nullptr;

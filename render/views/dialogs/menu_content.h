@@ -48,6 +48,10 @@ struct MenuPlace {
 
 // Returns a menu without rows if `target` no longer exists.
 [[nodiscard]] Menu MenuOf(const View& view, const Target& target, const MenuPlace& place);
+// Returns the few rows of that menu that a lesson offers.
+[[nodiscard]] Menu LessonMenuOf(const View& view, const Target& target);
+// Posts the intents of `row`. REQUIRES: it is enabled, and leads to no other page.
+void PerformMenuRow(const View& view, const MenuRow& row);
 // Returns the servers that are toggled on when `page` opens.
 [[nodiscard]] std::vector<raft::NodeId> InitialPicks(const raft::sim::Cluster& cluster,
                                                      MenuPage page);

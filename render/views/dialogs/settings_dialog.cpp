@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "render/views/html/html_page.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -145,6 +146,21 @@ void DrawSettingsDialog(const View& view, Vec2 screen) {
     ImGui::Dummy({1, at.y - content_top});
     EndPanel();
     EndDialog();
+}
+
+void WriteSettings(const View& view, HtmlWriter& html) {
+    html.Add("h2", view.Say(_("Settings")));
+    for (const Setting& setting : SettingsOf(view.ui)) {
+        html.Open("fieldset");
+        html.Add("legend", view.Say(setting.name));
+        for (const Choice& choice : setting.choices) {
+            if (html.Button(setting.name.english() + choice.name.english(),
+                            choice.name.In(view.ui.language),
+                            {{"aria-pressed", AriaState(choice.is_selected)}}))
+                choice.on_click();
+        }
+        html.Close();
+    }
 }
 
 }  // namespace render::views

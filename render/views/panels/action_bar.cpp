@@ -11,6 +11,7 @@
 #include "raft/sim/script/time_commands.h"
 #include "render/views/actions.h"
 #include "render/views/cluster_actions.h"
+#include "render/views/html/html_page.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
@@ -187,6 +188,26 @@ void DrawActionBar(const View& view, const Rect& rect) {
     EndPanel();
     if (!ImGui::IsMouseDown(ImGuiMouseButton_Left))
         view.ViewState<ClusterMenuRequest>().page_closed_by_current_click.reset();
+}
+
+void WriteActionBar(const View& view, HtmlWriter& html) {
+    html.Open("div", {{"class", "menu"}});
+    for (const ActionButton& button : kActionButtons) {
+        if (button.action == Action::kPartition || button.action == Action::kMore) continue;
+        const MsgId reason = DisabledReason(view, SpecOf(button.action));
+        const std::string target = TargetText(view, button.action, TargetOf(view, button.action));
+        if (html.Button(
+                button.id,
+                view.Say(ButtonLabel(view, button)) + (target.empty() ? "" : " " + target),
+                {{"aria-disabled", reason.empty() ? "" : "true"}, {"title", view.Say(reason)}}))
+            Perform(view, button.action);
+    }
+    for (const auto& waiting : view.cluster.waiting_changes()) {
+        html.Add("p", WaitingText(view, *waiting.waiting_change));
+        if (html.Button("cancel " + std::to_string(waiting.id), view.Say(_("Cancel this change"))))
+            view.Do(raft::sim::Cancel{waiting.id});
+    }
+    html.Close();
 }
 
 void DrawWaitingChanges(const View& view, const Rect& stage) {

@@ -30,21 +30,6 @@ void ActionTooltip(const View& view, Action action) {
 
 // ---- The top bar ----
 
-// Returns the scenario's title, or "" in the plain sandbox. An imitated system is named first, so
-// that viewers know that this is not the paper's Raft.
-std::string TitleWithSystem(const View& view) {
-    const Narration& narration = view.app_state.narration;
-    if (!narration.slide.title.empty()) return view.translator.Say(narration.slide.title);
-    // A title such as "Replicated is not committed" would answer the question.
-    if (narration.is_open_question) return view.Say(_("Question"));
-    std::string title =
-        view.app_state.script_path_or_id.empty() ? "" : view.app_state.title.In(view.ui.language);
-    const std::uint8_t profile_index = view.cluster.options().profile_index;
-    const std::string system = raft::sim::Profiles()[profile_index].Release();
-    if (profile_index == 0 || title.find(system) != title.npos) return title;
-    return title.empty() ? system : system + " · " + title;
-}
-
 // A colored label in the top bar.
 struct StatusPill {
     const char* id = "";
@@ -596,6 +581,26 @@ class PlaybackRow {
 };
 
 }  // namespace
+
+// An imitated system is named first, so that viewers know that this is not the paper's Raft.
+std::string TitleWithSystem(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    if (!narration.slide.title.empty()) return view.translator.Say(narration.slide.title);
+    // A title such as "Replicated is not committed" would answer the question.
+    if (narration.is_open_question) return view.Say(_("Question"));
+    std::string title =
+        view.app_state.script_path_or_id.empty() ? "" : view.app_state.title.In(view.ui.language);
+    const std::uint8_t profile_index = view.cluster.options().profile_index;
+    const std::string system = raft::sim::Profiles()[profile_index].Release();
+    if (profile_index == 0 || title.find(system) != title.npos) return title;
+    return title.empty() ? system : system + " · " + title;
+}
+
+std::vector<std::string> StatusTexts(const View& view) {
+    std::vector<std::string> texts;
+    for (StatusPill& pill : StatusPills(view)) texts.push_back(std::move(pill.text));
+    return texts;
+}
 
 void DrawTopBar(const View& view, const Rect& rect) {
     BeginPanel("###top", rect, view.theme.panel_fill);

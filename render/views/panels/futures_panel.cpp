@@ -23,7 +23,7 @@ void DrawFuture(const View& view, const MsgId& title, const Rect& area) {
 
 }  // namespace
 
-void DrawFutures(const View& view, const Rect& area) {
+const Cluster& FirstRunOf(const View& view) {
     struct First {
         std::shared_ptr<const Cluster> cluster{};
         raft::sim::Position end{};
@@ -34,6 +34,10 @@ void DrawFutures(const View& view, const Rect& area) {
     if (first_run.cluster == nullptr || first_run.end != end) {
         first_run = {std::make_shared<const Cluster>(history.At({0, end})), end};
     }
+    return *first_run.cluster;
+}
+
+void DrawFutures(const View& view, const Rect& area) {
     BeginPanel("###futures", area, view.theme.stage_fill);
     // Side by side, or stacked on a phone.
     const bool is_stacked = IsNarrow(area, view.theme);
@@ -45,7 +49,7 @@ void DrawFutures(const View& view, const Rect& area) {
     AppState app_state = view.app_state;
     app_state.focused_event = nullptr;
     ImGui::BeginDisabled();
-    DrawFuture({view, *first_run.cluster, app_state, view.translator, view.ui, view.intents},
+    DrawFuture({view, FirstRunOf(view), app_state, view.translator, view.ui, view.intents},
                _("First run"), {area.min, end_of_first});
     ImGui::EndDisabled();
     DrawFuture(view, _("This run"), {start_of_second, area.max});

@@ -443,6 +443,16 @@ bool HasLogNote(const View& view, const Server& server) {
     });
 }
 
+std::string LogNoteText(const View& view, const Server& server) {
+    const raft::Node& node = server.node();
+    if (node.leading() == nullptr) return VoteText(view, *node.voted_for());
+    const QuorumTally tally = CountAnswers(MarkShape::kCircle, node.configuration(),
+                                           [&](raft::NodeId id) { return AnswerOf(node, id); });
+    return view.translator.Say(
+        _("known copies of entry {index}: {count}"),
+        {{"index", std::to_string(node.log().last_index())}, {"count", TallyText(view, tally)}});
+}
+
 float LogNoteWidth(const View& view, Canvas& canvas, float font_size) {
     const auto& servers = view.cluster.servers();
     const bool is_joint = std::ranges::any_of(

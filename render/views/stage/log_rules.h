@@ -57,6 +57,8 @@ void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& c
 // Returns whether `server` has a note to draw after its log: as a leader the acknowledgements of
 // its last entry, until that is committed, or else votedFor while an election in its term is open.
 [[nodiscard]] bool HasLogNote(const View& view, const raft::sim::Server& server);
+// Returns that note in words. REQUIRES: `HasLogNote`.
+[[nodiscard]] std::string LogNoteText(const View& view, const raft::sim::Server& server);
 // Returns the width that any note in this cluster needs at font size `font_size`.
 [[nodiscard]] float LogNoteWidth(const View& view, Canvas& canvas, float font_size);
 // Draws that note at the left of `box`, unless it does not fit. REQUIRES: `HasLogNote`.

@@ -77,7 +77,8 @@ bool PageIsAboutOthers(const View& view, const raft::Message& message) {
            std::ranges::count(servers, message.to) == 0;
 }
 
-// Returns the message event that `AppState::focused_event` is or that directly led to it, or null.
+}  // namespace
+
 const raft::sim::Event* FocusedMessageEvent(const View& view) {
     const raft::sim::Event* const focus = view.app_state.focused_event;
     // A comparison draws other clusters than the one that the focus belongs to.
@@ -103,6 +104,8 @@ const raft::sim::Event* FocusedMessageEvent(const View& view) {
     }
     return nullptr;
 }
+
+namespace {
 
 // Adds clients' requests and replies in flight, and those for which a client waits in vain.
 void AddClientMessages(const View& view, std::vector<ShownMessage>& messages) {
@@ -223,6 +226,8 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     return messages;
 }
 
+}  // namespace
+
 bool IsHeld(const Network& network, NodeId from, NodeId to) {
     return std::any_of(network.hold_filters().begin(), network.hold_filters().end(),
                        [&](const auto& hold) {
@@ -231,8 +236,6 @@ bool IsHeld(const Network& network, NodeId from, NodeId to) {
                        });
 }
 
-// Returns a label such as "loss 10%, 20..40ms" for a link with its own settings. Shows one
-// direction only, since both are usually the same.
 std::string LinkNote(const View& view, NodeId a, NodeId b) {
     for (const auto& link_setting : view.cluster.network().link_settings()) {
         if (std::minmax(link_setting.from, link_setting.to) != std::minmax(a, b)) continue;
@@ -253,6 +256,8 @@ std::string LinkNote(const View& view, NodeId a, NodeId b) {
     }
     return {};
 }
+
+namespace {
 
 class Ring {
   public:

@@ -586,13 +586,7 @@ RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots, const std:
                     {{letter.empty() ? verdict : letter + " · " + verdict, color, true}}};
     label.spec.is_optional = !has_majority;
     if (best_tally.rows.empty()) return label;
-    const std::string count = view.translator.Say(
-        configuration.joint() ? _("old {old_yes} of {old_all}, new {yes} of {all}")
-                              : _("{yes} of {all}"),
-        {{"old_yes", std::to_string(best_tally.rows.front().votes.granted_count)},
-         {"old_all", std::to_string(best_tally.rows.front().voter_count)},
-         {"yes", std::to_string(best_tally.rows.back().votes.granted_count)},
-         {"all", std::to_string(best_tally.rows.back().voter_count)}});
+    const std::string count = TallyText(view, best_tally);
     const bool lacks_leader = has_majority && std::ranges::none_of(slots, [&](Slot slot) {
                                   return RoleOf(cluster.servers()[slot]) == DisplayRole::kLeader;
                               });
@@ -630,24 +624,6 @@ void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
 }
 
 // ---- The card of a message ----
-
-std::string CardTitle(const View& view, const raft::Message& message, raft::sim::MessageFate fate) {
-    std::string name = raft::NameOf(raft::TypeOf(message));
-    if (raft::IsReply(raft::TypeOf(message))) {
-        name.resize(name.size() - std::string_view("Reply").size());
-        name = view.translator.Say(_("{rpc} reply"), {{"rpc", name}});
-    } else if (raft::IsHeartbeat(message)) {
-        name = view.translator.Say(_("Heartbeat"));
-    }
-    return view.translator.Say(
-        fate == raft::sim::MessageFate::kLost        ? _("{name}: {from} to {to}, lost")
-        : fate == raft::sim::MessageFate::kDelivered ? _("{name}: {from} to {to}, delivered")
-        : fate == raft::sim::MessageFate::kHeld ? _("{name}: {from} to {to}, not delivered yet")
-                                                : _("{name}: {from} to {to}"),
-        {{"name", name},
-         {"from", view.translator.Server(message.from)},
-         {"to", view.translator.Server(message.to)}});
-}
 
 // Returns the first commands, and how many others there are: "x=1, y=2, +2".
 std::string CommandsText(const raft::Entries& entries) {
@@ -831,10 +807,27 @@ std::vector<Slot> OutsidersOf(const View& view) {
     return outsiders;
 }
 
-void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
-                     const std::string* raw_fields, raft::sim::MessageFate fate, float font_size,
-                     const Rect& box, Vec2 cluster) {
-    const Theme& theme = view.theme;
+std::string MessageTitle(const View& view, const raft::Message& message,
+                         raft::sim::MessageFate fate) {
+    std::string name = raft::NameOf(raft::TypeOf(message));
+    if (raft::IsReply(raft::TypeOf(message))) {
+        name.resize(name.size() - std::string_view("Reply").size());
+        name = view.translator.Say(_("{rpc} reply"), {{"rpc", name}});
+    } else if (raft::IsHeartbeat(message)) {
+        name = view.translator.Say(_("Heartbeat"));
+    }
+    return view.translator.Say(
+        fate == raft::sim::MessageFate::kLost        ? _("{name}: {from} to {to}, lost")
+        : fate == raft::sim::MessageFate::kDelivered ? _("{name}: {from} to {to}, delivered")
+        : fate == raft::sim::MessageFate::kHeld ? _("{name}: {from} to {to}, not delivered yet")
+                                                : _("{name}: {from} to {to}"),
+        {{"name", name},
+         {"from", view.translator.Server(message.from)},
+         {"to", view.translator.Server(message.to)}});
+}
+
+std::vector<std::string> MessageFields(const View& view, const raft::Message& message,
+                                       const std::string* raw_fields) {
     std::vector<std::string> fields;
     if (raw_fields != nullptr) {
         for (const std::string_view field : raft::SplitWords(*raw_fields))
@@ -842,11 +835,19 @@ void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& mess
     } else if (view.cluster.Knows(Knowledge::kMessageFields)) {
         fields = CardFields(view, message);
     }
+    return fields;
+}
+
+void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
+                     const std::string* raw_fields, raft::sim::MessageFate fate, float font_size,
+                     const Rect& box, Vec2 cluster) {
+    const Theme& theme = view.theme;
+    const std::vector<std::string> fields = MessageFields(view, message, raw_fields);
     const Vec2 padding = kCardPadding * font_size;
     const float width = box.width() - 2 * padding.x;
     const float icon_width = 1.9F * font_size;
     const float min_text_scale = IsProjected(view) ? 1 : 0.75F;  // How far text may shrink to fit.
-    const std::string title = CardTitle(view, message, fate);
+    const std::string title = MessageTitle(view, message, fate);
     TextStyle title_style = LabelStyle(true, font_size, theme.text);
     title_style.size = std::floor(
         font_size * Clamp((width - icon_width) / canvas.MeasureText(title, title_style).x,

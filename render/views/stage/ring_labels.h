@@ -56,6 +56,21 @@ Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
 // Returns the slots of the servers that are in neither the committed configuration nor a leader's.
 [[nodiscard]] std::vector<Slot> OutsidersOf(const View& view);
 
+// Return the title of a message's card, such as "Heartbeat: S1 to S2, lost", and its fields.
+[[nodiscard]] std::string MessageTitle(const View& view, const raft::Message& message,
+                                       raft::sim::MessageFate fate);
+[[nodiscard]] std::vector<std::string> MessageFields(const View& view, const raft::Message& message,
+                                                     const std::string* raw_fields);
+// Returns the message event that `AppState::focused_event` is or that directly led to it, or null.
+[[nodiscard]] const raft::sim::Event* FocusedMessageEvent(const View& view);
+// Returns whether messages from `from` to `to` are held, at least those of some type.
+[[nodiscard]] bool IsHeld(const raft::sim::Network& network, raft::NodeId from, raft::NodeId to);
+// Returns a label such as "loss 10%, 20..40ms" for a link with its own settings. Shows one
+// direction only, since both are usually the same.
+[[nodiscard]] std::string LinkNote(const View& view, raft::NodeId a, raft::NodeId b);
+// Names the modes in which the cluster does not run by itself, and any limit on the bandwidth.
+[[nodiscard]] std::string ModesText(const View& view);
+
 // Draws the symbol, name and fields of a message in the part of `box` that is closest to `cluster`.
 // The card grows beyond the top of `box` rather than omit a field. `raw_fields`, if not null, is
 // the fields as an imported trace prints them.

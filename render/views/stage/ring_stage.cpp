@@ -8,6 +8,7 @@
 
 #include "raft/sim/script/bug_table.h"
 #include "render/views/cluster_display.h"
+#include "render/views/stage/ring_labels.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -41,22 +42,6 @@ float LeastFont(const View& view, const Rect& area) {
     const bool is_projector_theme = view.ui.theme == ThemeKind::kProjector;
     return std::round(Clamp(side * (view.InLesson() ? 0.04F : 0.034F),
                             is_projector_theme ? type.tiny : type.small, type.clock));
-}
-
-// Names the modes in which the cluster does not run by itself, and any limit on the bandwidth.
-std::string ModesText(const View& view) {
-    if (view.InLesson() || !view.shows_controls || view.cluster.is_draw_only()) return {};
-    if (!view.cluster.Knows(Knowledge::kOptionValues)) return view.Say(_("Imported from logs"));
-    const raft::sim::ClusterOptions& options = view.cluster.options();
-    std::string text =
-        options.clock_mode == raft::sim::DriveMode::kManual ? view.Say(_("Manual clock")) : "";
-    const auto add = [&](const std::string& mode) { text += (text.empty() ? "" : " · ") + mode; };
-    if (options.delivery_mode == raft::sim::DriveMode::kManual) add(view.Say(_("Manual delivery")));
-    if (options.bandwidth != 0) {
-        add(view.translator.Say(_("Bandwidth: {bandwidth}"),
-                                {{"bandwidth", raft::sim::PrintBandwidth(options.bandwidth)}}));
-    }
-    return text;
 }
 
 // The top bar and lessons have banners of their own.
@@ -177,6 +162,21 @@ RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
 }
 
 }  // namespace
+
+std::string ModesText(const View& view) {
+    if (view.InLesson() || !view.shows_controls || view.cluster.is_draw_only()) return {};
+    if (!view.cluster.Knows(Knowledge::kOptionValues)) return view.Say(_("Imported from logs"));
+    const raft::sim::ClusterOptions& options = view.cluster.options();
+    std::string text =
+        options.clock_mode == raft::sim::DriveMode::kManual ? view.Say(_("Manual clock")) : "";
+    const auto add = [&](const std::string& mode) { text += (text.empty() ? "" : " · ") + mode; };
+    if (options.delivery_mode == raft::sim::DriveMode::kManual) add(view.Say(_("Manual delivery")));
+    if (options.bandwidth != 0) {
+        add(view.translator.Say(_("Bandwidth: {bandwidth}"),
+                                {{"bandwidth", raft::sim::PrintBandwidth(options.bandwidth)}}));
+    }
+    return text;
+}
 
 StageAreas StageAreasOf(const View& view, const Rect& area) {
     const float font_size = LeastFont(view, area);

@@ -1,0 +1,194 @@
+// Displays the HTML that the program writes (render/views/html/html_page.h), reports which control
+// was operated, and manages the focus and the announcements. Shares its scope with page.js.
+'use strict';
+
+const textView = document.getElementById('text');
+const dialog = document.querySelector('dialog');
+const said = document.getElementById('said');
+const hasLayout = name => root.classList.contains(name);
+
+// ---- Updating the document ----
+
+// Identifies an element among its siblings, or is undefined if only its position does.
+const keyOf = element => element.dataset.key ?? (element.matches('div') ? element.className : undefined);
+
+// Makes `element` like `model`. Whatever is unchanged is left alone, and so keeps the focus, the
+// selection, the place of a screen reader and the browser's translation.
+function patch(element, model) {
+  const source = model.outerHTML;
+  if (element.source === source) return;
+  element.source = source;
+  for (const name of element.getAttributeNames()) {
+    if (!model.hasAttribute(name)) element.removeAttribute(name);
+  }
+  for (const {name, value} of model.attributes) {
+    if (element.getAttribute(name) !== value) element.setAttribute(name, value);
+  }
+  if (model.children.length === model.childNodes.length) return patchChildren(element, model);
+  if (element.innerHTML !== model.innerHTML) element.replaceChildren(...model.childNodes);
+}
+
+function patchChildren(parent, model) {
+  if (parent.children.length !== parent.childNodes.length) parent.replaceChildren();
+  const old = [...parent.children];
+  for (const wanted of [...model.children]) {
+    const key = keyOf(wanted);
+    const at = (key === undefined ? old.slice(0, 1) : old)
+        .findIndex(one => one.tagName === wanted.tagName && keyOf(one) === key);
+    for (const skipped of old.splice(0, at)) skipped.remove();
+    patch(at < 0 ? parent.insertBefore(wanted.cloneNode(), old[0] ?? null) : old.shift(), wanted);
+  }
+  for (const rest of old) rest.remove();
+}
+
+function setHtml(element, html) {
+  const template = document.createElement('template');
+  template.innerHTML = html;
+  patchChildren(element, template.content);
+}
+
+function setClasses(classes) {
+  // The picture keeps its size on the way to the next page.
+  const height = content.querySelector('.narration')?.offsetHeight;
+  root.style.setProperty('--kept', classes.includes('busy') && height ? `${height}px` : null);
+  root.className = classes;
+  // Only the drawn screen has controls of its own.
+  canvas.tabIndex = hasLayout('drawn') ? 0 : -1;
+}
+
+function setDialog(html) {
+  setHtml(dialog.firstElementChild, html);
+  dialog.querySelector('h2')?.setAttribute('id', 'dialog-title');
+  if (dialog.open === Boolean(html)) return;
+  html ? dialog.showModal() : dialog.close();
+  // The page behind a modal dialog is not announced.
+  (html ? dialog : document.body).append(said);
+  if (html && !dialog.querySelector('input')) dialog.focus();
+}
+
+// One for each `HtmlPage::Part`.
+const kPartSetters = [
+  title => { document.title = title; },
+  setClasses,
+  factor => root.style.setProperty('--size', factor),
+  label => canvas.setAttribute('aria-label', label),
+  html => setHtml(header, html),
+  html => setHtml(content, html),
+  html => setHtml(textView, html),
+  setDialog,
+];
+
+// Moves the focus to where reading or typing continues.
+function focusPage(selector = '.narration h2, h1') {
+  const start = hasLayout('drawn') && !hasLayout('shows-text') ?
+      canvas : content.querySelector(selector) ?? header.querySelector('h1');
+  start?.focus({preventScroll: true});
+}
+
+const pageText = () => content.querySelector('.texts p')?.source;
+
+function updateHtml(module) {
+  const focused = document.activeElement;
+  const [layout, title, text] = [root.classList[0], document.title, pageText()];
+  kPartSetters.forEach((set, part) => {
+    const address = module._take_html(part);
+    if (address) set(module.UTF8ToString(address));
+  });
+  const isNewScreen = layout !== root.classList[0] || title !== document.title;
+  if (isNewScreen) scrollTo(0, 0);
+  // An embedded page must neither take the focus nor scroll its host.
+  if (dialog.open || (embedded && !document.hasFocus())) return;
+  if (isNewScreen && hasLayout('drawn') && layout !== 'drawn') {
+    canvas.focus({preventScroll: true});
+  } else if (isNewScreen && !hasLayout('drawn')) {
+    focusPage('h1');
+  } else if (!focused?.isConnected && document.activeElement === document.body) {
+    const twin = [...document.querySelectorAll('[data-key]')]
+        .find(one => one.dataset.key === focused?.dataset.key);
+    twin ? twin.focus({preventScroll: true}) : focusPage();
+  }
+  if (text !== pageText() && hasLayout('lesson') && !isNewScreen) {
+    const {top} = content.querySelector('.narration').getBoundingClientRect();
+    if (top < 0) scrollBy(0, top);
+  }
+}
+
+// ---- Announcements ----
+
+let unsaid = '';
+let isSpeechPaused = false;
+let eraseTimer = 0;
+
+// Orca shuffles the paragraphs of a live region unless they arrive well apart, so all pending text
+// goes into one. It is erased later, so that nobody reads it a second time.
+function say(text = '') {
+  unsaid += text;
+  if (isSpeechPaused || !unsaid) return;
+  said.replaceChildren(Object.assign(document.createElement('p'), {textContent: unsaid.trim()}));
+  unsaid = '';
+  isSpeechPaused = true;
+  setTimeout(() => { isSpeechPaused = false; say(); }, 450);
+  clearTimeout(eraseTimer);
+  eraseTimer = setTimeout(() => said.replaceChildren(), 15000);
+}
+
+// ---- Input ----
+
+function operate(key, value = '') {
+  call('operate', key, value);
+  wake();
+}
+
+document.addEventListener('click', event => {
+  const control = event.target.closest('button[data-key], a[data-key]');
+  // With a modifier, a glossary link opens its lesson in another tab.
+  if (!control || (control.href && (event.ctrlKey || event.metaKey))) return;
+  event.preventDefault();
+  const {key} = control.dataset;
+  operate(key);
+  if (key === 'text-view' && hasLayout('drawn')) canvas.focus({preventScroll: true});
+  // After a click, Space continues the lesson instead of pressing the same button again.
+  if (event.detail > 0 && hasLayout('lesson') && control.matches('header *, .navigation .quiet'))
+    focusPage();
+});
+document.addEventListener('submit', event => {
+  event.preventDefault();
+  const [field] = event.target.elements;
+  operate(event.target.dataset.key, field.value);
+  field.select();
+});
+document.addEventListener('input', ({target}) => {
+  if (target.dataset.key) operate(target.dataset.key, target.value);
+});
+dialog.addEventListener('cancel', event => {
+  event.preventDefault();
+  operate('close');
+});
+// Browsers ignore `preventDefault` for a second Escape.
+dialog.addEventListener('close', () => {
+  if (!dialog.open && dialog.firstElementChild.hasChildNodes()) operate('close');
+});
+dialog.addEventListener('click', ({target, clientX: x, clientY: y}) => {
+  const {left, right, top, bottom} = dialog.getBoundingClientRect();
+  if (target === dialog && (x < left || x > right || y < top || y > bottom)) operate('close');
+});
+// A control that gets the focus must be visible.
+document.addEventListener('focusin', ({target}) => {
+  const isClipped = target.closest(hasLayout('drawn') ? 'header, #content, #text' : '#text');
+  if (!isClipped || hasLayout('shows-text') || !target.matches('button, input')) return;
+  root.classList.add('shows-text');
+  operate('text-view');
+  target.scrollIntoView({block: 'nearest'});
+});
+
+// Whether a key that was pressed on HTML is left to the browser, and not passed to the program.
+function isForHtml({target, key, ctrlKey, metaKey}) {
+  if (key === 'Tab' || dialog.open || target.matches('input')) return true;
+  if (ctrlKey || metaKey) return /^[-=+0]$/.test(key);  // The browser's own zoom.
+  if (/^(Enter| )$/.test(key) && target.closest('button')) return true;
+  if (key === 'Enter' && target.closest('a')) return true;
+  if (hasLayout('start') && key === 'Enter') content.querySelector('.primary')?.click();
+  if (hasLayout('start')) return /^(Enter| |Arrow.*|Home|End|PageUp)$/.test(key);
+  const scrolls = hasLayout('shows-text') || root.scrollHeight > root.clientHeight + 1;
+  return scrolls && /^(ArrowUp|ArrowDown|Home|End)$/.test(key);
+}

@@ -1,0 +1,175 @@
+// Tests the web app's HTML: the text form of the picture, its buttons and its announcements.
+#include "render/views/html/html_page.h"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "app/session/scenarios.h"
+#include "raft/sim/cluster/print.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
+
+namespace app::html_page_test {
+
+namespace {
+
+using views::HtmlPage;
+using State = raft::course::Narration::State;
+
+bool Has(const std::string& text, const std::string& part) {
+    return text.find(part) != std::string::npos;
+}
+
+// A user who has only the HTML.
+struct Reader {
+    session::Session session;
+    views::UiState ui{.reduced_motion = true, .today = 20'000};
+    InputDriver driver{session, ui};
+
+    explicit Reader(session::LoadedScript script) : session(std::move(script)) {
+        page().is_enabled = true;
+        session.Narrate();
+        Settle();
+    }
+    explicit Reader(const std::string& id) : Reader(session::LoadScript(id).value()) {}
+
+    HtmlPage& page() { return ui.view_state.Of<HtmlPage>(); }
+    std::string content() { return page().parts[HtmlPage::kContent]; }
+    std::string Heard() { return std::exchange(page().announcements, {}); }
+
+    // Returns the text view without tags. A bar ends each cell, and a newline each row or item.
+    std::string TextView() {
+        const std::string& html = page().parts[HtmlPage::kTextView];
+        std::string text;
+        for (std::size_t at = 0; at < html.size(); ++at) {
+            if (html[at] != '<') {
+                text += html[at];
+                continue;
+            }
+            const std::string tag = html.substr(at, html.find('>', at) - at);
+            if (tag == "</td" || tag == "</th") text += '|';
+            if (tag == "</tr" || tag == "</li") text += '\n';
+            at += tag.size();
+        }
+        return text;
+    }
+    void Settle() {
+        for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
+        for (int i = 0; i < 500 && Has(page().parts[HtmlPage::kClasses], "busy"); ++i)
+            driver.DrawFrame(raft::sim::kSecond / 2);
+    }
+    // Operates the first control whose text or label begins with `name`.
+    void Press(const std::string& name, const std::string& value = "") {
+        std::string html;
+        for (const std::string& part : page().parts) html += part;
+        const std::size_t name_at = std::min(html.find(">" + name), html.find("label=\"" + name));
+        REQUIRE_MESSAGE(name_at != std::string::npos, name << " is not in " << html);
+        const std::size_t key_at = html.rfind("data-key=\"", name_at) + 10;
+        page().input.key = html.substr(key_at, html.find('"', key_at) - key_at);
+        page().input.value = value;
+        Settle();
+    }
+    void SkipTo(const std::string& question) {
+        for (int i = 0; !Has(session.narration().prompt.english(), question); ++i) {
+            REQUIRE(i < 200);
+            session.Apply(views::NarratorRequest{});
+            session.FinishWork();
+        }
+        Settle();
+        Settle();
+    }
+};
+
+Reader Sandbox(const std::string& script) {
+    return Reader(session::LoadScriptText("own.raft", script).value());
+}
+
+}  // namespace
+
+TEST_CASE("HTML: texts and attributes are escaped, and consecutive items share a list") {
+    views::HtmlInput input;
+    views::HtmlWriter html(input);
+    html.Add("p", "<b> & more", {{"title", "\"x\""}, {"class", ""}});
+    html.AddItem("a");
+    html.AddItem("b");
+    CHECK(html.Take() ==
+          "<p title=\"&quot;x&quot;\">&lt;b&gt; &amp; more</p><ul><li>a</li><li>b</li></ul>");
+}
+
+TEST_CASE("HTML: the text form shows what lesson 1 has introduced, and no more") {
+    Reader reader("lesson-01-leader-election");
+    CHECK(reader.page().parts[HtmlPage::kTitle] == "1. Leader election – Raftarium");
+    CHECK(Has(reader.Heard(), "Here is a cluster of five"));
+    CHECK(Has(reader.TextView(), "Server|Role|\nS1|Follower|\n"));
+    reader.Press("Continue");
+    CHECK(Has(reader.TextView(), "Server|Role|Election timer|\n"));
+    CHECK(Has(reader.TextView(), " ms left|\nS4|"));
+    reader.Press("S3</button>");
+    CHECK(Has(reader.Heard(), "Correct.\nS3 has the least time left"));
+    reader.Press("Trigger S3");
+    CHECK(Has(reader.TextView(), "In focus: RequestVote: S3 to S2"));
+    reader.SkipTo("How many of the five");
+    CHECK_FALSE(Has(reader.TextView(), "Votes"));
+    CHECK(Has(reader.TextView(), "S2 S3: votes counted"));
+    reader.Press("3</button>");
+    CHECK(Has(reader.TextView(), "Votes: 2 of 5"));
+    CHECK_FALSE(Has(reader.TextView(), "term"));
+}
+
+TEST_CASE("HTML: the text form has the logs and the leader's progress, unless a page hides them") {
+    Reader repair("lesson-07-log-repair");
+    CHECK_FALSE(Has(repair.TextView(), "nextIndex"));
+    repair.SkipTo("Can the wrong nextIndex");
+    CHECK(Has(repair.TextView(), "nextIndex|matchIndex|"));
+    CHECK(Has(repair.TextView(), "S2|Follower|1|1|5|0|"));
+    CHECK(Has(repair.TextView(), "S2|a=1, term 1, committed|no entry|"));
+}
+
+TEST_CASE("HTML: the text form does not say what is committed while that is the question") {
+    Reader reader("lesson-10-figure-8");
+    CHECK(Has(reader.TextView(), "x=2, term 2, not known to be committed"));
+    CHECK(Has(reader.TextView(), "One side of the partition: S2 S3"));
+    reader.SkipTo("Has a committed entry been lost?");
+    CHECK(Has(reader.TextView(), "S2|x=1, term 1|y=3, term 3|"));
+    CHECK_FALSE(Has(reader.TextView(), "commit"));
+}
+
+TEST_CASE("HTML: a button performs a task, and a lesson's text is not drawn as well") {
+    Reader reader("lesson-01-leader-election");
+    reader.SkipTo("Make S5 the leader");
+    for (const DrawnWord& word : ReadFrameText().words) CHECK(word.text != "Make");
+    reader.Press("S5: Force an election timeout");
+    for (int i = 0; i < 100 && reader.session.narration().state == State::kTask; ++i)
+        reader.driver.DrawFrame(raft::sim::kSecond / 2);
+    reader.Settle();
+    CHECK(Has(reader.Heard(), "Task complete."));
+}
+
+TEST_CASE("HTML: the sandbox has buttons for its bar, and announces events and each error") {
+    Reader reader = Sandbox("cluster 3\n");
+    reader.Press("Command, such as", "run until leader");
+    const std::string leader = raft::PrintServer(reader.session.cluster().leader().value());
+    reader.page().announcements.clear();
+    reader.Press("Crash " + leader);
+    CHECK(Has(reader.TextView(), leader + "|Crashed|"));
+    CHECK(Has(reader.Heard(), leader + " crashed"));
+    for (int i = 0; i < 2; ++i) {
+        reader.Press("Command, such as", "crash S9");
+        CHECK(Has(reader.Heard(), "S9"));
+    }
+    reader.Settle();
+    CHECK(reader.Heard().empty());
+}
+
+TEST_CASE("HTML: the settings can switch off single-key shortcuts") {
+    Reader reader("lesson-01-leader-election");
+    reader.Press("Settings");
+    CHECK(Has(reader.page().parts[HtmlPage::kDialog], "<legend>Single-key shortcuts</legend>"));
+    reader.Press("Off");
+    CHECK_FALSE(reader.ui.uses_single_key_shortcuts);
+}
+
+}  // namespace app::html_page_test
