@@ -10,6 +10,7 @@
 #include "app/session/json.h"
 #include "app/session/parse_values.h"
 #include "app/session/undo_stack.h"
+#include "raft/sim/cluster/goal.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/command_table.h"
@@ -296,6 +297,7 @@ Json JsonDriver::Begin(std::string_view line) {
     const raft::sim::ParseContext parse_context{
         static_cast<std::uint32_t>(cluster().servers().size())};
     TokenReader reader(line, parse_context);
+    reader.SetLeader(RunningLeader(cluster()).value_or(raft::NodeId{}));
     auto query_reply = AnswerQuery(reader);
     if (query_reply && !reader.failed()) return *std::move(query_reply);
     if (query_reply) {

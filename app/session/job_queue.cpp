@@ -160,7 +160,13 @@ std::optional<Command> JobQueue::Parse(const std::string& line) {
         document_.ReportError(error->error);
         return std::nullopt;
     }
-    return std::get<Command>(std::move(*parsed));
+    // A lesson compares the command with the action that it asks for, which names a server.
+    auto& command = std::get<Command>(*parsed);
+    if (const auto status = NameLeader(document_.cluster().simulation(), command); !status.ok()) {
+        document_.ReportError(status.error());
+        return std::nullopt;
+    }
+    return command;
 }
 
 void JobQueue::Do(const Command& command, const OnError& on_error) {

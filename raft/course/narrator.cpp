@@ -329,7 +329,9 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
             next_page->choices.push_back({.text = part});
         next_page->tried_choices.resize(next_page->choices.size());
     }
-    if (auto& action = next_page->requested_action)
+    // If "leader" names no server, the script reports that when it reaches the action.
+    if (auto& action = next_page->requested_action;
+        action && NameLeader(history.cluster().simulation(), action->command).ok())
         action->targets = TargetsOfAction(action->command, history.cluster());
     next_page->cursor = history.cursor();
     next_page->cluster_index = cluster_index_;

@@ -90,6 +90,24 @@ Index Node::IndexOnSmallQuorum() const {
     return lowest_index;
 }
 
+// half-of-votes-wins: "at least half" instead of "more than half", which differ only for an even
+// number of voters. In a joint configuration, that holds for both sets.
+bool Node::HasHalfOfVotes(const VoteReplies& votes) const {
+    const auto has_half_of = [&](const std::vector<NodeId>& voters) {
+        const auto response_of = [&](NodeId id) { return votes.ResponseOf(id); };
+        return 2 * VotesOf(voters, response_of).granted_count >= voters.size();
+    };
+    return has_half_of(configuration().voters) && has_half_of(configuration().outgoing_voters);
+}
+
+// check-quorum-without-self: the followers that have replied must be a majority by themselves.
+bool Node::CheckQuorumOfFollowers() {
+    const Micros heard_at = MajorityValue(&Progress::last_reply_at, kDistantPast);
+    if (heard_at + options_.QuorumTimeout() > clock_) return true;
+    StepDown(RoleReason::kUncountedSelf);
+    return false;
+}
+
 // continue-after-failed-write: the leader's next entries reuse the indexes and the term of entries
 // that its followers may already store.
 void Node::DropUnsavedEntries() {

@@ -45,6 +45,9 @@ enum class Bug : std::uint8_t {
     kAnswerByIndex,             // Answers a client with whatever entry is applied at its index.
     kContinueAfterFailedWrite,  // A leader drops the entries of a failed write, and stays leader.
     kDiscardDamagedEntries,     // Treats damaged entries that it had synced as a torn write.
+    kHalfOfVotesWins,           // Wins an election with exactly half of the votes.
+    kCheckQuorumWithoutSelf,    // CheckQuorum does not count the leader.
+    kRememberLastRequest,       // A session recognizes only a duplicate of its last command.
     kEnd,                       // Not a bug.
 };
 

@@ -53,6 +53,7 @@ void Node::CountVote(NodeId voter, bool granted) {
     }
     const CountVerdict verdict = RecordVote(state->votes, voter, granted);
     Emit(trace::VoteCount(*this, voter, granted, verdict));
+    if (HasBug(Bug::kHalfOfVotesWins) && HasHalfOfVotes(state->votes)) return BecomeLeader();
     if (state->votes.TallyIn(configuration()) == Tally::kWon) BecomeLeader();
 }
 

@@ -43,6 +43,7 @@ enum class RoleReason : std::uint8_t {
     kQuorumTimeout,     // CheckQuorum failed after NodeOptions::quorum_timeout.
     kRemoved,           // As leader, it committed a configuration in which it has no vote (§6).
     kLeftEarly,         // Bug leave-at-once: that configuration is not committed yet.
+    kUncountedSelf,     // Bug check-quorum-without-self: it heard a majority, itself included.
     kGiven,             // Set by Node::ForceState.
 };
 
@@ -55,6 +56,12 @@ struct RoleChanged {
     std::uint32_t voter_count = 0;  // kWonElection: the number of those voters.
     std::uint32_t outgoing_vote_count = 0;  // The same two for C_old if joint; otherwise 0.
     std::uint32_t outgoing_voter_count = 0;
+
+    // Whether it won an election without a majority, by the bug half-of-votes-wins.
+    [[nodiscard]] bool won_without_majority() const {
+        return (voter_count != 0 && 2 * vote_count <= voter_count) ||
+               (outgoing_voter_count != 0 && 2 * outgoing_vote_count <= outgoing_voter_count);
+    }
 };
 
 // currentTerm increased, and votedFor was reset (§5.1).

@@ -457,6 +457,8 @@ class Node {
     void AcceptStaleReply(const Message& message);
     void AcceptUnchecked(const Message& message, const AppendEntries& request);
     [[nodiscard]] Index IndexOnSmallQuorum() const;
+    [[nodiscard]] bool HasHalfOfVotes(const VoteReplies& votes) const;
+    bool CheckQuorumOfFollowers();  // Like CheckQuorum, but does not count the leader.
     [[nodiscard]] std::optional<Index> FirstIndexAfter(EntryId prev) const;
     void OverwriteInPlace(const AppendEntries& request, Index conflict_index);
     void CommitBeyond(Index last_new_index, Index leader_commit);

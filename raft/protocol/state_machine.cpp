@@ -100,7 +100,8 @@ std::optional<StateMachine::ClientSession> SessionIn(std::string_view line) {
 
 }  // namespace
 
-ApplyResult StateMachine::Apply(Index index, const Entry& entry, std::size_t sessions_max) {
+ApplyResult StateMachine::Apply(Index index, const Entry& entry, std::size_t sessions_max,
+                                BugSet bugs) {
     RAFT_CHECK(index == last_applied_ + 1);
     last_applied_ = index;
 
@@ -128,10 +129,12 @@ ApplyResult StateMachine::Apply(Index index, const Entry& entry, std::size_t ses
     if (command->session_index < session.opened_index)
         return {ApplyVerdict::kExpired, std::nullopt};
     // This may be a late duplicate, or a command that was overtaken and never executed.
-    if (command->serial < session.last_serial) return {ApplyVerdict::kSuperseded, std::nullopt};
+    const bool is_out_of_order = command->serial < session.last_serial;
+    if (is_out_of_order && !bugs.Has(Bug::kRememberLastRequest))
+        return {ApplyVerdict::kSuperseded, std::nullopt};
     session.last_serial = command->serial;
     session.last_value = Execute(command->operation);
-    return {ApplyVerdict::kDone, session.last_value};
+    return {ApplyVerdict::kDone, session.last_value, is_out_of_order};
 }
 
 std::optional<std::string> StateMachine::Execute(const Operation& operation) {

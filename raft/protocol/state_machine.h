@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "raft/protocol/bugs.h"
 #include "raft/protocol/entry.h"
 #include "raft/protocol/snapshot.h"
 #include "raft/protocol/types.h"
@@ -28,13 +29,15 @@ enum class ApplyVerdict : std::uint8_t {
 struct ApplyResult {
     ApplyVerdict verdict = ApplyVerdict::kNoCommand;
     std::optional<std::string> value{};  // The key's value after the command, if there is one.
+    // Executed although its session had executed a later command: the bug remember-last-request.
+    bool is_out_of_order = false;
 };
 
 class StateMachine {
   public:
     // Applies `entry`. Beyond `sessions_max` sessions (0 is unlimited), the least recently used one
     // expires. REQUIRES: index == last_applied() + 1, and one `sessions_max` for the whole log.
-    ApplyResult Apply(Index index, const Entry& entry, std::size_t sessions_max);
+    ApplyResult Apply(Index index, const Entry& entry, std::size_t sessions_max, BugSet bugs = {});
 
     // Serializes the values and sessions, but not last_applied(), as canonical text for a snapshot.
     [[nodiscard]] std::string Save() const;

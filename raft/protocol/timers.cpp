@@ -38,6 +38,7 @@ bool Node::CheckQuorum() {
         StepDown(has_quorum_timeout ? RoleReason::kQuorumTimeout : RoleReason::kNoQuorum);
         return false;
     }
+    if (HasBug(Bug::kCheckQuorumWithoutSelf) && !CheckQuorumOfFollowers()) return false;
     // The check cannot fail before the deadline.
     Leader& leader = leader_state();
     leader.next_quorum_check_at = deadline;

@@ -985,7 +985,8 @@ void RecordCommittedValue(const Simulation& sim, Request& read) {
     // Only the state machine knows which commands are duplicates or belong to an expired session.
     StateMachine machine = *newest_machine;
     for (Index index = machine.last_applied() + 1; index <= last_write_index; ++index)
-        machine.Apply(index, committed_log.At(index), sim.options.max_sessions);
+        machine.Apply(index, committed_log.At(index), sim.options.max_sessions,
+                      sim.options.node.bugs);
     read.committed_value_at_creation = ValueIn(machine, read.key);
 }
 

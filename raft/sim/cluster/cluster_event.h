@@ -109,7 +109,8 @@ struct AppliedEvent {
     // The remaining fields are set unless `restored_snapshot`.
     Index commit_index = 0;
     ApplyVerdict verdict = ApplyVerdict::kNoCommand;
-    std::uint64_t serial = 0;  // The command's serial number; 0 if it has no session.
+    std::uint64_t serial = 0;      // The command's serial number; 0 if it has no session.
+    bool is_out_of_order = false;  // See `ApplyResult::is_out_of_order`.
 
     // Whether the entry has a command that was not executed (§8; dissertation §6.3).
     [[nodiscard]] bool skipped() const {
@@ -236,6 +237,7 @@ enum class StallCause : std::uint8_t {
     kSplitVotes,      // `count` consecutive elections had no winner.
     kDeposed,         // Healthy, reachable leaders were deposed by timeouts `count` times.
     kLeftEarly,       // Bug leave-at-once: `count` leaders stepped down on being removed.
+    kUncountedSelf,   // Bug check-quorum-without-self made the last leader step down.
     kNoOwnEntry,      // The leader has no entry of its own term to commit (§3.6.2).
     kUnheard,         // A majority is running and connected, but the leader hears only `count`.
     kSlowDisks,       // Only `count` reachable voters have a disk that is not slow (HasSlowDisk).

@@ -26,6 +26,10 @@ Status Command::DoOn(Simulation& sim) const {
     return type_->execute(value_.get(), sim);
 }
 
+void Command::SetUnresolvedText(std::string text) {
+    unresolved_text_ = std::make_shared<const std::string>(std::move(text));
+}
+
 bool Command::operator==(const Command& other) const {
     return type_ == other.type_ && type_->equal(value_.get(), other.value_.get());
 }

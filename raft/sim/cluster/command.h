@@ -11,11 +11,16 @@
 #include <utility>
 #include <variant>
 
+#include "raft/protocol/types.h"
 #include "raft/sim/cluster/status.h"
 
 namespace raft::sim {
 
 struct Simulation;
+
+// Stands in a command's struct for the word "leader", until `NameLeader` replaces it. No server has
+// this id.
+constexpr NodeId kLeaderPlaceholder{1'000'000};
 
 // Classifies commands. The order matters: kinds up to `kNewCluster` are actions (see `IsAction`).
 enum class CommandKind : std::uint8_t {
@@ -105,6 +110,10 @@ class Command {
     // commands.
     Status DoOn(Simulation& sim) const;
 
+    // The command's text if its struct contains `kLeaderPlaceholder`; otherwise null.
+    [[nodiscard]] const std::string* unresolved_text() const { return unresolved_text_.get(); }
+    void SetUnresolvedText(std::string text);
+
     bool operator==(const Command& other) const;
 
   private:
@@ -137,12 +146,17 @@ class Command {
 
     const Type* type_;
     std::shared_ptr<const void> value_;
+    std::shared_ptr<const std::string> unresolved_text_{};
 };
 
 // Returns one script line that parses to an equal command. Defined with the command table.
 [[nodiscard]] std::string Print(const Command& command);
 // Returns `CommandSpec::effect`. Also defined with the command table.
 [[nodiscard]] CommandEffect EffectOf(const Command& command);
+// Replaces "leader" in `command` by the running leader with the highest term. Fails, and leaves
+// `command` unchanged, if there is none or the result is invalid, as in "cut S1 S1". Does nothing
+// to a command without that word, or to an `at`. Also defined with the command table.
+Status NameLeader(const Simulation& sim, Command& command);
 
 [[nodiscard]] inline CommandKind KindOf(const Command& command) {
     return command.type().kind;

@@ -37,12 +37,7 @@ bool HasVoted(const Server& voter, const Node& candidate) {
 }  // namespace
 
 std::optional<NodeId> RunningLeader(const Cluster& cluster) {
-    const Node* leader = nullptr;
-    for (const Server& server : cluster.servers()) {
-        const Node& node = server.node();
-        if (!server.up() || server.paused() || node.leading() == nullptr) continue;
-        if (leader == nullptr || node.current_term() > leader->current_term()) leader = &node;
-    }
+    const Server* const leader = cluster.simulation().servers.RunningLeader();
     return leader == nullptr ? std::nullopt : std::optional(leader->id());
 }
 

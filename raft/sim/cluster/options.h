@@ -471,7 +471,9 @@ inline constexpr OptionSpec kOptions[] = {
     {"auto-join", OptionName::kAutoJoin, kField<&ClusterOptions::auto_join>, kOnOffSyntax,
      _("Whether the leader automatically adds every spare server that it can reach."), "§4.4"},
     {"catch-up", OptionName::kCatchUp, kField<&ClusterOptions::catch_up_new_servers>, kOnOffSyntax,
-     _("Whether a new server catches up on the log before it becomes a voter."), "§4.2.1"},
+     _("Whether a server that joins by \"add\" or automatically catches up on the log before it "
+       "becomes a voter. With \"promote\" and \"change\", it always does."),
+     "§4.2.1"},
     {"forward",
      OptionName::kForward,
      kField<&ClusterOptions::forward_to_leader>,

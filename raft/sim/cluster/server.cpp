@@ -353,7 +353,7 @@ void Server::LoadMachine() {
 }
 
 ApplyResult Server::Apply(Index index, const Entry& entry, std::size_t sessions_max) {
-    ApplyResult result = state_machine_.Apply(index, entry, sessions_max);
+    ApplyResult result = state_machine_.Apply(index, entry, sessions_max, node_.options().bugs);
     // After a restart, entries are applied again.
     while (!skipped_entries_.empty() && skipped_entries_.back().first.index >= index)
         skipped_entries_.pop_back();
@@ -382,7 +382,7 @@ StateMachine Server::MachineAsOf(Index index, std::size_t sessions_max) const {
     RAFT_CHECK(machine.last_applied() == node_.log().base().index);
     while (machine.last_applied() < index) {
         const Index next_index = machine.last_applied() + 1;
-        machine.Apply(next_index, node_.log().At(next_index), sessions_max);
+        machine.Apply(next_index, node_.log().At(next_index), sessions_max, node_.options().bugs);
     }
     return machine;
 }

@@ -148,7 +148,7 @@ class Disk {
 //                                +- fsync --+   deferred messages wait; the next input does not
 //
 // `Servers` implements the stages, because most of them affect the rest of the simulation. A paused
-// server loses nothing but time. Dissertation §10.2.1 (writing in parallel).
+// server loses nothing, and its clock keeps running. Dissertation §10.2.1 (writing in parallel).
 
 // A server's clock, which may drift from virtual time. Uses exact integer microseconds.
 class LocalClock {
@@ -205,7 +205,8 @@ struct InputHead {
     };
 
     Kind kind = Kind::kTimer;
-    Micros arrived_at = 0;  // On the server's own clock.
+    // On the server's own clock. An input that waits for a paused server arrives when that resumes.
+    Micros arrived_at = 0;
     EventId cause = 0;
     std::uint64_t argument = 0;
     RequestOrigin origin{};  // For `kRequest`.

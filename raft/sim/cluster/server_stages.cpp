@@ -184,16 +184,33 @@ void Servers::TakeStage(Simulation& sim, Server& server) {
 }
 
 EventId Servers::EmitTimerFired(Simulation& sim, Server& server) {
-    const Timer timer = server.node_.NextTimer()->timer;
+    const Node& node = server.node_;
+    Timer timer = node.NextTimer()->timer;
+    // After a pause, several timers may have expired. If CheckQuorum fails, the others have no
+    // effect.
+    if (node.leading() != nullptr && node.options().check_quorum) {
+        const Micros now = node.clock() + server.TimeSinceLastTick(sim.now);
+        if (now > node.leading()->next_quorum_check_at &&
+            now > node.HeardMajorityAt() + node.options().QuorumTimeout())
+            timer = Timer::kQuorum;
+    }
     const EventId cause = timer == Timer::kElection ? ElectionTimeoutCause(server)
                                                     : server.cause_events.became_leader;
     return sim.Emit(server.id(), cause, TimerFired{timer});
 }
 
 EventId Servers::ElectionTimeoutCause(const Server& server) const {
-    // Blame a leader that is down or paused, or was so since the timer was reset, and otherwise a
+    // Blame the server's own pause if a message from the leader has been waiting for it. Otherwise
+    // blame a leader that is down or paused, or was so since the timer was reset, and otherwise a
     // lost message from the leader (§3.4).
     const auto leader = server.node().leader();
+    if (server.cause_events.crash_or_pause > server.cause_events.timer_reset) {
+        for (std::size_t i = 0; i < server.queued(); ++i) {
+            if (server.queued(i).kind == Input::Kind::kMessage &&
+                server.queued(i).message.from == leader)
+                return server.cause_events.crash_or_pause;
+        }
+    }
     if (leader.has_value() && Has(*leader)) {
         const Server& leader_server = (*this)[*leader];
         const bool is_stopped = !leader_server.up() || leader_server.paused();
@@ -429,7 +446,8 @@ void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
                             .term = entry.term,
                             .commit_index = server.node_.commit_index(),
                             .verdict = result.verdict,
-                            .serial = command == nullptr ? 0 : command->serial};
+                            .serial = command == nullptr ? 0 : command->serial,
+                            .is_out_of_order = result.is_out_of_order};
     });
     server.cause_events.last_apply = id;
     if (index > server.node_.commit_index()) {

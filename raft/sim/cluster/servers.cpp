@@ -27,6 +27,16 @@ std::optional<NodeId> Servers::leader() const {
     return leader->id();
 }
 
+const Server* Servers::RunningLeader() const {
+    const Server* leader = nullptr;
+    for (const Server& server : servers_) {
+        if (!server.up() || server.paused() || server.node().leading() == nullptr) continue;
+        if (leader == nullptr || server.node().current_term() > leader->node().current_term())
+            leader = &server;
+    }
+    return leader;
+}
+
 Term Servers::highest_term() const {
     Term highest = 0;
     for (const Server& server : servers_) {
@@ -375,6 +385,8 @@ void Servers::PauseNow(Simulation& sim, Server& server) {
 
 void Servers::ResumeNow(Simulation& sim, Server& server) {
     server.paused_ = false;
+    for (std::size_t i = server.queue_.size() - server.queued(); i < server.queue_.size(); ++i)
+        server.queue_[i].arrived_at = server.clock_.At(sim.now);
     sim.stall_detector.WatchResume(sim, server);
     sim.Emit(server.id(), sim.command_event, LifecycleEvent{LifecycleChange::kResumed, {}});
     sim.clients.RelayWaitingReplies(sim, server.id());
@@ -437,7 +449,7 @@ void Servers::SetTimersHeld(Simulation& sim, const TimerFilter& filter, bool hel
         if (filter.server.value_or(server.id()) != server.id()) continue;
         // The time so far counts as it did before, except after an input that is still waiting.
         const Input* input = server.current_input();
-        if (input == nullptr && server.queued() > 0) input = &server.queued(0);
+        if (input == nullptr && server.queued() > 0 && !server.paused()) input = &server.queued(0);
         const Micros until = input != nullptr ? input->arrived_at : server.clock_.At(sim.now);
         if (const Micros elapsed = until - server.node_ticked_until_; elapsed > 0 && server.up()) {
             // Only an input may fire a timer, so stop just short of it.

@@ -29,6 +29,8 @@ class Servers {
     [[nodiscard]] Server& operator[](NodeId id) { return servers_[Number(id) - 1]; }
     // The leader with the highest term among the servers that are up, including paused ones.
     [[nodiscard]] std::optional<NodeId> leader() const;
+    // The leader with the highest term that is neither down nor paused; null if there is none.
+    [[nodiscard]] const Server* RunningLeader() const;
     // The highest term of any server.
     [[nodiscard]] Term highest_term() const;
     // Whether a timer of any server is held, even one that the server's role does not use.
@@ -65,6 +67,8 @@ class Servers {
     // `cannot_start`.
     void RestartNow(Simulation& sim, Server& server);
     void PauseNow(Simulation& sim, Server& server);
+    // The server handles its queued inputs at the present time, after any timer that has expired.
+    // An input that it had already taken keeps its time.
     void ResumeNow(Simulation& sim, Server& server);
     void WipeDisk(Simulation& sim, Server& server);  // Crashes the server first if it is up.
     // Also restarts the node from `disk`, and fails its unanswered requests.

@@ -310,7 +310,7 @@ void Simulation::CheckInstalledState(const Server& server) {
                                   {{"server", PrintServer(server.id())}, {"index", index}}));
     }
     for (Index next = expected->last_applied() + 1; next <= index; ++next)
-        expected->Apply(next, log.At(next), options.max_sessions);
+        expected->Apply(next, log.At(next), options.max_sessions, server.node().options().bugs);
     const StateMachine installed = MachineFromSnapshot(&snapshot);
     if (installed == *expected) return;
     safety_monitor.Report(kProperty, server.id(),
@@ -345,6 +345,11 @@ Status Simulation::CheckPermitted(const Command& command) const {
 }
 
 Status Simulation::Do(const Command& command) {
+    if (command.unresolved_text() != nullptr) {
+        Command named = command;
+        RAFT_RETURN_IF_ERROR(NameLeader(*this, named));
+        return Do(named);
+    }
     RAFT_RETURN_IF_ERROR(CheckPermitted(command));
     const EventId outer_command_event = command_event;
     const bool is_action = KindOf(command) == CommandKind::kAction;

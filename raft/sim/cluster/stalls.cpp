@@ -258,17 +258,6 @@ StallCause ClientNetworkCause(const Simulation& sim, const Request& request, Nod
     return StallCause::kNotKnown;
 }
 
-// The running leader of the highest term; null if there is none.
-const Server* CurrentLeader(const Simulation& sim) {
-    const Server* leader = nullptr;
-    for (const Server& server : sim.servers) {
-        if (!Runs(server) || server.node().leading() == nullptr) continue;
-        if (leader == nullptr || server.node().current_term() > leader->node().current_term())
-            leader = &server;
-    }
-    return leader;
-}
-
 }  // namespace
 
 Micros WriteTime(const Simulation& sim, const Server& server) {
@@ -286,7 +275,10 @@ bool HasSlowDisk(const Simulation& sim, const Server& server) {
 
 void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleChanged& change,
                               EventId id) {
-    if (change.from == Role::kLeader) last_had_leader_at_ = sim.now;
+    if (change.from == Role::kLeader) {
+        last_had_leader_at_ = sim.now;
+        last_step_down_reason_ = change.reason;
+    }
     if (held_back_leader_ == server.id()) held_back_leader_.reset();
     const bool is_campaign = change.to == Role::kCandidate || change.to == Role::kPreCandidate;
     if (is_campaign) {
@@ -321,7 +313,9 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
     if (reported_churn_ || sim.now - first_elected_at > 2 * GracePeriod(sim)) return;
     reported_churn_ = true;
     const bool was_removed = !server.node().configuration().IsVoter(server.id());
-    const StallCause cause = was_removed                      ? StallCause::kLeftEarly
+    const StallCause cause = was_removed ? StallCause::kLeftEarly
+                             : last_step_down_reason_ == RoleReason::kUncountedSelf
+                                 ? StallCause::kUncountedSelf
                              : CongestionHindersElection(sim) ? StallCause::kCongested
                                                               : StallCause::kDeposed;
     ReportStall(sim,
@@ -489,7 +483,7 @@ void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
 // Progress is sampled rather than tracked, so that replication pays nothing for it. A stall can
 // therefore have begun up to kMinStallDuration before the time that is reported.
 void StallDetector::CheckNoProgress(Simulation& sim, Micros grace_period) {
-    const Server* const leader = CurrentLeader(sim);
+    const Server* const leader = sim.servers.RunningLeader();
     if (leader == nullptr || sim.imported_trace) return;
     const Micros limit = ProgressLimit(sim, *leader);
     // A leader that hears no majority, or has no entry of its own term, is a stall of another kind.

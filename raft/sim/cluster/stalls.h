@@ -127,6 +127,7 @@ class StallDetector {
     std::array<Micros, kLeaderChurnCount> elected_at_{};
     std::uint32_t elected_count_ = 0;
     bool reported_churn_ = false;
+    RoleReason last_step_down_reason_ = RoleReason::kHigherTerm;
 
     // A leader without an entry of its own term: the index it cannot commit, and since when.
     std::optional<NodeId> held_back_leader_{};

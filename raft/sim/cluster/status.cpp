@@ -2,12 +2,14 @@
 
 #include "raft/sim/cluster/status.h"
 
+#include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/print.h"
 
 namespace raft::sim {
 
 LocalizedText About(NodeId server, const MsgId& text) {
-    return FormatText(text, {{"server", PrintServer(server)}});
+    return FormatText(text,
+                      {{"server", server == kLeaderPlaceholder ? "leader" : PrintServer(server)}});
 }
 
 FormatArg VerbatimArg(std::string_view placeholder, std::string text) {

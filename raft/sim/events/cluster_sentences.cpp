@@ -549,6 +549,10 @@ EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEven
                                "command later than serial number {serial}.")
                            : _("{server} skipped entry {index}: its session is not open."),
                        SessionsRule(), Tone::kNotable};
+    } else if (event.is_out_of_order) {
+        description = {_("{server} applied entry {index} with serial number {serial}, although its "
+                         "session had executed a later command (bug remember-last-request)."),
+                       SessionsRule(), Tone::kBad};
     }
     return formatter.Say(description,
                          {{"index", event.index}, {"term", event.term}, {"serial", event.serial}});

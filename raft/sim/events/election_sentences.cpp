@@ -62,6 +62,14 @@ constexpr DescriptionTemplate kNoLeader = {_("{server} had no known leader in te
                                            kKnownLeaderRule, Tone::kPlain};
 
 DescriptionTemplate RoleTemplate(const RoleChanged& event) {
+    if (event.won_without_majority()) {
+        return {_("{server} became leader of term {term} with only half of the votes (bug "
+                  "half-of-votes-wins)."),
+                {_("A majority is more than half. Two halves need not share a server, so each can "
+                   "elect a leader in the same term."),
+                 "§5.2", "§3.4"},
+                Tone::kBad};
+    }
     if (event.outgoing_voter_count != 0) {
         return {_("{server} became leader of term {term}: it won {old_votes} of {old_voters} votes "
                   "in the old configuration and {votes} of {voters} in the new."),

@@ -913,8 +913,7 @@ void RuleTracer::ApplyInSession(const AppliedEvent& event) {
 
 void RuleTracer::operator()(const AppliedEvent& event) {
     if (event.restored_snapshot) return TraceCause();
-    if (event.verdict != ApplyVerdict::kDone && event.verdict != ApplyVerdict::kNoCommand)
-        return ApplyInSession(event);
+    if (event.skipped() || event.is_out_of_order) return ApplyInSession(event);
     Decide(Rule::kApply, kPassed,
            Variables({{"commitIndex", event.commit_index},
                       {"lastApplied", Transition(event.index - 1, event.index)}}));
@@ -985,6 +984,7 @@ const RuleHandler& HandlerAlteredBy(Bug bug) {
 bool CanCause(Bug bug, const StallEvent& stall) {
     using enum StallCause;
     if (stall.cause == kLeftEarly) return bug == Bug::kLeaveAtOnce;
+    if (stall.cause == kUncountedSelf) return bug == Bug::kCheckQuorumWithoutSelf;
     if (stall.cause == kNoOwnEntry) return bug == Bug::kNoopAsHeartbeat;
     if (stall.cause == kLeaderDiskFull) return bug == Bug::kContinueAfterFailedWrite;
     if (stall.cause == kDeposed) return bug == Bug::kIgnoreHeartbeats;
@@ -1063,6 +1063,8 @@ class BugWitness {
         server_->term = event.term;
         Blame(kNoopAsHeartbeat, event.reason == RoleReason::kWonElection && options_.append_noop);
         Blame(kLeaveAtOnce, event.reason == RoleReason::kLeftEarly);
+        Blame(kHalfOfVotesWins, event.won_without_majority());
+        Blame(kCheckQuorumWithoutSelf, event.reason == RoleReason::kUncountedSelf);
     }
     void See(const TimerRestarted& event) {
         Blame(kEqualTimeouts);
@@ -1101,6 +1103,7 @@ class BugWitness {
     }
     void See(const AppliedEvent& event) {
         Blame(kApplyWhenAppended, !event.restored_snapshot && event.index > event.commit_index);
+        Blame(kRememberLastRequest, event.is_out_of_order);
     }
     void See(const RequestEvent& event) {
         Blame(kRetryWithoutSession, event.step == RequestStep::kRetried && !event.read_mode);

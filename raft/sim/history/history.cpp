@@ -30,6 +30,11 @@ Status History::DoOneOf(const Command& command) {
 }
 
 Status History::Do(const Command& command) {
+    if (command.unresolved_text() != nullptr) {
+        Command named = command;
+        RAFT_RETURN_IF_ERROR(NameLeader(cluster().simulation(), named));
+        return Do(named);
+    }
     switch (KindOf(command)) {
         case CommandKind::kAction:
         case CommandKind::kSilentAction:
@@ -186,6 +191,11 @@ History::IncrementalRun History::Begin(const Command& command) {
     };
     if (Status status = cluster().simulation().CheckPermitted(command); !status.ok())
         return refuse(status);
+    if (command.unresolved_text() != nullptr) {
+        Command named = command;
+        const Status status = NameLeader(cluster().simulation(), named);
+        return status.ok() ? Begin(named) : refuse(status);
+    }
     if (const auto* run = command.As<RunFor>()) {
         return run->duration > kMaxDuration ? refuse(DurationTooLong())
                                             : BeginRunToTime(now() + run->duration);

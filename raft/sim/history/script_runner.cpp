@@ -102,6 +102,11 @@ void ScriptRunner::Begin(History& history, const Script::Line& line) {
         !status.ok()) {
         return Fail(history, line, status.error());
     }
+    if (line.command.unresolved_text() != nullptr) {
+        Script::Line named_line = line;
+        const Status status = NameLeader(history.cluster().simulation(), named_line.command);
+        return status.ok() ? Begin(history, named_line) : Fail(history, line, status.error());
+    }
     State& state = CurrentBranchState(history).state;
     if (const auto* run = line.command.As<RunFor>()) {
         state.wait = history.now() + run->duration;

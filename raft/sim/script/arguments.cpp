@@ -105,8 +105,8 @@ const CommandForm& SelectForm(TokenReader& reader, std::span<const CommandForm> 
         const char* const keyword = LeadingKeyword(form);
         if (*keyword == '\0') {
             fallback = &form;
-        } else if (reader.NextIsWord(keyword)) {
-            return form;
+        } else if (TokenReader ahead = reader; ahead.TakeWord(keyword) && !ahead.NextIs('-')) {
+            return form;  // But a word before "->" is a server, as in "hold leader -> S2".
         }
         keywords.push_back(keyword);
     }

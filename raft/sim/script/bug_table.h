@@ -52,7 +52,7 @@ struct BugSpec {
     LocalizedText caption{};
     // The model in which the model checker looks for the bug: "bounds", and optionally "servers"
     // and "settings" (see `verify::SearchCase`). For a safety bug, "shortest" is the number of
-    // steps in the shortest counterexample; it is absent if the bug needs a disk fault.
+    // steps in the shortest counterexample; it is absent if the bug needs what the model omits.
     DataValue model_check_case{};
     // Whether the challenge (raft/course/referee.h) tests the student's attacks against this bug.
     // Set it only if a player can cause a violation with the bug, given no leases, and no other

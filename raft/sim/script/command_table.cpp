@@ -7,6 +7,7 @@
 #include <string>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
@@ -210,6 +211,39 @@ static bool NextSelectsForm(TokenReader& reader, const CommandSpec& spec) {
     });
 }
 
+// Parses the arguments of `spec`, whose keyword is at byte offset `start`. Who leads is known only
+// when a command is executed, so one that says "leader" keeps its text for `NameLeader`.
+static Command ParseArguments(TokenReader& reader, const CommandSpec& spec, std::size_t start) {
+    const CommandKind kind = spec.forms[0].type->kind;
+    const bool uses_cluster = kind == CommandKind::kAction || kind == CommandKind::kTime ||
+                              kind == CommandKind::kQuestion;
+    if (!reader.context().leader && uses_cluster && !spec.is_query() &&
+        spec.category != CommandCategory::kTeaching)
+        reader.SetLeader(kLeaderPlaceholder);
+    Command command = ParseForm(reader, FormsOf(spec));
+    if (reader.TakePlaceholderUse())
+        command.SetUnresolvedText(
+            std::string(Trim(reader.line().substr(start, reader.Offset() - start))));
+    return command;
+}
+
+Status NameLeader(const Simulation& sim, Command& command) {
+    if (command.unresolved_text() == nullptr) return Status::Ok();
+    const Server* const leader = sim.servers.RunningLeader();
+    TokenReader reader(*command.unresolved_text(),
+                       {.server_count = static_cast<std::uint32_t>(sim.servers.size()),
+                        .leader = leader == nullptr ? NodeId{} : leader->id()});
+    const Command named = ParseCommand(reader);
+    if (!reader.failed()) {
+        command = named;
+        return Status::Ok();
+    }
+    if (leader == nullptr) return Refused(reader.error()->text);
+    return Refused(
+        FormatText(_("the leader is {server}, and {error}"),
+                   {{"server", PrintServer(leader->id())}, {"error", reader.error()->text}}));
+}
+
 Command ParseCommand(TokenReader& reader, bool is_scheduled) {
     if (reader.NextIs(TokenReader::kCursor)) OfferCommands(reader, is_scheduled);
     const std::size_t at = reader.Offset();
@@ -227,7 +261,7 @@ Command ParseCommand(TokenReader& reader, bool is_scheduled) {
         reader.Fail(at, FormatText(_("\"{word}\" is a query and cannot be used in a script"),
                                    {{"word", word}}));
     } else {
-        return ParseForm(reader, FormsOf(*spec));
+        return ParseArguments(reader, *spec, at);
     }
     return {};
 }
@@ -261,6 +295,7 @@ CommandEffect EffectOf(const Command& command) {
 }
 
 std::string Print(const Command& command) {
+    if (const std::string* const text = command.unresolved_text()) return *text;
     const auto [spec, form] = BestForm(command);
     std::string line = spec->keyword;
     if (form != nullptr) AppendArguments(line, *form, command);

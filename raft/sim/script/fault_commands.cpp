@@ -165,6 +165,11 @@ constexpr CommandSpec kPauseCommand{
     .summary =
         _("Pauses a server's process, as a long garbage collection would. It keeps its state."),
     .example = "pause S2",
+    .details =
+        _("Its clock keeps running, and messages and requests wait in its queue. On "
+          "resuming, it first\nhandles an expired timer, so a follower may start an election "
+          "although heartbeats are waiting.\nIt then handles its queue at the present time, "
+          "so a lease may have expired."),
     .forms = {Form<ServerArgument<Pause>>()},
 };
 

@@ -300,7 +300,8 @@ constexpr CommandSpec kChangeCommand{
     .effect = CommandEffect::kRequest,
     .summary = _("Changes the voters to the given set by joint consensus."),
     .example = "change {S1 S4 S5}",
-    .details = kChangeDetails,
+    .details = _("New voters first catch up as learners, even with \"set catch-up off\".\n\"via\" "
+                 "and \"when-ready\" work as they do for \"add\"."),
     .forms = {Form<ChangeArguments>()},
 };
 

@@ -190,8 +190,10 @@ std::uint32_t ServersAfter(const Command& command, std::uint32_t server_count) {
     const auto* const members = command.As<ChangeMembers>();
     if (members == nullptr) return server_count;
     const MembershipChange& change = members->change;
-    const NodeId highest_id = change.voters.empty() ? change.server : change.voters.back();
-    return std::max(server_count, Number(highest_id));
+    for (const NodeId id : change.voters.empty() ? std::vector{change.server} : change.voters) {
+        if (id != kLeaderPlaceholder) server_count = std::max(server_count, Number(id));
+    }
+    return server_count;
 }
 
 }  // namespace

@@ -39,6 +39,10 @@ struct ParseContext {
     std::uint32_t server_count = kServersMax;
     std::span<const std::string> branches{};
     std::span<const std::string> bookmarks{};
+    // The server that "leader" stands for, or `NodeId{}` if none is running. If it is unset, a
+    // command that acts on or checks the cluster leaves the word to `NameLeader`, and any other
+    // rejects it.
+    std::optional<NodeId> leader{};
 };
 
 // Why a line could not be parsed.

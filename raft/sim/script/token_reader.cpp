@@ -602,6 +602,7 @@ void OfferServers(TokenReader& reader) {
     for (std::uint32_t i = 1; i <= reader.context().server_count; ++i) {
         reader.AddCompletion(PrintServer(NodeId{i}));
     }
+    if (reader.context().leader) reader.AddCompletion("leader");
 }
 
 LocalizedText DescribeServerRange(const ParseContext& context) {
@@ -617,10 +618,31 @@ bool IsIn(const std::vector<NodeId>& set, NodeId id) {
 
 bool NextIsServer(TokenReader& reader) {
     OfferServers(reader);
-    return !DigitsIn(reader.PeekWord(), 'S').empty();
+    return !DigitsIn(reader.PeekWord(), 'S').empty() ||
+           EqualsIgnoreCase(reader.PeekWord(), "leader");
+}
+
+bool NextIsLeaderBefore(TokenReader reader, std::span<const char* const> words) {
+    if (!EqualsIgnoreCase(reader.TakeAnyWord(), "leader")) return false;
+    return std::ranges::any_of(
+        words, [&](const char* word) { return EqualsIgnoreCase(reader.PeekWord(), word); });
+}
+
+std::optional<NodeId> TokenReader::TakeLeader() {
+    if (!EqualsIgnoreCase(PeekWord(), "leader")) return std::nullopt;
+    if (!context_.leader) {
+        Fail(Offset(), _("\"leader\" cannot stand for a server here; use a name such as S1"));
+    } else if (context_.leader == NodeId{}) {
+        Fail(Offset(), _("there is no running leader; wait for one, or use a name such as S1"),
+             SyntaxError::Code::kUnknown);
+    }
+    TakeAnyWord();
+    used_placeholder_ = context_.leader == kLeaderPlaceholder;
+    return context_.leader.value_or(NodeId{});
 }
 
 NodeId ReadServer(TokenReader& reader, ServerScope scope) {
+    if (const auto leader = reader.TakeLeader()) return *leader;
     OfferServers(reader);
     const std::uint32_t next_number = reader.context().server_count + 1;
     const bool may_be_new = scope == ServerScope::kExistingOrNext && next_number <= kServersMax;
@@ -653,6 +675,7 @@ NodeId ReadServer(TokenReader& reader, ServerScope scope) {
 }
 
 NodeId ReadAnyServer(TokenReader& reader) {
+    if (const auto leader = reader.TakeLeader()) return *leader;
     OfferServers(reader);
     const std::uint32_t number = IdFrom(DigitsIn(reader.PeekWord(), 'S'));
     if (number == 0) {
@@ -969,7 +992,12 @@ Fact ReadFact(TokenReader& reader) {
     Fact fact;
     while (reader.TakeWord("not")) fact.negated = !fact.negated;
 
-    if (reader.TakeWord("no")) {
+    constexpr std::array kServerFactWords{"term", "commit", "applied", "voted",
+                                          "next", "match",  "timer"};
+    if (NextIsLeaderBefore(
+            reader, kServerFactWords)) {  // NOLINT(bugprone-branch-clone): precedes "leader".
+        ReadServerFact(reader, fact);
+    } else if (reader.TakeWord("no")) {
         if (!reader.TakeWord("leader")) reader.FailExpected(_("leader", "a word to be typed"));
         fact.kind = Fact::Kind::kLeader;
         fact.negated = !fact.negated;

@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -39,6 +40,8 @@ class TokenReader {
     [[nodiscard]] ParseContext context() const { return context_; }
     // Makes the next unused server id valid for the rest of the line.
     void AddServer() { context_.server_count += 1; }
+    // Sets `ParseContext::leader` for the rest of the line.
+    void SetLeader(std::optional<NodeId> leader) { context_.leader = leader; }
     [[nodiscard]] std::string_view line() const { return line_; }
 
     // ---- Errors ----
@@ -103,6 +106,11 @@ class TokenReader {
         }
         return std::nullopt;
     }
+    // Consumes the word "leader" and returns the server that it stands for; fails if there is none.
+    // Returns nullopt for any other word.
+    std::optional<NodeId> TakeLeader();
+    // Returns whether `TakeLeader` has returned `kLeaderPlaceholder` since the last call.
+    bool TakePlaceholderUse() { return std::exchange(used_placeholder_, false); }
     // Fails unless the line ends here.
     void TakeEnd();
     // Returns the rest of the line verbatim, without a trailing comment.
@@ -119,6 +127,7 @@ class TokenReader {
     MsgId expected_description_{};  // Set by `Expect`, for the token at `expected_offset_`.
     std::size_t expected_offset_ = 0;
     std::vector<std::string>* completions_ = nullptr;
+    bool used_placeholder_ = false;
 };
 
 // Returns the reader's error as a `SyntaxError` without a line number. REQUIRES: reader.failed().
@@ -188,8 +197,11 @@ std::string ReadBookmark(TokenReader& reader, const MsgId& what);
 
 // ---- Servers and clients ----
 
-// Returns true if the next word has the form of a server id, whether or not that server exists.
+// Returns true if the next word is "leader" or has the form of a server id, whether or not that
+// server exists.
 [[nodiscard]] bool NextIsServer(TokenReader& reader);
+// Returns true if the next word is "leader" and one of `words` follows it. Consumes nothing.
+[[nodiscard]] bool NextIsLeaderBefore(TokenReader reader, std::span<const char* const> words);
 // Which server ids are accepted.
 enum class ServerScope : std::uint8_t {
     kExistingOnly,

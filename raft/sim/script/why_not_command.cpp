@@ -2,6 +2,8 @@
 
 #include "raft/sim/script/why_not_command.h"
 
+#include <array>
+
 #include "raft/base/check.h"
 #include "raft/sim/script/argument_types.h"
 
@@ -21,7 +23,8 @@ static Goal ReadGoalOfServer(TokenReader& reader) {
 
 Goal ReadGoal(TokenReader& reader) {
     Goal goal;
-    if (reader.TakeWord("leader")) {
+    constexpr std::array kServerGoalWords{"commit", "applied", "vote", "member"};
+    if (!NextIsLeaderBefore(reader, kServerGoalWords) && reader.TakeWord("leader")) {
         if (NextIsServer(reader)) goal.server = ReadServer(reader);
     } else if (reader.TakeWord("stable")) {
         goal.kind = Goal::Kind::kStable;

@@ -213,7 +213,9 @@ constexpr VerdictSpec<LifecycleChange> kLifecycleChanges[] = {
         "it looks like a crash."), "§5.5", "§3.7"}},
     {LifecycleChange::kResumed, "resume", kGood, kHeadline, {},
      _("{server} resumed."),
-     kNoRule},
+     {_("A server's clock keeps running during a pause. On resuming, the server first handles an "
+        "expired timer, and then the inputs that have queued up. Its lease may have expired too."),
+      "", "§6.4.1"}},
     {LifecycleChange::kWiped, "wipe", kBad, kHeadline, {},
      _("{server}'s disk was wiped: it lost its currentTerm, votedFor and log."),
      {_("Raft assumes that stable storage does not lose data. A server that forgets its vote and "
@@ -324,6 +326,8 @@ constexpr PhraseSpec<StallCause> kStallCauses[] = {
      _("{count} running leaders were deposed by other servers' elections")},
     {StallCause::kLeftEarly, "left-early",
      _("{count} leaders stepped down immediately because they were being removed")},
+    {StallCause::kUncountedSelf, "uncounted-self",
+     _("the last leader stepped down because CheckQuorum did not count the leader itself")},
     {StallCause::kNoOwnEntry, "no-own-entry", _("it had no entry from its current term")},
     {StallCause::kUnheard, "unheard",
      _("it heard from only {count} of the voters, itself included, and a majority is {needed}")},

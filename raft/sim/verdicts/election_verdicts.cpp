@@ -82,6 +82,11 @@ constexpr VerdictSpec<RoleReason> kRoleReasons[] = {
      {_("Bug leave-at-once is injected. A correct leader waits until that configuration is "
         "committed, because until then the other servers may be unable to elect a leader."),
       "§6", "§4.2.2"}},
+    {RoleReason::kUncountedSelf, "uncounted-self", kBad, kHeadline, {Rule::kCheckQuorum, kPassed},
+     _("{server} stepped down as leader of term {term} although it had heard from a majority, "
+       "because it did not count itself (bug check-quorum-without-self)."),
+     {_("A correct leader counts itself. Otherwise the cluster tolerates one failure fewer."),
+      "", "§6.2"}},
     {RoleReason::kGiven, "given", kPlain, kNormal, {},
      _("{server} was set up as a {to} in term {term}."),
      kNoRule},

@@ -52,7 +52,8 @@ bool HasUncheckedAnswer(const sim::Cluster& start, const SearchTarget& target) {
     const BugSet& bugs = start.options().node.bugs;
     const bool implied_by_other_checks =
         target.property_mask == kAnyViolation && !bugs.Has(Bug::kApplyWhenAppended) &&
-        !bugs.Has(Bug::kRetryWithoutSession) && !bugs.Has(Bug::kAnswerByIndex);
+        !bugs.Has(Bug::kRetryWithoutSession) && !bugs.Has(Bug::kAnswerByIndex) &&
+        !bugs.Has(Bug::kRememberLastRequest);
     return !implied_by_other_checks &&
            std::ranges::any_of(start.requests(), &sim::Request::waiting);
 }
@@ -125,6 +126,8 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
         {options.node.bugs.Has(Bug::kContinueAfterFailedWrite) ||
              options.node.bugs.Has(Bug::kDiscardDamagedEntries),
          {"disk-faults", _("the disk faults that the injected bug needs")}},
+        {options.node.bugs.Has(Bug::kRememberLastRequest),
+         {"overlap", _("the overlapping requests of one client that the injected bug needs")}},
         {options.apply_mode == sim::DriveMode::kManual,
          {"apply", _("runs in which committed entries are applied late")}},
         {NeedsCompaction(options, space), {"compaction", _("automatic log compaction")}},

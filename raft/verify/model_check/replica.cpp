@@ -209,7 +209,7 @@ void Replica::TakeSnapshot(Index index) {
                                ? state_machine_
                                : sim::MachineFromSnapshot(node_.snapshot().get());
     for (Index next = machine.last_applied() + 1; next <= index; ++next)
-        machine.Apply(next, node_.log().At(next), sessions_max_);
+        machine.Apply(next, node_.log().At(next), sessions_max_, node_.options().bugs);
     node_.Compact(index, std::make_shared<const std::string>(machine.Save()), machine.Padding());
 }
 
@@ -357,7 +357,8 @@ void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& ou
     while (state_machine_.last_applied() < std::min(apply_until_index_, log.last_index())) {
         const Index index = state_machine_.last_applied() + 1;
         const Entry& entry = log.At(index);
-        const ApplyResult result = state_machine_.Apply(index, entry, sessions_max_);
+        const ApplyResult result =
+            state_machine_.Apply(index, entry, sessions_max_, node_.options().bugs);
         node_.Applied(index);
         if (index > node_.commit_index()) output.uncommitted_applied_indexes.push_back(index);
         const bool is_put =

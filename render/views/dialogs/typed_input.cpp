@@ -33,6 +33,7 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
     if (word == "why" && reader.TakeWord("not")) {
         if (view.InLesson())
             reader.Fail(0, _("why not is unavailable during a lesson; use it in the sandbox"));
+        reader.SetLeader(RunningLeader(view.cluster).value_or(raft::NodeId{}));
         return ShowWhyNot{sim::ReadGoal(reader)};
     }
     if (word == "why") return AskWhy{sim::ReadEvent(reader, history)};
