@@ -40,7 +40,9 @@ TEST_CASE("experiment: with a fixed latency, results match values computed by ha
     CHECK(Median("commit-latency" + fixed) == 43'000);
     CHECK(Median("commit-latency servers 1" + fixed) == 23'000);
     CHECK(Median("commit-latency down 3" + fixed) == verify::kTimedOutValue);
-    CHECK(Median("commit-latency stall 100ms every 10ms" + fixed) >= 140'000);
+    // One stall follows another, and a write waits for the rest of the one in which it starts.
+    const auto stalled = Median("commit-latency stall 100ms every 10ms" + fixed);
+    CHECK((stalled > 43'000 && stalled <= 143'000));
     CHECK(Median("read-latency read readindex" + fixed) == 40'000);
     for (const char* const mode : {"lease", "follower-lease", "validated", "snapshot", "local"}) {
         CHECK(Median("read-latency" + fixed + " read " + mode) == 20'000);
