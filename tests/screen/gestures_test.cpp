@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "imgui_internal.h"
@@ -47,6 +48,10 @@ struct Sandbox {
     }
     void Click(Vec2 at, int count = 1) {
         for (int i = 0; i < count; ++i) driver.Click(at);
+        Settle();
+    }
+    void RightClick(Vec2 at) {
+        driver.Click(at, 1);
         Settle();
     }
     // Returns where `label` begins in `area`.
@@ -262,6 +267,53 @@ TEST_CASE("gestures: the partition presets keep their promise in every phase of 
             }
         }
     }
+}
+
+TEST_CASE("gestures: a client's request can be dropped, delayed, held and cut off") {
+    for (const auto& [row, command] : {std::pair{"Drop", "drop ClientMessage #1"},
+                                       {"Delayby20ms", "delay ClientMessage #1 20ms"},
+                                       {"Holdmessagesofthistype", "hold ClientRequest C1 -> S1"},
+                                       {"Cutthelink", "cut C1 S1"}}) {
+        CAPTURE(row);
+        Sandbox box(std::string(kLed) + "set latency 10ms\nput x 1 to S1\nrun 5ms\n");
+        // The envelope is halfway between the server's rim and the client's card, the last label.
+        const views::RingLayout ring = LastRingLayout(box.ui);
+        const Vec2 center = ring.node_centers[0];
+        const Vec2 card = NearestIn(ring.label_boxes.back().value(), center);
+        const Vec2 rim = Lerp(center, card, ring.node_radius / Distance(center, card));
+        box.RightClick(Lerp(rim, card, 0.5F));
+        box.Click(Sandbox::Find(MenuBox(), row));
+        CHECK(box.session.undo_text() == command);
+    }
+}
+
+TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a script replays it") {
+    Sandbox box(std::string(kLed) + "put x 1\nrun 200ms\nsnapshot S3\nput y 2\nrun 200ms\n");
+    const auto choose = [&](std::size_t slot, const char* row, const char* command) {
+        box.RightClick(LastRingLayout(box.ui).node_centers[slot]);
+        box.Click(Sandbox::Find(MenuBox(), row));
+        CHECK(box.session.undo_text().starts_with(command));
+    };
+    choose(1, "Hangthedisk", "disk S2 hung");
+    choose(1, "Letdiskwrites", "disk S2 ok");
+    choose(1, "Fillthedisk", "disk S2 full");
+    choose(3, "Failthenextdiskwrite", "disk S4 write-error");
+    choose(2, "Crashduringadiskwrite", "crash S3 torn");
+    box.Button("More");
+    box.Row("Networkconditions");
+    box.Row("Limitedbandwidth");
+    box.Press(ImGuiKey_Escape);
+    choose(0, "Proposeavalueof1MB", "put");
+    box.Type("set prevote on");
+    box.Type("run 600ms");
+    CHECK((!box.IsUp(1) && !box.IsUp(2) && !box.IsUp(3)));
+    choose(2, "Damagethelastentry", "disk S3 damaged");
+    choose(2, "Deletethesnapshot", "disk S3 no-snapshot");
+    choose(2, "Restart", "restart S3");
+    CHECK_FALSE(box.IsUp(2));
+    raft::sim::History& history = box.session.history();
+    CHECK(StateOf(PlayedToEnd(Joined(ScriptTo(history, history.cursor()))).cluster()) ==
+          box.State());
 }
 
 TEST_CASE("gestures: a toast does not cover the card of the message in focus") {

@@ -211,6 +211,11 @@ void AddLeaseLine(const View& view, const Server& server, RingLabel& label) {
          .gauge_fraction = static_cast<float>(time_left) / static_cast<float>(lease_duration)});
 }
 
+void AddDiskFaultLines(const View& view, const Server& server, RingLabel& label) {
+    for (std::string& fault : DiskFaultTexts(server.disk(), view.translator))
+        label.lines.push_back({std::move(fault), view.theme.alarm, true});
+}
+
 RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_member) {
     const Theme& theme = view.theme;
     const Slot slot = SlotOf(view.cluster, server.id());
@@ -242,8 +247,7 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
                                                    {{"size", std::to_string(*bytes)}}),
                                theme.text, true});
     }
-    for (std::string& fault : DiskFaultTexts(server.disk(), view.translator))
-        label.lines.push_back({std::move(fault), theme.alarm, true});
+    if (!view.Shows(ScreenPart::kDisks)) AddDiskFaultLines(view, server, label);
     if (server.clock().rate() != raft::kRatioOne) {
         label.lines.push_back(
             {view.translator.Say(_("Clock rate: {rate}×"),
@@ -296,6 +300,7 @@ void AddDiskLines(const View& view, const Server& server, RingLabel& label) {
             std::to_string(node.commit_index()), "–", false);
     }
     label.lines.insert(label.lines.end(), {header_line, memory_line, disk_line});
+    AddDiskFaultLines(view, server, label);
     label.tooltip_lines = {
         view.translator.Say(_("Memory and disk")),
         view.translator.Say(_("currentTerm, votedFor and the last log index. A crash keeps only "
