@@ -248,6 +248,16 @@ bool CongestionHindersElection(const Simulation& sim) {
     });
 }
 
+// One such link is enough to depose every leader, because the server at its end times out.
+bool HasCongestedLink(const Simulation& sim) {
+    for (const Server& from : sim.servers) {
+        for (const Server& to : sim.servers) {
+            if (sim.network.IsCongested(from.id(), to.id(), sim.options)) return true;
+        }
+    }
+    return false;
+}
+
 // Why a waiting request gets no reply, if the network is the reason.
 StallCause ClientNetworkCause(const Simulation& sim, const Request& request, NodeId leader) {
     const NodeId server = request.is_single_attempt ? request.last_contacted_server : leader;
@@ -255,7 +265,14 @@ StallCause ClientNetworkCause(const Simulation& sim, const Request& request, Nod
     for (const ClientHop& hop : HopsBetween(request.client, server)) {
         if (sim.network.CutEvent(hop) || sim.network.IsHeld(hop)) return StallCause::kClientLink;
     }
-    return StallCause::kNotKnown;
+    const auto is_held_up = [&](const ClientMessage& message) {
+        return message.id != 0 && message.content.request_id == request.id &&
+               (message.held ||
+                message.due_at - message.sent_at > sim.options.node.election_timeout_max);
+    };
+    return request.is_single_attempt && std::ranges::any_of(sim.clients.message_slots(), is_held_up)
+               ? StallCause::kClientLink
+               : StallCause::kNotKnown;
 }
 
 }  // namespace
@@ -316,8 +333,8 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
     const StallCause cause = was_removed ? StallCause::kLeftEarly
                              : last_step_down_reason_ == RoleReason::kUncountedSelf
                                  ? StallCause::kUncountedSelf
-                             : CongestionHindersElection(sim) ? StallCause::kCongested
-                                                              : StallCause::kDeposed;
+                             : HasCongestedLink(sim) ? StallCause::kCongested
+                                                     : StallCause::kDeposed;
     ReportStall(sim,
                 {Stall::kLeaderChurn, cause, sim.now - first_elected_at,
                  static_cast<std::uint32_t>(kLeaderChurnCount - 1)},

@@ -321,9 +321,9 @@ class WhyNotAnalyzer {
                           "which needs a majority, and add a server with a new name."),
                         {A(id)});
         } else if (!server.up()) {
+            CheckFailingDisk(id);  // A restart alone would not last.
             AddObstacle({kDown, id}, _("{a} is down{since}."),
                         {A(id), Since(server.cause_events.crash_or_pause)}, {Restart{id}});
-            CheckFailingDisk(id);
         } else if (server.paused()) {
             AddObstacle({kPaused, id}, _("{a} is paused{since}."),
                         {A(id), Since(server.cause_events.crash_or_pause)}, {Resume{id}});
@@ -652,6 +652,16 @@ class WhyNotAnalyzer {
     [[nodiscard]] bool CanWinNow(NodeId id) const {
         return MayCampaign(id) && IsMajority(id, VotesByLog(id, /*connected_only=*/true));
     }
+    // Whether `id` and enough of those that would vote for it can save a vote on their disks.
+    [[nodiscard]] bool CanSaveVotes(NodeId id) const {
+        const auto cannot_write = [&](NodeId one) {
+            return cluster_.Has(one) && cluster_.server(one).disk().condition() != DiskFault::kOk;
+        };
+        std::vector<NodeId> votes = VotesByLog(id, /*connected_only=*/true);
+        if (std::erase_if(votes, cannot_write) > 0)
+            std::erase_if(votes, [&](NodeId voter) { return IsEmptyVote(voter, id); });
+        return !cannot_write(id) && IsMajority(id, votes);
+    }
 
     [[nodiscard]] LocalizedText WhetherItCanWin(NodeId id) const {
         if (MustApplyConfiguration(id)) return FormatText(kMustApplyText, {A(id)});
@@ -662,7 +672,11 @@ class WhyNotAnalyzer {
         MsgId text =
             _("{a} cannot win an election with its log: it can get votes only from "
               "{voters}, and needs {majority}.");
-        if (CanWinNow(id)) {
+        if (CanWinNow(id) && !CanSaveVotes(id)) {
+            text =
+                _("{a} could win an election with its log, but a disk fault keeps a vote that it "
+                  "needs from being saved.");
+        } else if (CanWinNow(id)) {
             text =
                 _("{a} can win an election with its log: it can get votes from {voters}, and "
                   "needs {majority}.");
@@ -680,6 +694,11 @@ class WhyNotAnalyzer {
         for (const Server& server : cluster_.servers()) {
             if (CanWinNow(server.id())) winners.push_back(server.id());
         }
+        if (std::erase_if(winners, [&](NodeId id) { return !CanSaveVotes(id); }) > 0 &&
+            winners.empty())
+            return _(
+                "No server can win a new election now: disk faults keep the votes from being "
+                "saved.");
         return FormatText(winners.empty()
                               ? _("No server can win a new election now: none can reach a "
                                   "majority that accepts its log.")
@@ -1686,7 +1705,11 @@ class WhyNotAnalyzer {
         const Request* request = CurrentRequestOf(cluster_, client);
         if (!request->waiting()) {
             RequireRetry(*request);
-            if (const auto leader = RequireLeader()) RequireQuorumContact(*leader, kNeedsCopies);
+            const auto leader = RequireLeader();
+            if (!leader) return;
+            RequireQuorumContact(*leader, kNeedsCopies);
+            // The followers may be a majority, but a leader whose own write fails never replies.
+            if (!request->read_mode && !own_disk_reported_ && Met()) CheckFailingDisk(*leader);
             return;
         }
         if (request->awaits_leader) return static_cast<void>(RequireLeader());

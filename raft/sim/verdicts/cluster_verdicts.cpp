@@ -346,7 +346,7 @@ constexpr PhraseSpec<StallCause> kStallCauses[] = {
     {StallCause::kCongested, "congested",
      _("a link's bandwidth or a delayed message held up messages for an election timeout or more")},
     {StallCause::kClientLink, "client-link",
-     _("the client's requests or the replies to them were cut off or held")},
+     _("the client's requests or the replies to them were cut off, held or delayed")},
     {StallCause::kClientLoss, "client-loss",
      _("the client's request or the reply to it was lost, and the client does not retry")},
     {StallCause::kNoRetry, "no-retry",

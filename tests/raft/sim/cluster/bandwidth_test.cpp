@@ -124,6 +124,14 @@ TEST_CASE(
     }
 }
 
+TEST_CASE("bandwidth: leader churn is blamed on the snapshot that blocks one follower's link") {
+    Cluster cluster({.voter_count = 3});
+    DoAll(cluster, "timeout S1; run 100ms; crash S3; put a 1 size 1MB; run 300ms");
+    DoAll(cluster, "snapshot S1; snapshot S2; set bandwidth 1MB/s; restart S3; run 4s");
+    REQUIRE_FALSE(cluster.stalls().empty());
+    CHECK(cluster.stalls()[0].cause == StallCause::kCongested);
+}
+
 TEST_CASE("bandwidth: the stall and why not name a congested link, and the repair works") {
     Cluster cluster = Started();
     DoAll(cluster, "hold election timers; set bandwidth 1kB/s; put x 1 size 1MB; run 10s");

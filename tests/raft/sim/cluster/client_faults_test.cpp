@@ -90,6 +90,17 @@ TEST_CASE("client faults: a delayed request arrives later, and deliver brings it
     CHECK(Repair(cluster) == Texts{"A message from S1 to C1 is delayed."});
 }
 
+TEST_CASE("client faults: the stall names a delayed message, and a held forwarded reply") {
+    for (const char* const fault : {"put x 1 to S1; delay C1 -> 20s",
+                                    "set forward on; hold ClientReply S1 -> S2; put x 1 to S2"}) {
+        CAPTURE(fault);
+        Cluster cluster = Started();
+        DoAll(cluster, std::string(fault) + "; run 10s");
+        REQUIRE(cluster.stalls().size() == 1);
+        CHECK(cluster.stalls()[0].cause == StallCause::kClientLink);
+    }
+}
+
 TEST_CASE("client faults: a hold applies to later messages, in every mode") {
     for (const char* const mode : {"set clock auto", "set clock manual", "set requests manual"}) {
         CAPTURE(mode);

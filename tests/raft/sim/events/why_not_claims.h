@@ -128,7 +128,19 @@ inline bool MustRun(const Claim& c) {
     return c.IsNecessary([&](const Cluster& later) { return Runs(later, c.a()); });
 }
 
+// Whether a filter holds the client's requests or replies from one end, S1 or C1, to the other.
+inline bool HoldsClientMessages(const Claim& c, const char* from, const char* to) {
+    const auto end = [&](const char* name) {
+        return c[name].starts_with('C') ? NodeId{} : c.Set(name).at(0);
+    };
+    const Network& network = c.cluster().network();
+    return network.IsHeld(
+               ClientHop{ClientMessageType::kRequest, c.goal.client, end(from), end(to)}) ||
+           network.IsHeld(ClientHop{ClientMessageType::kReply, c.goal.client, end(from), end(to)});
+}
+
 inline bool IsHeld(const Claim& c) {
+    if (HoldsClientMessages(c, "a", "b")) return true;
     Network network = c.cluster().network();
     for (const MessageBody& body : std::initializer_list<MessageBody>{
              RequestVote{}, RequestVoteReply{}, RequestVote{.is_pre_vote = true},
@@ -190,7 +202,24 @@ inline constexpr ClaimKind kServerClaims[] = {
      [](const Claim& c) { return c.ServerA().paused() && StoppedSince(c); }},
     {"The link {a} – {b} is cut (since {time}).", IsCutBothWays},
     {"The link from {a} to {b} is cut (since {time}).", IsCutSince},
+    {"The link from {from} to {to} is cut.",
+     [](const Claim& c) {
+         Cluster copy = c.cluster();
+         return Try(copy, "heal " + c["from"] + " -> " + c["to"]).ok() &&
+                copy.network().client_cuts().size() < c.cluster().network().client_cuts().size();
+     }},
     {"Messages between {a} and {b} are held.", IsHeld},
+    {"Messages between {from} and {to} are held.",
+     [](const Claim& c) { return HoldsClientMessages(c, "from", "to"); }},
+    {"At {bandwidth}, a message from {a} to {b} needs {time} until it is transmitted.",
+     [](const Claim& c) {
+         const Network& network = c.cluster().network();
+         return c["bandwidth"] == PrintBandwidth(network.BandwidthOf(c.a(), c.b(), c.options())) &&
+                std::ranges::any_of(network.Matching({{}, c.a(), c.b()}), [&](Network::Slot slot) {
+                    const InFlightMessage& one = network.at(slot);
+                    return c.IsTime("time", one.transmission.high - one.sent_at);
+                });
+     }},
     {"The link {a} – {b} loses {share} of its messages.", LosesShare},
     {"A round trip to {a} takes up to {way} on the network and {disks} for disk writes; the "
      "election timeout is {timeout}.",
@@ -255,9 +284,14 @@ inline constexpr ClaimKind kServerClaims[] = {
 
 // ---- Elections ----
 
-inline bool WinsNow(const Claim& c, NodeId id) {
-    return Runs(c.cluster(), id) &&
-           HoldElection(c.cluster(), id, Neighbors(c.cluster(), id), true).won;
+inline bool WinsNow(const Claim& c, NodeId id, bool ignores_disks = false) {
+    const auto cannot_write = [&](NodeId one) {
+        return !ignores_disks && c.cluster().server(one).disk().condition() != DiskFault::kOk;
+    };
+    Ids peers = Neighbors(c.cluster(), id);
+    std::erase_if(peers, cannot_write);
+    return Runs(c.cluster(), id) && !cannot_write(id) &&
+           HoldElection(c.cluster(), id, peers, true).won;
 }
 
 inline bool GetsVotes(const Claim& c, bool wins) {
@@ -387,7 +421,15 @@ inline constexpr ClaimKind kElectionClaims[] = {
      [](const Claim& c) { return GetsVotes(c, false); }},
     {"{a} could win an election with its log, with votes from {voters}. But it needs {majority}, "
      "and stopped servers or cut links leave too few.",
-     [](const Claim& c) { return GetsVotes(c, true) && !WinsNow(c, c.a()); }},
+     [](const Claim& c) { return GetsVotes(c, true) && !WinsNow(c, c.a(), true); }},
+    {"{a} could win an election with its log, but a disk fault keeps a vote that it needs from "
+     "being saved.",
+     [](const Claim& c) { return WinsNow(c, c.a(), true) && !WinsNow(c, c.a()); }},
+    {"No server can win a new election now: disk faults keep the votes from being saved.",
+     [](const Claim& c) {
+         return Where(c.cluster(), [&](NodeId id) { return WinsNow(c, id); }).empty() &&
+                !Where(c.cluster(), [&](NodeId id) { return WinsNow(c, id, true); }).empty();
+     }},
     {"{a} cannot start an election: by its own log, it is not a voter.",
      [](const Claim& c) { return !HoldElection(c.cluster(), c.a(), c.everyone(), true).started; }},
     {"{a} cannot start an election until it has applied the configuration that it has committed.",
@@ -761,6 +803,17 @@ inline constexpr ClaimKind kOtherClaims[] = {
      [](const Claim& c) {
          return c.request()->command() == c["command"] &&
                 c.IsNecessary([](const Cluster&) { return false; });
+     }},
+    {"The {message} from {from} to {to} was lost, and the client does not retry.",
+     [](const Claim& c) { return c.IsNecessary([](const Cluster&) { return false; }); }},
+    {"A message from {from} to {to} is delayed.",
+     [](const Claim& c) {
+         return std::ranges::any_of(
+             c.cluster().simulation().clients.message_slots(), [&](const ClientMessage& one) {
+                 return one.id != 0 && PrintEnd(one.hop.from, one.hop.client) == c["from"] &&
+                        PrintEnd(one.hop.to, one.hop.client) == c["to"] &&
+                        one.due_at - one.sent_at > c.options().node.election_timeout_max;
+             });
      }},
     {"If no reply comes, the client must retry \"{command}\".", IsRule},
     {"The client sent it only to {a} and does not retry.", EndedAt<RequestStatus::kWaiting>},

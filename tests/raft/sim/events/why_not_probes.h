@@ -209,6 +209,7 @@ inline std::vector<InFlightMessage> SampleLink(const Cluster& cluster, NodeId fr
     network.Release({}, cluster.now());
     ClusterOptions options = cluster.options();
     options.delivery_mode = DriveMode::kAuto;
+    if (network.BandwidthOf(from, to, options) != 0) network.SetBandwidth(from, to, 0);
     std::vector<InFlightMessage> samples;
     for (int i = 1; i <= count; ++i) {
         const Micros at = cluster.now() + i * kMaxDuration;
