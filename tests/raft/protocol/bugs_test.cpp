@@ -410,6 +410,38 @@ TEST_CASE("small-quorum: two replicas of five commit an entry, but one does not"
     }
 }
 
+TEST_CASE("half-of-votes-wins: two votes of four elect a leader, but two of five do not") {
+    for (const bool buggy : kBoth) {
+        for (const std::uint32_t voter_count : {4U, 5U}) {
+            Server server({.servers = voter_count, .options = With(Bug::kHalfOfVotesWins, buggy)});
+            server.Campaign();
+            CHECK(server.node.role() == Role::kCandidate);
+            server.Step(VoteReply({S2, S1, 1}, true));
+            const bool wins = buggy && voter_count == 4;
+            REQUIRE(server.node.role() == (wins ? Role::kLeader : Role::kCandidate));
+            if (wins) CHECK(server.Events<RoleChanged>().at(0).won_without_majority());
+        }
+    }
+}
+
+TEST_CASE("check-quorum-without-self: a leader of three needs replies from both followers") {
+    for (const bool buggy : kBoth) {
+        for (const bool both_reply : kBoth) {
+            NodeOptions options = With(Bug::kCheckQuorumWithoutSelf, buggy);
+            options.check_quorum = true;
+            Server server = Elected(options);
+            server.Tick(options.QuorumTimeout() - 1);
+            server.Step(Accept({S2, S1, 2}, 3));
+            if (both_reply) server.Step(Accept({S3, S1, 2}, 3));
+            server.Tick(1);
+            const bool steps_down = buggy && !both_reply;
+            REQUIRE(server.node.role() == (steps_down ? Role::kFollower : Role::kLeader));
+            if (steps_down)
+                CHECK(server.Events<RoleChanged>().at(0).reason == RoleReason::kUncountedSelf);
+        }
+    }
+}
+
 TEST_CASE("last-term-only: a shorter log with the same last term gets the vote") {
     for (const bool buggy : kBoth) {
         Server server({.options = With(Bug::kLastTermOnly, buggy), .log = {1, 2, 2}, .term = 2});

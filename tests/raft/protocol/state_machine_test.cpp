@@ -47,6 +47,23 @@ struct MachineFixture {
 
 }  // namespace
 
+TEST_CASE("remember-last-request: only a duplicate of the last command is skipped") {
+    for (const bool buggy : {false, true}) {
+        BugSet bugs;
+        bugs.Set(Bug::kRememberLastRequest, buggy);
+        StateMachine machine;
+        const auto apply = [&](const Entry& entry) {
+            return machine.Apply(machine.last_applied() + 1, entry, 0, bugs);
+        };
+        apply(Open(ClientId{1}));
+        apply(Increment(1, ClientId{1}, 1));
+        CHECK_FALSE(apply(Increment(10, ClientId{1}, 2)).is_out_of_order);
+        CHECK(apply(Increment(10, ClientId{1}, 2)).verdict == ApplyVerdict::kRepeated);
+        CHECK(apply(Increment(1, ClientId{1}, 1)).is_out_of_order == buggy);
+        CHECK(machine.values() == Values{{"x", buggy ? "12" : "11"}});
+    }
+}
+
 TEST_CASE("machine: puts, increments and deletes") {
     MachineFixture fixture;
 

@@ -71,15 +71,15 @@ TEST_CASE("clock rate: a server whose clock runs twice as fast times out first")
     }
 }
 
-TEST_CASE("pause: a follower with queued heartbeats starts no election when it resumes") {
+TEST_CASE("pause: a follower works off its queue when it resumes, after starting one election") {
     Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms", "pause S2", "run 10s"});
     CHECK(cluster.server(kS2).queued() > 100);
     cluster.ClearEvents();
     Do(cluster, {"resume S2", "run 1s"});
-    CHECK(AllNodeEvents<RoleChanged>(cluster).empty());
     CHECK(cluster.server(kS2).queued() == 0);
-    CHECK(cluster.server(kS2).node().current_term() == 1);
+    CHECK(cluster.server(kS2).node().leader() == cluster.leader());
+    CHECK(cluster.server(kS2).node().current_term() == 2);
 }
 
 TEST_CASE("pause: a paused leader is replaced, and steps down when it resumes") {

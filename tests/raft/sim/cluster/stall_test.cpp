@@ -115,6 +115,14 @@ TEST_CASE("stall: a leader that is removed is elected, and goes at once (bug lea
     CHECK(cluster.violations().empty());
 }
 
+TEST_CASE("stall: leaders that do not count themselves step down (bug check-quorum-without-self)") {
+    Cluster cluster;
+    Do(cluster, {"cluster 3", "set checkquorum on", "break check-quorum-without-self", "crash S3",
+                 "run until violation \"Liveness\" within 10s"});
+
+    CHECK(cluster.stalls().at(0).cause == StallCause::kUncountedSelf);
+}
+
 TEST_CASE("stall: leader changes that the user causes are not a stall") {
     Cluster cluster = Three();
     Do(cluster, {"run until leader", "run 100ms"});

@@ -92,6 +92,12 @@ TEST_CASE("cause: a leader that recovers too late is still the cause") {
     CHECK(WhyTimedOut(heard, kS2) == "heard");
 }
 
+TEST_CASE("cause: a server's own pause causes its election timeout if heartbeats are waiting") {
+    Cluster cluster = WithLeader();
+    Do(cluster, {"pause S2", "at 1500ms resume S2"});
+    CHECK(WhyTimedOut(cluster, kS2) == "pause < pause S2");
+}
+
 TEST_CASE("cause: a cut link causes the election timeout") {
     Cluster cut = WithLeader();
     Do(cut, {"cut S1 -> S2"});
