@@ -274,7 +274,6 @@ TEST_CASE("gestures: a client's request can be dropped, delayed, held and cut of
                                        {"Delayby20ms", "delay ClientMessage #1 20ms"},
                                        {"Holdmessagesofthistype", "hold ClientRequest C1 -> S1"},
                                        {"Cutthelink", "cut C1 S1"}}) {
-        CAPTURE(row);
         Sandbox box(std::string(kLed) + "set latency 10ms\nput x 1 to S1\nrun 5ms\n");
         // The envelope is halfway between the server's rim and the client's card, the last label.
         const views::RingLayout ring = LastRingLayout(box.ui);
