@@ -291,7 +291,7 @@ TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a s
     const auto choose = [&](std::size_t slot, const char* row, const char* command) {
         box.RightClick(LastRingLayout(box.ui).node_centers[slot]);
         box.Click(Sandbox::Find(MenuBox(), row));
-        CHECK(box.session.undo_text().starts_with(command));
+        CHECK_MESSAGE(box.session.undo_text().starts_with(command), box.session.undo_text());
     };
     choose(1, "Hangthedisk", "disk S2 hung");
     choose(1, "Letdiskwrites", "disk S2 ok");

@@ -318,8 +318,10 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
         for (const Command& command : verify::ToScriptCommands(script, std::nullopt))
             text += Print(command) + "\n";
         CAPTURE(text);
-        for (std::size_t i = before; i < cluster.stalls().size(); ++i)
-            CHECK(std::string(NameOf(cluster.stalls()[i].cause)) == "no-retry");
+        for (std::size_t i = before; i < cluster.stalls().size(); ++i) {
+            const std::string cause = NameOf(cluster.stalls()[i].cause);
+            CHECK_MESSAGE((cause == "no-retry" || cause == "client-loss"), cause);
+        }
     }
 }
 

@@ -174,7 +174,8 @@ inline bool RoundTripTakes(const Claim& c) {
 
 // Makes the server write a new term, and returns how long that takes.
 inline Micros TimeOfWrite(Cluster copy, NodeId id) {
-    for (const char* verb : {"crash ", "restart "}) Try(copy, verb + PrintServer(id));
+    const char* const stop = copy.server(id).cannot_start() ? "wipe " : "crash ";
+    for (const char* verb : {stop, "restart "}) Try(copy, verb + PrintServer(id));
     DoAll(copy, "set clock auto; set persist auto; inject ReadIndexReply S99 -> " +
                     PrintServer(id) + " term=1000000; deliver S99 ->");
     const Disk& disk = copy.server(id).disk();
