@@ -208,7 +208,7 @@ const kSteps = [
   {text: 'Who tells the other servers?', clicks: ['Nobody'], keys: ['3']},
   {text: 'The heartbeats simply stop'},
   {text: 'Make S5 the leader', reminder: 'S5 is not the leader yet',
-   clicks: [kS5, [150, 216]], keys: ['5', 't']},
+   clicks: [kS5, [150, 246]], keys: ['5', 't']},
   {text: 'Task complete.'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
@@ -298,14 +298,14 @@ if (name === 'chromium') {
     });
     try {
       await resize(1280, 720, 1);
-      await visit(`${kElectionLesson}&page=7`, {size: null});
+      await visit(`${kElectionLesson}&page=5`, {size: null});
       const size = await fontSize();
       await resize(640, 360, 2);
       await waitForFrames();
       assert.equal(await fontSize(), size);
       await resize(320, 256, 1);
       await click('mouse', 'Text view');
-      for (const link of [`${kElectionLesson}&page=7`, `${kElectionLesson}&page=10&lang=zh`]) {
+      for (const link of [`${kElectionLesson}&page=5`, `${kElectionLesson}&page=11&lang=zh`]) {
         await run(one => { call('open_link', one); wake(); }, link);
         await waitForIdle();
         assert.deepEqual(await faultsOfLayout(), []);
@@ -320,7 +320,7 @@ if (name === 'chromium') {
 
 testAll('the first page is visible before the program, and a lesson runs before its end', async () => {
   const bytes = readFileSync(`${folder}/program.bin`);
-  const kLastBytes = 100_000;
+  const kLastBytes = 30_000;
   let response;
   const there = await site({files: {'program.bin'(one) { response = one; }}});
   await browser.go(`${there.url}${kElectionLesson}`);
@@ -609,7 +609,7 @@ testExtended('in a deck, only the visible view runs, and the clicker passes thro
     return run(() => slide === 1);
   });
   await waitForRunning(0, 1, 0);
-  assert.match(await run(() => heard.join()), /A follower that hears from no leader/);
+  assert.match(await run(() => heard.join()), /How do the servers choose a leader/);
   // Without the focus.
   await browser.press('PageDown');
   await waitForAnnouncement('S1 has crashed');
@@ -625,7 +625,7 @@ testExtended('in a deck, only the visible view runs, and the clicker passes thro
   await waitForAnnouncement('A leader sends periodic heartbeats');
   await browser.press('PageUp');
   await waitForSlide(0);
-  await waitForAnnouncement('A follower that hears from no leader');
+  await waitForAnnouncement('How do the servers choose a leader');
 });
 
 testExtended('a released view keeps the commands that it was sent', async () => {
@@ -990,7 +990,8 @@ testExtended('the splash screen covers the canvas during the download', async ()
 
 withEachRenderer(testExtended, 'the first frame needs under 0.7 MB, and a click on it is queued', async renderer => {
   const kFirstMost = 500_000;
-  for (const [language, text] of [['en-US', 'A key-value store is kept'], ['zh-CN', '键值存储']]) {
+  for (const [language, button, text] of [['en-US', kStartCourse, 'A key-value store is kept'],
+                                          ['zh-CN', '开始课程', '键值存储']]) {
     const bytes = readFileSync(`${folder}/program.bin`);
     let sendRest;
     const there = await site({...renderer, language, files: {'program.bin'(response) {
@@ -1001,7 +1002,7 @@ withEachRenderer(testExtended, 'the first frame needs under 0.7 MB, and a click 
     await browser.go(there.url);
     await waitInPage('the first frame (has it grown, or does profile_startup.js miss a function?)',
                () => !canvas.matches('.blank'));
-    await click('mouse', kStartCourse);
+    await click('mouse', button);
     sendRest();
     await waitForAnnouncement(text);
     const others = [...there.sent.values()].reduce((sum, length) => sum + length);
@@ -1169,7 +1170,7 @@ withEachRenderer(testExtended, 'a resize redraws before the browser paints', asy
       resolve([canvas.width, copy.getImageData(2, 2, 1, 1).data[0]]);
     }).observe(canvas);
   }));
-  assert.deepEqual(corner, [400, 255]);
+  assert.deepEqual(corner, [400, 243]);
 });
 
 // ---- Input ----
@@ -1185,7 +1186,7 @@ testExtended('dropped gzipped logs are imported', async () => {
 });
 
 testExtended('a notch of the wheel is one step', async () => {
-  await visit();
+  await visit(kMoment);
   const steps = await run(() => {
     const all = [];
     program._wheel = (_, y) => all.push(y);
@@ -1299,7 +1300,7 @@ testExtended('pinyin is seen while it is typed', async () => {
   await run(
       () => ['keydown', 'keyup'].forEach(
           type => textInput.dispatchEvent(
-              new KeyboardEvent(type, {key: 'v', ctrlKey: type === 'keydown'}))));
+              new KeyboardEvent(type, {key: 'v', bubbles: true, ctrlKey: type === 'keydown'}))));
   await press('Enter');
   assert.match(await ask('branches'), /瞌睡时刻/);
   assert.equal(await run(() => getComputedStyle(textInput).opacity), '0');
