@@ -44,6 +44,7 @@ nav:
       - Your own examples: docs/teaching/own-examples.md
       - Embedding: docs/teaching/embedding.md
       - From lessons to grades: docs/teaching/assignments.md
+      - Accessibility: docs/teaching/accessibility.md
       - Exams: docs/teaching/exams.md
       - Writing a lesson: docs/teaching/writing-lessons.md
   - Tools:
@@ -96,6 +97,7 @@ nav:
       - 你自己的例子: docs/teaching/own-examples.zh.md
       - 嵌入: docs/teaching/embedding.zh.md
       - 从选课到成绩: docs/teaching/assignments.zh.md
+      - 无障碍: docs/teaching/accessibility.zh.md
       - 考试: docs/teaching/exams.zh.md
       - 编写课程: docs/teaching/writing-lessons.zh.md
       - 真实系统: docs/real-systems.zh.md
