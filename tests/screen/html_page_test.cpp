@@ -164,6 +164,37 @@ TEST_CASE("HTML: the sandbox has buttons for its bar, and announces events and e
     CHECK(reader.Heard().empty());
 }
 
+TEST_CASE("HTML: the text form has the faults of disks, clients' links and bandwidth") {
+    Reader reader = Sandbox("cluster 3\n");
+    const auto run = [&](const std::string& line) { reader.Press("Command, such as", line); };
+    for (const char* line : {"timeout S1", "run until leader", "put x 1 to S1", "run 200ms",
+                             "crash S2", "disk S2 damaged", "disk S3 full", "hold ClientReply"})
+        run(line);
+    CHECK(Has(reader.TextView(), "Disk full"));
+    CHECK(Has(reader.TextView(), "lost from the disk|\nS3|"));
+    run("disk S3 ok");
+    run("put y 2 to S1 as C1");
+    run("run 60ms");
+    CHECK(Has(reader.TextView(), "ClientReply: S1 to C1, not delivered yet"));
+    reader.Press("Act on a message");
+    reader.Press("ClientReply: S1 to C1, not delivered yet</button>");
+    reader.Press("ClientReply: S1 to C1, not delivered yet: Cut the link");
+    CHECK(Has(reader.TextView(), "cut from C1 to S1"));
+    CHECK_FALSE(Has(reader.TextView(), "No link is cut"));
+    run("set bandwidth 2MB/s");
+    CHECK(Has(reader.TextView(), "Bandwidth: 2MB/s"));
+}
+
+TEST_CASE("HTML: a task does not announce the events that led to its page") {
+    Reader reader("lesson-01-leader-election");
+    reader.SkipTo("Who tells the other servers?");
+    reader.Press("Nobody</button>");
+    reader.Press("Continue");
+    const std::string heard = reader.Heard();
+    CHECK(Has(heard, "Make S5 the leader"));
+    CHECK_FALSE(Has(heard, "required votes"));
+}
+
 TEST_CASE("HTML: the settings can switch off single-key shortcuts") {
     Reader reader("lesson-01-leader-election");
     reader.Press("Settings");
