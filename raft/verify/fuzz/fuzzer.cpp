@@ -1047,6 +1047,8 @@ class FuzzRun {
             if (rng_.OneIn(2)) Wait(UpTo(node_options().election_timeout_min));
             DeliverAcross(side, std::exchange(late_messages, {}));
         }
+        // Its reads then wait in its queue, while its lease runs out.
+        if (rng_.OneIn(6)) Do(sim::Pause{rng_.Pick(side)});
 
         const std::optional<NodeId> writer = ElectOutside(side);
         if (!writer.has_value()) return;
@@ -1057,6 +1059,9 @@ class FuzzRun {
         }
         ReadEverywhere();
         cluster_.RunUntil(cluster_.now() + 2 * HopDuration());
+        for (const NodeId id : side) {
+            if (cluster_.server(id).paused()) Do(sim::Resume{id});
+        }
         if (!late_messages.empty()) {
             DeliverAcross(side, late_messages);
             ReadEverywhere();

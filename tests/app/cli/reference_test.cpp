@@ -134,7 +134,7 @@ std::string Bugs() {
         const raft::DataValue* const shortest = spec.model_check_case.Find("shortest");
         const std::string steps = shortest != nullptr      ? std::to_string(shortest->Integer())
                                   : spec.violates_liveness ? "(violates liveness)"
-                                                           : "(needs a disk fault)";
+                                                           : "(beyond the model)";
         text += Row({Code(spec.name), raft::sim::DescribeBug(spec.bug).english(),
                      spec.correct_rule_text.english(), steps});
     }
