@@ -608,7 +608,8 @@ class FuzzRun {
     }
     // Drops or delays clients' requests or replies, or holds or cuts those of one client.
     void DisturbClient() {
-        const sim::ClientHop hop = rng_.Pick(sim::HopsBetween(AnyClient(), ServerToContact()));
+        const ClientId client = AnyClient();  // Compilers differ in the order of arguments.
+        const sim::ClientHop hop = rng_.Pick(sim::HopsBetween(client, ServerToContact()));
         if (rng_.OneIn(4)) {
             if (rng_.OneIn(2)) return Do(sim::Hold{sim::FilterFor(hop)});
             return Do(sim::Cut{hop.from, hop.to, rng_.OneIn(2), hop.client});
