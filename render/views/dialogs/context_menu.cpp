@@ -417,7 +417,7 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
     if (row.submenu_page || command == nullptr) return false;
     // A task may depend on why a membership change is refused, so that row stays, with its reason.
     if (!row.disabled_reason.empty() && !command->Is<sim::ChangeMembers>()) return false;
-    if (const auto* const crash = command->As<sim::Crash>()) return !crash->stage;
+    if (const auto* const crash = command->As<sim::Crash>()) return !crash->stage && !crash->torn;
     if (const auto* const cut = command->As<sim::Cut>()) {
         return !cut->one_way && (cut->client == raft::ClientId{} ||
                                  std::ranges::count(narration.solution, *command) > 0);
