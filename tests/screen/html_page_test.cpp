@@ -123,8 +123,8 @@ TEST_CASE("HTML: the text form has the logs and the leader's progress, unless a 
     Reader repair("lesson-07-log-repair");
     CHECK_FALSE(Has(repair.TextView(), "nextIndex"));
     repair.SkipTo("Can the wrong nextIndex");
-    CHECK(Has(repair.TextView(), "nextIndex|matchIndex|"));
-    CHECK(Has(repair.TextView(), "S2|Follower|1|1|5|0|"));
+    CHECK(Has(repair.TextView(), "S1: nextIndex|S1: matchIndex|"));
+    CHECK(Has(repair.TextView(), "S2|Follower|2|1|5|0|"));
     CHECK(Has(repair.TextView(), "S2|a=1, term 1, committed|no entry|"));
 }
 
@@ -185,7 +185,7 @@ TEST_CASE("HTML: the text form has the faults of disks, clients' links and bandw
     CHECK(Has(reader.TextView(), "Bandwidth: 2MB/s"));
 }
 
-TEST_CASE("HTML: a task does not announce the events that led to its page") {
+TEST_CASE("HTML: a task announces the events that complete it, but not those before it") {
     Reader reader("lesson-01-leader-election");
     reader.SkipTo("Who tells the other servers?");
     reader.Press("Nobody</button>");
@@ -193,6 +193,12 @@ TEST_CASE("HTML: a task does not announce the events that led to its page") {
     const std::string heard = reader.Heard();
     CHECK(Has(heard, "Make S5 the leader"));
     CHECK_FALSE(Has(heard, "required votes"));
+    CHECK_FALSE(Has(reader.TextView(), "torn write"));  // A lesson offers only the plain crash.
+    reader.Press("S5: Force");
+    for (int i = 0; i < 200 && reader.session.narration().state == State::kTask; ++i)
+        reader.driver.DrawFrame(raft::sim::kSecond / 10);
+    reader.Settle();
+    CHECK(Has(reader.Heard(), "S5 became leader"));
 }
 
 TEST_CASE("HTML: the settings can switch off single-key shortcuts") {

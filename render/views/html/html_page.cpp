@@ -23,6 +23,7 @@ struct HtmlPageState {
     std::vector<std::string> previous_texts{};
     std::size_t session_id = 0;
     raft::sim::EventId last_announced_event = 0;
+    bool was_task = false;
 };
 
 bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
@@ -42,18 +43,24 @@ bool ReportsEvents(const View& view) {
 
 // ---- Announcements ----
 
+constexpr float kEventIntervalSeconds = 3;
+
 // Announces the events since the last call. Speech is slow, so a running cluster is summarized.
 void AnnounceEvents(const View& view) {
     constexpr std::size_t kEventsMax = 3;
-    constexpr float kIntervalSeconds = 3;
     auto& state = view.ViewState<HtmlPageState>();
     Story& story = view.app_state.story;
     state.seconds_since_events += ImGui::GetIO().DeltaTime;
     const bool is_same_session = std::exchange(state.session_id, view.ui.preferences_session_id) ==
                                  view.ui.preferences_session_id;
-    const bool has_news = is_same_session && ReportsEvents(view) &&
+    // Earlier pages describe the events that lead up to a task, but none describes its last ones.
+    const bool is_task = view.app_state.narration.state == Narration::State::kTask;
+    const bool was_task = std::exchange(state.was_task, is_task);
+    const bool has_news = is_same_session && (was_task || (ReportsEvents(view) && !is_task)) &&
                           story.last_event_id() > state.last_announced_event;
-    if (has_news && view.app_state.playing && state.seconds_since_events < kIntervalSeconds) return;
+    if (has_news && is_task == was_task && view.app_state.playing &&
+        state.seconds_since_events < kEventIntervalSeconds)
+        return;
     const raft::sim::EventId last =
         std::exchange(state.last_announced_event, story.last_event_id());
     if (!has_news) return;
@@ -263,6 +270,8 @@ void WriteHtmlPage(const View& view) {
         page.parts[HtmlPage::kTitle] = title + " – Raftarium";
     }
     AnnounceEvents(view);
+    // The result of the user's action does not wait for its turn.
+    if (has_input) state.seconds_since_events = kEventIntervalSeconds;
 
     HtmlWriter html(page.input);
     if (page.layout == HtmlLayout::kLesson) WriteLessonHeader(view, html);

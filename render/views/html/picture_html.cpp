@@ -123,7 +123,7 @@ std::string RingLabelText(const View& view, const RingLabel& label) {
 
 std::string ElectionTimerText(const View& view, const Server& server) {
     const raft::Node& node = server.node();
-    if (!server.up() || !node.election_timer_runs()) return view.Say(_("not running", "a timer"));
+    if (!server.up() || !node.election_timer_runs()) return view.Say(_("timer off"));
     const Micros time_left = node.election_timeout() - server.ElectionElapsed(view.cluster.now());
     return view.translator.Say(server.timer_held() ? _("{time} left, held") : _("{time} left"),
                                {{"time", DurationText(std::max<Micros>(time_left, 0))}});
@@ -176,7 +176,10 @@ void WriteServerTable(const View& view, HtmlWriter& html, const std::vector<Ring
     if (has_term) headings.emplace_back("currentTerm");
     if (has_timer) headings.emplace_back(view.Say(_("Election timer")));
     if (has_commit) headings.emplace_back("commitIndex");
-    if (has_progress) headings.insert(headings.end(), {"nextIndex", "matchIndex"});
+    for (const char* const name : {"nextIndex", "matchIndex"}) {
+        if (has_progress)
+            headings.push_back(Labeled(view, view.translator.Server(*leader_id), name));
+    }
     std::vector<std::string> notes;
     for (const Server& server : view.cluster.servers())
         notes.push_back(ServerNotes(view, server, labels));
