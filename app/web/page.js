@@ -50,14 +50,14 @@ function wake() {
 }
 document.addEventListener('visibilitychange', () => projector && wake());
 
-function draw() {
+function draw({keepsHtml = false} = {}) {
   frameWindow.cancelAnimationFrame(frameRequest);
   clearTimeout(sleepTimer);
   frameRequest = 0;
   if (!isRunning || !drawsFrames || canvas.hidden) return;
   const seconds = program._draw_frame();
   drawProjector();
-  updateHtml(program);
+  if (!keepsHtml) updateHtml(program);
   updateTextFocus();
   updateLanguage();
   pushHistoryGuard();
@@ -859,7 +859,8 @@ function run(module) {
   program = module;
   isRunning = true;
   for (const [name, values] of queuedCalls) program[name](...values);
-  new ResizeObserver(() => { fit(program); draw(); }).observe(canvas);
+  // An observer must not resize what it observes, so the HTML waits for the next frame.
+  new ResizeObserver(() => { fit(program); draw({keepsHtml: true}); wake(); }).observe(canvas);
   performance.mark('running');
 }
 
