@@ -290,7 +290,7 @@ TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a s
     Sandbox box(std::string(kLed) + "put x 1\nrun 200ms\nsnapshot S3\nput y 2\nrun 200ms\n");
     const auto choose = [&](std::size_t slot, const char* row, const char* command) {
         box.RightClick(LastRingLayout(box.ui).node_centers[slot]);
-        box.Click(Sandbox::Find(MenuBox(), row));
+        box.Row(row);
         CHECK_MESSAGE(box.session.undo_text().starts_with(command), box.session.undo_text());
     };
     choose(1, "Hangthedisk", "disk S2 hung");

@@ -53,6 +53,7 @@ bool IsName(const std::string& word) {
             "CommittedEntries take step persist send apply advance msg "
             "RequestVote RequestVoteReply AppendEntries AppendEntriesReply InstallSnapshot "
             "InstallSnapshotReply TimeoutNow ReadIndex ReadIndexReply PreVote PreVoteReply "
+            "ClientRequest ClientReply "
             "CheckQuorum currentTerm votedFor commitIndex lastApplied nextIndex matchIndex "
             "next match prev prevLogIndex prevLogTerm lastIncludedIndex lastIncludedTerm C_old "
             "C_new C_old_new leaderId voteGranted leaderCommit ms us key value ID log entries "

@@ -12,6 +12,7 @@
 
 #include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
+#include "render/views/cluster_actions.h"
 #include "render/views/layout.h"
 #include "render/views/screen.h"
 #include "tests/screen/frame_text.h"
@@ -47,6 +48,8 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     if (menu && std::sscanf(why.c_str(), "S%u@%f,%f", &server, &ui.menu_position.x,
                             &ui.menu_position.y) == 3) {
         ui.menu_target = {raft::course::TargetKind::kServer, server - 1, 0};
+        // As after a right click. A long menu may have to move up.
+        ui.view_state.Of<views::ClusterMenuRequest>().page = views::MenuPage::kAll;
     } else if (!why.empty()) {
         for (const raft::sim::StoryLine& line :
              session.document().story().Lines(false, raft::sim::Translator())) {

@@ -251,7 +251,7 @@ std::vector<Row> WorldRows() {
         {MakeSimEvent(S1, LifecycleEvent{LifecycleChange::kPaused, {}}), "pause",
          "S1 was paused: it keeps its state but does nothing until it resumes.", "§5.5", "§3.7"},
         {MakeSimEvent(S1, LifecycleEvent{LifecycleChange::kResumed, {}}), "resume", "S1 resumed.",
-         "", ""},
+         "", "§6.4.1"},
         {MakeSimEvent(S1, LifecycleEvent{LifecycleChange::kWiped, {}}), "wipe",
          "S1's disk was wiped: it lost its currentTerm, votedFor and log.", "Fig. 2", "§3.8"},
         {MakeSimEvent(S3, MakePutEvent(RequestStep::kAsked)), "request",

@@ -224,8 +224,10 @@ class Bench {
     explicit Bench(const Cluster& cluster) {
         for (const Server& server : cluster.servers()) {
             Node& node = nodes_.emplace_back(server.node());
-            if (Runs(cluster, server.id()) && !cluster.imported_trace())
-                node.Tick(server.TimeSinceLastTick(cluster.now()));
+            if (Runs(cluster, server.id()) && !cluster.imported_trace()) {
+                const Micros elapsed = server.TimeSinceLastTick(cluster.now());
+                server.timer_held() ? node.AdvanceClock(elapsed) : node.Tick(elapsed);
+            }
             node.DiscardReady();
         }
     }

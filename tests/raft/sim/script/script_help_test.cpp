@@ -106,8 +106,8 @@ TEST_CASE("completion: a prefix expands to its possible continuations") {
     CHECK(Complete("cra") == std::vector<std::string>{"crash"});
     CHECK(Complete("cras S1").empty());
     CHECK(Complete("crsh") == std::vector<std::string>{"crash"});
-    CHECK(Complete("crash ") ==
-          std::vector<std::string>{"crash S1", "crash S2", "crash S3", "crash S4", "crash S5"});
+    CHECK(Complete("crash ", {.server_count = 2}) ==
+          std::vector<std::string>{"crash S1", "crash S2", "crash leader"});
     CHECK(Complete("crash S", {.server_count = 1}) == std::vector<std::string>{"crash S1"});
     CHECK(Complete("crash S3 ") == std::vector<std::string>{"crash S3 at", "crash S3 torn"});
     CHECK(Complete("crash S3 at p") == std::vector<std::string>{"crash S3 at persist"});
