@@ -370,6 +370,8 @@ class FigureLayout {
 
     Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         if (!follows_motion_) ui_.session_view_state = {};
+        // A script can hide other servers or fields from one slide to the next.
+        if (drawing_slides_) settings_ = SettingsOf(shot, ui_.language);
         panel.settings = &settings_;
         panel.tally_shown_elsewhere =
             HasLogs() || std::ranges::count(options_.views, views::ViewById("members")) > 0;
@@ -541,7 +543,7 @@ class FigureLayout {
     views::UiState& ui_;
     const FigureOptions& options_;
     session::ResolvedTimeRange range_;
-    const views::FigureSettings settings_;
+    views::FigureSettings settings_;
     const float width_;  // In drawing units, like all lengths here.
     const render::Theme theme_;
     HeadlessImgui imgui_;

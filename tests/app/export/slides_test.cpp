@@ -101,19 +101,27 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
             // The ring widens for a server that did not exist before.
             const bool ring_stays = !has("add S");
             // The cards of the disks name servers too, and push the servers aside.
-            if (!has("show disks") && !scenario.id.starts_with("lecture-"))
+            if (!has(" disks") && !scenario.id.starts_with("lecture-"))
                 CheckNothingMoves(deck, ring_stays, rows_stay);
             for (const exports::Slide& slide : deck.slides) {
                 CHECK_FALSE(slide.content.title.ends_with("…"));
                 CHECK_FALSE(slide.content.caption.empty());
                 for (const std::string& paragraph : slide.content.caption) {
-                    CHECK(Has(Joined(slide.speaker_notes), paragraph));
+                    CHECK_MESSAGE(Has(Joined(slide.speaker_notes), paragraph), paragraph);
                     if (part.script.lesson_number.empty())
                         CHECK_FALSE(Has(paragraph, _("Try it:").In(language)));
                 }
             }
         }
     }
+}
+
+TEST_CASE("slides: a server is drawn from the step at which it is no longer hidden") {
+    const exports::Deck deck = DeckOf({ScriptOf(
+        "# lesson: 1\ncluster 3\nhide S3\nsay \"Two.\"\nrun 1ms\nhide none\nsay \"Three.\"\n")});
+    REQUIRE(deck.slides.size() == 2);
+    CHECK_FALSE(NamePositions(deck.slides[0]).contains("S3"));
+    CHECK(NamePositions(deck.slides[1]).contains("S3"));
 }
 
 TEST_CASE(
