@@ -633,8 +633,13 @@ std::optional<Link> LinkNavigator::LinkFrom(const Session& session, Link link,
                                               ? session_actions[common_count]->position
                                               : session.history().position();
     Position start_position = unmodified_session.history().position();
+    // `freely` releases held timers at the page, which is too early for a run that began after it.
+    const bool releases_timers_later =
+        link.in_sandbox && unmodified_session.cluster().has_held_timers() &&
+        (common_count == session_actions.size() || next_action_position > start_position ||
+         !session_actions[common_count]->command.Is<raft::sim::ReleaseTimers>());
     if (link.page == 0 || common_count < script_actions.size() ||
-        next_action_position < start_position) {
+        next_action_position < start_position || releases_timers_later) {
         link.after_action_count = common_count;
         start_position =
             common_count == 0 ? Position{} : session_actions[common_count - 1]->position_after;
