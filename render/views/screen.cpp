@@ -369,6 +369,16 @@ auto DrawFunctionOf(Dialog dialog) -> void (*)(const View&, Vec2) {
     RAFT_CHECK(false);
 }
 
+// Lessons and the tools' pages place the toast themselves.
+void DrawScreenToast(const View& view, const ScreenLayout& layout, Vec2 screen) {
+    const UiState& ui = view.ui;
+    if (IsCoursePage(ui.page)) DrawToast(view, {{}, screen});
+    if (ui.page != Page::kSession || view.InLesson()) return;
+    const bool in_dock =
+        IsShown(layout.tabbed_panel) && !ui.slide && DockView(ui) != ViewById("ring");
+    DrawToast(view, in_dock ? layout.tabbed_panel : layout.main_view, !in_dock);
+}
+
 void DrawDialogs(const View& view, Vec2 screen) {
     if (view.app_state.damaged_file_error != nullptr) return DrawDamagedFileDialog(view, screen);
     if (const auto top = view.ui.top_dialog(); top && !view.ViewState<HtmlPage>().has_dialog) {
@@ -494,13 +504,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     DrawStartPage(context, size);
     DrawDialogs(context, size);
     DrawHoveredDefinition(context, size);
-    // Lessons and the tools' pages place the toast themselves.
-    if (IsCoursePage(ui.page)) DrawToast(context, {{}, size});
-    if (ui.page == Page::kSession && !context.InLesson()) {
-        const bool in_dock =
-            IsShown(layout.tabbed_panel) && !ui.slide && DockView(ui) != ViewById("ring");
-        DrawToast(context, in_dock ? layout.tabbed_panel : layout.main_view, !in_dock);
-    }
+    DrawScreenToast(context, layout, size);
     ui.keyboard_focus.EndFrame(theme);
     return intents;
 }

@@ -405,7 +405,7 @@ std::string EventFormatter::MessageLabel(const MessageEvent& message) const {
 
 std::string EventFormatter::Content(const Message& message) const {
     if (event_.hide_reasons) return {};
-    const std::string content = std::visit(ContentOf{*this}, message.body);
+    std::string content = std::visit(ContentOf{*this}, message.body);
     if (!HasStatedSize(message) || !std::holds_alternative<AppendEntries>(message.body))
         return content;
     return content + In(_(", ")) + PrintSize(PayloadSize(message));

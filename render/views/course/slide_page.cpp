@@ -51,7 +51,7 @@ SlideLayout DrawSlideOnScreen(const View& view, const SlideContent& slide,
     const Theme theme = UnscaledTheme(view.ui.theme);
     ImguiCanvas canvas(*ImGui::GetWindowDrawList(), view.fonts);
     DisplayList drawing(canvas);
-    const SlideLayout layout =
+    SlideLayout layout =
         DrawWholeSlide({theme, view.fonts}, drawing, slide, view.ui.language, on_screen.size);
     drawing.DrawOn(canvas, on_screen.origin, on_screen.scale);
     return layout;
