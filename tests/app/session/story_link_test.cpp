@@ -37,11 +37,11 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         {"highest-term", kRefuses},
         {"vote-rejected", kOutside},
         {"slow-disks", kSlow},
-        {"disk-full", kFailingDisk},
         {"done-and-gone", kNoEntry}};
+    // disk-full, large-entry and lost-reply show their cause in the picture, and ask no "why not".
     CHECK(std::ranges::count_if(session::Scenarios(), [](const auto& scenario) {
               return scenario.id.starts_with("symptom-");
-          }) == std::ssize(reasons));
+          }) == std::ssize(reasons) + 3);
     for (const auto& reason : reasons) {
         const std::string id = "symptom-" + reason.first;
         INFO(id);
