@@ -152,9 +152,11 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
     } else {
         session.document().FinishScript();
     }
-    // Keep "x = 1" on one line.
-    for (auto at = step.text.find(" = "); at != std::string::npos; at = step.text.find(" = ", at))
-        step.text.replace(at, 3, "\u00A0=\u00A0");
+    // Keep "x = 1" on one line of the caption. A titled slide has the window's caption instead.
+    if (session.narration().slide.title.empty()) {
+        for (std::size_t at = 0; (at = step.text.find(" = ", at)) != std::string::npos;)
+            step.text.replace(at, 3, "\u00A0=\u00A0");
+    }
     if (!session.history().is_budget_exhausted()) return step;
     return ErrorIn(session.script(),
                    _("reaching these points in time takes too many events; choose fewer or earlier "

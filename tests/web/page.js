@@ -797,7 +797,7 @@ async function launch(page, database, fault = '') {
                             files: {...platformFiles(database), 'index.html': page}});
   await browser.send('/frame', {id: null});
   await browser.go(`${url}course.html#${fault}`);
-  await browser.send('/frame', {id: 0});
+  await until('the frame', () => browser.send('/frame', {id: 0}).then(() => true));
   await at(kContents);
 }
 
