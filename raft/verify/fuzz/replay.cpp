@@ -21,7 +21,7 @@ namespace raft::verify {
 namespace {
 
 // Raft is live only with high probability, so these limits are far above what correct servers need.
-// One step of a recovery may take this many of the longest election timeouts.
+// One step of a recovery may make no progress for this many of the longest election timeouts.
 constexpr Micros kTimeoutsPerStepMax = 60;
 constexpr int kLeadersMax = 20;
 
@@ -132,12 +132,14 @@ class Recovery {
             if (!cluster_.violations().empty()) return SafetyFailureOf(cluster_);
             FollowLeader();
             ShutDownDisruptiveServers();
+            RestartReaddedServers();
             while (step_ != Step::kDone && GoalReached())
                 Begin(static_cast<Step>(static_cast<int>(step_) + 1));
             if (!down_.empty() && (step_ == Step::kDone || !HasMajorityWithout(cluster_, down_)))
                 RestartServers();
-            const bool timed_out = cluster_.now() - step_started_at_ >
-                                   kTimeoutsPerStepMax * options.MaxTimeToElection();
+            NoteProgress();
+            const bool timed_out =
+                cluster_.now() - progressed_at_ > kTimeoutsPerStepMax * options.MaxTimeToElection();
             if (timed_out && !MayBeBlockedByLearner()) return Stall();
             if (timed_out) RestartServers();
             if (leader_count_ > kLeadersMax) return IsDisrupted() ? std::nullopt : Instability();
@@ -214,9 +216,31 @@ class Recovery {
         if (options.prevote != PreVote::kOff || (options.check_quorum && leader_ != NodeId{}))
             return;
         for (const sim::Server& server : cluster_.servers()) {
-            if (server.node().candidate_votes() != nullptr && IsOutsider(cluster_, server.id()))
-                Do(sim::Crash{server.id(), std::nullopt});
+            if (server.node().candidate_votes() == nullptr || !IsOutsider(cluster_, server.id()))
+                continue;
+            if (server.up()) shut_down_.push_back(server.id());
+            Do(sim::Crash{server.id(), std::nullopt});
         }
+    }
+
+    // A message that was still in flight can make a server a member again after it was shut down.
+    void RestartReaddedServers() {
+        for (const NodeId id : std::exchange(shut_down_, {}))
+            IsOutsider(cluster_, id) ? shut_down_.push_back(id) : Do(sim::Restart{id});
+    }
+
+    // Restarts the time limit whenever the logs get closer to the goal. With reordering and one
+    // entry per message, a long log may advance by only one entry per heartbeat.
+    void NoteProgress() {
+        if (step_ != Step::kCommit && step_ != Step::kWrite && step_ != Step::kReplicate) return;
+        Index sum = 0;
+        for (const sim::Server& server : cluster_.servers()) {
+            sum += std::min(server.node().log().last_index(), goal_index_) +
+                   std::min(server.node().commit_index(), goal_index_);
+        }
+        if (sum <= progress_) return;
+        progress_ = sum;
+        progressed_at_ = cluster_.now();
     }
 
     // Whether the leader may have been elected while the option noop was off.
@@ -227,7 +251,8 @@ class Recovery {
 
     void Begin(Step step) {
         step_ = step;
-        step_started_at_ = cluster_.now();
+        step_started_at_ = progressed_at_ = cluster_.now();
+        progress_ = 0;
         if (step == Step::kStay && MayLackNoop()) {
             Write();  // Without a no-op, entries of earlier terms wait for one (§5.4.2).
         } else if (step == Step::kCommit) {
@@ -351,10 +376,13 @@ class Recovery {
 
     sim::Cluster& cluster_;
     FuzzScript& script_;
-    Term initial_term_;           // The highest term when the recovery began.
-    std::vector<NodeId> down_{};  // The servers that have been down since then, sorted.
+    Term initial_term_;                // The highest term when the recovery began.
+    std::vector<NodeId> down_{};       // The servers that have been down since then, sorted.
+    std::vector<NodeId> shut_down_{};  // The removed servers that were stopped.
     Step step_ = Step::kElect;
     Micros step_started_at_ = 0;  // When the step began.
+    Index progress_ = 0;          // The step's highest sum in `NoteProgress`.
+    Micros progressed_at_ = 0;    // When that last grew, or else when the step began.
     Index goal_index_ = 0;        // The index that the step must commit or apply.
     NodeId leader_{};             // NodeId{} if there is none.
     Term term_ = 0;

@@ -36,6 +36,12 @@ std::string Text(const FuzzResult& result) {
 
 }  // namespace
 
+TEST_CASE("fuzzer: a slow recovery is no stall, and a server that is added again is restarted") {
+    // The two false alarms among the first million seeds.
+    for (const std::uint64_t seed : {713'611U, 815'248U})
+        CHECK_MESSAGE(!RunFuzzer(seed, {}).failure.has_value(), seed);
+}
+
 TEST_CASE("fuzzer: random runs with faults stay safe, and recovery brings a leader and commits") {
     std::uint64_t delivered = 0;
     std::uint64_t committed = 0;
