@@ -67,7 +67,7 @@ echo 'explore S2 leads' | "$program" drive | grep -q '"timeout S2"' || fail "dri
 
 # What `run` prints for `reconstruct` is itself a script.
 printf 'cluster 3\ngiven S1 log [2]\ngiven S2 log [2]\ngiven S3 log [3]\nreconstruct\n' >table.raft
-"$program" run table.raft | "$program" run - | grep -q 'leader of term 4' ||
+"$program" run table.raft | "$program" run - >out && grep -q 'leader of term 4' out ||
     fail "the history of a table does not run"
 "$program" drive <table.raft | grep -q '"answer":"reachable"' || fail "drive does not reconstruct"
 
