@@ -67,7 +67,7 @@ struct PersistEvent {
     Index snapshot_index = 0;  // Last index of the snapshot in the write; 0 if none.
 };
 
-// A fault of a disk. The first four are its possible conditions; the others harm its contents.
+// A fault of a disk. The first four are its possible conditions; the others damage its data.
 enum class DiskFault : std::uint8_t {
     kOk,
     kWriteError,  // The next write fails.

@@ -156,7 +156,7 @@ struct SetServerFsync {
     bool operator==(const SetServerFsync&) const = default;
 };
 
-// `disk S2 full`: makes a disk fail or recover, or harms its contents.
+// `disk S2 full`: makes a disk fail or recover, or damages its data.
 struct SetDiskFault {
     NodeId server{};
     DiskFault fault = DiskFault::kOk;

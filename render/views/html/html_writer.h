@@ -51,7 +51,7 @@ class HtmlWriter {
     std::optional<std::string> SearchField(std::string_view key, std::string_view label,
                                            std::string_view text);
 
-    // Returns the HTML, and starts anew. REQUIRES: no element is open.
+    // Returns the HTML, and clears it. REQUIRES: no element is open.
     [[nodiscard]] std::string Take();
 
   private:
