@@ -10,4 +10,9 @@ mapfile -t scripts < <({
     grep -rlIE '^#!/bin/(ba)?sh$' "${folders[@]}"
 } | sort -u)
 shellcheck "${scripts[@]}"
+# ShellCheck accepts this, but under pipefail it fails whenever the writer has not finished yet.
+if grep -nE '(^|[^|])\| *grep -[a-zA-Z]*q' "${scripts[@]}"; then
+    echo "With -q, grep closes its pipe at the first match. Send its output to /dev/null instead."
+    exit 1
+fi
 echo "${#scripts[@]} scripts passed"

@@ -20,7 +20,7 @@ start() {
     window=$!
 }
 check() {
-    tail -n 1 "$saved" | grep -qx '# end' || fail "kill $kill: the file is not whole"
+    tail -n 1 "$saved" | grep -x '# end' >/dev/null || fail "kill $kill: the file is not whole"
     "$program" run "$saved" >/dev/null 2>"$folder/why" || fail "kill $kill: $(cat "$folder/why")"
     grep '^put x ' "$saved" | cut -d' ' -f1-3 >"$folder/now"
     head -n "$(wc -l <"$folder/before")" "$folder/now" | cmp -s - "$folder/before" ||

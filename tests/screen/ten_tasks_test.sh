@@ -85,12 +85,12 @@ wait_for "the election timer of $other" kept "^timeout $other\$"
 for _ in $(seq 20); do
     say Right
     settle
-    "$program" run "$saved" | sed -n "/timeout $other/,\$p" | grep -q 'rejected.*RequestVote' && break
+    "$program" run "$saved" | sed -n "/timeout $other/,\$p" | grep 'rejected.*RequestVote' >/dev/null && break
 done
 for _ in $(seq 8); do
     say Right
     settle
-    "$program" run "$saved" | tail -2 | grep -q 'RequestVote\|rejected' || break
+    "$program" run "$saved" | tail -2 | grep 'RequestVote\|rejected' >/dev/null || break
 done
 picture task-5-healed
 click 1 "$saved" dock Events

@@ -19,7 +19,7 @@ ends 2 "test needs your lab folder or server"
 ends 2 "gets none of the seeds 1..1" --shard 7/16 false
 ends 2 "longer than 0" --time 0s false
 ends 1 "exited with status 1" --time 1us false
-"$program" test --shard 600/700 false 2>&1 | grep -q passed && fail "a shard beyond the default seeds passed"
+"$program" test --shard 600/700 false 2>&1 | grep passed >/dev/null && fail "a shard beyond the default seeds passed"
 ends 2 "cannot start ./nothing" ./nothing
 # A server that cannot start for lack of file descriptors is not to blame.
 (

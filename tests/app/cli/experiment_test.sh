@@ -11,7 +11,7 @@ grep -q "Diego Ongaro" table && grep -q "Diego Ongaro" a.svg || fail "the data's
 [ "$(awk -F, 'NF == 5' a.csv | wc -l)" = 102 ] || fail "a.csv lacks a head, 10 times 10 runs and a long one"
 
 worst=$("$program" experiment failover runs 50 --csv -o worst.raft | awk -F, 'END {printf "%.0f", $4}')
-"$program" run worst.raft | grep -q "without a leader: $worst ms" || fail "worst.raft is not $worst ms"
+"$program" run worst.raft | grep "without a leader: $worst ms" >/dev/null || fail "worst.raft is not $worst ms"
 for runs in 1 2 4 5; do
     table=$("$program" experiment commit-latency runs $runs | awk -v runs=$runs '$1 == runs { print $2 }')
     median=$("$program" experiment commit-latency runs $runs --csv | python3 -c '

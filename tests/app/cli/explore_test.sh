@@ -63,13 +63,13 @@ expect 2 'unknown condition' --for pigs
 expect 2 'set pigs' --set pigs=on
 expect 2 'write them there' here.raft --break count-old-terms
 expect 2 'was not overwritten' here.raft -o here.raft
-echo 'explore S2 leads' | "$program" drive | grep -q '"timeout S2"' || fail "drive does not answer"
+echo 'explore S2 leads' | "$program" drive | grep '"timeout S2"' >/dev/null || fail "drive does not answer"
 
 # What `run` prints for `reconstruct` is itself a script.
 printf 'cluster 3\ngiven S1 log [2]\ngiven S2 log [2]\ngiven S3 log [3]\nreconstruct\n' >table.raft
 "$program" run table.raft | "$program" run - >out && grep -q 'leader of term 4' out ||
     fail "the history of a table does not run"
-"$program" drive <table.raft | grep -q '"answer":"reachable"' || fail "drive does not reconstruct"
+"$program" drive <table.raft | grep '"answer":"reachable"' >/dev/null || fail "drive does not reconstruct"
 
 # On a terminal, the progress line is rewritten in place: its control codes are not escaped.
 python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' \

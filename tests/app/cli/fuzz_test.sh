@@ -38,12 +38,12 @@ script=$(find "$folder/found" -name '*.raft' | head -n 1)
 [ -n "$script" ] || fail "no script was written"
 lines=$(grep -vc '^#' "$script")
 [ "$lines" -le 25 ] || fail "the script has $lines lines"
-tail -n 1 "$script" | grep -q '^expect violation ' || fail "the script does not end by expecting"
+tail -n 1 "$script" | grep '^expect violation ' >/dev/null || fail "the script does not end by expecting"
 "$program" run "$script" >"$folder/out" 2>&1 ||
     fail "the script does not fail: $(cat "$folder/out")"
 expect 1 --seeds 1..500 --break apply-when-appended --json --failures 2
 [ "$(grep -c '"kind":"failure"' "$folder/out")" = 2 ] || fail "not two failures"
-tail -n 1 "$folder/out" | grep -q '"kind":"summary"' || fail "no summary in JSON"
+tail -n 1 "$folder/out" | grep '"kind":"summary"' >/dev/null || fail "no summary in JSON"
 
 # The failures and their order do not depend on the number of threads.
 for jobs in 1 4; do

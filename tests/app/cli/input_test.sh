@@ -27,10 +27,10 @@ refuses 'line is too long' drive <zero.raft
 mkfifo pipe
 refuses 'no data arrived from the pipe' run pipe
 (sleep 0.3 && cat good.raft >pipe) &
-timeout 20 "$program" run pipe | grep -q piped || fail "a pipe with a late writer was not read"
-timeout 20 "$program" run <(cat good.raft; sleep 0.3; echo 'say "late"') | grep -q late ||
+timeout 20 "$program" run pipe | grep piped >/dev/null || fail "a pipe with a late writer was not read"
+timeout 20 "$program" run <(cat good.raft; sleep 0.3; echo 'say "late"') | grep late >/dev/null ||
     fail "what came late out of a pipe was not read"
-timeout 20 "$program" run /dev/stdin <good.raft | grep -q piped || fail "no script on input"
+timeout 20 "$program" run /dev/stdin <good.raft | grep piped >/dev/null || fail "no script on input"
 
 # ---- Long words ----
 

@@ -21,7 +21,7 @@ timeout 60 "$program" run "$folder/branches.raft" >/dev/null 2>"$folder/err" ||
     for _ in $(seq 300); do printf 'crash S1\nundo\n'; done
     echo "branches"
 } | timeout 60 "$program" drive >"$folder/out" || fail "300 times undone: ended with $?"
-tail -n 1 "$folder/out" | grep -q '"branches":\[{"name":"main"[^]}]*}\]' ||
+tail -n 1 "$folder/out" | grep '"branches":\[{"name":"main"[^]}]*}\]' >/dev/null ||
     fail "300 times undone: $(tail -n 1 "$folder/out" | head -c 300)"
 
 # ---- Memory ----

@@ -119,7 +119,7 @@ slides;s.pdf;a.raft;a.raft;2 a.raft missing.raft;2 a.raft fails.raft
 test;t.raft;;--seed 1 false;2 --seed 1 ./missing;2 --seed 1 empty;2 --replay missing.raft false
 END
 for command in $("$program" --help | sed -n 's/^  raftarium \([a-z]\+\) .*/\1/p'); do
-    ! "$program" "$command" --help | grep -q -- '-o,--output' || [[ $tested = *" $command "* ]] ||
+    ! "$program" "$command" --help | grep -- '-o,--output' >/dev/null || [[ $tested = *" $command "* ]] ||
         fail "$command writes files, but has no row"
 done
 

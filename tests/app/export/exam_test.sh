@@ -84,7 +84,7 @@ exam -o other.json --topics what-survives,who-can-win --count 3
 cmp -s random.json other.json && fail "the default seed is predictable"
 "$program" run "$(exercises one.json | head -n 1)" >/dev/null || fail "the exercise does not open"
 exam -o letter.pdf --key answers.pdf --paper letter --count 1
-pdfinfo answers.pdf | grep -q '(letter)' || fail "--paper or --key was ignored"
+pdfinfo answers.pdf | grep '(letter)' >/dev/null || fail "--paper or --key was ignored"
 cp answers.pdf before.pdf
 exam -o letter.pdf --key answers.pdf --count 1 --overwrite
 cmp -s answers.pdf before.pdf && fail "--overwrite kept the old key"

@@ -20,7 +20,7 @@ for view in $views; do
         xmllint --noout "$file.svg" || fail "$file.svg is no XML"
         rsvg-convert "$file.svg" -o "$file.png" || fail "$file.svg cannot be drawn"
         grep -q pdfsuppresswarningpagegroup=1 "$file.said" || fail "pdflatex would warn"
-        pdfinfo "$file.pdf" | grep -q "340.1.* pts" || fail "$file.pdf is not 120 mm wide"
+        pdfinfo "$file.pdf" | grep "340.1.* pts" >/dev/null || fail "$file.pdf is not 120 mm wide"
         # name, type, encoding, then: embedded, subset, unicode.
         pdffonts "$file.pdf" | tail -n +3 >"$file.fonts"
         [ -s "$file.fonts" ] || fail "$file.pdf has no fonts"

@@ -14,14 +14,14 @@ export TMPDIR=$folder/tmp
 
 "$program" slides split-vote:2..3 figure-8:1,8:logs --title "Raft 入门" --lang zh -o a.pdf >said
 grep -q 5 said || fail "the number of slides is wrong: $(cat said)"
-pdfinfo a.pdf | grep -q '^Pages: *5$' || fail "a.pdf does not have five pages"
-pdfinfo a.pdf | grep -q '720 x 405 pts' || fail "a.pdf is not 16:9"
+pdfinfo a.pdf | grep '^Pages: *5$' >/dev/null || fail "a.pdf does not have five pages"
+pdfinfo a.pdf | grep '720 x 405 pts' >/dev/null || fail "a.pdf is not 16:9"
 page() { pdftotext -f "$2" -l "$2" "$1" - | tr -d ' \n'; }
-page a.pdf 1 | grep -q 'Raft入门' || fail "the title slide is missing"
-page a.pdf 4 | grep -q '五份日志完全相同' || fail "slide 4 has another caption"
-page a.pdf 5 | grep -q '五份日志' && fail "slide 5 has the caption of slide 4"
+page a.pdf 1 | grep 'Raft入门' >/dev/null || fail "the title slide is missing"
+page a.pdf 4 | grep '五份日志完全相同' >/dev/null || fail "slide 4 has another caption"
+page a.pdf 5 | grep '五份日志' >/dev/null && fail "slide 5 has the caption of slide 4"
 "$program" slides split-vote:4 --notes -o notes.pdf >/dev/null
-page notes.pdf 1 | grep -q 'ARaftclusterof4servers' || fail "--notes adds no notes"
+page notes.pdf 1 | grep 'ARaftclusterof4servers' >/dev/null || fail "--notes adds no notes"
 
 "$program" slides split-vote:1..2 --out-dir new/deck >/dev/null
 [ "$(cd new/deck && echo ./*)" = \
