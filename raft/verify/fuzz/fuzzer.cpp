@@ -550,13 +550,13 @@ class FuzzRun {
         if (!target().up()) return Do(sim::Restart{target_});
         Do(sim::Crash{.server = target_, .torn = true});
     }
-    // A server that has lost data may never run again, so this leaves a majority unharmed.
+    // A server that has lost data may never run again, so this leaves a majority intact.
     void DamageDisk() {
-        const auto is_harmed = [&](NodeId id) {
+        const auto has_lost_data = [&](NodeId id) {
             return id == target_ || cluster_.server(id).disk().has_lost_data();
         };
         const Log& log = target().disk().durable().log;
-        if (!HasMajorityWithout(cluster_, ServersWhere(is_harmed))) return;
+        if (!HasMajorityWithout(cluster_, ServersWhere(has_lost_data))) return;
         if (log.base().index > 0 && rng_.OneIn(4)) {
             Do(sim::SetDiskFault{target_, sim::DiskFault::kNoSnapshot});
         } else if (!log.empty()) {

@@ -103,7 +103,7 @@ TEST_CASE("disk faults: lost data no longer matters once it is compacted or over
     CHECK_FALSE(cluster.server(kS1).disk().has_lost_data());
 }
 
-TEST_CASE("disk faults: only what is on the disk can be harmed") {
+TEST_CASE("disk faults: only what is on the disk can be damaged") {
     Cluster cluster = After("snapshot S2; run 10ms");
     CHECK(ErrorFrom(cluster, "disk S1 damaged 3") == "S1's disk has only the indexes 1 to 2");
     CHECK(ErrorFrom(cluster, "disk S2 damaged") == "S2 has no entry on its disk");
