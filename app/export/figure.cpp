@@ -39,11 +39,19 @@ constexpr double kPointsPerUnit = 0.775;
 
 using session::AnnotationLines;
 using session::AnnotationsBefore;
+using session::AnnotationsHere;
+using session::WithoutThoseOfPages;
 
 // One point in time that the figure shows.
 struct Shot {
-    session::Session* session = nullptr;  // Positioned at that time.
-    std::string heading{};                // "(b) 245 ms"; empty if the figure has only one.
+    // REQUIRES: `at` is positioned at that time.
+    Shot(session::Session& at, raft::Language language)
+        : session(&at), settings(session::FigureSettingsHere(at, language)) {}
+
+    session::Session* session;
+    // A lesson or lecture can hide other servers or fields from one page to the next.
+    views::FigureSettings settings;
+    std::string heading{};  // "(b) 245 ms"; empty if the figure has only one.
     AnnotationLines annotations{};
 };
 
@@ -75,7 +83,7 @@ Result<std::vector<session::TimeSpec>> ExpandBookmarks(
 // Creates one session per time, stored in `sessions`. One would not do: a script may replace its
 // cluster between two times, and then cannot seek back.
 Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions& options,
-                                  std::deque<session::Session>& sessions) {
+                                  raft::Language language, std::deque<session::Session>& sessions) {
     const raft::sim::Script& script = session.script().script;
     const auto times = ExpandBookmarks(script, options.times);
     if (!times.ok()) return Error{times.error()};
@@ -93,7 +101,7 @@ Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions
                 _("reaching these points in time takes too many events; choose fewer or earlier "
                   "ones")};
         }
-        Shot& shot = shots.emplace_back(Shot{&shot_session});
+        Shot& shot = shots.emplace_back(shot_session, language);
         if (!time.bookmark_name.empty())
             shot.annotations = AnnotationsBefore(script, time.bookmark_name);
         if (times.value().size() == 1) break;
@@ -103,13 +111,16 @@ Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions
                                      : time.bookmark_name;
         shot.heading = "(" + letter + ")" + (name == letter ? "" : " " + name);
     }
-    if (shots.empty()) shots.push_back({&session});
-    for (const auto* line : AnnotationsBefore(script, "")) shots.back().annotations.push_back(line);
+    if (shots.empty()) {
+        shots.emplace_back(session, language).annotations = session.lesson().narrator().active()
+                                                                ? AnnotationsHere(session)
+                                                                : AnnotationsBefore(script, "");
+        return shots;
+    }
+    // The annotations of the last page may be false at the chosen time.
+    for (const auto* line : WithoutThoseOfPages(script, AnnotationsBefore(script, "")))
+        shots.back().annotations.push_back(line);
     return shots;
-}
-
-views::FigureSettings SettingsOf(const Shot& shot, raft::Language language) {
-    return session::FigureSettingsHere(*shot.session, language);
 }
 
 std::vector<const raft::sim::Annotation*> AnnotationsIn(const AnnotationLines& lines) {
@@ -140,7 +151,6 @@ std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSe
 
 std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
                            const AnnotationLines& omitted_annotations, raft::Language language) {
-    const views::FigureSettings settings = SettingsOf(shots.front(), language);
     std::string text;
     const auto add = [&](const std::string& sentence) {
         if (!sentence.empty()) text += (text.empty() ? "" : " ") + sentence;
@@ -152,7 +162,7 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
         if (include_logs) {
             add(raft::FormatText(
                     _("Terms of the log entries: {logs}."),
-                    {{"logs", raft::LocalizedText(TermsInLogs(cluster, settings, language))}})
+                    {{"logs", raft::LocalizedText(TermsInLogs(cluster, shot.settings, language))}})
                     .In(language));
         }
         for (const auto* line : shot.annotations) {
@@ -165,7 +175,8 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
                 ".");
         }
     }
-    return raft::sim::Translator(language, false, &settings.server_names).Relabel(text);
+    return raft::sim::Translator(language, false, &shots.front().settings.server_names)
+        .Relabel(text);
 }
 
 // ---- Layout ----
@@ -205,7 +216,6 @@ class FigureLayout {
           ui_(ui),
           options_(options),
           range_(range),
-          settings_(SettingsOf(shots.front(), ui.language)),
           width_(static_cast<float>(options.width_mm * kPointsPerMillimetre / kPointsPerUnit)),
           theme_(is_for_slides ? render::UnscaledTheme(ui.theme) : render::MakeTheme(ui.theme)),
           imgui_({width_, kHeightMax}, options.use_serif_font),
@@ -286,7 +296,7 @@ class FigureLayout {
         // What the views learn from this state must not change the layout of the next one.
         const auto measured = std::tuple(log_columns_, ui_.view_state, range_, commands_abridged_);
         if (range_.to) range_.to = std::max(*range_.to, session.history().now());
-        const Shot shot{&session};
+        const Shot shot(session, ui_.language);
         auto step = StepOf(shot);
         if (step.ok()) step.value().legend = LegendOf(shot);
         std::tie(log_columns_, ui_.view_state, range_, commands_abridged_) = measured;
@@ -370,9 +380,7 @@ class FigureLayout {
 
     Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         if (!follows_motion_) ui_.session_view_state = {};
-        // A script can hide other servers or fields from one slide to the next.
-        if (drawing_slides_) settings_ = SettingsOf(shot, ui_.language);
-        panel.settings = &settings_;
+        panel.settings = &shot.settings;
         panel.tally_shown_elsewhere =
             HasLogs() || std::ranges::count(options_.views, views::ViewById("members")) > 0;
         panel.is_slide = drawing_slides_;
@@ -448,7 +456,7 @@ class FigureLayout {
     // Draws one panel per view. Each note goes on the first panel that shows its target.
     Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float panel_width) {
         const auto is_hidden = [&](const raft::sim::Server& server) {
-            return raft::Contains(settings_.hidden_servers, server.id());
+            return raft::Contains(shot.settings.hidden_servers, server.id());
         };
         if (std::ranges::all_of(shot.session->cluster().servers(), is_hidden))
             return Error{_("the script hides all servers; remove one from its hide commands")};
@@ -520,10 +528,11 @@ class FigureLayout {
                       shots_.front().session->script().title.In(ui_.language),
                       AltTextOfShots(shots_, HasLogs(), omitted_annotations_, ui_.language),
                       warnings_};
+        const bool hides_servers = std::ranges::any_of(
+            shots_, [](const Shot& shot) { return !shot.settings.hidden_servers.empty(); });
         for (const views::ViewKind view : options_.views) {
             const std::string_view id = views::RowOf(view).id;
-            if (settings_.hidden_servers.empty() || id == "ring" || id == "logs" ||
-                id == "diagram" || id == "terms")
+            if (!hides_servers || id == "ring" || id == "logs" || id == "diagram" || id == "terms")
                 continue;
             figure.warnings.push_back(raft::FormatText(
                 _("the {view} view cannot hide servers; only ring, logs, diagram and terms can"),
@@ -543,7 +552,6 @@ class FigureLayout {
     views::UiState& ui_;
     const FigureOptions& options_;
     session::ResolvedTimeRange range_;
-    views::FigureSettings settings_;
     const float width_;  // In drawing units, like all lengths here.
     const render::Theme theme_;
     HeadlessImgui imgui_;
@@ -606,7 +614,7 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
 Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
                           const FigureOptions& options) {
     std::deque<session::Session> sessions;
-    const auto shots = ShotsOf(session, options, sessions);
+    const auto shots = ShotsOf(session, options, ui.language, sessions);
     if (!shots.ok()) return Error{shots.error()};
     return DrawShots(shots.value(), ui, options);
 }
@@ -627,7 +635,7 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
     std::vector<Shot>& shots = state->shots;
     raft::sim::Micros last_time = 1;
     for (const FigureStep& step : steps) {
-        Shot& shot = shots.emplace_back(Shot{step.session});
+        Shot& shot = shots.emplace_back(*step.session, ui.language);
         for (std::size_t i = step.first_line; i < step.end_line; ++i) {
             const raft::sim::Script::Line& line = step.session->script().script.lines[i];
             if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);
@@ -663,7 +671,7 @@ static Result<Figure> DrawRule(const raft::course::RuleCard& card, raft::Languag
     for (const Part part : {Part::kTimers, Part::kVotes, Part::kProgress, Part::kValues}) {
         if (std::ranges::count(parts, part) == 0) options.hidden_parts.push_back(part);
     }
-    return DrawShots({{&session}}, ui, options);
+    return DrawShots({Shot(session, language)}, ui, options);
 }
 
 // Draws the student's review cards on A4 pages, stacked vertically.
@@ -745,7 +753,9 @@ Result<Figure> DrawFigure(session::Session& session, const views::UiState& windo
         options.range_start = session::TimeSpec{request.start_us};
         options.range_end = session::TimeSpec{request.end_us};
     }
-    return DrawShots({{&session, "", session::AnnotationsHere(session)}}, ui, options);
+    Shot shot(session, ui.language);
+    shot.annotations = AnnotationsHere(session);
+    return DrawShots({shot}, ui, options);
 }
 
 views::FigurePreview PreviewFigure(session::Session& session, const views::UiState& window_ui,

@@ -82,6 +82,14 @@ bool BeginsCluster(const raft::sim::Script::Line& line) {
     return line.command.Is<raft::sim::MakeCluster>();
 }
 
+// The annotations of a page describe its state, and are replaced by those of the next page.
+bool EndsNotesOfPage(const raft::sim::Script::Line& line) {
+    using enum raft::sim::CommandKind;
+    if (line.command.Is<raft::sim::Annotation>()) return true;
+    return BookmarkIn(line) == nullptr && KindOf(line.command) != kLesson &&
+           KindOf(line.command) != kQuestion;
+}
+
 // Truncates the script before any later `cluster` command, which would discard this bookmark.
 void EndWithClusterOf(Session& session, const std::string& bookmark) {
     LoadedScript script = session.script();
@@ -126,7 +134,10 @@ std::optional<TimeSpec> ParseTimeSpec(const std::string& text) {
 AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::string& bookmark) {
     AnnotationLines annotations;
     bool previous_was_render = false;
+    bool belong_to_page = false;
     for (const auto& line : script.lines) {
+        if (EndsNotesOfPage(line) && std::exchange(belong_to_page, false)) annotations.clear();
+        if (EffectOf(line.command) == raft::sim::CommandEffect::kNarration) belong_to_page = true;
         const bool is_render = line.command.Is<raft::sim::RenderCommand>();
         if (std::exchange(previous_was_render, is_render) && !is_render) annotations.clear();
         const std::string* const name = BookmarkIn(line);
@@ -135,6 +146,14 @@ AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::st
         if (line.command.Is<raft::sim::Annotation>()) annotations.push_back(&line);
     }
     return bookmark.empty() ? annotations : AnnotationLines();
+}
+
+AnnotationLines WithoutThoseOfPages(const raft::sim::Script& script, AnnotationLines annotations) {
+    for (const auto& line : script.lines) {
+        if (line.command.Is<raft::sim::Say, raft::sim::Question, raft::sim::ActionPrompt>())
+            std::erase_if(annotations, [&](const auto* note) { return note < &line; });
+    }
+    return annotations;
 }
 
 std::size_t SettingsLineCount(Session& session) {
@@ -172,12 +191,7 @@ AnnotationLines AnnotationsHere(Session& session) {
     if (runner.finished(history) && runner.ScriptCursor(history).position == history.position())
         found = AnnotationsBefore(script, "");
     // A note that precedes a page has been shown there.
-    for (const auto& line : script.lines) {
-        if (!session.lesson().narrates() ||
-            !line.command.Is<raft::sim::Say, raft::sim::Question, raft::sim::ActionPrompt>())
-            continue;
-        std::erase_if(found, [&](const raft::sim::Script::Line* note) { return note < &line; });
-    }
+    if (session.lesson().narrates()) found = WithoutThoseOfPages(script, found);
     for (const auto& bookmark : history.branches()[history.OwnerOf(history.cursor())].bookmarks) {
         if (bookmark.position != history.position()) continue;
         const AnnotationLines annotations = AnnotationsBefore(script, bookmark.name);

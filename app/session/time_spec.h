@@ -41,9 +41,13 @@ struct TimeSpec {
 
 using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 // Returns the annotations between `bookmark` and the previous bookmark. For an empty name, returns
-// those at the end of the script, which only `render` lines may follow.
+// those at the end of the script, which only `render` lines may follow. Those of a page count only
+// while the run stays at that page's state.
 [[nodiscard]] AnnotationLines AnnotationsBefore(const raft::sim::Script& script,
                                                 const std::string& bookmark);
+// Removes the annotations that precede a page of `script`, and so belong to it.
+[[nodiscard]] AnnotationLines WithoutThoseOfPages(const raft::sim::Script& script,
+                                                  AnnotationLines annotations);
 // Returns how many of the script's lines decide names, fields and what is hidden: in a lesson
 // or on a slide with a title, those up to its current page, and otherwise all.
 [[nodiscard]] std::size_t SettingsLineCount(Session& session);

@@ -338,6 +338,30 @@ TEST_CASE("figure: an annotation appears at its own moment, in the chosen langua
     CHECK(warnings[0].english().starts_with("line 2 annotates something"));
 }
 
+TEST_CASE("figure: the annotations of a page appear on no other page or later state") {
+    const std::string script =
+        "timeout S1\nrun 5ms\nnote S1 \"asks\"\nsay \"One.\"\nrun 100ms\nsay \"Two.\"\n"
+        "note S1 \"leads\"\nsay \"Three.\"\nnote S2 \"follows\"\nsay \"Four.\"\n";
+    const auto notes_in = [](const std::string& svg) {
+        std::string notes;
+        for (const std::string note : {"asks", "leads", "follows"})
+            notes += Has(svg, ">" + note + "<") ? note : "";
+        return notes;
+    };
+    std::uint32_t page = 0;
+    for (const std::string expected : {"asks", "", "leads", "follows"}) {
+        session::Session session(ScriptOf(script));
+        session.GoToPage(++page);
+        views::UiState ui;
+        CHECK(notes_in(exports::SvgOf(exports::DrawFigure(session, ui, Of("ring")).value())) ==
+              expected);
+    }
+    CHECK(notes_in(DrawnAs(script + "expect S1 leader\n", Of("ring"))) == "follows");
+    CHECK(notes_in(DrawnAs(script + "crash S2\n", Of("ring"))).empty());
+    CHECK(notes_in(DrawnAs(script, {.views = {views::ViewById("ring")}, .times = {At("1ms")}}))
+              .empty());
+}
+
 TEST_CASE("figure: messages show their fields, on the arrows or in a key") {
     exports::FigureOptions options = Of("diagram");
     options.range_start = At("20ms");
