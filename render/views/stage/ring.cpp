@@ -68,12 +68,12 @@ float ProgressOf(Micros from, Micros to, Micros now) {
     return Clamp(static_cast<float>(now - from) / static_cast<float>(to - from), 0.0F, 1.0F);
 }
 
-// Returns whether a lesson's page highlights servers or entries, but neither end of `message`.
+// Returns whether the page highlights servers or entries, but neither end of `message`.
 bool PageIsAboutOthers(const View& view, const raft::Message& message) {
     const raft::sim::ScreenTargets& focus = view.app_state.narration.highlighted_targets;
     std::vector<NodeId> servers = focus.servers;
     for (const auto& entry : focus.entries) servers.push_back(entry.server);
-    return view.InLesson() && !servers.empty() && std::ranges::count(servers, message.from) == 0 &&
+    return !servers.empty() && std::ranges::count(servers, message.from) == 0 &&
            std::ranges::count(servers, message.to) == 0;
 }
 
