@@ -94,6 +94,8 @@ function updateHtml(module) {
     const address = module._take_html(part);
     if (address) set(module.UTF8ToString(address));
   });
+  // A visible table may have to be scrolled with the keyboard.
+  for (const table of textView.querySelectorAll('.table')) table.tabIndex = hasLayout('shows-text') ? 0 : -1;
   const isNewScreen = layout !== root.classList[0] || title !== document.title;
   if (isNewScreen) scrollTo(0, 0);
   // An embedded page must neither take the focus nor scroll its host.
@@ -187,6 +189,7 @@ function isForHtml({target, key, ctrlKey, metaKey}) {
   if (ctrlKey || metaKey) return /^[-=+0]$/.test(key);  // The browser's own zoom.
   if (/^(Enter| )$/.test(key) && target.closest('button')) return true;
   if (key === 'Enter' && target.closest('a')) return true;
+  if (/^Arrow/.test(key) && target.scrollWidth > target.clientWidth && target.matches('.table')) return true;
   if (hasLayout('start') && key === 'Enter') content.querySelector('.primary')?.click();
   if (hasLayout('start')) return /^(Enter| |Arrow.*|Home|End|PageUp)$/.test(key);
   const scrolls = hasLayout('shows-text') || root.scrollHeight > root.clientHeight + 1;

@@ -310,6 +310,11 @@ if (name === 'chromium') {
         await waitForIdle();
         assert.deepEqual(await faultsOfLayout(), []);
       }
+      await run(() => { call('open_link', '#lesson-07-log-repair&page=3'); wake(); });
+      await waitForIdle();
+      await run(() => textView.querySelector('.table[tabindex="0"]').focus());
+      await press('ArrowRight');
+      await waitInPage('the table to scroll', () => document.activeElement.scrollLeft > 0);
       await visit('', {size: null, still: true});
       assert.deepEqual(await faultsOfLayout(), []);
     } finally {

@@ -68,7 +68,10 @@ std::pair<raft::Index, raft::Index> ListedIndexes(const View& view) {
 // Opens a table, in a region that scrolls sideways if it is too wide.
 void OpenTable(HtmlWriter& html, const std::string& caption,
                const std::vector<std::string>& headings) {
-    html.Open("div", {{"class", "table"}, {"data-key", "table " + caption}});
+    html.Open("div", {{"class", "table"},
+                      {"role", "group"},
+                      {"aria-label", caption},
+                      {"data-key", "table " + caption}});
     html.Open("table");
     html.Add("caption", caption);
     html.Open("tbody");
