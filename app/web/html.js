@@ -183,9 +183,13 @@ document.addEventListener('focusin', ({target}) => {
   target.scrollIntoView({block: 'nearest'});
 });
 
+// WebKitGTK 2.50 reports the key of Shift+Tab as "Unidentified".
+const isTab = ({key, code}) => key === 'Tab' || code === 'Tab';
+
 // Whether a key that was pressed on HTML is left to the browser, and not passed to the program.
-function isForHtml({target, key, ctrlKey, metaKey}) {
-  if (key === 'Tab' || dialog.open || target.matches('input')) return true;
+function isForHtml(event) {
+  const {target, key, ctrlKey, metaKey} = event;
+  if (isTab(event) || dialog.open || target.matches('input')) return true;
   if (ctrlKey || metaKey) return /^[-=+0]$/.test(key);  // The browser's own zoom.
   if (/^(Enter| )$/.test(key) && target.closest('button')) return true;
   if (key === 'Enter' && target.closest('a')) return true;

@@ -337,7 +337,7 @@ function key(event) {
   const text = call('key', event.key, event.code, down ? 1 : 0, event.repeat ? 1 : 0, held);
   wake();
   if (!down) return;
-  if (event.key === 'Tab' && isRunning && !program._takes_tab(event.shiftKey ? 1 : 0)) {
+  if (isTab(event) && isRunning && !program._takes_tab(event.shiftKey ? 1 : 0)) {
     // After the program's last control, the browser moves the focus on, and gets the key's release.
     return void call('key', event.key, event.code, 0, 0, 0);
   }
@@ -350,7 +350,7 @@ function key(event) {
 document.addEventListener('keydown', event => {
   const isOnCanvas = event.target === textInput || (event.target === canvas && hasLayout('drawn'));
   // The text view comes before the canvas.
-  if (isOnCanvas && event.key === 'Tab' && event.shiftKey && program._lacks_focus()) return;
+  if (isOnCanvas && isTab(event) && event.shiftKey && program._lacks_focus()) return;
   if (isOnCanvas || !isForHtml(event)) key(event);
 });
 document.addEventListener('keyup', key);

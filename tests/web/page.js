@@ -77,9 +77,10 @@ const ask = line => run(text => JSON.stringify(answer(text)), line);
 const waitForStart = () => waitInPage('the program', () => progressBar.hidden && isRunning);
 const waitForIdle = () => waitInPage('drawing to stop', () => !frameRequest);
 
-// Waits until the last input has been processed.
-const waitForFrames = () => run(async () => {
+// Waits until the last input has been processed. WebKit's driver sometimes loses the result.
+const waitForFrames = () => waitInPage('four frames', async () => {
   for (let i = 0; i < 4; ++i) await new Promise(requestAnimationFrame);
+  return true;
 });
 
 async function visit(link = '', options = {}) {
