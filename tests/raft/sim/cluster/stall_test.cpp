@@ -300,6 +300,12 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
         }
         cluster.RunUntil(script.ends_at);
         if (!cluster.violations().empty()) continue;  // Diverged logs do not recover.
+        // Nor does a cluster that has shrunk until it needs a server with a damaged disk.
+        std::vector<NodeId> damaged;
+        for (const Server& server : cluster.servers()) {
+            if (!server.up() && server.cannot_start()) damaged.push_back(server.id());
+        }
+        if (!verify::HasMajorityWithout(cluster, damaged)) continue;
         const std::size_t before = cluster.stalls().size();
         Do(cluster, {"load 5/s"});
         cluster.RunUntil(cluster.now() + 30 * cluster.options().node.election_timeout_max);
