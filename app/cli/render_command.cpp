@@ -120,11 +120,9 @@ std::optional<raft::course::Target> ServerNamed(const std::string& name,
 std::optional<PanelSwitch> ParsePanel(const std::string& text) {
     using views::UiState;
     constexpr std::pair<std::string_view, bool UiState::*> kPanels[] = {
-        {"dock", &UiState::side_panels_open},
-        {"caption", &UiState::caption_open},
-        {"values", &UiState::show_state_machines},
-        {"disks", &UiState::show_disks},
-        {"everything", &UiState::shows_minor_events}};
+        {"dock", &UiState::side_panels_open},      {"caption", &UiState::caption_open},
+        {"values", &UiState::show_state_machines}, {"disks", &UiState::show_disks},
+        {"events", &UiState::lists_events},        {"everything", &UiState::shows_minor_events}};
     for (const std::string name : {"story", "inspector"}) {
         if (text != name + "=on" && text != name + "=off") continue;
         return PanelSwitch{nullptr, text.ends_with("=on"), *views::FindViewById(name)};
@@ -181,12 +179,13 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
     args.AddRepeatable(
         "--panel",
         ValueSyntax<PanelSwitch>{"NAME=on|off", ParsePanel,
-                                 _("dock, caption, legend, values, disks, everything, "
+                                 _("dock, caption, legend, values, disks, events, everything, "
                                    "story or inspector, with =on or =off"),
                                  "story=off"},
         options.panel_switches,
         _("Show or hide a part (repeatable): dock (the side panel), caption, legend, "
-          "values (state machines), disks or everything (minor events)"));
+          "values (state machines), disks, events (instead of milestones) or everything (also "
+          "minor events)"));
     args.AddCallback(
         "--select",
         ValueSyntax<std::string>{"ID", ParseSelectionOrName,

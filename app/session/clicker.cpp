@@ -53,7 +53,7 @@ bool ClickToNextEvent(Session& session, const Link& link, const ClickerStop& sta
                         : !has_actions_ahead && start_position.at >= time_limit)
         return false;
 
-    session.Apply(views::StepForward{.milestones_only = true});
+    session.Apply(views::StepForward{.key_events_only = true});
     if (history.position() == start_position)
         return document.runner().next_line_index(history) != line;
     if (link.until_time && history.now() > *link.until_time) {
@@ -106,7 +106,7 @@ bool ClickBack(Session& session, const ClickerStop& start) {
     raft::sim::History& history = run.history();
     const raft::sim::Position start_position = history.position();
     if (start_position.at <= start.at) return false;
-    session.Apply(views::StepBack{.milestones_only = true});
+    session.Apply(views::StepBack{.key_events_only = true});
     if (history.now() < start.at) {
         history.SeekToTime(start.at);
         run.document().Sync();

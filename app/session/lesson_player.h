@@ -103,7 +103,7 @@ class LessonPlayer {
     void WithNarrator(const std::function<void()>& action);
     void TurnPage(const views::NarratorRequest& request);
     // These two handle `request` in a side run, and return whether it ends that run. Forward and
-    // back step between milestones in one that has left a page, and turn the pages of a scene.
+    // back step between key events in one that has left a page, and turn the pages of a scene.
     bool StepFreely(const views::NarratorRequest& request);
     bool TurnScenePage(const views::NarratorRequest& request);
     // Starts `scene` on a copy of the current cluster, as the response to the judged answer.

@@ -84,13 +84,13 @@ struct Session::IntentHandler {
     }
     void operator()(const views::StepForward& step) const {
         lesson.DiscardUndoneFuture();
-        if (narrating()) return lesson.StepForward(step.milestones_only);
-        document.StepForward(step.milestones_only, [this] { return document.StepOne(); });
+        if (narrating()) return lesson.StepForward(step.key_events_only);
+        document.StepForward(step.key_events_only, [this] { return document.StepOne(); });
     }
     void operator()(const views::StepBack& step) const {
         lesson.DiscardUndoneFuture();
-        if (narrating()) return lesson.StepBack(step.milestones_only);
-        document.StepBack(step.milestones_only);
+        if (narrating()) return lesson.StepBack(step.key_events_only);
+        document.StepBack(step.key_events_only);
     }
     void operator()(const views::StepEvents& step) const {
         lesson.DiscardUndoneFuture();

@@ -107,6 +107,7 @@ void ForFlags(Ui& ui, Visit visit) {
     visit("class-names", ui.uses_classroom_names);
     visit("reduced-motion", ui.reduced_motion);
     visit("single-key-shortcuts", ui.uses_single_key_shortcuts);
+    visit("suggestions", ui.shows_suggestions);
     visit("start-page", ui.show_start_page_at_launch);
 }
 

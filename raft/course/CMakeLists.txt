@@ -16,6 +16,7 @@ raftarium_library(raft_course
     requested_action.cpp
     scenario.cpp
     search_index.cpp
+    suggestion.cpp
     systems_guide.cpp
     practice/commit_exercises.cpp
     practice/crash_exercises.cpp

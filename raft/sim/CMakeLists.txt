@@ -11,6 +11,7 @@ raftarium_library(raft_sim
     events/cluster_sentences.cpp
     events/election_sentences.cpp
     events/member_and_read_sentences.cpp
+    events/milestones.cpp
     events/replication_sentences.cpp
     events/rule_table.cpp
     events/rule_trace.cpp

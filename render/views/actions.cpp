@@ -175,12 +175,12 @@ std::vector<ActionSpec> PlaybackActions() {
                        {Repeating(ImGuiKey_LeftArrow), Repeating(kShift | ImGuiKey_LeftArrow)},
                        [=](const View& view) { view.PostIntent(StepBack{is_coarse_step(view)}); })),
         MakeAction(
-            _("Next milestone"),
+            _("Next key event"),
             _("A larger step: an election takes three. In Present mode, the arrow keys also do "
               "this, unless you hold Shift."),
-            {Repeating(ImGuiKey_PageDown)}, PostsIntent(StepForward{.milestones_only = true})),
-        MakeAction(_("Previous milestone"), _("Go back by one larger step."),
-                   {Repeating(ImGuiKey_PageUp)}, PostsIntent(StepBack{.milestones_only = true})),
+            {Repeating(ImGuiKey_PageDown)}, PostsIntent(StepForward{.key_events_only = true})),
+        MakeAction(_("Previous key event"), _("Go back by one larger step."),
+                   {Repeating(ImGuiKey_PageUp)}, PostsIntent(StepBack{.key_events_only = true})),
     };
     const auto add_steps = [&](StepUnit unit, MsgId next_title, MsgId description,
                                MsgId previous_title) {
@@ -506,6 +506,8 @@ std::vector<ActionSpec> AppearanceActions() {
                _("Name the servers after students, and call the leader the class monitor."),
                &UiState::uses_classroom_names),
         Switch(_("Reduced motion"), _("Turn off decorative animations."), &UiState::reduced_motion),
+        Switch(_("Suggestions"), _("Suggest what to try next in the sandbox."),
+               &UiState::shows_suggestions),
         Switch(_("Single-key shortcuts"),
                _("Use letters, digits and punctuation as shortcuts, without Ctrl."),
                &UiState::uses_single_key_shortcuts),

@@ -2,7 +2,6 @@
 #include "render/views/cluster_actions.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <iterator>
 #include <string>
 #include <tuple>
@@ -119,18 +118,6 @@ raft::MembershipChange AddChange(const View& view) {
         return server.up() && !planned.IsMember(server.id());
     });
     return {raft::ChangeKind::kAdd, spare.value_or(NodeAt(view.cluster.servers().size())), {}};
-}
-
-// Returns the first client that is not waiting, as the `as` of a command: nullopt stands for C1.
-std::optional<raft::ClientId> IdleClient(const sim::Cluster& cluster) {
-    constexpr std::uint32_t kClientsMax = 3;  // More would crowd the screen.
-    std::uint32_t number = 1;
-    const auto is_waiting = [&](const sim::Request& request) {
-        return request.waiting() && !request.is_generated_load &&
-               request.client == raft::ClientId{number};
-    };
-    while (number < kClientsMax && std::ranges::any_of(cluster.requests(), is_waiting)) ++number;
-    return number == 1 ? std::nullopt : std::optional(raft::ClientId{number});
 }
 
 // ---- Reasons ----
@@ -483,25 +470,6 @@ void DoClusterCommand(const View& view, sim::Command command) {
     view.ui.toast_text =
         view.Say(view.cluster.leader() && !waits ? _("Sent. Press Play or Step to continue.")
                                                  : _("Press Play or Step to continue."));
-}
-
-sim::ClientCommand NextPut(const sim::Cluster& cluster, std::optional<NodeId> to) {
-    std::uint64_t number = 1;
-    for (const sim::Request& request : cluster.requests()) {
-        const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
-        if (command == nullptr) continue;
-        const raft::Operation& write = command->operation;
-        if (write.kind != raft::Operation::Kind::kPut || write.key != "x") continue;
-        number =
-            std::max<std::uint64_t>(number, std::strtoull(write.value.c_str(), nullptr, 10) + 1);
-    }
-    return {.operation = {.key = "x", .value = std::to_string(number)},
-            .to = to,
-            .client = IdleClient(cluster)};
-}
-
-sim::GetValue NextGet(const sim::Cluster& cluster, std::optional<NodeId> from) {
-    return {.key = "x", .from = from, .client = IdleClient(cluster)};
 }
 
 MsgId WhyNotRunning(const sim::Server& server) {

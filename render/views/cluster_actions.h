@@ -40,13 +40,6 @@ namespace render::views {
 // effect until time passes, and playback is paused, says so.
 void DoClusterCommand(const View& view, raft::sim::Command command);
 
-// Return the next write and read of x, from a client that is not waiting for a reply if there is
-// one. The value written exceeds all earlier ones.
-[[nodiscard]] raft::sim::ClientCommand NextPut(const raft::sim::Cluster& cluster,
-                                               std::optional<raft::NodeId> to);
-[[nodiscard]] raft::sim::GetValue NextGet(const raft::sim::Cluster& cluster,
-                                          std::optional<raft::NodeId> from);
-
 // ---- Why an action is impossible; each returns an empty message if it is possible ----
 
 inline constexpr MsgId kNoLeader{_("There is no leader.")};

@@ -68,12 +68,12 @@ struct Pause {};
 // The Step and Back buttons: pause, and go to the next or previous event that matters (see
 // raft/sim/history/moments.h). `StepBack` exactly reverses `StepForward`.
 struct StepForward {
-    bool milestones_only = false;  // Stop only at milestones.
+    bool key_events_only = false;  // Stop only at key events.
 
     bool operator==(const StepForward&) const = default;
 };
 struct StepBack {
-    bool milestones_only = false;
+    bool key_events_only = false;
 
     bool operator==(const StepBack&) const = default;
 };

@@ -17,6 +17,7 @@ constexpr float kLogHeaderHeight = 70;  // The title and the index row.
 constexpr float kLogRowPreferredHeight = 44;
 constexpr float kLogRowMinHeight = 26;
 constexpr float kDockMinHeight = 236;
+constexpr float kSuggestionHeight = 34;
 
 // Remove a strip of this height from the top or bottom of `remaining_area`, and return it.
 Rect CutTop(Rect& remaining_area, float height) {
@@ -82,15 +83,17 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     const float caption_height = options.narration_height > 0 ? options.narration_height
                                  : options.shows_caption ? (is_low_window ? 46.0F : 54.0F) * scale
                                                          : 0;
+    const float suggestion_height = options.shows_suggestion ? kSuggestionHeight * scale : 0;
     if (is_phone) {
         out.is_compact = true;
         if (options.shows_side_panels) {
-            out.tabbed_panel =
-                CutBottom(remaining_area,
-                          (remaining_area.height() - caption_height) * (1 - kPhoneStageFraction));
+            out.tabbed_panel = CutBottom(
+                remaining_area, (remaining_area.height() - caption_height - suggestion_height) *
+                                    (1 - kPhoneStageFraction));
         }
     }
     out.caption = CutBottom(remaining_area, caption_height);
+    out.suggestion = CutBottom(remaining_area, suggestion_height);
     out.main_view = remaining_area;
     return out;
 }
@@ -130,6 +133,7 @@ ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
     if (has_enough_stage(out)) return out;
     LayoutOptions reduced_options = options;
     reduced_options.action_bar_height = nullptr;
+    reduced_options.shows_suggestion = false;
     out = PlacePanels(size, reduced_options);
     reduced_options.shows_caption = false;
     return has_enough_stage(out) ? out : PlacePanels(size, reduced_options);

@@ -39,6 +39,7 @@ struct LayoutOptions {
     bool has_tall_dock = false;     // The tabbed panel gets all the height that the logs can spare.
     bool has_long_logs = false;     // The cluster yields some of its width to the logs.
     bool shows_caption = true;
+    bool shows_suggestion = false;
     // Height in pixels of the narration strip, which replaces the caption.
     float narration_height = 0;
     // Returns the height in pixels of an action bar of this width. Empty for no action bar.
@@ -58,16 +59,18 @@ struct LayoutOptions {
 struct ScreenLayout {
     Rect top_bar{};
     Rect action_bar{};
-    Rect main_view{};  // The main view, normally the cluster.
-    Rect caption{};    // The caption, or the narration if there is one.
+    Rect main_view{};   // The main view, normally the cluster.
+    Rect suggestion{};  // The row below it that suggests what to try next.
+    Rect caption{};     // The caption, or the narration if there is one.
     Rect logs{};
     Rect tabbed_panel{};  // The tabbed panel.
     Rect playback_bar{};
+    bool has_caption_in_events = false;  // The Events view shows the caption. Set by `DrawScreen`.
     bool is_compact = false;  // There is no room for both logs and dock, so the logs are a tab.
 };
 
 // Lays out a window of `size`. If the stage would be less than a third of the height, omits the
-// action bar, then the caption.
+// action bar and the suggestion, then the caption.
 [[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options);
 
 // Lays out present mode and videos: a heading `heading_height` pixels high, the stage beside the

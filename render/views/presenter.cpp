@@ -36,7 +36,8 @@ std::string ToastText(const View& view) {
     // It never shows a file path. The figure dialog shows its own result.
     const Notice& notice = view.app_state.notice;
     const bool has_caption =
-        !view.InLesson() && view.ui.layout.caption.height() > 0 && NarrationHeight(view) == 0;
+        !view.InLesson() && NarrationHeight(view) == 0 &&
+        (view.ui.layout.caption.height() > 0 || view.ui.layout.has_caption_in_events);
     const bool shows_notice =
         notice.is_user_response && !notice.is_outdated &&
         (!has_caption || (notice.may_contain_path && !view.ui.IsOpen(Dialog::kFigure)));

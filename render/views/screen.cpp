@@ -10,6 +10,7 @@
 
 #include "render/views/actions.h"
 #include "render/views/annotations.h"
+#include "render/views/cluster_actions.h"
 #include "render/views/course/definitions.h"
 #include "render/views/course/large_text.h"
 #include "render/views/course/lesson.h"
@@ -238,9 +239,10 @@ void DrawSplitters(const View& view, const ScreenLayout& layout) {
     }
 }
 
-ScreenLayout LayOutFor(const View& view, Vec2 size) {
-    const UiState& ui = view.ui;
-    const LayoutOptions options{
+// Sets `UiState::layout`.
+void LayOut(const View& view, Vec2 size) {
+    UiState& ui = view.ui;
+    LayoutOptions options{
         .scale = view.theme.scale,
         .side_panel_width = ui.side_panel_width,
         .logs_height = ui.logs_height,
@@ -249,11 +251,22 @@ ScreenLayout LayOutFor(const View& view, Vec2 size) {
         .has_tall_dock = ui.why_not_goal || ui.why_event_id,
         .has_long_logs = HasLongLogs(view) && UpperSideView(ui) == ViewById("logs"),
         .shows_caption = ui.caption_open,
+        .shows_suggestion = ui.shows_suggestions && view.shows_controls &&
+                            !view.cluster.is_read_only() &&
+                            view.app_state.narration.kind == RunKind::kSandbox,
         .narration_height = NarrationHeight(view),
         .action_bar_height = [&](float width) { return ActionBarHeight(view, width); }};
-    if (ui.in_present_mode)
-        return LayOutPresentation(size, TopBarHeight(size, options.scale), options);
-    return LayOutScreen(size, options);
+    ui.layout = ui.in_present_mode
+                    ? LayOutPresentation(size, TopBarHeight(size, options.scale), options)
+                    : LayOutScreen(size, options);
+    // The list of milestones takes over the caption, unless that has a button or the list is
+    // covered.
+    if (ui.in_present_mode || !ui.caption_open || options.narration_height > 0 || ui.why_not_goal ||
+        ui.why_event_id || !Shows(ui, ViewById("story")) || DisruptiveServer(view.cluster))
+        return;
+    options.shows_caption = false;
+    ui.layout = LayOutScreen(size, options);
+    ui.layout.has_caption_in_events = true;
 }
 
 void DrawPanels(const View& view, const ScreenLayout& layout) {
@@ -263,6 +276,7 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
     DrawPhenomenonNote(view, layout.main_view);
     DrawWaitingChanges(view, layout.main_view);
+    if (IsShown(layout.suggestion)) DrawSuggestion(view, layout.suggestion);
     if (IsShown(layout.caption)) {
         (NarrationHeight(view) > 0 ? DrawNarration : DrawCaption)(view, layout.caption);
     }
@@ -472,7 +486,8 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     FollowWhyNot(context);
     if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
         ui.in_present_mode = false;
-    const ScreenLayout layout = ui.layout = LayOutFor(context, size);
+    LayOut(context, size);
+    const ScreenLayout layout = ui.layout;
     BeginInput(ui);
     ChooseHtmlLayout(context);
     BeginScreen(theme, size);

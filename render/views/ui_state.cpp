@@ -84,7 +84,7 @@ struct UiIntentHandler {
     }
     void operator()(const AskWhy& ask) const {
         Ask(ui, ask.event_id);
-        ui.scroll_to_why_event = true;
+        ui.lists_events = ui.scroll_to_why_event = true;
     }
     void operator()(const ShowWhyNot& show) const {
         ui.why_not_goal = show.goal;

@@ -168,6 +168,7 @@ struct UiState {
 
     ViewKind stage_view{0};                 // The main view.
     ViewKind dock_view{1};                  // The selected tab; see `DockView`.
+    bool shows_suggestions = true;          // The sandbox suggests what to try next.
     bool show_start_page_at_launch = true;  // Open the start page when launched without a file.
 
     // The id of the unfinished lesson (empty if none), and the step reached.
@@ -261,7 +262,8 @@ struct UiState {
     bool logs_show_progress = false;    // Mark matchIndex and nextIndex in the logs.
     bool show_state_machines = false;   // Draw each server's state machine beside it.
     bool show_disks = false;            // The same for its disk and memory.
-    bool shows_minor_events = false;    // List minor events too.
+    bool lists_events = false;          // The Events view lists events instead of milestones.
+    bool shows_minor_events = false;    // It lists all events, even minor ones.
     bool scroll_to_why_event = false;   // Requests a scroll to `why_event_id`.
     bool reconstructs_cluster = false;  // Requests that the state editor do so.
     std::string model_checker_query{};  // The query that the model checker should run next.

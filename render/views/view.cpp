@@ -65,6 +65,12 @@ void View::Do(const raft::sim::Command& command) const {
     PostIntent(command);
 }
 
+const raft::sim::BranchMilestones& MilestonesOf(const View& view) {
+    auto& milestones = view.SessionViewState<raft::sim::BranchMilestones>();
+    milestones.Update(view.app_state.history, view.app_state.story);
+    return milestones;
+}
+
 Vec2 BeginTitledDialog(const View& view, const char* id, std::string_view title, Vec2 at,
                        Vec2 pivot, Vec2 size) {
     const bool stays_open = BeginDialog(view, id, at, pivot, size);

@@ -11,6 +11,7 @@
 
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster.h"
+#include "raft/sim/events/milestones.h"
 #include "render/views/app_state.h"
 #include "render/views/figure_panel.h"
 #include "render/views/intent.h"
@@ -73,6 +74,11 @@ struct View : UiContext {
         return app_state.narration.state == Narration::State::kTask ||
                app_state.narration.in_sandbox;
     }
+    // Returns whether the run is playing for someone who could pause it. Only milestones are then
+    // put into words, and the event in focus is not marked.
+    [[nodiscard]] bool HidesDetails() const {
+        return app_state.playing && (!ui.slide || ui.slide->is_interactive);
+    }
     // Returns whether a lesson or a slide accepts an action on the cluster now.
     [[nodiscard]] bool AcceptsActions() const {
         return StudentHasControl() || app_state.narration.allows_side_run;
@@ -122,6 +128,9 @@ struct View : UiContext {
         return ui.session_view_state.Of<State>();
     }
 };
+
+// Returns the milestones of the branch on screen, up to date.
+[[nodiscard]] const raft::sim::BranchMilestones& MilestonesOf(const View& view);
 
 // Begins the top dialog like `BeginDialog`, with a title and a close button. The button and a click
 // outside close it. Returns the top left corner of the content. Call `EndDialog` afterwards.

@@ -30,6 +30,8 @@ void DrawTransportBar(const View& view, const Rect& rect);
 // It is 0 for a read-only cluster.
 [[nodiscard]] float ActionBarHeight(const View& view, float width);
 void DrawActionBar(const View& view, const Rect& rect);
+// Draws the row that suggests what to try next, which is empty while there is no suggestion.
+void DrawSuggestion(const View& view, const Rect& rect);
 
 // ---- Views that can be shown in the dock or on the stage (the main view) ----
 
@@ -84,7 +86,7 @@ inline constexpr ViewSpec kViewSpecs[] = {
     {"clients", _("Clients"), _("Show the clients"), _("Enlarge the clients"),
      _("Client requests and their results."), &DrawClients},
     {"story", _("Events"), _("Show the events"), _("Enlarge the events"),
-     _("The list of events so far. Click one to see its cause."), &DrawStory},
+     _("What has happened so far: the milestones, or every event with its cause."), &DrawStory},
     {"inspector", _("Server"), _("Show the server state"), _("Enlarge the server state"),
      _("The state of the selected server, message, link or log entry."), &DrawInspector},
     {"diagram", _("Diagram"), _("Show the sequence diagram"), _("Enlarge the sequence diagram"),
@@ -100,8 +102,8 @@ consteval ViewKind ViewById(std::string_view id) {
     return ViewKind{position};
 }
 // The views that always have a tab; the first is the default. The others are listed under "More".
-inline constexpr ViewKind kMainTabs[] = {ViewById("rules"), ViewById("inspector"),
-                                         ViewById("story"), ViewById("diagram")};
+inline constexpr ViewKind kMainTabs[] = {ViewById("story"), ViewById("rules"),
+                                         ViewById("inspector"), ViewById("diagram")};
 [[nodiscard]] inline const ViewSpec& RowOf(ViewKind view) {
     return kViewSpecs[static_cast<std::size_t>(view)];
 }
@@ -245,8 +247,10 @@ void DrawToast(const View& view, const Rect& area, bool has_cluster = false);
 void DrawWaitingChanges(const View& view, const Rect& stage);
 // Draws the caption, as large as fits `panel` without being cut off.
 void DrawCaption(const View& view, const Rect& panel);
-// Returns its text: a recent notice, the event in focus, or else a summary of the cluster's state.
+// Returns its text: a recent notice or else, during Play, the latest milestone. While paused, it
+// describes the event in focus or the cluster's state.
 [[nodiscard]] std::string CaptionText(const View& view);
+[[nodiscard]] bool CaptionIsError(const View& view);
 // Draws the "Speed: Auto" drop-down, left-aligned in `rect`. It needs a width of about 100.
 void DrawSpeedControl(const View& view, const Rect& rect);
 // Draws a black screen. A key or a click ends it, and has no other effect.

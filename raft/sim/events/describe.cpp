@@ -267,7 +267,17 @@ EventClass ClassifyEvent(const SayEvent&) {
 }
 EventClass ClassifyEvent(const ObservedEvent& event) {
     const bool is_minor = !event.state || *event.state < ObservedServerState::kLeader;
-    return {Kind("seen"), is_minor ? kNormal : kHeadline, EventIcon::kRole};
+    const EventIcon icon =
+        event.has_vote                              ? EventIcon::kVote
+        : event.has_commit                          ? EventIcon::kCommit
+        : !event.state                              ? EventIcon::kLog
+        : event.state == ObservedServerState::kDown ? EventIcon::kCrash
+        : event.state == ObservedServerState::kCut || event.state == ObservedServerState::kHealed
+            ? EventIcon::kFault
+        : event.was_down                              ? EventIcon::kRestart
+        : event.state == ObservedServerState::kLeader ? EventIcon::kLeader
+                                                      : EventIcon::kRole;
+    return {Kind("seen"), is_minor ? kNormal : kHeadline, icon};
 }
 EventClass ClassifyEvent(const DiskEvent& event) {
     return {Kind("disk"), SpecOf(event.reason).importance, EventIcon::kDisk};

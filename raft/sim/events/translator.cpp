@@ -51,6 +51,30 @@ std::string GroupDigits(std::uint64_t number) {
     return text;
 }
 
+// ---- Lists ----
+
+LocalizedText JoinWithAnd(const std::vector<LocalizedText>& items) {
+    LocalizedText list = items.empty() ? LocalizedText() : items.front();
+    for (std::size_t i = 1; i < items.size(); ++i) {
+        list = FormatText(i + 1 < items.size() ? _("{first}, {last}") : _("{first} and {last}"),
+                          {{"first", list}, {"last", items[i]}});
+    }
+    return list;
+}
+
+LocalizedText ListOfServers(const std::vector<NodeId>& servers) {
+    if (servers.size() > 3 &&
+        Number(servers.back()) - Number(servers.front()) + 1 == servers.size()) {
+        return FormatText(
+            _("{first} to {last}", "a range of servers"),
+            {{"first", PrintServer(servers.front())}, {"last", PrintServer(servers.back())}});
+    }
+    std::vector<LocalizedText> names;
+    names.reserve(servers.size());
+    for (const NodeId id : servers) names.emplace_back(PrintServer(id));
+    return JoinWithAnd(names);
+}
+
 // ---- Classroom names ----
 
 namespace {

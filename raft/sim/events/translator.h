@@ -37,6 +37,13 @@ inline constexpr MsgId kLanguageShort = _("EN", "the name of this language, in s
 // Formats a number with thousands separators: "12,345".
 [[nodiscard]] std::string GroupDigits(std::uint64_t number);
 
+// ---- Lists ----
+
+// Returns "a", "a and b" or "a, b and c". The result is empty if `items` is.
+[[nodiscard]] LocalizedText JoinWithAnd(const std::vector<LocalizedText>& items);
+// Returns "S1, S2 and S4", or "S1 to S6". REQUIRES: `servers` is sorted.
+[[nodiscard]] LocalizedText ListOfServers(const std::vector<NodeId>& servers);
+
 // ---- Classroom names: servers are pupils, the leader is the monitor, logs are notebooks ----
 
 // Replaces server names and Raft terms in `text` by their classroom equivalents. Matches whole

@@ -218,8 +218,8 @@ int RankIn(Detail detail, const FindEvent& find_event, const Event& event) {
 }
 
 // Whether a coarse step stops at `moment`. May invalidate `moment`.
-bool IsMilestone(const FindEvent& find_event, const Event& moment) {
-    constexpr int kMilestoneRank = 5;
+bool IsKeyEvent(const FindEvent& find_event, const Event& moment) {
+    constexpr int kKeyEventRank = 5;
     if (const auto* const vote = BodyOf<VoteJudged>(moment)) {
         return !FollowsClosely<VoteJudged>(
             find_event, moment.id, [this_vote = *vote](const VoteJudged& other) {
@@ -231,7 +231,7 @@ bool IsMilestone(const FindEvent& find_event, const Event& moment) {
     }
     // A partition has no other event than its command.
     return std::holds_alternative<CommandEvent>(moment.body) ||
-           RankIn(Detail::kPlayback, find_event, moment) >= kMilestoneRank;
+           RankIn(Detail::kPlayback, find_event, moment) >= kKeyEventRank;
 }
 
 // Returns the event with the highest rank among `last_event` and the earlier events of the same
@@ -342,7 +342,7 @@ EventId LastStop(const FindEvent& find_event, const Cluster& cluster, EventId af
         if (!IsHeartbeatRound(*find_event(id))) {
             const EventId moment = HighestOfInput(find_event, id);
             if (moment <= after_event) return 0;
-            if (!coarse || IsMilestone(find_event, *find_event(moment))) return moment;
+            if (!coarse || IsKeyEvent(find_event, *find_event(moment))) return moment;
             id = moment;
             continue;
         }

@@ -4,7 +4,7 @@
 // reached.
 //
 // There are three levels of detail. Step stops at every moment, playback passes over the routine
-// ones, and a coarse step stops only at milestones.
+// ones, and a coarse step stops only at key events.
 #pragma once
 
 #include <cstdint>
@@ -70,7 +70,7 @@ enum class Detail : std::uint8_t {
 
 // Returns the last event in (`after_event`, `last_event`] at which Step and Back stop, or 0. They
 // stop at moments and, once there has been none for an election timeout, at each round of
-// heartbeats. A `coarse` step stops only at the moments that are milestones: an election has three
+// heartbeats. A `coarse` step stops only at the moments that are key events: an election has three
 // (the timeout, the first vote and the win), and a write four (the leader's append, the first
 // follower's append, the commit and the reply).
 [[nodiscard]] EventId LastStop(const FindEvent& find_event, const Cluster& cluster,

@@ -3,10 +3,12 @@
 #include "raft/sim/script/client_commands.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/argument_types.h"
@@ -233,6 +235,40 @@ Status Load::Do(Simulation& sim) const {
 std::vector<CommandSpec> ClientCommandSpecs() {
     return {kPutCommand,      kIncrementCommand, kDeleteCommand, kGetCommand,
             kRegisterCommand, kRetryCommand,     kLoadCommand};
+}
+
+// ---- The requests that a button sends ----
+
+// Returns the first client that is not waiting, as the `as` of a command: nullopt stands for C1.
+static std::optional<ClientId> IdleClient(const Cluster& cluster) {
+    constexpr std::uint32_t kShownClientsMax = 3;  // More would crowd the screen.
+    std::uint32_t number = 1;
+    const auto is_waiting = [&](const Request& request) {
+        return request.waiting() && !request.is_generated_load &&
+               request.client == ClientId{number};
+    };
+    while (number < kShownClientsMax && std::ranges::any_of(cluster.requests(), is_waiting))
+        ++number;
+    return number == 1 ? std::nullopt : std::optional(ClientId{number});
+}
+
+ClientCommand NextPut(const Cluster& cluster, std::optional<NodeId> to) {
+    std::uint64_t number = 1;
+    for (const Request& request : cluster.requests()) {
+        const auto* const command = std::get_if<LogCommand>(request.payload.get());
+        if (command == nullptr) continue;
+        const Operation& write = command->operation;
+        if (write.kind != Operation::Kind::kPut || write.key != "x") continue;
+        number =
+            std::max<std::uint64_t>(number, std::strtoull(write.value.c_str(), nullptr, 10) + 1);
+    }
+    return {.operation = {.key = "x", .value = std::to_string(number)},
+            .to = to,
+            .client = IdleClient(cluster)};
+}
+
+GetValue NextGet(const Cluster& cluster, std::optional<NodeId> from) {
+    return {.key = "x", .from = from, .client = IdleClient(cluster)};
 }
 
 }  // namespace raft::sim

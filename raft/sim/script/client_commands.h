@@ -75,4 +75,11 @@ struct Load {
     bool operator==(const Load&) const = default;
 };
 
+class Cluster;
+
+// Return the next write and read of x, from a client that is not waiting for a reply if there is
+// one. The value written exceeds all earlier ones.
+[[nodiscard]] ClientCommand NextPut(const Cluster& cluster, std::optional<NodeId> to);
+[[nodiscard]] GetValue NextGet(const Cluster& cluster, std::optional<NodeId> from);
+
 }  // namespace raft::sim

@@ -1,13 +1,17 @@
 // The action bar: the five main actions, labeled with the server they apply to, and the options.
-// Below it, the list of membership changes that are waiting.
+// Also the list of membership changes that are waiting, and the suggestion of what to try next.
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <cstdint>
+#include <cstdlib>
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "raft/course/suggestion.h"
 #include "raft/sim/script/time_commands.h"
 #include "render/views/actions.h"
 #include "render/views/cluster_actions.h"
@@ -172,7 +176,66 @@ std::string WaitingText(const View& view, const raft::MembershipChange& change) 
                                {{"server", view.translator.Server(change.server)}});
 }
 
+// Finding a suggestion simulates the cluster, so it is kept until the next milestone or action.
+const std::optional<raft::course::Suggestion>& CurrentSuggestion(const View& view) {
+    struct Cache {
+        std::array<std::uint64_t, 4> version{};
+        Micros found_at = 0;
+        std::optional<raft::course::Suggestion> suggestion{};
+    };
+    auto& cache = view.SessionViewState<Cache>();
+    const raft::sim::History& history = view.app_state.history;
+    const raft::sim::BranchMilestones& milestones = MilestonesOf(view);
+    const std::array<std::uint64_t, 4> version{milestones.revision(), milestones.past().size(),
+                                               history.position().action_count,
+                                               history.jump_count()};
+    const bool is_retry_due =
+        !cache.suggestion && 2 * std::abs(history.now() - cache.found_at) >=
+                                 view.cluster.options().node.heartbeat_interval;
+    if (version == cache.version && !is_retry_due) return cache.suggestion;
+    cache = {version, history.now()};
+    // In the past, the run already has a next step.
+    if (milestones.past().size() == milestones.all().size())
+        cache.suggestion = raft::course::Suggest(view.cluster, milestones.past());
+    return cache.suggestion;
+}
+
+void Follow(const View& view, const raft::course::Suggestion& suggestion) {
+    view.Do(suggestion.command);
+    view.PostIntent(Play{});
+}
+
 }  // namespace
+
+void DrawSuggestion(const View& view, const Rect& rect) {
+    const Theme& theme = view.theme;
+    BeginPanel("###suggestion", rect, theme.stage_fill);
+    if (const auto& suggestion = CurrentSuggestion(view)) {
+        ImguiCanvas canvas = WindowCanvas(view);
+        const std::string label = view.translator.Say(
+            _("Try next: {step}"), {{"step", view.translator.Say(suggestion->label)}});
+        const TextStyle style{theme.accent, theme.font_size.body, FontKind::kSemiBold,
+                              Align::kCenter};
+        const float height = rect.height() - theme.spacing.tight;
+        const float width = std::min(canvas.MeasureText(label, style).x + height,
+                                     rect.width() - height - theme.spacing.small);
+        const Vec2 corner{rect.center().x - (width + height) / 2, rect.min.y};
+        const Rect box{corner, corner + Vec2{width, height}};
+        // The second click of a double click would take the step after this one.
+        if (InvisibleButtonAt("###try-next", box) && !IsRepeatedClick()) Follow(view, *suggestion);
+        FramedRect(canvas, box.Inset(theme.thin_stroke), height / 2,
+                   ImGui::IsItemHovered() ? theme.hover_fill : theme.button_fill,
+                   {theme.accent_border, theme.thin_stroke});
+        DrawFitted(canvas, box.center(), label, style, width - theme.spacing.medium);
+        if (IconButton(view, "###no-suggestions", Icon::kCross,
+                       {{box.max.x, box.min.y}, box.max + Vec2{height, 0}}, {.borderless = true})) {
+            view.ui.shows_suggestions = false;
+            view.ui.toast_text = view.Say(_("Suggestions are off. Settings turns them on again."));
+        }
+        TooltipForLastItem(view, view.Say(_("Turn suggestions off")));
+    }
+    EndPanel();
+}
 
 float ActionBarHeight(const View& view, float width) {
     if (view.cluster.is_read_only()) return 0;
@@ -223,6 +286,13 @@ void WriteActionBar(const View& view, HtmlWriter& html) {
     for (const ActionPlace& place : kActionPlaces) {
         write(place.button);
         if (ShowsRepair(view, place)) write(*place.repair);
+    }
+    if (view.ui.layout.suggestion.height() > 0 && CurrentSuggestion(view)) {
+        const raft::course::Suggestion& suggestion = *CurrentSuggestion(view);
+        if (html.Button("try-next",
+                        view.translator.Say(_("Try next: {step}"),
+                                            {{"step", view.translator.Say(suggestion.label)}})))
+            Follow(view, suggestion);
     }
     for (const auto& waiting : view.cluster.waiting_changes()) {
         html.Add("p", WaitingText(view, *waiting.waiting_change));

@@ -11,7 +11,6 @@
 #include "raft/protocol/configuration.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/history/playback.h"
-#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/protocol_commands.h"
@@ -86,54 +85,20 @@ std::string WaitingChangeSentence(const View& view) {
 }
 
 // Describes a command that has no more notable event than itself.
-std::string CommandSentence(const View& view, const std::string& text) {
+std::string CommandSentence(const View& view, const raft::sim::Event& event) {
     namespace sim = raft::sim;
-    const Translator& translator = view.translator;
-    const auto parsed = sim::ParseLine(text);
+    const auto parsed = sim::ParseLine(std::get<sim::CommandEvent>(event.body).text);
     const auto* const command = parsed ? std::get_if<sim::Command>(&*parsed) : nullptr;
-    const auto generic_sentence = [&] {
-        return translator.Say(_("The command \"{text}\" was executed."), {{"text", text}});
-    };
-    if (command == nullptr) return generic_sentence();
+    if (command == nullptr) return view.translator.Describe(event).text;
     if (command->Is<sim::ClientCommand, sim::GetValue>() && !view.cluster.requests().empty() &&
         view.cluster.requests().back().awaits_leader)
         return AwaitsLeaderSentence(view, view.cluster.requests().back());
     if (command->Is<sim::ChangeMembers>() && !WaitingChangeSentence(view).empty())
         return WaitingChangeSentence(view);
-    if (const auto* const set_bug = command->As<sim::SetBug>()) {
-        return translator.Say(
-            set_bug->enabled ? _("The bug {name} was injected. {description}")
-                             : _("The bug {name} was fixed."),
-            {{"name", sim::BugName(set_bug->bug)},
-             {"description", sim::SpecOf(set_bug->bug).description.In(view.ui.language)}});
-    }
-    if (const auto* const partition = command->As<sim::Partition>()) {
-        std::string groups;
-        for (const auto& side : partition->sides)
-            groups += (groups.empty() ? "{" : " {") + translator.Servers(side) + "}";
-        return translator.Say(_("The network was partitioned: {groups}."), {{"groups", groups}});
-    }
-    if (const auto* const isolate = command->As<sim::Isolate>()) {
-        return translator.Say(_("{server} was cut off from all other servers."),
-                              {{"server", translator.Server(isolate->server)}});
-    }
-    const auto link = [&](const MsgId& sentence, const sim::Cut& cut) {
-        const auto name = [&](raft::NodeId end) {
-            return end == raft::NodeId{} ? raft::PrintClient(cut.client) : translator.Server(end);
-        };
-        return translator.Say(sentence, {{"from", name(cut.from)}, {"to", name(cut.to)}});
-    };
-    if (const auto* const cut = command->As<sim::Cut>()) {
-        return link(cut->one_way ? _("Messages from {from} can no longer reach {to}.")
-                                 : _("The link between {from} and {to} was cut."),
-                    *cut);
-    }
-    const auto* const heal = command->As<sim::Heal>();
-    if (heal == nullptr) return generic_sentence();
-    if (!heal->link) return view.Say(_("The network was healed: no link is cut."));
-    return link(heal->link->one_way ? _("The link from {from} to {to} was restored.")
-                                    : _("The link between {from} and {to} was restored."),
-                *heal->link);
+    // A drag across several links is one gesture.
+    const auto past = MilestonesOf(view).past();
+    const bool is_milestone = !past.empty() && past.back().event == event.id;
+    return view.translator.Say(is_milestone ? past.back().text : DescribeCommand(*command));
 }
 
 std::string LeaderlessSummary(const View& view) {
@@ -203,8 +168,8 @@ std::string FocusSentence(const View& view) {
             std::holds_alternative<raft::sim::RequestEvent>(next->body))
             return view.translator.Describe(*next).text;
     }
-    if (const auto* const command = std::get_if<raft::sim::CommandEvent>(&focus->body))
-        return CommandSentence(view, command->text);
+    if (std::holds_alternative<raft::sim::CommandEvent>(focus->body))
+        return CommandSentence(view, *focus);
     const auto* const request = std::get_if<raft::sim::RequestEvent>(&focus->body);
     if (request != nullptr && request->is_stale && request->read_mode == raft::ReadMode::kLocal) {
         return view.translator.Say(_("{event} A local read is not guaranteed to be linearizable."),
@@ -216,6 +181,16 @@ std::string FocusSentence(const View& view) {
     return view.translator.Say(
         _("{time}: {event}"),
         {{"time", TimeText(focus->at)}, {"event", view.translator.Describe(*focus).text}});
+}
+
+// Returns the latest milestone, or advice on a problem that only the user can solve.
+std::string MilestoneSentence(const View& view) {
+    if (const auto leader = view.cluster.leader()) {
+        std::string advice = StalledPromotion(view, view.cluster.server(*leader).node());
+        if (!advice.empty()) return advice;
+    }
+    const auto past = MilestonesOf(view).past();
+    return past.empty() ? "" : view.translator.Say(past.back().text);
 }
 
 // Returns the notice if the caption shows it, or else null.
@@ -281,7 +256,7 @@ Rect DrawShutDownButton(const View& view, raft::NodeId server, Rect area) {
         view.Do(raft::sim::StopServer{server});
     TooltipForLastItem(
         view, view.Say(_("An operator shuts a removed server down. Pre-vote also stops the "
-                         "disruption: see More > Protocol and client options.")));
+                         "disruption: see Options > Protocol.")));
     area.max.x = box.min.x;
     return area;
 }
@@ -307,9 +282,10 @@ std::string CaptionText(const View& view) {
         }
     }
     if (const Notice* notice = NoticeInCaption(view)) return view.translator.Say(notice->text);
-    const raft::sim::Event* const focus = app_state.focused_event;
+    const raft::sim::Event* const focus = view.HidesDetails() ? nullptr : app_state.focused_event;
     const auto disruptive_server = DisruptiveServer(view.cluster);
-    if (!disruptive_server) return FocusSentence(view);
+    if (!disruptive_server)
+        return view.HidesDetails() ? MilestoneSentence(view) : FocusSentence(view);
     const Placeholders values{{"server", view.translator.Server(*disruptive_server)},
                               {"event", FocusSentence(view)}};
     return view.translator.Say(
@@ -320,10 +296,14 @@ std::string CaptionText(const View& view) {
         values);
 }
 
+bool CaptionIsError(const View& view) {
+    const Notice* const notice = view.ui.slide ? nullptr : NoticeInCaption(view);
+    return notice != nullptr && notice->tone == Tone::kBad;
+}
+
 void DrawCaption(const View& view, const Rect& panel) {
     const Theme& theme = view.theme;
-    const Notice* notice = view.ui.slide ? nullptr : NoticeInCaption(view);
-    const bool is_error = notice != nullptr && notice->tone == Tone::kBad;
+    const bool is_error = CaptionIsError(view);
     const auto disruptive_server =
         view.shows_controls ? DisruptiveServer(view.cluster) : std::nullopt;
     BeginPanel("###caption", panel,

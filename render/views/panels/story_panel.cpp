@@ -1,14 +1,18 @@
-// The Events view and the "why?" card.
+// The Events view, which lists the milestones or the events, and the "why?" card.
 
 #include <algorithm>
+#include <array>
+#include <optional>
+#include <span>
 #include <string>
-#include <type_traits>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/views/cluster_display.h"
+#include "render/views/course/definitions.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -20,152 +24,225 @@ using sim::Event;
 using sim::EventId;
 using sim::StoryLine;
 
-template <class T, class... Events>
-concept OneOf = (std::is_same_v<T, Events> || ...);
-
-struct StoryIconOf {
-    Icon operator()(const raft::NodeEvent& node_event) const {
-        return std::visit(*this, node_event);
-    }
-    Icon operator()(const raft::RoleChanged& changed) const {
-        return changed.to == raft::Role::kLeader ? Icon::kCrown : Icon::kUpArrow;
-    }
-    Icon operator()(const sim::MessageEvent& event) const {
-        using Fate = sim::MessageFate;
-        const bool is_fault = event.fate == Fate::kLost || event.fate == Fate::kDropped;
-        return is_fault ? Icon::kScissors : Icon::kEnvelope;
-    }
-    Icon operator()(const sim::LifecycleEvent& event) const {
-        using Change = sim::LifecycleChange;
-        const bool is_recovery =
-            event.change == Change::kRestarted || event.change == Change::kResumed;
-        return is_recovery ? Icon::kBolt : Icon::kCross;
-    }
-    Icon operator()(const sim::ObservedEvent& event) const {
-        using enum sim::ObservedServerState;
-        if (event.has_vote || event.has_commit)
-            return event.has_vote ? Icon::kBallot : Icon::kCheck;
-        if (!event.state) return Icon::kLog;
-        if (event.state == kDown) return Icon::kCross;
-        if (event.state == kCut || event.state == kHealed) return Icon::kScissors;
-        if (event.was_down) return Icon::kBolt;
-        return event.state == kLeader ? Icon::kCrown : Icon::kUpArrow;
-    }
-    Icon operator()(const raft::MessageIgnored& /*event*/) const { return Icon::kEnvelope; }
-    Icon operator()(const sim::ViolationEvent& /*event*/) const { return Icon::kWarning; }
-    Icon operator()(const OneOf<raft::TermChanged, raft::TimerRestarted,
-                                sim::TimerFired> auto& /*event*/) const {
-        return Icon::kUpArrow;
-    }
-    Icon operator()(const OneOf<raft::VoteJudged, raft::VotedForSelf,
-                                raft::VoteCounted> auto& /*event*/) const {
-        return Icon::kBallot;
-    }
-    Icon operator()(const OneOf<raft::LeaderChanged, raft::TransferEvent,
-                                raft::LeaseTaken> auto& /*event*/) const {
-        return Icon::kCrown;
-    }
-    Icon operator()(const OneOf<raft::AppendJudged, raft::LogChanged, raft::ProgressJudged,
-                                raft::ConfigurationChanged, raft::ChangeJudged,
-                                raft::CatchUpEvent> auto& /*event*/) const {
-        return Icon::kLog;
-    }
-    Icon operator()(const OneOf<raft::CommitAdvanced, raft::CommitHeldBack,
-                                sim::AppliedEvent> auto& /*event*/) const {
-        return Icon::kCheck;
-    }
-    Icon operator()(const OneOf<raft::ProposalJudged, raft::ReadJudged, sim::RequestEvent,
-                                sim::CommandEvent, sim::SayEvent> auto& /*event*/) const {
-        return Icon::kPerson;
-    }
-    Icon operator()(const OneOf<raft::SnapshotTaken, raft::SnapshotJudged, sim::PersistEvent,
-                                sim::DiskEvent, sim::EditEvent> auto& /*event*/) const {
-        return Icon::kDisk;
-    }
-    Icon operator()(const OneOf<sim::LinkEvent, sim::StallEvent> auto& /*event*/) const {
-        return Icon::kScissors;
-    }
-};
-
-// Returns the term that `event` concerns, or 0.
-raft::Term TermOfEvent(const Event& event) {
-    if (const auto* observed_event = std::get_if<sim::ObservedEvent>(&event.body))
-        return observed_event->term;
-    const auto* node_event = std::get_if<raft::NodeEvent>(&event.body);
-    if (node_event == nullptr) return 0;
-    if (const auto* e = std::get_if<raft::RoleChanged>(node_event)) return e->term;
-    if (const auto* e = std::get_if<raft::TermChanged>(node_event)) return e->to;
-    if (const auto* e = std::get_if<raft::VoteJudged>(node_event)) return e->candidacy.term;
-    if (const auto* e = std::get_if<raft::VotedForSelf>(node_event)) return e->term;
-    if (const auto* e = std::get_if<raft::LeaderChanged>(node_event)) return e->term;
-    if (const auto* e = std::get_if<raft::LogChanged>(node_event)) return e->last_term;
-    if (const auto* e = std::get_if<raft::CommitAdvanced>(node_event)) return e->entry_term;
-    if (const auto* e = std::get_if<raft::SnapshotJudged>(node_event)) return e->term;
-    if (const auto* e = std::get_if<raft::LeaseTaken>(node_event)) return e->term;
-    return 0;
-}
-
-// ---- The panel: a list that follows the newest line until the user scrolls up ----
+// ---- The panel: a list that follows the current line until the user scrolls away ----
 
 constexpr float kStoryHeaderHeight = 26;
 constexpr float kStoryTimeWidth = 104;  // The column with the icon and the time.
 constexpr float kStoryWhyWidth = 56;    // The column with the "Why?" link.
 
-Color StoryInk(const Theme& theme, const Event& event, Tone tone) {
-    switch (tone) {
-        case Tone::kPlain:
-            return theme.text_muted;
-        case Tone::kGood:
-            return theme.success;
-        case Tone::kNotable:
-            return theme.Term(HueOf(TermOfEvent(event))).outline;
-        case Tone::kBad:
-            return theme.alarm;
-    }
-    RAFT_CHECK(false);
+// By `sim::EventIcon`.
+constexpr Icon kEventIcons[] = {Icon::kEnvelope, Icon::kUpArrow, Icon::kBallot,   Icon::kCrown,
+                                Icon::kLog,      Icon::kCheck,   Icon::kCross,    Icon::kBolt,
+                                Icon::kPerson,   Icon::kDisk,    Icon::kScissors, Icon::kPerson,
+                                Icon::kWarning};
+static_assert(std::size(kEventIcons) == static_cast<std::size_t>(sim::EventIcon::kViolation) + 1);
+
+Color StoryInk(const Theme& theme, Tone tone, raft::Term term = 0) {
+    if (tone == Tone::kBad) return theme.alarm;
+    if (term != 0) return theme.Term(HueOf(term)).outline;
+    return tone == Tone::kGood      ? theme.success
+           : tone == Tone::kNotable ? theme.accent
+                                    : theme.text_muted;
 }
 
-FontKind StoryFont(const StoryLine& line) {
-    return line.tone != Tone::kPlain ? FontKind::kSemiBold : FontKind::kRegular;
+bool ListsEvents(const View& view) {
+    return view.ui.lists_events || view.ui.shows_minor_events;
 }
 
-// Draws the number of `earlier_count` events that are not listed, and the switch for minor events.
-void DrawStoryHead(const View& view, Canvas& canvas, const Rect& rect, std::size_t earlier_count) {
+// Draws `note`, and the links that choose the level of detail.
+void DrawStoryHead(const View& view, const Rect& rect, const std::string& note) {
     const Theme& theme = view.theme;
-    const float y = rect.min.y + kStoryHeaderHeight * theme.scale / 2;
-    if (earlier_count > 0) {
-        canvas.Text(
-            {rect.min.x + theme.spacing.large, y},
-            view.translator.Count(earlier_count, _("{n} earlier event"), _("{n} earlier events")),
-            {theme.text_muted, theme.font_size.tiny});
+    UiState& ui = view.ui;
+    ImguiCanvas canvas = WindowCanvas(view);
+    Vec2 at{rect.max.x, rect.min.y + kStoryHeaderHeight * theme.scale / 2};
+    const auto link = [&](const char* id, const MsgId& label) {
+        const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
+        at.x -= canvas.MeasureText(view.Say(label), style).x + theme.spacing.large;
+        return TextLink(view, id, view.Say(label), at, style).clicked;
+    };
+    if (link("###story-events", ListsEvents(view) ? _("Show milestones") : _("Show events"))) {
+        ui.lists_events = !ListsEvents(view);
+        ui.shows_minor_events = false;
+    } else if (ListsEvents(view) &&
+               link("###story-detail",
+                    ui.shows_minor_events ? _("Hide minor events") : _("Show minor events"))) {
+        ui.shows_minor_events = !ui.shows_minor_events;
+        ui.lists_events = true;
     }
-    bool& shows_all = view.ui.shows_minor_events;
-    const char* toggle_label =
-        view.Say(shows_all ? _("Show major events only") : _("Show all events"));
-    const TextStyle link_style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
-    const float width = canvas.MeasureText(toggle_label, link_style).x;
-    const Vec2 at{rect.max.x - theme.spacing.large - width, y};
-    if (TextLink(view, "###story-detail", toggle_label, at, link_style).clicked)
-        shows_all = !shows_all;
+    const float left = rect.min.x + theme.spacing.large;
+    DrawEllipsized(canvas, {left, at.y}, note, {theme.text_muted, theme.font_size.tiny},
+                   at.x - left);
 }
 
-// Returns the width for the text of a line. A narrow list has no room for the "Why?" link.
-float StoryTextWidth(const View& view, float width) {
-    const float scale = view.theme.scale;
-    const bool has_why_link = view.shows_controls && width >= 440 * scale;
-    return width - kStoryTimeWidth * scale -
-           (has_why_link ? kStoryWhyWidth * scale : view.theme.spacing.small);
+// The lines of a scrolling panel, one below the other.
+class StoryRows {
+  public:
+    StoryRows(const View& view, const Rect& body, float text_width, float font_size)
+        : view_(view), body_(body), text_width_(text_width), font_size_(font_size) {
+        if (heights_.width != text_width || heights_.font_size != font_size ||
+            heights_.by_text.size() > 8 * Story::kLinesMax)
+            heights_ = {text_width, font_size};
+        ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    }
+    ~StoryRows() { ImGui::PopStyleVar(); }
+    StoryRows(const StoryRows&) = delete;
+    StoryRows& operator=(const StoryRows&) = delete;
+
+    // Adds the button for a line about `event`, and returns its box; nullopt if it is out of sight.
+    // A click posts `intent`. `scrolls_to` is the fraction of the panel's height to scroll it to.
+    std::optional<Rect> Add(EventId event, const std::string& text, FontKind font,
+                            const Intent& intent, std::optional<float> scrolls_to) {
+        auto& [cached_font, text_height] = heights_.by_text[text];
+        if (std::exchange(cached_font, font) != font || text_height == 0)
+            text_height = WrappedHeight(view_, text, font, font_size_, text_width_);
+        const Vec2 size{ImGui::GetContentRegionAvail().x,
+                        text_height + 2 * view_.theme.spacing.tight + view_.theme.spacing.hairline};
+        const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
+        const Rect box{corner, corner + size};
+        // A figure grows instead of scrolling.
+        if (scrolls_to && view_.export_canvas == nullptr)
+            ImGui::SetScrollFromPosY(corner.y + size.y * *scrolls_to - body_.min.y, *scrolls_to);
+        if (!box.Overlaps(body_) && view_.export_canvas == nullptr) {
+            ImGui::Dummy(ToImgui(size));
+            return std::nullopt;
+        }
+        ImGui::PushID(static_cast<int>(event));
+        if (ImGui::InvisibleButton("###line", ToImgui(size))) view_.PostIntent(intent);
+        ImGui::PopID();
+        if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
+            view_.ui.menu_target = {TargetKind::kEvent, event, 0};
+            view_.ui.menu_position = FromImgui(ImGui::GetMousePos());
+            view_.ui.menu_popup_opened = false;
+        }
+        return box;
+    }
+
+  private:
+    // Wrapping all lines again would take a quarter of each frame.
+    struct Heights {
+        float width = 0;
+        float font_size = 0;
+        std::unordered_map<std::string, std::pair<FontKind, float>> by_text{};
+    };
+
+    const View& view_;
+    const Rect body_;
+    const float text_width_;
+    const float font_size_;
+    Heights& heights_ = view_.ViewState<Heights>();
+};
+
+// ---- Milestones ----
+
+// The sentences of the milestones, each translated when it is first listed.
+struct MilestoneTexts {
+    std::uint64_t revision = 0;
+    Translator translator{};
+    std::unordered_map<EventId, std::string> by_event{};
+    std::array<float, 3> followed_state{};  // When the current line was last scrolled into view.
+};
+
+void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones,
+                    const Rect& body) {
+    const Theme& theme = view.theme;
+    const sim::BranchMilestones& branch = MilestonesOf(view);
+    auto& texts = view.SessionViewState<MilestoneTexts>();
+    if (texts.revision != branch.revision() || texts.translator != view.translator)
+        texts = {branch.revision(), view.translator, {}, texts.followed_state};
+    const EventId current = branch.past().empty() ? 0 : branch.past().back().event;
+    const std::array state{static_cast<float>(current), body.width(), body.height()};
+    const bool follows =
+        std::exchange(texts.followed_state, state) != state || ImGui::IsWindowAppearing();
+    const float indent = theme.spacing.large + theme.spacing.medium;
+    const float text_width = ImGui::GetContentRegionAvail().x - indent - theme.spacing.small;
+    ImguiCanvas canvas = WindowCanvas(view);
+    StoryRows rows(view, body, text_width, theme.font_size.body);
+    for (const sim::Milestone& milestone : milestones) {
+        std::string& text = texts.by_event[milestone.event];
+        if (text.empty()) text = view.translator.Say(milestone.text);
+        const bool is_current = milestone.event == current && view.figure_panel == nullptr;
+        // A click on a line must not move it, and the line is then under the pointer.
+        const bool scrolls = is_current && follows &&
+                             (!ImGui::IsWindowHovered() || &milestone == &milestones.back());
+        const auto box =
+            rows.Add(milestone.event, text, FontKind::kRegular, GoToEvent{milestone.event},
+                     scrolls ? std::optional(1.0F) : std::nullopt);
+        if (!box) continue;
+        const bool hovered = ImGui::IsItemHovered();
+        if (const Event* const event =
+                hovered ? view.app_state.find_event(milestone.event) : nullptr) {
+            TooltipForLastItem(view, view.translator
+                                         .Say(_("{time}: {event}"),
+                                              {{"time", TimeText(event->at)},
+                                               {"event", view.translator.Describe(*event).text}})
+                                         .c_str());
+        }
+        if (is_current || hovered)
+            DrawRowHighlight(canvas, theme, box->Inset(theme.spacing.hairline), theme.corner_radius,
+                             is_current);
+        // The milestones that lie ahead are hollow and dimmed.
+        const bool is_past = milestone.event <= current;
+        const Vec2 dot = box->min + Vec2{theme.spacing.large,
+                                         theme.spacing.tight + theme.font_size.body * 0.55F};
+        canvas.Disc(dot, 4 * theme.scale, StoryInk(theme, milestone.tone, milestone.term));
+        if (!is_past) canvas.Disc(dot, 2.5F * theme.scale, theme.panel_fill);
+        DrawWrappedText(view, box->min + Vec2{indent, theme.spacing.tight}, text,
+                        FontKind::kRegular, theme.font_size.body,
+                        is_past ? theme.text : theme.text_muted, text_width);
+    }
+    if (follows) view.ui.needs_another_frame = true;
 }
 
-void DrawStoryLine(const View& view, const StoryLine& line, const std::string& text,
-                   const Rect& box, bool hovered) {
+// Draws the caption and the rule behind it at the bottom of `area`, and removes it from `area`.
+// Draws nothing if the caption only repeats the latest milestone.
+void DrawCaptionAndRule(const View& view, Rect& area) {
+    const Theme& theme = view.theme;
+    const std::string caption = CaptionText(view);
+    const auto past = MilestonesOf(view).past();
+    if (caption.empty() || (!past.empty() && caption == view.translator.Say(past.back().text)))
+        return;
+    const float width = area.width() - 2 * theme.spacing.large;
+    const auto wrap = [&](const std::string& text, FontKind font, float size) {
+        const auto lines = WrapLines(FontOf(view.fonts, font), size, text, width);
+        return std::vector<std::string>(lines.begin(), lines.end());
+    };
+    const float size = theme.font_size.body;
+    const std::vector<std::string> lines = wrap(caption, FontKind::kSemiBold, size);
+    float height = static_cast<float>(lines.size()) * size + 2 * theme.spacing.small;
+    std::vector<std::string> rule_lines;
+    if (const Event* const focus = view.app_state.focused_event;
+        focus != nullptr && !view.HidesDetails()) {
+        const sim::EventDescription description = view.translator.Describe(*focus);
+        if (caption.find(description.text) != std::string::npos && !description.rule_text.empty())
+            rule_lines = wrap(description.rule_text, FontKind::kRegular, theme.font_size.small);
+    }
+    const float rule_height =
+        static_cast<float>(rule_lines.size()) * theme.font_size.small + theme.spacing.tight;
+    if (height + rule_height > area.height() * 0.6F) rule_lines.clear();
+    if (!rule_lines.empty()) height += rule_height;
+    const Rect box{{area.min.x, std::max(area.max.y - height, area.min.y)}, area.max};
+    const bool is_error = CaptionIsError(view);
+    ImguiCanvas canvas = WindowCanvas(view);
+    canvas.FillRect(box, 0, is_error ? theme.alarm_soft : theme.accent_soft);
+    Vec2 at = box.min + Vec2{theme.spacing.large, theme.spacing.small + size / 2};
+    DrawLinesWithTerms(view, canvas, lines, at, size,
+                       {is_error ? theme.alarm : theme.text, size, FontKind::kSemiBold});
+    at.y += static_cast<float>(lines.size()) * size + theme.spacing.tight;
+    DrawLinesWithTerms(view, canvas, rule_lines, at, theme.font_size.small,
+                       {theme.text, theme.font_size.small});
+    area.max.y = box.min.y;
+}
+
+// ---- Events ----
+
+void DrawStoryLine(const View& view, const StoryLine& line, const Rect& box, bool has_why_link) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const bool is_asked_event = view.ui.why_event_id == line.event.id;
+    const bool is_highlighted = is_asked_event || ImGui::IsItemHovered();
     const Rect inner_box = box.Inset(theme.spacing.hairline);
-    if (is_asked_event || hovered) {
+    if (is_highlighted)
         DrawRowHighlight(canvas, theme, inner_box, theme.corner_radius, is_asked_event);
-    }
     // Mark lines at the current time. Compare times, since many events can share one.
     if (line.time_text == TimeText(view.cluster.now())) {
         canvas.FillRect(
@@ -174,127 +251,106 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
     }
     const float left = box.min.x + theme.spacing.medium;
     const float time_y = box.min.y + theme.spacing.tight + theme.font_size.small / 2;
-    DrawIcon(canvas, std::visit(StoryIconOf{}, line.event.body), {left + 6 * theme.scale, time_y},
-             12 * theme.scale, StoryInk(theme, line.event, line.tone));
+    DrawIcon(canvas, kEventIcons[static_cast<std::size_t>(ClassifyEvent(line.event).icon)],
+             {left + 6 * theme.scale, time_y}, 12 * theme.scale, StoryInk(theme, line.tone));
     canvas.Text({left + 18 * theme.scale, time_y}, line.time_text,
                 {theme.text_muted, theme.font_size.tiny, FontKind::kMono});
-    const float text_width = StoryTextWidth(view, box.width());
-    const float text_x = box.min.x + kStoryTimeWidth * theme.scale;
-    if ((is_asked_event || hovered) && box.max.x - text_x - text_width > theme.spacing.huge) {
+    if (is_highlighted && has_why_link) {
         canvas.Text({box.max.x - theme.spacing.small, time_y}, view.Say(_("Why?")),
                     {theme.accent, theme.font_size.tiny, FontKind::kSemiBold, Align::kRight});
     }
-    DrawWrappedText(view, {text_x, box.min.y + theme.spacing.tight}, text, StoryFont(line),
-                    theme.font_size.small, line.tone == Tone::kBad ? theme.alarm : theme.text,
-                    text_width);
 }
 
-// Caches wrapped line heights. Recomputing them would take a quarter of each frame.
-class StoryHeights {
-  public:
-    float Of(const View& view, const std::string& text, FontKind font, float width) {
-        const float size = view.theme.font_size.small;
-        if (width != width_ || size != font_size_ || cached_heights_.size() > 8 * Story::kLinesMax)
-            cached_heights_.clear();
-        width_ = width;
-        font_size_ = size;
-        CachedHeight& cached = cached_heights_[text];
-        if (cached.height == 0 || cached.font != font)
-            cached = {font, WrappedHeight(view, text, font, size, width)};
-        return cached.height;
-    }
-
-  private:
-    struct CachedHeight {
-        FontKind font{};
-        float height = 0;
-    };
-    std::unordered_map<std::string, CachedHeight> cached_heights_{};
-    float width_ = 0;
-    float font_size_ = 0;
-};
-
-void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const Rect& body) {
+void DrawStoryLines(const View& view, std::span<const StoryLine* const> lines, const Rect& body) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
     const bool at_newest = ImGui::GetScrollY() >= ImGui::GetScrollMaxY() - 1;
     const float width = ImGui::GetContentRegionAvail().x;
-    const float text_width = StoryTextWidth(view, width);
-    bool scrolled_to_event = false;
-    StoryHeights& heights = view.ViewState<StoryHeights>();
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
-    const auto draw = [&](const StoryLine& line, const std::string& text) {
-        const float height = 2 * theme.spacing.tight + theme.spacing.hairline +
-                             heights.Of(view, text, StoryFont(line), text_width);
-        const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
-        const Rect box{corner, corner + Vec2{width, height}};
-        if (ui.scroll_to_why_event && ui.why_event_id == line.event.id) {
-            ImGui::SetScrollFromPosY(corner.y + height / 2 - body.min.y, 0.5F);
-            ui.scroll_to_why_event = false;
-            scrolled_to_event = true;
-        }
-        // Lines outside the viewport only reserve their height.
-        if (!box.Overlaps(body) && view.export_canvas == nullptr) {
-            ImGui::Dummy({width, height});
-            return;
-        }
-        const Target event{TargetKind::kEvent, line.event.id, 0};
-        ImGui::PushID(static_cast<int>(line.event.id));
-        if (ImGui::InvisibleButton("###line", {width, height})) view.PostIntent(Select{event});
-        if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
-            ui.menu_target = event;
-            ui.menu_position = FromImgui(ImGui::GetMousePos());
-            ui.menu_popup_opened = false;
-        }
-        DrawStoryLine(view, line, text, box, ImGui::IsItemHovered());
-        ImGui::PopID();
+    // A narrow list has no room for the "Why?" link.
+    const bool has_why_link = view.shows_controls && width >= 440 * theme.scale;
+    const float text_width = width - kStoryTimeWidth * theme.scale -
+                             (has_why_link ? kStoryWhyWidth * theme.scale : theme.spacing.small);
+    const auto is_asked_event = [&](const StoryLine& line) {
+        return ui.why_event_id == line.event.id;
     };
-    for (const StoryLine& line : lines) {
+    bool scrolled_to_event = false;
+    StoryRows rows(view, body, text_width, theme.font_size.small);
+    const auto draw = [&](const StoryLine& line, const std::string& text) {
+        const FontKind font = line.tone != Tone::kPlain ? FontKind::kSemiBold : FontKind::kRegular;
+        const bool scrolls = ui.scroll_to_why_event && is_asked_event(line);
+        scrolled_to_event = scrolled_to_event || scrolls;
+        const auto box =
+            rows.Add(line.event.id, text, font, Select{{TargetKind::kEvent, line.event.id, 0}},
+                     scrolls ? std::optional(0.5F) : std::nullopt);
+        if (!box) return;
+        DrawStoryLine(view, line, *box, has_why_link);
+        DrawWrappedText(view, box->min + Vec2{kStoryTimeWidth * theme.scale, theme.spacing.tight},
+                        text, font, theme.font_size.small,
+                        line.tone == Tone::kBad ? theme.alarm : theme.text, text_width);
+    };
+    for (const StoryLine* const line : lines) {
         // A collapsed group is expanded while one of its events is asked about.
-        const auto is_asked_event = [&](const StoryLine& one) {
-            return ui.why_event_id == one.event.id;
-        };
         const bool is_expanded =
-            is_asked_event(line) ||
-            std::any_of(line.broadcast_copies.begin(), line.broadcast_copies.end(), is_asked_event);
-        draw(line, is_expanded ? line.sentence : line.sentence + line.other_receivers_text);
-        for (const StoryLine& grouped_line : line.broadcast_copies) {
+            is_asked_event(*line) || std::ranges::any_of(line->broadcast_copies, is_asked_event);
+        draw(*line, is_expanded ? line->sentence : line->sentence + line->other_receivers_text);
+        for (const StoryLine& grouped_line : line->broadcast_copies) {
             if (is_expanded) draw(grouped_line, grouped_line.sentence);
         }
     }
-    ImGui::PopStyleVar();
     // Give up if the event is no longer in the list.
     ui.scroll_to_why_event = false;
-    // A figure grows instead of scrolling.
     if (at_newest && !scrolled_to_event && view.export_canvas == nullptr) ImGui::SetScrollHereY(1);
 }
 
-// Returns the lines for a figure: those in its range, or by default the last ten.
-std::deque<StoryLine> LinesInFigure(const View& view, std::deque<StoryLine> lines) {
+// Returns the end of `lines` that a figure shows: those in its range, or by default the last ten.
+template <class Line, class TimeOf>
+std::span<const Line> LinesToList(const View& view, std::span<const Line> lines, TimeOf time_of) {
     constexpr std::size_t kDefaultLineCount = 10;
-    std::erase_if(lines, [&](const StoryLine& line) {
-        return line.event.at < view.figure_panel->start_time;
-    });
-    while (!view.figure_panel->has_explicit_start && lines.size() > kDefaultLineCount)
-        lines.pop_front();
-    return lines;
+    if (view.figure_panel == nullptr) return lines;
+    lines = {std::ranges::lower_bound(lines, view.figure_panel->start_time, {}, time_of),
+             lines.end()};
+    return view.figure_panel->has_explicit_start
+               ? lines
+               : lines.last(std::min(lines.size(), kDefaultLineCount));
 }
 
 }  // namespace
 
 void DrawStory(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
-    const bool shows_all = view.ui.shows_minor_events;
-    const std::deque<StoryLine>& all_lines = view.app_state.story.Lines(shows_all, view.translator);
-    std::optional<std::deque<StoryLine>> figure_lines;
-    if (view.figure_panel != nullptr) figure_lines = LinesInFigure(view, all_lines);
-    const std::deque<StoryLine>& lines = figure_lines ? *figure_lines : all_lines;
+    std::vector<const StoryLine*> all_lines;
+    std::span<const StoryLine* const> lines;
+    std::span<const sim::Milestone> milestones;
+    std::string note;
+    if (ListsEvents(view)) {
+        Story& story = view.app_state.story;
+        for (const StoryLine& line : story.Lines(view.ui.shows_minor_events, view.translator))
+            all_lines.push_back(&line);
+        lines = LinesToList<const StoryLine*>(view, all_lines,
+                                              [](const StoryLine* line) { return line->event.at; });
+        const std::size_t earlier_count =
+            story.OmittedEventCount(view.ui.shows_minor_events) + all_lines.size() - lines.size();
+        if (earlier_count > 0)
+            note = view.translator.Count(earlier_count, _("{n} earlier event"),
+                                         _("{n} earlier events"));
+    } else {
+        const sim::BranchMilestones& branch = MilestonesOf(view);
+        const bool shows_future =
+            view.shows_controls && !view.app_state.narration.has_unseen_future;
+        const std::size_t past_count = branch.past().size();
+        milestones = shows_future ? branch.all() : branch.past();
+        milestones = milestones.subspan(past_count - std::min(past_count, Story::kLinesMax));
+        milestones =
+            LinesToList(view, milestones.first(std::min(milestones.size(), 2 * Story::kLinesMax)),
+                        &sim::Milestone::at);
+        if (branch.omits_start() || milestones.data() != branch.all().data())
+            note = view.Say(_("Earlier milestones are not listed."));
+    }
     BeginPanel("###story", rect, theme.panel_fill);
-    ImguiCanvas canvas = WindowCanvas(view);
-    DrawStoryHead(
-        view, canvas, rect,
-        view.app_state.story.OmittedEventCount(shows_all) + all_lines.size() - lines.size());
-    Rect body{{rect.min.x, rect.min.y + kStoryHeaderHeight * theme.scale}, rect.max - Vec2{2, 0}};
+    DrawStoryHead(view, rect, note);
+    Rect body{{rect.min.x, rect.min.y + kStoryHeaderHeight * theme.scale}, rect.max};
+    if (view.ui.layout.has_caption_in_events && view.figure_panel == nullptr)
+        DrawCaptionAndRule(view, body);
     const float margin = theme.spacing.medium;
     const float why_height =
         Shows(view.ui, ViewById("inspector")) ? 0 : WhyHeight(view, rect.width() - 2 * margin);
@@ -303,16 +359,18 @@ void DrawStory(const View& view, const Rect& rect) {
         DrawWhy(view, {{rect.min.x + margin, top}, rect.max - Vec2{margin, margin}});
         body.max.y = top - theme.spacing.small;
     }
-    if (lines.empty()) {
-        DrawWrappedText(view, body.min + Vec2{theme.spacing.large, theme.spacing.medium},
+    body.max.x -= 2;
+    if (lines.empty() && milestones.empty()) {
+        DrawWrappedText(view, body.min + Vec2{theme.spacing.large, theme.spacing.tight},
                         view.Say(view.app_state.playing || !view.shows_controls
                                      ? _("Nothing has happened yet.")
                                      : _("Nothing has happened yet. Press Play to start.")),
                         FontKind::kRegular, theme.font_size.small, theme.text_muted,
                         body.width() - 2 * theme.spacing.large);
-    } else {
-        BeginPanel("###story-lines", body, theme.panel_fill, true);
-        DrawStoryLines(view, lines, body);
+    } else if (body.height() >= 1) {
+        BeginPanel(lines.empty() ? "###milestones" : "###story-lines", body, theme.panel_fill,
+                   true);
+        lines.empty() ? DrawMilestones(view, milestones, body) : DrawStoryLines(view, lines, body);
         EndPanel();
     }
     EndPanel();

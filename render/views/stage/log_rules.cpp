@@ -336,14 +336,20 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
     const bool lacks_caption = view.InLesson() || view.figure_panel != nullptr;
     if (lacks_caption && cluster.now() - focus->at > cluster.options().latency.high)
         return std::nullopt;
+    const bool hides_checks = view.HidesDetails() && !lacks_caption;
     const Server& receiver = cluster.server(*focus->server);
     const std::vector<const Event*> events = EventsOfInput(view.app_state.story, *focus);
     for (const Event* event : events) {
         const auto* const append = RaftEventAs<raft::AppendJudged>(*event);
-        if (append != nullptr && !LessonOmits(view, raft::sim::RpcField::kPrevLogIndex))
-            return ComparisonOf(view, receiver, *append, events);
+        if (append != nullptr && !LessonOmits(view, raft::sim::RpcField::kPrevLogIndex)) {
+            auto comparison = ComparisonOf(view, receiver, *append, events);
+            // Entries that are overwritten are a milestone.
+            const bool has_deleted = comparison && comparison->first_deleted_index > 0;
+            return has_deleted || !hides_checks ? comparison : std::nullopt;
+        }
         const auto* const vote = RaftEventAs<raft::VoteJudged>(*event);
-        if (vote != nullptr && !LessonOmits(view, raft::sim::RpcField::kLastLogTerm))
+        if (vote != nullptr && !hides_checks &&
+            !LessonOmits(view, raft::sim::RpcField::kLastLogTerm))
             return ComparisonOf(view, receiver, *vote, event->bugs);
     }
     return std::nullopt;

@@ -885,7 +885,7 @@ class LogsWindow {
         const Vec2 start{Clamp(right - 42 * layout_.font_size, area_.min.x + theme_.spacing.medium,
                                layout_.left),
                          y};
-        if (comparison_)
+        if (comparison_ && (!view_.HidesDetails() || view_.InLesson()))
             return DrawComparisonText(view_, canvas, *comparison_, start, right, layout_.font_size);
         DrawLogsKey(view_, canvas, start, right, layout_.font_size,
                     {.has_entries = last_index_ > 0 && view_.Shows(Part::kTerms),

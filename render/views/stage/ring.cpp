@@ -925,8 +925,8 @@ class Ring {
     void DrawFocusedServer() {
         const raft::sim::Event* const focus = view_.app_state.focused_event;
         if (focus == nullptr || view_.figure_panel != nullptr || view_.InLesson() ||
-            &view_.cluster != &view_.app_state.history.cluster() || !focus->server ||
-            !view_.cluster.Has(*focus->server) || IsHidden(view_, *focus->server))
+            view_.HidesDetails() || &view_.cluster != &view_.app_state.history.cluster() ||
+            !focus->server || !view_.cluster.Has(*focus->server) || IsHidden(view_, *focus->server))
             return;
         NoteShown(view_, LegendMark::kFocusedServer);
         canvas_.Disc(ring_layout_.node_centers[SlotOf(view_.cluster, *focus->server)],

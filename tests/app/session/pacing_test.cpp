@@ -67,10 +67,10 @@ Session Idle(const std::string& setup = "") {
 }
 
 // Presses a clicker's forward key `presses` times. Returns the kinds of the events that it shows.
-std::string Milestones(Session& session, int presses) {
+std::string KeyEvents(Session& session, int presses) {
     std::string kinds;
     for (int i = 0; i < presses; ++i) {
-        session.Apply(views::StepForward{.milestones_only = true});
+        session.Apply(views::StepForward{.key_events_only = true});
         kinds += FocusKind(session) + " ";
     }
     return kinds;
@@ -142,17 +142,17 @@ TEST_CASE("automatic speed: a follower that catches up is not skipped") {
 
 TEST_CASE("coarse step: an election takes three presses and a write four, forward and back") {
     Session session(ScriptOf("seed 3\ncluster 5 simple\n"));
-    CHECK(Milestones(session, 3) == "role vote role ");
+    CHECK(KeyEvents(session, 3) == "role vote role ");
     CHECK(session.cluster().leader());
     Type(session, "run 500ms");
     Type(session, "put x 1");
-    CHECK(Milestones(session, 4) == "proposal append commit request ");
+    CHECK(KeyEvents(session, 4) == "proposal append commit request ");
     Type(session, "goto start");
-    Milestones(session, 3);
-    // A seek forgets the steps, so that Back must find the milestones itself.
+    KeyEvents(session, 3);
+    // A seek forgets the steps, so that Back must find the key events itself.
     Type(session, "goto " + std::to_string(session.history().now() + 1) + "us");
     for (const char* kind : {"vote", "role"}) {
-        session.Apply(views::StepBack{.milestones_only = true});
+        session.Apply(views::StepBack{.key_events_only = true});
         CHECK(FocusKind(session) == kind);
     }
 }
@@ -160,7 +160,7 @@ TEST_CASE("coarse step: an election takes three presses and a write four, forwar
 TEST_CASE("coarse step: stops at a script's partition") {
     Session session(ScriptOf("timeout S1\nrun 100ms\nisolate S2\nrun 1s\n"));
     session.document().SkipTo(90 * kMillisecond);
-    CHECK(Milestones(session, 1) == "command ");
+    CHECK(KeyEvents(session, 1) == "command ");
 }
 
 TEST_CASE("automatic speed: the first election starts soon and is slow, at any latency") {

@@ -91,7 +91,7 @@ TEST_CASE("a bare view scales like present mode, its keys work, and Escape leave
     Frames(screen, 2);
     CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
     CHECK(screen.Press(ImGuiKey_RightArrow) ==
-          std::vector<Intent>{StepForward{.milestones_only = true}});
+          std::vector<Intent>{StepForward{.key_events_only = true}});
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
     screen.Press(ImGuiKey_Escape);
@@ -104,8 +104,8 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     screen.Frame();
     const auto forward = screen.Press(ImGuiKey_RightArrow);
     const auto back = screen.Press(ImGuiKey_LeftArrow);
-    CHECK(forward == std::vector<Intent>{StepForward{.milestones_only = false}});
-    CHECK(back == std::vector<Intent>{StepBack{.milestones_only = false}});
+    CHECK(forward == std::vector<Intent>{StepForward{.key_events_only = false}});
+    CHECK(back == std::vector<Intent>{StepBack{.key_events_only = false}});
     ClickItem(screen, screen.Layout().top_bar, {"###present"});
     Frames(screen, 2);
     REQUIRE(screen.ui.in_present_mode);
@@ -118,9 +118,9 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     CHECK_FALSE(screen.ui.needs_another_frame);
 
     for (const ImGuiKey key : {ImGuiKey_PageDown, ImGuiKey_DownArrow, ImGuiKey_RightArrow})
-        CHECK(screen.Press(key) == std::vector<Intent>{StepForward{.milestones_only = true}});
+        CHECK(screen.Press(key) == std::vector<Intent>{StepForward{.key_events_only = true}});
     for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_UpArrow, ImGuiKey_LeftArrow})
-        CHECK(screen.Press(key) == std::vector<Intent>{StepBack{.milestones_only = true}});
+        CHECK(screen.Press(key) == std::vector<Intent>{StepBack{.key_events_only = true}});
     CHECK(screen.Press(ImGuiKey_RightArrow, true) == forward);
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);

@@ -1,0 +1,220 @@
+// Lists the steps that fit a cluster's state, and tries each on a copy.
+#include "raft/course/suggestion.h"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+#include <vector>
+
+#include "raft/sim/history/moments.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+
+namespace raft::course {
+
+namespace {
+
+// A possible suggestion, and the test of whether it has had its effect.
+struct SuggestedStep {
+    Suggestion suggestion{};
+    std::function<bool(const sim::Cluster&)> has_worked{};
+};
+using SuggestedSteps = std::vector<SuggestedStep>;
+
+bool Works(const SuggestedStep& step, sim::Cluster cluster) {
+    // Leaves room for a few split votes.
+    constexpr int kTimeoutsMax = 6;
+    const Micros deadline =
+        cluster.now() + kTimeoutsMax * cluster.options().node.election_timeout_max;
+    cluster.SetRecording(false);
+    if (!cluster.Do(step.suggestion.command).ok()) return false;
+    // Bounds the work if heartbeats are far more frequent than timeouts.
+    for (int steps_left = 5000; !step.has_worked(cluster); --steps_left) {
+        if (steps_left == 0 || cluster.now() > deadline || !cluster.StepEvent()) return false;
+    }
+    return true;
+}
+
+Suggestion SuggestionFor(const MsgId& label, NodeId server, sim::Command command) {
+    return {FormatText(label, {{"server", PrintServer(server)}}), std::move(command)};
+}
+
+// Whether the cluster has a leader that has committed its whole log.
+bool HasWorkingLeader(const sim::Cluster& cluster) {
+    if (!cluster.leader()) return false;
+    const Node& leader = cluster.server(*cluster.leader()).node();
+    return leader.commit_index() == leader.log().last_index() && !leader.leading()->pending_change;
+}
+
+auto HasLeaderAfter(Term term) {
+    return [term](const sim::Cluster& later) {
+        return HasWorkingLeader(later) &&
+               later.server(*later.leader()).node().current_term() > term;
+    };
+}
+
+SuggestedStep ProposalStep(const sim::Cluster& cluster, const Node& leader, const MsgId& label) {
+    return {SuggestionFor(label, leader.id(), sim::NextPut(cluster, leader.id())),
+            [id = leader.id(), index = leader.commit_index()](const sim::Cluster& later) {
+                return later.server(id).node().commit_index() > index;
+            }};
+}
+
+// The steps that undo the user's faults, for a cluster that cannot make progress without them.
+SuggestedSteps RepairSteps(const sim::Cluster& cluster) {
+    SuggestedSteps steps;
+    // A cluster that recovers by itself needs no repair. The default command does nothing.
+    if (Works({.has_worked = HasWorkingLeader}, cluster)) return steps;
+    if (cluster.network().has_cuts())
+        steps.push_back({{_("Heal the network"), sim::Heal{}}, HasWorkingLeader});
+    for (const sim::Server& server : cluster.servers()) {
+        if (server.up()) continue;
+        steps.push_back({SuggestionFor(_("Restart {server}, to regain a majority"), server.id(),
+                                       sim::Restart{server.id()}),
+                         HasWorkingLeader});
+    }
+    return steps;
+}
+
+// `old_leader` has been deposed without knowing it.
+SuggestedStep OverwriteStep(const sim::Cluster& cluster, const Node& old_leader) {
+    const NodeId id = old_leader.id();
+    const EntryId last = old_leader.log().last();
+    if (cluster.IsCommitted(old_leader.log(), last.index)) {
+        return {SuggestionFor(_("Propose a command to the old leader, {server}"), id,
+                              sim::NextPut(cluster, id)),
+                [=](const sim::Cluster& later) {
+                    return later.server(id).node().log().last_index() > last.index;
+                }};
+    }
+    return {
+        SuggestionFor(_("Heal the network, and watch {server}'s log"), id, sim::Heal{}),
+        [=](const sim::Cluster& later) { return !later.server(id).node().log().Matches(last); }};
+}
+
+// Makes the leader compact an entry that `crashed` lacks, and then restarts that server.
+SuggestedStep SnapshotStep(const sim::Cluster& cluster, const Node& leader,
+                           const sim::Server& crashed) {
+    const Index last_index = crashed.node().log().last_index();
+    const Index base_index = leader.log().base().index;
+    if (base_index > last_index) {
+        return {SuggestionFor(_("Restart {server}, which now needs the snapshot"), crashed.id(),
+                              sim::Restart{crashed.id()}),
+                [=, id = crashed.id()](const sim::Cluster& later) {
+                    return later.server(id).node().log().base().index >= base_index;
+                }};
+    }
+    if (leader.commit_index() <= last_index)
+        return ProposalStep(cluster, leader, _("Propose a command while a server is down"));
+    return {SuggestionFor(_("Take a snapshot on the leader, {server}"), leader.id(),
+                          sim::TakeSnapshot{leader.id()}),
+            [=, id = leader.id()](const sim::Cluster& later) {
+                return later.server(id).node().log().base().index > last_index;
+            }};
+}
+
+// Leaves the leader in the largest minority, with the servers that follow it on the ring.
+SuggestedStep PartitionStep(const Node& leader) {
+    std::vector<NodeId> majority = leader.configuration().voters;
+    std::ranges::rotate(majority, std::ranges::find(majority, leader.id()));
+    const auto split = majority.end() - static_cast<std::ptrdiff_t>(MajorityOf(majority.size()));
+    std::vector<NodeId> minority(majority.begin(), split);
+    majority.erase(majority.begin(), split);
+    std::ranges::sort(minority);
+    std::ranges::sort(majority);
+    return {SuggestionFor(_("Cut the leader, {server}, off from the majority"), leader.id(),
+                          sim::Partition{{minority, majority}}),
+            [id = leader.id(), term = leader.current_term()](const sim::Cluster& later) {
+                return HasLeaderAfter(term)(later) && later.server(id).node().leading() != nullptr;
+            }};
+}
+
+// REQUIRES: `HasWorkingLeader(cluster)`.
+SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::Milestone> milestones) {
+    using Kind = sim::Milestone::Kind;
+    const auto count = [&](Kind kind) {
+        return std::ranges::count(milestones, kind, &sim::Milestone::kind);
+    };
+    const Node& leader = cluster.server(*cluster.leader()).node();
+    const std::vector<NodeId>& voters = leader.configuration().voters;
+    const auto crashed = std::ranges::find_if(cluster.servers(), [&](const sim::Server& server) {
+        return !server.up() && Contains(voters, server.id());
+    });
+    SuggestedSteps steps;
+    for (const sim::Server& server : cluster.servers()) {
+        if (server.up() && server.node().leading() != nullptr && server.id() != leader.id())
+            steps.push_back(OverwriteStep(cluster, server.node()));
+    }
+    if (cluster.requests().empty())
+        steps.push_back(ProposalStep(cluster, leader, _("Propose a command")));
+    if (!steps.empty() || cluster.network().has_cuts()) return steps;
+    if (crashed != cluster.servers().end()) {
+        if (count(Kind::kSnapshotInstalled) == 0)
+            steps.push_back(SnapshotStep(cluster, leader, *crashed));
+        const auto has_caught_up = [id = crashed->id(),
+                                    last = leader.log().last()](const sim::Cluster& later) {
+            return later.server(id).node().log().last_index() >= last.index;
+        };
+        steps.push_back(
+            {SuggestionFor(_("Restart {server}"), crashed->id(), sim::Restart{crashed->id()}),
+             has_caught_up});
+        return steps;
+    }
+    if (count(Kind::kElected) < 2 || count(Kind::kSnapshotInstalled) == 0) {
+        steps.push_back(
+            {SuggestionFor(_("Crash the leader, {server}"), leader.id(), sim::Crash{leader.id()}),
+             HasLeaderAfter(leader.current_term())});
+    }
+    // With CheckQuorum, the old leader steps down at about the time that the new one is elected.
+    if (count(Kind::kOverwritten) == 0 && !cluster.options().node.check_quorum &&
+        voters.size() >= 3 && Contains(voters, leader.id()))
+        steps.push_back(PartitionStep(leader));
+    if (count(Kind::kConfiguration) == 0) {
+        const NodeId id{static_cast<std::uint32_t>(cluster.servers().size() + 1)};
+        steps.push_back({{_("Add a server"), sim::ChangeMembers{{ChangeKind::kAdd, id, {}}}},
+                         [id](const sim::Cluster& later) {
+                             return HasWorkingLeader(later) &&
+                                    later.server(id).node().configuration().IsVoter(id);
+                         }});
+    }
+    return steps;
+}
+
+// Whether the effect of the last action is still to be seen.
+bool IsUnderWay(const sim::Cluster& cluster) {
+    const Node& leader = cluster.server(*cluster.leader()).node();
+    const auto is_in_flight = [&](const sim::Request& request) {
+        return request.waiting() &&
+               (request.entry_id.index == 0 || request.entry_id.term == leader.current_term());
+    };
+    // A server that can reach the leader is about to step down, or to have its log repaired.
+    const auto is_repaired = [&](const sim::Server& server) {
+        const Node& node = server.node();
+        return server.up() && !server.paused() && leader.configuration().IsMember(server.id()) &&
+               !cluster.network().IsCut(leader.id(), server.id()) &&
+               !cluster.network().IsCut(server.id(), leader.id()) &&
+               node.log().last() != leader.log().last();
+    };
+    return std::ranges::any_of(cluster.requests(), is_in_flight) ||
+           std::ranges::any_of(cluster.servers(), is_repaired);
+}
+
+}  // namespace
+
+std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
+                                  std::span<const sim::Milestone> milestones) {
+    // Trying a step on a larger or busier cluster would make a frame late.
+    constexpr std::size_t kServersMax = 9;
+    if (cluster.is_read_only() || cluster.servers().size() > kServersMax ||
+        sim::IsUnderLoad(cluster))
+        return std::nullopt;
+    const bool has_leader = HasWorkingLeader(cluster);
+    if (has_leader && IsUnderWay(cluster)) return std::nullopt;
+    for (SuggestedStep& step : has_leader ? TourSteps(cluster, milestones) : RepairSteps(cluster)) {
+        if (Works(step, cluster)) return std::move(step.suggestion);
+    }
+    return std::nullopt;
+}
+
+}  // namespace raft::course

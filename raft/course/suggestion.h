@@ -1,0 +1,26 @@
+// Suggests what to try next in the sandbox. Following the suggestions shows a commit, a failover,
+// an InstallSnapshot, two leaders, an overwritten entry and a membership change.
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/events/milestones.h"
+
+namespace raft::course {
+
+struct Suggestion {
+    LocalizedText label{};  // "Crash the leader, S1"
+    sim::Command command{};
+};
+
+// Returns a step towards something that `milestones`, those of `cluster` so far, do not include.
+// The step has had its intended effect on a copy of the cluster, which takes about a millisecond.
+// Returns nullopt while an election or a request is under way, and if nothing is left that works.
+[[nodiscard]] std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
+                                                std::span<const sim::Milestone> milestones);
+
+}  // namespace raft::course
