@@ -143,8 +143,11 @@ SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::Miles
     });
     SuggestedSteps steps;
     for (const sim::Server& server : cluster.servers()) {
-        if (server.up() && server.node().leading() != nullptr && server.id() != leader.id())
-            steps.push_back(OverwriteStep(cluster, server.node()));
+        const Node& node = server.node();
+        if (!server.up() || node.leading() == nullptr || node.id() == leader.id()) continue;
+        // The user should first see that the old leader cannot commit its entry.
+        if (cluster.IsCommitted(node.log(), node.log().last_index()) || count(Kind::kStuck) > 0)
+            steps.push_back(OverwriteStep(cluster, node));
     }
     if (cluster.requests().empty())
         steps.push_back(ProposalStep(cluster, leader, _("Propose a command")));

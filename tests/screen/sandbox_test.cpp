@@ -46,6 +46,44 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
     }
 }
 
+TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a milestone goes there") {
+    session::Session session{ScriptOf("seed 2\ncluster 5 simple\n")};
+    views::UiState ui;
+    InputDriver driver{session, ui};
+    const auto text_in = [&](const render::Rect& area) {
+        driver.DrawFrame();
+        std::string all;
+        for (const DrawnWord& word : ReadFrameText().words) {
+            if (area.Contains(word.box.center())) all += word.text;
+        }
+        return all;
+    };
+    session.document().Play();
+    while (!session.cluster().leader()) session.Advance(raft::sim::kSecond / 10);
+    session.Apply(views::RunCommandText{"put x 1 to leader"});
+    std::string earlier_text;
+    for (int half_seconds = 0; half_seconds < 30; ++half_seconds) {
+        PlayFor(session, raft::sim::kSecond / 2);
+        const render::Rect& dock = ui.layout.tabbed_panel;
+        // The list scrolls below the tabs.
+        const std::string text = text_in({dock.min + render::Vec2{0, 40}, dock.max});
+        CHECK(text.starts_with(earlier_text));
+        earlier_text = text;
+        CHECK(ui.layout.caption.height() == 0);
+        const std::string all = text_in({{}, {1280, 720}});
+        for (const char* const field : {"prevLog", "matchIndex", "lastLog", "leaderCommit"})
+            CHECK(all.find(field) == std::string::npos);
+    }
+    CHECK(earlier_text.find("committedx=1") != std::string::npos);
+    const auto line = FindFrameText("waselected");
+    REQUIRE(line);
+    driver.Click(*line + render::Vec2{2, 4});
+    driver.DrawFrame();
+    CHECK_FALSE(session.playing());
+    REQUIRE(session.cluster().leader());
+    CHECK(session.cluster().server(*session.cluster().leader()).node().commit_index() == 0);
+}
+
 TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
     session::Session session{session::LoadScript("split-vote").value()};
     views::UiState ui;

@@ -81,15 +81,13 @@ LocalizedText DescribeCommittedConfiguration(NodeId leader, const Configuration&
     const FormatArg voters{"voters", ListOfServers(configuration.voters)};
     if (configuration.joint()) {
         return FormatText(
-            _("{server} committed a joint configuration, with the old voters {old} and the new "
-              "voters {voters}."),
+            _("{server} committed a joint configuration. Old voters: {old}. New voters: {voters}."),
             {server, voters, {"old", ListOfServers(configuration.outgoing_voters)}});
     }
-    if (configuration.learners.empty())
-        return FormatText(_("{server} committed a configuration with votes for {voters}."),
-                          {server, voters});
     return FormatText(
-        _("{server} committed a configuration with votes for {voters}, but not for {learners}."),
+        configuration.learners.empty()
+            ? _("{server} committed a new configuration. Voters: {voters}.")
+            : _("{server} committed a new configuration. Voters: {voters}. Learners: {learners}."),
         {server, voters, {"learners", ListOfServers(configuration.learners)}});
 }
 
@@ -200,9 +198,7 @@ void MilestoneWriter::AddNodeEvent(const Event& event, const NodeEvent& body) {
     const NodeId server = *event.server;
     const bool follows_command =
         undescribed_command_ != 0 && Continues(event, MilestoneKind::kAction);
-    if (const auto* const append = std::get_if<AppendJudged>(&body)) {
-        AddAppend(event, *append);
-    } else if (const auto* const change = std::get_if<LogChanged>(&body)) {
+    if (const auto* const change = std::get_if<LogChanged>(&body)) {
         AddLogChange(event, *change);
     } else if (const auto* const commit = std::get_if<CommitAdvanced>(&body)) {
         AddCommit(event, *commit);
@@ -363,8 +359,8 @@ void MilestoneWriter::AddCandidacy(const Event& event, const RoleChanged& body) 
     int& count = election_counts_[*event.server];
     // A won pre-vote and its election are one attempt.
     if (body.reason != RoleReason::kPreVoteWon) count += 1;
-    const bool is_repetition = count > 2 && body.reason == RoleReason::kElectionTimeout;
-    if (is_repetition && count > 3) return;
+    const bool is_repetition = count > 3 && body.reason == RoleReason::kElectionTimeout;
+    if (is_repetition && count > 4) return;
     const MsgId text = is_repetition ? _("{server} kept timing out, and found no leader.")
                        : body.to == Role::kPreCandidate
                            ? _("{server} asked the others whether they would vote for it.")
@@ -423,15 +419,6 @@ void MilestoneWriter::AddMessage(const Event& event, const MessageEvent& body) {
     }
 }
 
-void MilestoneWriter::AddAppend(const Event& event, const AppendJudged& body) {
-    if (body.verdict != AppendVerdict::kAccepted || body.appended_count == 0) return;
-    // A leader's log has every entry of its own term.
-    for (NamedEntry& entry : entries_) {
-        if (entry.id.term == body.term && entry.id.index <= body.prev_log.index + body.entry_count)
-            entry.holders.insert(*event.server);
-    }
-}
-
 void MilestoneWriter::AddLogChange(const Event& event, const LogChanged& body) {
     using enum LogReason;
     const NodeId server = *event.server;
@@ -443,6 +430,14 @@ void MilestoneWriter::AddLogChange(const Event& event, const LogChanged& body) {
         Name({body.last_term, body.last_changed_index}, server,
              body.reason == kNoop ? _("the no-op entry") : _("the new configuration"));
         entries_.back().is_configuration = body.reason == kConfiguration;
+        return;
+    }
+    if (body.reason == kReplicated) {
+        // A log with an entry of some term has all earlier entries of that term (§5.3).
+        for (NamedEntry& entry : entries_) {
+            if (entry.id.term == body.last_term && entry.id.index <= body.last_index)
+                entry.holders.insert(server);
+        }
         return;
     }
     const bool is_empty = body.last_changed_index < body.first_changed_index;

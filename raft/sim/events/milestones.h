@@ -93,7 +93,6 @@ class MilestoneWriter {
     void AddRoleChange(const Event& event, const RoleChanged& body);
     void AddCandidacy(const Event& event, const RoleChanged& body);
     void AddVote(const Event& event, const VoteJudged& body);
-    void AddAppend(const Event& event, const AppendJudged& body);
     void AddLogChange(const Event& event, const LogChanged& body);
     void AddCommit(const Event& event, const CommitAdvanced& body);
     void AddHeldBack(const Event& event, const CommitHeldBack& body);

@@ -1,0 +1,163 @@
+// Tests the milestones of a run, and the suggestions that follow from them.
+#include "raft/sim/events/milestones.h"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <span>
+#include <string>
+
+#include "raft/course/suggestion.h"
+#include "tests/app/helpers.h"
+
+namespace app::milestones_test {
+
+namespace {
+
+namespace views = render::views;
+using raft::sim::kSecond;
+using raft::sim::Milestone;
+using session::Session;
+
+std::string TextOf(std::span<const Milestone> milestones) {
+    std::string text;
+    for (const Milestone& milestone : milestones) text += milestone.text.english() + "\n";
+    return text;
+}
+
+raft::sim::BranchMilestones MilestonesOf(Session& session) {
+    raft::sim::BranchMilestones milestones;
+    milestones.Update(session.history(), session.document().story());
+    return milestones;
+}
+
+std::string TextAfter(const std::string& script) {
+    Session session = PlayedToEnd(script);
+    return TextOf(MilestonesOf(session).all());
+}
+
+constexpr const char* kTwoLeaders =
+    "seed 2\ncluster 5 simple\ntimeout S1\nrun 100ms\nput x 1 to S1\nrun 100ms\n"
+    "partition {S1 S2} {S3 S4 S5}\nput x 2 to S1\ntimeout S3\nrun 300ms\nheal\nrun 200ms\n";
+
+}  // namespace
+
+TEST_CASE("milestones: a partition, two leaders and an overwritten entry, in plain words") {
+    CHECK(TextAfter(kTwoLeaders) ==
+          "S1 started an election for term 1.\n"
+          "S1 was elected leader of term 1 by S1, S3 and S4.\n"
+          "S1 committed the no-op entry, which S1, S3 and S5 had stored.\n"
+          "C1 proposed x=1 to S1.\n"
+          "S1 committed x=1, which S1, S3 and S5 had stored.\n"
+          "The network was partitioned: {S1 S2} {S3 S4 S5}.\n"
+          "C1 proposed x=2 to S1.\n"
+          "S3 started an election for term 2.\n"
+          "S3 was elected leader of term 2 by S3, S4 and S5. S1 had not stepped down.\n"
+          "S3 committed the no-op entry, which S3, S4 and S5 had stored.\n"
+          "S1 could not commit x=2: too few servers had replied.\n"
+          "The network was healed.\n"
+          "The leader overwrote x=2 in S2's log.\n"
+          "S1 learned of term 2 and stepped down.\n"
+          "The leader overwrote x=2 in S1's log.\n");
+}
+
+TEST_CASE("milestones: a snapshot and a membership change") {
+    CHECK(TextAfter("seed 2\ncluster 3 simple\ntimeout S1\nrun 100ms\ncrash S3\nput x 1 to S1\n"
+                    "run 100ms\nsnapshot S1\nrestart S3\nrun 200ms\nadd S4\nrun 500ms\n")
+              .ends_with("S1 replaced entries 1 to 2 with a snapshot.\n"
+                         "S3 restarted with only the state on its disk.\n"
+                         "S3 installed S1's snapshot of entries 1 to 2.\n"
+                         "S1 started a membership change to add S4; new servers first catch up as "
+                         "learners.\n"
+                         "S1 committed a new configuration. Voters: S1, S2 and S3. Learners: S4.\n"
+                         "S4 installed S1's snapshot of entries 1 to 2.\n"
+                         "S1 committed a joint configuration. Old voters: S1, S2 and S3. New "
+                         "voters: S1 to S4.\n"
+                         "S1 committed a new configuration. Voters: S1 to S4.\n"));
+}
+
+TEST_CASE("milestones: a drag across several links is one line") {
+    CHECK(TextAfter("cluster 4\ncut S1 S3\ncut S4 S1\ncut S2 S3\ncut S2 S4\n") ==
+          "The links from S1 and S2 to S3 and S4 were cut in both directions.\n");
+    CHECK(TextAfter("cluster 4\ncut S1 S3\ncut S2 S4\nrun 1ms\ncut S1 S2\n") ==
+          "2 links were cut.\nThe link between S1 and S2 was cut.\n");
+}
+
+TEST_CASE("milestones: neither load nor an isolated server fills the list") {
+    Session session = PlayedToEnd("cluster 5\nrun until leader\nisolate S5\nload 200/s\nrun 5s\n");
+    CHECK(MilestonesOf(session).all().size() < 15);
+}
+
+TEST_CASE("milestones: they do not depend on how a position was reached") {
+    Session session = PlayedToEnd(kTwoLeaders);
+    raft::sim::BranchMilestones followed = MilestonesOf(session);
+    const std::string whole_run = TextOf(followed.all());
+    const auto update = [&] { followed.Update(session.history(), session.document().story()); };
+    for (std::size_t i = followed.all().size(); i-- > 0;) {
+        session.Apply(views::GoToEvent{followed.all()[i].event});
+        update();
+        CHECK(TextOf(followed.all()) == whole_run);
+        CHECK(TextOf(MilestonesOf(session).all()) == whole_run);
+        CHECK(followed.past().size() > i);
+    }
+    // An action in the past leaves the old future behind, and so does one after Undo.
+    for (const char* const line : {"crash S1", "undo", "crash S2", "run 1s"}) {
+        session.Apply(views::RunCommandText{line});
+        update();
+        CHECK(TextOf(followed.all()) == TextOf(MilestonesOf(session).all()));
+    }
+    CHECK(TextOf(followed.all()).find("x=1") == std::string::npos);
+}
+
+TEST_CASE("suggestions: following them shows all of Raft within three minutes") {
+    for (int seed = 1; seed <= 30; ++seed) {
+        const std::string servers = seed % 3 != 0 ? "5" : seed % 2 == 0 ? "3" : "7";
+        CAPTURE(seed);
+        Session session{
+            ScriptOf("seed " + std::to_string(seed) + "\ncluster " + servers + " simple\n")};
+        session.document().Play();
+        raft::sim::BranchMilestones milestones;
+        const auto count = [&](Milestone::Kind kind) {
+            return std::ranges::count(milestones.past(), kind, &Milestone::kind);
+        };
+        raft::sim::Micros real_time = 0;
+        int step_count = 0;
+        // The user looks at the button every two seconds.
+        for (; real_time < 300 * kSecond && count(Milestone::Kind::kConfiguration) < 2;
+             real_time += 2 * kSecond) {
+            for (int frame = 0; frame < 10; ++frame) session.Advance(kSecond / 5);
+            milestones.Update(session.history(), session.document().story());
+            const auto suggestion = raft::course::Suggest(session.cluster(), milestones.past());
+            if (suggestion) session.Apply(suggestion->command);
+            step_count += suggestion ? 1 : 0;
+        }
+        INFO(TextOf(milestones.past()));
+        CHECK(real_time < 180 * kSecond);
+        CHECK(step_count == 8);
+        CHECK(count(Milestone::Kind::kElected) >= 3);
+        CHECK(count(Milestone::Kind::kSnapshotInstalled) >= 1);
+        CHECK(count(Milestone::Kind::kStuck) == 1);
+        CHECK(TextOf(milestones.past()).find("overwrote x=2 in") != std::string::npos);
+    }
+}
+
+TEST_CASE("suggestions: nothing is offered that would not work") {
+    const auto label_after = [](const std::string& script) {
+        Session session = PlayedToEnd(script);
+        const auto suggestion =
+            raft::course::Suggest(session.cluster(), MilestonesOf(session).past());
+        return suggestion ? suggestion->label.english() : "";
+    };
+    const std::string written = " simple\ntimeout S1\nrun 100ms\nput x 1 to S1\nrun 100ms\n";
+    CHECK(label_after("cluster 3" + written) == "Crash the leader, S1");
+    // No other server could be elected.
+    CHECK(label_after("cluster 2" + written) == "Add a server");
+    CHECK(label_after("cluster 3" + written + "pause S2\n") != "Crash the leader, S1");
+    // The election needs no help.
+    CHECK(label_after("cluster 3" + written + "crash S1\n").empty());
+    CHECK(label_after("cluster 3" + written + "crash S1\ncrash S2\n") ==
+          "Restart S1, to regain a majority");
+    CHECK(label_after("cluster 3" + written + "crash S1\ncut S2 S3\n") == "Heal the network");
+}
+
+}  // namespace app::milestones_test
