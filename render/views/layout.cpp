@@ -9,15 +9,18 @@ namespace render::views {
 namespace {
 
 constexpr float kPhoneWidth = 640;
-constexpr float kLowHeight = 600;            // A lower window gets slimmer bars.
-constexpr float kPhoneStageFraction = 0.6F;  // Fraction of the height that stage and dock share.
+constexpr float kLowHeight = 600;  // A lower window gets slimmer bars.
+// On a phone: the shares of the dock and, in Present mode, of the logs in the height that they
+// divide with the stage.
+constexpr float kPhoneDockFraction = 0.45F;
+constexpr float kPhoneLogsFraction = 0.4F;
 constexpr float kSideWidthFraction = 0.406F;
 
 constexpr float kLogHeaderHeight = 70;  // The title and the index row.
 constexpr float kLogRowPreferredHeight = 44;
 constexpr float kLogRowMinHeight = 26;
 constexpr float kDockMinHeight = 236;
-constexpr float kSuggestionHeight = 34;
+constexpr float kSuggestionHeight = 32;
 
 // Remove a strip of this height from the top or bottom of `remaining_area`, and return it.
 Rect CutTop(Rect& remaining_area, float height) {
@@ -81,7 +84,10 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     if (options.action_bar_height && !wide_actions)
         out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
     const float caption_height = options.narration_height > 0 ? options.narration_height
-                                 : options.shows_caption ? (is_low_window ? 46.0F : 54.0F) * scale
+                                 : options.shows_caption      ? (is_phone        ? 40.0F
+                                                                 : is_low_window ? 46.0F
+                                                                                 : 54.0F) *
+                                                               scale
                                                          : 0;
     const float suggestion_height = options.shows_suggestion ? kSuggestionHeight * scale : 0;
     if (is_phone) {
@@ -89,7 +95,7 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
         if (options.shows_side_panels) {
             out.tabbed_panel = CutBottom(
                 remaining_area, (remaining_area.height() - caption_height - suggestion_height) *
-                                    (1 - kPhoneStageFraction));
+                                    kPhoneDockFraction);
         }
     }
     out.caption = CutBottom(remaining_area, caption_height);
@@ -148,9 +154,9 @@ ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOpt
                                                                          : 0);
     if (options.shows_side_panels) {
         const float logs_fraction = options.has_long_logs ? kLongLogsFraction : 0.44F;
-        out.logs = size.x < size.y ? CutBottom(remaining_area,
-                                               remaining_area.height() * (1 - kPhoneStageFraction))
-                                   : CutRight(remaining_area, size.x * logs_fraction);
+        out.logs = size.x < size.y
+                       ? CutBottom(remaining_area, remaining_area.height() * kPhoneLogsFraction)
+                       : CutRight(remaining_area, size.x * logs_fraction);
     }
     out.main_view = remaining_area;
     return out;

@@ -217,6 +217,7 @@ struct CaptionLayout {
     float max_font_size = 0;
     float font_size = 0;
     std::vector<std::string> lines{};
+    double readable_at = 0;  // The `ImGui::GetTime` by which a milestone will have been read.
 };
 
 // Wraps `layout.text` at the largest font size at which all of it fits.
@@ -317,11 +318,16 @@ void DrawCaption(const View& view, const Rect& panel) {
     const float max_font_size = std::max(std::min(available_size.y * 0.45F, available_size.x / 20),
                                          std::min(theme.font_size.body, available_size.y));
     CaptionLayout& layout = view.ViewState<CaptionLayout>();
+    // Milestones can follow each other closely, and are still true a little later.
+    constexpr double kReadingSeconds = 2.5;
+    const bool is_milestone = view.HidesDetails() && NoticeInCaption(view) == nullptr;
+    if (is_milestone && ImGui::GetTime() < layout.readable_at) text = layout.text;
     if (text != layout.text || Distance(available_size, layout.available_size) > 0 ||
         max_font_size != layout.max_font_size) {
         layout = {.text = std::move(text),
                   .available_size = available_size,
-                  .max_font_size = max_font_size};
+                  .max_font_size = max_font_size,
+                  .readable_at = is_milestone ? ImGui::GetTime() + kReadingSeconds : 0};
         FitCaption(view, layout);
     }
     ImguiCanvas canvas = WindowCanvas(view);

@@ -60,7 +60,8 @@ void DrawStoryHead(const View& view, const Rect& rect, const std::string& note) 
         at.x -= canvas.MeasureText(view.Say(label), style).x + theme.spacing.large;
         return TextLink(view, id, view.Say(label), at, style).clicked;
     };
-    if (link("###story-events", ListsEvents(view) ? _("Show milestones") : _("Show events"))) {
+    if (link("###story-events",
+             ListsEvents(view) ? _("Show milestones") : _("Show events and causes"))) {
         ui.lists_events = !ListsEvents(view);
         ui.shows_minor_events = false;
     } else if (ListsEvents(view) &&
