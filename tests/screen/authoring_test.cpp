@@ -28,7 +28,8 @@ TEST_CASE("authoring: the menu leads to a question, whose link keeps it after it
     for (const char* text : {"Onechoiceperserver", "Right", "Addhere"}) Click(driver, text);
     CHECK(session.narration().prompt.english() == "Which log is possible?");
     CHECK(session.narration().choices.size() == 3);
-    CHECK(FindFrameText("Hidden,because").has_value());  // The Rules panel.
+    Click(driver, "Rules");
+    CHECK(FindFrameText("Hidden,because").has_value());
     session.GoToPage(SIZE_MAX);
     ui.toast_text.clear();  // It names the menu too.
     for (const char* text : {"Share", "Copylink"}) Click(driver, text);

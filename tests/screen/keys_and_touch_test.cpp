@@ -419,6 +419,8 @@ TEST_CASE("glossary: the caption and the rules of the sandbox have terms too") {
     Student student(Device::kKeys, "lesson-01-leader-election");
     REQUIRE(student.session.Do(sim::MakeCluster{.use_simple_options = true}).ok());
     student.Look();
+    student.ui.dock_view = views::ViewById("rules");
+    student.Look();
     std::set<bool> in_dock;
     for (const auto& stop : student.ui.keyboard_focus.stops()) {
         if (stop.kind == render::StopKind::kText)

@@ -88,8 +88,8 @@ bool IsName(const std::string& word) {
     if (kNames.contains(word)) return true;
     for (std::size_t i = 0; i < raft::kBugCount; ++i) {
         const std::string name(raft::sim::BugName(static_cast<raft::Bug>(i)));
-        // In the timeline's small font, the space after "break" can be too narrow to be detected.
-        if (word == name || word == "break" + name) return true;
+        // In a small font, the space after the command can be too narrow to be detected.
+        if (word == name || word == "break" + name || word == "fix" + name) return true;
     }
     // S3, x, 40ms, -y, and long values of one letter.
     const bool digit = word.find_first_of("0123456789") != std::string::npos;

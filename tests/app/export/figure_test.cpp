@@ -33,6 +33,7 @@ std::string TriedAs(const std::string& script, const exports::FigureOptions& opt
     session.document().FinishScript();
     views::UiState ui;
     ui.language = language;
+    ui.lists_events = true;
     ui.selected_target = {raft::course::TargetKind::kServer, 0, 0};
     const auto figure = exports::DrawFigure(session, ui, options);
     return figure.ok() ? exports::SvgOf(figure.value()) : figure.error().english();

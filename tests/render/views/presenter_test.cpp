@@ -48,7 +48,7 @@ TEST_CASE("caption: describes commands in sentences") {
     HeadlessScreen screen;
     CHECK(CaptionAfter(screen, "run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
           "The network was partitioned: {S1 S2} {S3 S4 S5}.");
-    CHECK(CaptionAfter(screen, "heal") == "The network was healed: no link is cut.");
+    CHECK(CaptionAfter(screen, "heal") == "The network was healed.");
     CHECK(CaptionAfter(screen, "isolate S2") == "S2 was cut off from all other servers.");
     CHECK(CaptionAfter(screen, "break forget-vote")
               .starts_with("The bug forget-vote was injected. Servers"));

@@ -42,6 +42,7 @@ void Focus(HeadlessScreen& screen, const raft::sim::Event* event) {
 
 TEST_CASE("rules: the highlight follows the focus, or a more recently selected event") {
     HeadlessScreen screen;
+    screen.ui.dock_view = ViewById("rules");
     screen.Play(kElected);
     Focus(screen, Latest<raft::RoleChanged>(screen));
     CHECK(screen.ShowsText("2 of 2 required votes: {S1"));
@@ -57,6 +58,7 @@ TEST_CASE("rules: the highlight follows the focus, or a more recently selected e
 
 TEST_CASE("rules: a chosen handler stays during playback, until the user steps") {
     HeadlessScreen screen;
+    screen.ui.dock_view = ViewById("rules");
     screen.Play(kElected);
     Focus(screen, Latest<raft::VoteJudged>(screen));
     ClickItem(screen, screen.Layout().tabbed_panel, {"###all-rules"});

@@ -59,7 +59,10 @@ TEST_CASE("screen: a tab shows its view, which can be enlarged and put back") {
     CHECK(DockView(screen.ui) == kMainTabs[0]);
     const Rect dock = screen.Layout().tabbed_panel;
     const Rect tabs{dock.min, {dock.max.x, dock.min.y + 36}};
+    ClickItem(screen, tabs, {"rules", "###tab"});
+    CHECK(DockView(screen.ui) == ViewById("rules"));
     ClickItem(screen, tabs, {"story", "###tab"});
+    ClickItem(screen, dock, {"###story-events"});
     screen.Frame();
     CHECK(CountOf<Select>(screen.Click(dock.center())) == 1);
     screen.ui.why_event_id.reset();  // Its card has made the panel taller.

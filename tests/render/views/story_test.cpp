@@ -60,6 +60,7 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
     const raft::sim::StoryLine& sent = lines.back();
     REQUIRE(sent.broadcast_copies.size() == 1);
     screen.ui.stage_view = ViewById("story");
+    screen.ui.lists_events = true;
     screen.Frame();
     screen.Frame();
     CHECK(screen.ShowsText("Also sent to S3."));
@@ -74,6 +75,7 @@ TEST_CASE("event list: a click on a line asks why, on the stage and in the panel
     HeadlessScreen screen;
     Show(screen, kTwoLeaders);
     screen.ui.dock_view = ViewById("story");
+    screen.ui.lists_events = true;
     for (const bool enlarged : {false, true}) {
         screen.ui.stage_view = enlarged ? ViewById("story") : ViewById("ring");
         screen.ui.why_event_id.reset();
