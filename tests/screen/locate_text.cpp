@@ -43,6 +43,7 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     views::UiState ui;
     if (start) ui.Open(views::Page::kStart);
     if (const auto tab = views::FindViewById(panel)) ui.dock_view = *tab;
+    ui.lists_events = panel == "story";
     const bool menu = panel == "menu";
     unsigned server = 0;
     if (menu && std::sscanf(why.c_str(), "S%u@%f,%f", &server, &ui.menu_position.x,

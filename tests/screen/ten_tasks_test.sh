@@ -94,6 +94,7 @@ for _ in $(seq 8); do
 done
 picture task-5-healed
 click 1 "$saved" dock Events
+click 1 "$saved" dock causes
 click 1 "$saved" story rejected
 picture task-6-why
 
