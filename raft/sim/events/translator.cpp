@@ -221,8 +221,8 @@ std::size_t QuotedAtFront(std::string_view text) {
     return 0;
 }
 
-// A name such as "S1 (old)" only adds a remark to the id, which sentences leave out.
-bool IsIdWithRemark(const std::string& name, std::string_view id) {
+// A name such as "S1 (old)" only adds a suffix to the id, which sentences leave out.
+bool IsIdWithSuffix(const std::string& name, std::string_view id) {
     return name.starts_with(id) && !IsWordPart(name[id.size()]);
 }
 
@@ -255,7 +255,7 @@ std::string WithNamedArguments(std::string line, const std::vector<std::string>&
         while (IsWordPart(line[at + length])) length += 1;
         const std::string id = line.substr(at, length);
         const std::string* const name = CustomName(id, &names);
-        if (name == nullptr || IsIdWithRemark(*name, id)) continue;
+        if (name == nullptr || IsIdWithSuffix(*name, id)) continue;
         const std::optional<Command> command = ParseWithNames(line, names);
         if (!command) break;
         // A word is a server argument if the name means the same in its place.
@@ -287,7 +287,7 @@ std::string WithCustomNames(std::string_view text, const std::vector<std::string
         while (IsWordPart(text[0]) && length < text.size() && IsWordPart(text[length])) length += 1;
         const std::string_view word = text.substr(0, length);
         const std::string* const name = CustomName(word, &names);
-        const bool keeps_word = name == nullptr || IsIdWithRemark(*name, word);
+        const bool keeps_word = name == nullptr || IsIdWithSuffix(*name, word);
         renamed += keeps_word ? word : std::string_view(*name);
         text.remove_prefix(length);
     }

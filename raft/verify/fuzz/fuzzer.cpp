@@ -1228,7 +1228,7 @@ class FuzzRun {
     // ---- Delivering a message late ----
 
     // Provokes a message and keeps it, or a copy, in the network while the cluster moves on. Then
-    // delivers it, and tests with reads and an election whether that has done any harm.
+    // delivers it, and tests with reads and an election whether that has caused a violation.
     void DeliverLate() {
         using enum MessageType;
         if (!EstablishLeader()) return;

@@ -56,7 +56,7 @@ TEST_CASE("names: a name such as S1 hides that id only in the window") {
     CHECK(WithOwnNames("S1 voted for S2.", cluster) == "S0 voted for S1.");
 }
 
-TEST_CASE("names: a series continues, and a sentence leaves out a remark after an id") {
+TEST_CASE("names: a series continues, and a sentence leaves out a suffix after an id") {
     Cluster cluster({.voter_count = 3});
     DoAll(cluster, R"x(name S1 "S1 (old)"; name S2 "P2"; name S3 "P3")x");
     CHECK(WithOwnNames("S1, S2 and S4", cluster) == "S1, P2 and P4");
