@@ -40,11 +40,13 @@ Suggestion SuggestionFor(const MsgId& label, NodeId server, sim::Command command
     return {FormatText(label, {{"server", PrintServer(server)}}), std::move(command)};
 }
 
-// Whether the cluster has a leader that has committed its whole log.
+// Whether the cluster has a leader that has committed all entries of its own term.
 bool HasWorkingLeader(const sim::Cluster& cluster) {
     if (!cluster.leader()) return false;
     const Node& leader = cluster.server(*cluster.leader()).node();
-    return leader.commit_index() == leader.log().last_index() && !leader.leading()->pending_change;
+    const EntryId last = leader.log().last();
+    return (leader.commit_index() == last.index || last.term < leader.current_term()) &&
+           !leader.leading()->pending_change;
 }
 
 auto HasLeaderAfter(Term term) {
@@ -73,6 +75,13 @@ SuggestedSteps RepairSteps(const sim::Cluster& cluster) {
         steps.push_back({SuggestionFor(_("Restart {server}, to regain a majority"), server.id(),
                                        sim::Restart{server.id()}),
                          HasWorkingLeader});
+    }
+    // If no single repair is enough, any restart is a beginning.
+    const auto crashed = std::ranges::find(cluster.servers(), false, &sim::Server::up);
+    if (crashed != cluster.servers().end()) {
+        const NodeId id = crashed->id();
+        steps.push_back({SuggestionFor(_("Restart {server}"), id, sim::Restart{id}),
+                         [id](const sim::Cluster& later) { return later.server(id).up(); }});
     }
     return steps;
 }
@@ -130,6 +139,29 @@ SuggestedStep PartitionStep(const Node& leader) {
             }};
 }
 
+// The steps that lead out of a partition, by way of an overwritten entry if there are two leaders.
+// REQUIRES: `HasWorkingLeader(cluster)`.
+SuggestedSteps PartitionedSteps(const sim::Cluster& cluster, bool has_seen_stuck_entry) {
+    const Node& leader = cluster.server(*cluster.leader()).node();
+    const SuggestedStep proposal =
+        ProposalStep(cluster, leader, _("Propose a command to {server}"));
+    // A leader that cannot commit is about to be replaced.
+    if (!cluster.network().has_cuts() || !Works(proposal, cluster)) return {};
+    SuggestedSteps steps;
+    for (const sim::Server& server : cluster.servers()) {
+        const Node& node = server.node();
+        if (!server.up() || node.leading() == nullptr || node.id() == leader.id()) continue;
+        // The user should first see that the old leader cannot commit its entry.
+        if (!cluster.IsCommitted(node.log(), node.log().last_index()) && !has_seen_stuck_entry)
+            return {};
+        steps.push_back(OverwriteStep(cluster, node));
+        // Without a no-op, the new leader has nothing to overwrite the entry with.
+        if (leader.log().last().term < leader.current_term()) steps.push_back(proposal);
+    }
+    steps.push_back({{_("Heal the network"), sim::Heal{}}, HasWorkingLeader});
+    return steps;
+}
+
 // REQUIRES: `HasWorkingLeader(cluster)`.
 SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::Milestone> milestones) {
     using Kind = sim::Milestone::Kind;
@@ -141,14 +173,7 @@ SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::Miles
     const auto crashed = std::ranges::find_if(cluster.servers(), [&](const sim::Server& server) {
         return !server.up() && Contains(voters, server.id());
     });
-    SuggestedSteps steps;
-    for (const sim::Server& server : cluster.servers()) {
-        const Node& node = server.node();
-        if (!server.up() || node.leading() == nullptr || node.id() == leader.id()) continue;
-        // The user should first see that the old leader cannot commit its entry.
-        if (cluster.IsCommitted(node.log(), node.log().last_index()) || count(Kind::kStuck) > 0)
-            steps.push_back(OverwriteStep(cluster, node));
-    }
+    SuggestedSteps steps = PartitionedSteps(cluster, count(Kind::kStuck) > 0);
     if (cluster.requests().empty())
         steps.push_back(ProposalStep(cluster, leader, _("Propose a command")));
     if (!steps.empty() || cluster.network().has_cuts()) return steps;
@@ -164,14 +189,15 @@ SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::Miles
              has_caught_up});
         return steps;
     }
-    if (count(Kind::kElected) < 2 || count(Kind::kSnapshotInstalled) == 0) {
+    // What has not led to its goal in a few attempts is given up.
+    if (count(Kind::kElected) < (count(Kind::kSnapshotInstalled) == 0 ? 4 : 2)) {
         steps.push_back(
             {SuggestionFor(_("Crash the leader, {server}"), leader.id(), sim::Crash{leader.id()}),
              HasLeaderAfter(leader.current_term())});
     }
     // With CheckQuorum, the old leader steps down at about the time that the new one is elected.
-    if (count(Kind::kOverwritten) == 0 && !cluster.options().node.check_quorum &&
-        voters.size() >= 3 && Contains(voters, leader.id()))
+    if (count(Kind::kOverwritten) == 0 && count(Kind::kSteppedDown) < 3 &&
+        !cluster.options().node.check_quorum && voters.size() >= 3 && Contains(voters, leader.id()))
         steps.push_back(PartitionStep(leader));
     if (count(Kind::kConfiguration) == 0) {
         const NodeId id{static_cast<std::uint32_t>(cluster.servers().size() + 1)};

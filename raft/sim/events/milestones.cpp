@@ -118,6 +118,10 @@ LocalizedText DescribeCommand(const Command& command) {
                             *cut);
     }
     if (command.Is<ChangeMembers>()) return _("A membership change was requested.");
+    if (const auto* const transfer = command.As<TransferLeadershipCommand>()) {
+        return FormatText(_("A transfer of leadership to {server} was requested."),
+                          {{"server", PrintServer(transfer->target)}});
+    }
     const auto* const heal = command.As<Heal>();
     if (heal == nullptr)
         return FormatText(_("The command \"{text}\" was executed."), {{"text", Print(command)}});
@@ -144,7 +148,6 @@ void MilestoneWriter::Write(const Event& event, MilestoneKind kind, Tone tone, L
     revision_ += 1;
     undescribed_command_ = 0;
     cut_links_.clear();
-    committed_names_.clear();
 }
 
 void MilestoneWriter::Reword(const Event& event, LocalizedText text) {
@@ -171,8 +174,6 @@ void MilestoneWriter::Add(const Event& event) {
         AddNodeEvent(event, *node_event);
     } else if (const auto* const fired = std::get_if<TimerFired>(&event.body)) {
         if (fired->timer == Timer::kHeartbeat) AddHeartbeatRound(event);
-    } else if (const auto* const applied = std::get_if<AppliedEvent>(&event.body)) {
-        AddApplied(event, *applied);
     } else if (const auto* const request = std::get_if<RequestEvent>(&event.body)) {
         AddRequest(event, *request);
     } else if (const auto* const command = std::get_if<CommandEvent>(&event.body)) {
@@ -226,14 +227,17 @@ void MilestoneWriter::AddNodeEvent(const Event& event, const NodeEvent& body) {
                           {"leader", PrintServer(snapshot->leader)},
                           {"entries", EntriesByIndex(1, snapshot->last_included.index)}}),
               snapshot->term);
+    } else if (const auto* const transfer = std::get_if<TransferEvent>(&body)) {
+        if (transfer->reason != TransferReason::kAborted) return;
+        Write(event, MilestoneKind::kOther, Tone::kBad,
+              FormatText(
+                  _("{server} gave up transferring leadership to {target}."),
+                  {{"server", PrintServer(server)}, {"target", PrintServer(transfer->target)}}));
     } else {
         const auto* const catch_up = std::get_if<CatchUpEvent>(&body);
-        const auto* const transfer = std::get_if<TransferEvent>(&body);
         if (std::holds_alternative<ChangeJudged>(body) ||
             (catch_up != nullptr && (catch_up->reason == CatchUpReason::kTooSlow ||
-                                     catch_up->reason == CatchUpReason::kAbandoned)) ||
-            (transfer != nullptr &&
-             (follows_command || transfer->reason == TransferReason::kAborted)))
+                                     catch_up->reason == CatchUpReason::kAbandoned)))
             WriteEffect(event, Describe(event).tone, DescribeInAllLanguages(event));
     }
 }
@@ -298,7 +302,7 @@ void MilestoneWriter::AddRequest(const Event& event, const RequestEvent& body) {
     if (request == requests_.end()) return;
     request->id = body.request_id;
     if (body.step == RequestStep::kAppended)
-        Name(body.entry_id, *event.server, LocalizedText(request->label));
+        Name(event, body.entry_id, LocalizedText(request->label));
     if (body.step != RequestStep::kAnswered) return;
     // The milestones of a write's entry already say whether it was committed or overwritten.
     const bool is_known = !body.read_mode && (body.status == RequestStatus::kDone ||
@@ -387,18 +391,39 @@ void MilestoneWriter::AddVote(const Event& event, const VoteJudged& body) {
 
 // ---- Entries ----
 
-void MilestoneWriter::Name(EntryId id, NodeId leader, LocalizedText name) {
-    Remember(entries_, {.id = id, .name = std::move(name), .leader = leader, .holders = {leader}});
+void MilestoneWriter::Name(const Event& event, EntryId id, LocalizedText name) {
+    Remember(entries_, {.id = id,
+                        .name = std::move(name),
+                        .appended_at = event.at,
+                        .leader = *event.server,
+                        .holders = {*event.server}});
 }
 
-MilestoneWriter::NamedEntry* MilestoneWriter::FindEntry(EntryId id) {
-    const auto entry = std::ranges::find(entries_, id, &NamedEntry::id);
-    return entry == entries_.end() ? nullptr : &*entry;
+std::vector<const MilestoneWriter::NamedEntry*> MilestoneWriter::NamedIn(NodeId server, Index first,
+                                                                         Index last) const {
+    std::vector<const NamedEntry*> found;
+    for (const NamedEntry& entry : entries_) {
+        if (entry.id.index >= first && entry.id.index <= last && entry.holders.contains(server))
+            found.push_back(&entry);
+    }
+    return found;
+}
+
+LocalizedText MilestoneWriter::NameOfEntries(NodeId server, Index first, Index last) const {
+    std::vector<LocalizedText> names;
+    for (const NamedEntry* const entry : NamedIn(server, first, last)) {
+        if (std::ranges::count(names, entry->name) == 0) names.push_back(entry->name);
+    }
+    if (names.empty() || names.size() > kNamedEntriesMax) return EntriesByIndex(first, last);
+    if (names.size() == last - first + 1) return JoinWithAnd(names);
+    return FormatText(_("{entries} (including {names})"),
+                      {{"entries", EntriesByIndex(first, last)}, {"names", JoinWithAnd(names)}});
 }
 
 void MilestoneWriter::AddMessage(const Event& event, const MessageEvent& body) {
     const Message& message = body.message;
-    const bool is_loss = body.fate == MessageFate::kLost || body.fate == MessageFate::kDropped;
+    if (body.fate == MessageFate::kSent && body.due_at)
+        longest_latency_ = std::max(longest_latency_, *body.due_at - body.sent_at);
     if (body.fate == MessageFate::kDropped && undescribed_command_ != 0) {
         WriteEffect(
             event, Tone::kBad,
@@ -406,11 +431,9 @@ void MilestoneWriter::AddMessage(const Event& event, const MessageEvent& body) {
                        {{"from", PrintServer(message.from)}, {"to", PrintServer(message.to)}}));
     }
     const auto* const append = std::get_if<AppendEntries>(&message.body);
-    if (!is_loss && (append == nullptr || append->entries.empty())) return;
+    if (append == nullptr || append->entries.empty()) return;
     for (NamedEntry& entry : entries_) {
-        if (is_loss && (entry.leader == message.from || entry.leader == message.to))
-            entry.was_lost = true;
-        if (append == nullptr || entry.id.index <= append->prev_log.index) continue;
+        if (!entry.is_configuration || entry.id.index <= append->prev_log.index) continue;
         const Index offset = entry.id.index - append->prev_log.index - 1;
         if (offset >= append->entries.size() || append->entries[offset].term != entry.id.term)
             continue;
@@ -427,7 +450,7 @@ void MilestoneWriter::AddLogChange(const Event& event, const LogChanged& body) {
         if (first_appended_index_.size() > kRememberedMax)
             first_appended_index_.erase(first_appended_index_.begin());
         if (body.reason == kProposed) return;
-        Name({body.last_term, body.last_changed_index}, server,
+        Name(event, {body.last_term, body.last_changed_index},
              body.reason == kNoop ? _("the no-op entry") : _("the new configuration"));
         entries_.back().is_configuration = body.reason == kConfiguration;
         return;
@@ -442,68 +465,58 @@ void MilestoneWriter::AddLogChange(const Event& event, const LogChanged& body) {
     }
     const bool is_empty = body.last_changed_index < body.first_changed_index;
     if (is_empty || (!body.is_truncation() && body.reason != kInstalled)) return;
-    std::vector<LocalizedText> names;
-    for (NamedEntry& entry : entries_) {
-        if (entry.id.index >= body.first_changed_index && entry.holders.erase(server) > 0)
-            names.push_back(entry.name);
+    if (body.reason == kConflict) {
+        Write(event, MilestoneKind::kOverwritten, Tone::kBad,
+              FormatText(_("The leader overwrote {entries} in {server}'s log."),
+                         {{"server", PrintServer(server)},
+                          {"entries", NameOfEntries(server, body.first_changed_index,
+                                                    body.last_changed_index)}}));
     }
-    if (body.reason != kConflict) return;
-    const bool has_names = !names.empty() && names.size() <= kNamedEntriesMax;
-    Write(event, MilestoneKind::kOverwritten, Tone::kBad,
-          FormatText(_("The leader overwrote {entries} in {server}'s log."),
-                     {{"server", PrintServer(server)},
-                      {"entries", has_names ? JoinWithAnd(names)
-                                            : EntriesByIndex(body.first_changed_index,
-                                                             body.last_changed_index)}}));
+    for (NamedEntry& entry : entries_) {
+        if (entry.id.index >= body.first_changed_index) entry.holders.erase(server);
+    }
 }
 
 void MilestoneWriter::AddCommit(const Event& event, const CommitAdvanced& body) {
-    if (body.reason == CommitReason::kGiven) committed_index_ = std::max(committed_index_, body.to);
+    const NodeId server = *event.server;
+    // A new leader commits again what it did not know to be committed.
+    const Index first = std::max(committed_index_, body.from) + 1;
+    committed_index_ = std::max(committed_index_, body.to);
     if (body.reason != CommitReason::kMajority && body.reason != CommitReason::kAnyTerm) return;
-    committer_ = *event.server;
-    commit_ = body;
     for (NamedEntry& entry : entries_) {
-        if (entry.leader == committer_ && entry.id.index <= body.to) entry.is_pending = false;
+        if (entry.leader == server && entry.id.index <= body.to) entry.is_pending = false;
     }
-}
-
-void MilestoneWriter::AddApplied(const Event& event, const AppliedEvent& body) {
-    if (event.server != committer_ || body.restored_snapshot || body.index <= commit_.from ||
-        body.index > commit_.to || body.index <= committed_index_)
+    if (first > body.to) return;
+    const std::vector<const NamedEntry*> named = NamedIn(server, first, body.to);
+    // A leader's own entries without a name belong to generated load, or open a session.
+    const auto first_appended = first_appended_index_.find(body.entry_term);
+    if (named.empty() && first_appended != first_appended_index_.end() &&
+        first >= first_appended->second)
         return;
-    committed_index_ = body.index;
-    const NamedEntry* const entry = FindEntry({body.term, body.index});
-    if (entry != nullptr && entry->is_configuration) {
-        return Write(
-            event, MilestoneKind::kConfiguration, Tone::kGood,
-            entry->configuration
-                ? DescribeCommittedConfiguration(committer_, *entry->configuration)
-                : FormatText(_("{server} committed {entries}."),
-                             {{"server", PrintServer(committer_)}, {"entries", entry->name}}),
-            commit_.entry_term);
+    const auto has_configuration = [](const NamedEntry* entry) {
+        return entry->configuration.has_value();
+    };
+    if (named.empty() || !std::ranges::all_of(named, has_configuration)) {
+        const std::vector<NodeId> holders = NameableServers(body.stored_by_mask);
+        Write(event, MilestoneKind::kCommitted, Tone::kGood,
+              FormatText(holders.empty()
+                             ? _("{server} committed {entries}.")
+                             : _("{server} committed {entries}, which {holders} had stored."),
+                         {{"server", PrintServer(server)},
+                          {"entries", NameOfEntries(server, first, body.to)},
+                          {"holders", ListOfServers(holders)}}),
+              body.entry_term);
     }
-    // An entry without a name belongs to generated load or opens a session, unless it was given.
-    const auto first_appended = first_appended_index_.find(body.term);
-    if (entry == nullptr && first_appended != first_appended_index_.end() &&
-        body.index >= first_appended->second)
-        return;
-    if (committed_names_.empty() || !Continues(event, MilestoneKind::kCommitted)) {
-        Write(event, MilestoneKind::kCommitted, Tone::kGood, {}, commit_.entry_term);
-        first_committed_index_ = body.index;
+    const auto latest = std::find_if(named.rbegin(), named.rend(), has_configuration);
+    if (latest == named.rend()) return;
+    LocalizedText text = DescribeCommittedConfiguration(server, *(*latest)->configuration);
+    // An event has at most one milestone.
+    if (!milestones_.empty() && milestones_.back().event == event.id) {
+        text = FormatText(_("{sentence} {next}"),
+                          {{"sentence", milestones_.back().text}, {"next", text}});
+        milestones_.pop_back();
     }
-    if (committed_names_.size() <= kNamedEntriesMax) {
-        committed_names_.push_back(entry != nullptr ? entry->name
-                                                    : EntriesByIndex(body.index, body.index));
-    }
-    const std::vector<NodeId> holders = NameableServers(commit_.stored_by_mask);
-    Reword(event, FormatText(holders.empty()
-                                 ? _("{server} committed {entries}.")
-                                 : _("{server} committed {entries}, which {holders} had stored."),
-                             {{"server", PrintServer(committer_)},
-                              {"entries", committed_names_.size() <= kNamedEntriesMax
-                                              ? JoinWithAnd(committed_names_)
-                                              : EntriesByIndex(first_committed_index_, body.index)},
-                              {"holders", ListOfServers(holders)}}));
+    Write(event, MilestoneKind::kConfiguration, Tone::kGood, std::move(text), body.entry_term);
 }
 
 void MilestoneWriter::AddHeldBack(const Event& event, const CommitHeldBack& body) {
@@ -516,25 +529,24 @@ void MilestoneWriter::AddHeldBack(const Event& event, const CommitHeldBack& body
     if (body.reason != HoldBackReason::kOlderTerm ||
         std::exchange(held_back_entry_, held_back) == held_back)
         return;
-    const NamedEntry* const entry = FindEntry({body.entry_term, body.index});
     Write(event, MilestoneKind::kStuck, Tone::kNotable,
-          FormatText(
-              _("{server} did not commit {entry} yet: a majority had it, but it was from an "
-                "earlier term."),
-              {{"server", PrintServer(*event.server)},
-               {"entry", entry != nullptr ? entry->name : EntriesByIndex(body.index, body.index)}}),
+          FormatText(_("{server} did not commit {entry} yet: a majority had it, but it was from an "
+                       "earlier term."),
+                     {{"server", PrintServer(*event.server)},
+                      {"entry", NameOfEntries(*event.server, body.index, body.index)}}),
           body.current_term);
 }
 
-// On a working network, an entry is acknowledged before the second heartbeat after it. Requiring a
-// lost message as well keeps a network that is merely slow from counting.
+// An entry is stuck once its leader has had the time for two round trips, and has repeated itself.
 void MilestoneWriter::AddHeartbeatRound(const Event& event) {
-    constexpr int kStuckRounds = 2;
+    constexpr int kStuckRounds = 3;
     std::vector<LocalizedText> names;
     for (NamedEntry& entry : entries_) {
         if (!entry.is_pending || entry.leader != event.server) continue;
         entry.heartbeat_rounds += 1;
-        if (entry.heartbeat_rounds < kStuckRounds || !entry.was_lost) continue;
+        if (entry.heartbeat_rounds < kStuckRounds ||
+            event.at - entry.appended_at <= 4 * longest_latency_)
+            continue;
         entry.is_pending = false;
         if (names.size() < kNamedEntriesMax) names.push_back(entry.name);
     }

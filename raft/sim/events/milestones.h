@@ -73,14 +73,14 @@ class MilestoneWriter {
     struct NamedEntry {
         EntryId id{};
         LocalizedText name{};
+        Micros appended_at = 0;
         NodeId leader{};             // The server that appended it.
         std::set<NodeId> holders{};  // The servers that are known to have it.
         bool is_configuration = false;
         std::optional<Configuration> configuration{};  // Known once it has been sent.
         // Its leader has neither committed it nor been reported unable to.
         bool is_pending = true;
-        bool was_lost = false;     // One of its leader's messages has been lost since.
-        int heartbeat_rounds = 0;  // Of its leader, since.
+        int heartbeat_rounds = 0;  // Of its leader, while it is pending.
     };
 
     void AddNodeEvent(const Event& event, const NodeEvent& body);
@@ -89,7 +89,6 @@ class MilestoneWriter {
     void AddRequest(const Event& event, const RequestEvent& body);
     void AddMessage(const Event& event, const MessageEvent& body);
     void AddHeartbeatRound(const Event& event);
-    void AddApplied(const Event& event, const AppliedEvent& body);
     void AddRoleChange(const Event& event, const RoleChanged& body);
     void AddCandidacy(const Event& event, const RoleChanged& body);
     void AddVote(const Event& event, const VoteJudged& body);
@@ -97,8 +96,12 @@ class MilestoneWriter {
     void AddCommit(const Event& event, const CommitAdvanced& body);
     void AddHeldBack(const Event& event, const CommitHeldBack& body);
 
-    void Name(EntryId id, NodeId leader, LocalizedText name);
-    [[nodiscard]] NamedEntry* FindEntry(EntryId id);
+    // Names the entry that `event` has appended.
+    void Name(const Event& event, EntryId id, LocalizedText name);
+    // Return the named entries of `server`'s log in [`first`, `last`], and that range in words.
+    [[nodiscard]] std::vector<const NamedEntry*> NamedIn(NodeId server, Index first,
+                                                         Index last) const;
+    [[nodiscard]] LocalizedText NameOfEntries(NodeId server, Index first, Index last) const;
     // Whether the last milestone is of this kind, and at the time of `event`.
     [[nodiscard]] bool Continues(const Event& event, Milestone::Kind kind) const;
     void Write(const Event& event, Milestone::Kind kind, Tone tone, LocalizedText text,
@@ -124,13 +127,9 @@ class MilestoneWriter {
     std::map<NodeId, ServerMask> voters_by_candidate_{};
     Term refused_term_ = 0;  // The latest term with a `kVoteRefused`.
 
-    // A leader's latest commit. Only applying its entries reveals their terms.
-    NodeId committer_{};
-    CommitAdvanced commit_{};
-    Index committed_index_ = 0;                     // The highest that has been reported or given.
-    std::vector<LocalizedText> committed_names_{};  // Of the last milestone.
-    Index first_committed_index_ = 0;               // Likewise.
-    EntryId held_back_entry_{};                     // The latest, with its leader's term.
+    Micros longest_latency_ = 0;  // Of any message so far.
+    Index committed_index_ = 0;   // The highest commitIndex so far.
+    EntryId held_back_entry_{};   // The latest, with its leader's term.
 };
 
 // The milestones of a history's current branch, before and after its cursor.

@@ -4,7 +4,6 @@
 #include <array>
 #include <cmath>
 #include <cstdint>
-#include <cstdlib>
 #include <optional>
 #include <span>
 #include <string>
@@ -180,7 +179,8 @@ std::string WaitingText(const View& view, const raft::MembershipChange& change) 
 const std::optional<raft::course::Suggestion>& CurrentSuggestion(const View& view) {
     struct Cache {
         std::array<std::uint64_t, 4> version{};
-        Micros found_at = 0;
+        Micros first_tried_at = 0;
+        Micros retry_at = 0;
         std::optional<raft::course::Suggestion> suggestion{};
     };
     auto& cache = view.SessionViewState<Cache>();
@@ -189,11 +189,13 @@ const std::optional<raft::course::Suggestion>& CurrentSuggestion(const View& vie
     const std::array<std::uint64_t, 4> version{milestones.revision(), milestones.past().size(),
                                                history.position().action_count,
                                                history.jump_count()};
-    const bool is_retry_due =
-        !cache.suggestion && 2 * std::abs(history.now() - cache.found_at) >=
-                                 view.cluster.options().node.heartbeat_interval;
-    if (version == cache.version && !is_retry_due) return cache.suggestion;
-    cache = {version, history.now()};
+    // Without a suggestion, it looks again at growing intervals.
+    const bool is_same = version == cache.version;
+    if (is_same && (cache.suggestion || history.now() < cache.retry_at)) return cache.suggestion;
+    const Micros first_tried_at = is_same ? cache.first_tried_at : history.now();
+    cache = {version, first_tried_at,
+             history.now() + (history.now() - first_tried_at) / 4 +
+                 view.cluster.options().latency.high + 1};
     // In the past, the run already has a next step.
     if (milestones.past().size() == milestones.all().size())
         cache.suggestion = raft::course::Suggest(view.cluster, milestones.past());

@@ -36,6 +36,7 @@ std::string TextAfter(const std::string& script) {
     return TextOf(MilestonesOf(session).all());
 }
 
+constexpr const char* kElected = "cluster 3 simple\ntimeout S1\nrun until commit 1\nrun 100ms\n";
 constexpr const char* kTwoLeaders =
     "seed 2\ncluster 5 simple\ntimeout S1\nrun 100ms\nput x 1 to S1\nrun 100ms\n"
     "partition {S1 S2} {S3 S4 S5}\nput x 2 to S1\ntimeout S3\nrun 300ms\nheal\nrun 200ms\n";
@@ -88,6 +89,28 @@ TEST_CASE("milestones: neither load nor an isolated server fills the list") {
     CHECK(MilestonesOf(session).all().size() < 15);
 }
 
+TEST_CASE("milestones: an entry is stuck only if it lacks a majority, whatever the cause") {
+    const auto is_stuck = [](const std::string& fault) {
+        return TextAfter(kElected + fault + "run 60ms\nput x 1\nrun 500ms\n")
+                   .find("could not commit x=1") != std::string::npos;
+    };
+    CHECK(is_stuck("pause S2\npause S3\n"));
+    CHECK(is_stuck("crash S2\ncrash S3\n"));
+    CHECK_FALSE(is_stuck("crash S3\nset heartbeat 10ms\n"));
+    CHECK_FALSE(is_stuck("crash S3\nset latency 50ms..60ms\n"));
+}
+
+TEST_CASE("milestones: a commit is reported when it happens, and an overwrite in full") {
+    const auto has = [](const std::string& script, const char* text) {
+        return TextAfter(kElected + script).find(text) != std::string::npos;
+    };
+    CHECK(has("set apply manual\nput x 1\nrun 100ms\n", "S1 committed x=1"));
+    CHECK(
+        has("isolate S1\nload 200/s for 100ms\nrun 30ms\nput x 1 to S1\nrun 1s\nheal\nrun 200ms\n",
+            "(including x=1) in S1's log"));
+    CHECK_FALSE(has("transfer S2\nrun 300ms\n", "matchIndex"));
+}
+
 TEST_CASE("milestones: they do not depend on how a position was reached") {
     Session session = PlayedToEnd(kTwoLeaders);
     raft::sim::BranchMilestones followed = MilestonesOf(session);
@@ -112,9 +135,10 @@ TEST_CASE("milestones: they do not depend on how a position was reached") {
 TEST_CASE("suggestions: following them shows all of Raft within three minutes") {
     for (int seed = 1; seed <= 30; ++seed) {
         const std::string servers = seed % 3 != 0 ? "5" : seed % 2 == 0 ? "3" : "7";
+        const bool has_noop = seed % 5 != 0;
         CAPTURE(seed);
-        Session session{
-            ScriptOf("seed " + std::to_string(seed) + "\ncluster " + servers + " simple\n")};
+        Session session{ScriptOf("seed " + std::to_string(seed) + "\ncluster " + servers +
+                                 " simple\nset noop " + (has_noop ? "on\n" : "off\n"))};
         session.document().Play();
         raft::sim::BranchMilestones milestones;
         const auto count = [&](Milestone::Kind kind) {
@@ -133,11 +157,12 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
         }
         INFO(TextOf(milestones.past()));
         CHECK(real_time < 180 * kSecond);
-        CHECK(step_count == 8);
+        CHECK(step_count == (has_noop ? 8 : 10));
         CHECK(count(Milestone::Kind::kElected) >= 3);
         CHECK(count(Milestone::Kind::kSnapshotInstalled) >= 1);
         CHECK(count(Milestone::Kind::kStuck) == 1);
-        CHECK(TextOf(milestones.past()).find("overwrote x=2 in") != std::string::npos);
+        CHECK(TextOf(milestones.past()).find(has_noop ? "overwrote x=2 in" : "overwrote x=3 in") !=
+              std::string::npos);
     }
 }
 
@@ -158,6 +183,8 @@ TEST_CASE("suggestions: nothing is offered that would not work") {
     CHECK(label_after("cluster 3" + written + "crash S1\ncrash S2\n") ==
           "Restart S1, to regain a majority");
     CHECK(label_after("cluster 3" + written + "crash S1\ncut S2 S3\n") == "Heal the network");
+    CHECK(label_after("cluster 3" + written + "cut S2 S3\n") == "Heal the network");
+    CHECK(label_after("cluster 3" + written + "crash S1\ncrash S2\ncrash S3\n") == "Restart S1");
 }
 
 }  // namespace app::milestones_test
