@@ -264,6 +264,12 @@ std::vector<OutputFile> ExamSourceFiles(const raft::course::Exam& exam,
         }
         key_body += KeySource(templates, exam, variant, options.command);
     }
+    // The LaTeX and the Markdown version of an exam can share the folder.
+    if (!files.empty()) {
+        files.push_back(ManifestOf(files, options.exam_path.substr(0, name_start) + figure_folder +
+                                              "/.raftarium-" +
+                                              std::string(templates.figure_extension.substr(1))));
+    }
     files.push_back({options.exam_path, Document(templates, body, options.paper)});
     files.push_back({options.key_path, Document(templates, key_body, options.paper)});
     return files;

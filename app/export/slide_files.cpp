@@ -560,6 +560,7 @@ std::vector<OutputFile> MarkdownFiles(const Deck& deck, const std::string& folde
         if (deck.slides[i].content.bullet_points.empty())
             files.push_back({SlideImageName(deck, i, ".svg"), SvgOf(deck.slides[i].figure)});
     }
+    files.push_back(ManifestOf(files, ".raftarium-slides"));
     for (OutputFile& file : files) file.path = (std::filesystem::path(folder) / file.path).string();
     return files;
 }

@@ -25,7 +25,7 @@ namespace app::exports {
 [[nodiscard]] std::string MarkdownText(std::string_view text);
 
 // Returns the files for `folder`: slide-NN.svg for each figure, marp.md, quarto.qmd, and reveal.md
-// with the page reveal.html that shows it.
+// with the page reveal.html that shows it. The last is their manifest.
 [[nodiscard]] std::vector<OutputFile> MarkdownFiles(const Deck& deck, const std::string& folder);
 
 }  // namespace app::exports
