@@ -602,8 +602,9 @@ Result<int> GradeMain(CommandLine& args) {
     if (lesson_source.empty())
         return Error{_("grade needs the assigned lesson: add --lesson with its file or id")};
     // A built-in id comes first, because an upload in the current directory could have that name.
-    const auto lesson = session::FindScenario(lesson_source) ? session::LoadBuiltin(lesson_source)
-                                                             : session::LoadScript(lesson_source);
+    const auto lesson = session::FindScenario(session::ScenarioIdOf(lesson_source))
+                            ? session::LoadBuiltin(lesson_source)
+                            : session::LoadScript(lesson_source);
     if (!lesson.ok()) return Error{lesson.error()};
 
     std::vector<std::string> inputs;

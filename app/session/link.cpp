@@ -333,12 +333,13 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
         return Error{_("--base must be the URL of the web app, such as https://example.org/raft/")};
     }
     std::error_code error;
-    const bool is_file = std::filesystem::exists(source, error);
+    const bool is_file =
+        std::filesystem::exists(source, error) && !std::filesystem::is_directory(source, error);
     if (!is_file) {
         if (const auto script = LoadScript(source); !script.ok()) return Error{script.error()};
     }
     // Read a file only once, because it may be a pipe.
-    const auto builtin = is_file ? std::nullopt : FindScenario(source);
+    const auto builtin = is_file ? std::nullopt : FindScenario(ScenarioIdOf(source));
     auto text = builtin ? Result<std::string>(std::string(*builtin)) : ReadScriptFile(source);
     if (!text.ok()) return text;
     if (const auto script = LoadScriptText(source, text.value()); !script.ok())

@@ -205,7 +205,13 @@ static raft::LocalizedText NearestTo(const std::string& source) {
     return raft::sim::DidYouMean(raft::sim::ClosestMatch(ids, source));
 }
 
-Result<LoadedScript> LoadBuiltin(const std::string& id) {
+std::string ScenarioIdOf(const std::string& name) {
+    const auto lesson = std::ranges::find(Scenarios(), name, &Scenario::lesson_number);
+    return name.empty() || lesson == Scenarios().end() ? name : lesson->id;
+}
+
+Result<LoadedScript> LoadBuiltin(const std::string& name) {
+    const std::string id = FindScenario(name) ? name : ScenarioIdOf(name);
     if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
     if (const auto question = raft::course::FindQuestion(id))
         return LoadScriptText(id, question->script);
@@ -228,7 +234,9 @@ Result<LoadedScript> LoadBuiltin(const std::string& id) {
 
 OpenedScript OpenScript(const std::string& source) {
     std::error_code error;
-    if (std::filesystem::exists(source, error)) {
+    // A folder such as "1" may hold the submissions or the slides of that lesson.
+    if (std::filesystem::exists(source, error) &&
+        !(std::filesystem::is_directory(source, error) && ScenarioIdOf(source) != source)) {
         const auto text = ReadScriptFile(source);
         if (!text.ok()) return Error{text.error()};
         return OpenScriptText(source, text.value());

@@ -67,8 +67,12 @@ struct LoadedScript {
 // Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
 [[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);
 
-// Loads a built-in scenario, exercise or real-system script by id. Reads no file.
-[[nodiscard]] Result<LoadedScript> LoadBuiltin(const std::string& id);
+// Returns the id of the built-in lesson whose number is `name`, such as "1b"; otherwise `name`.
+[[nodiscard]] std::string ScenarioIdOf(const std::string& name);
+
+// Loads a built-in scenario, exercise or real-system script by id, or a lesson by its number. Reads
+// no file.
+[[nodiscard]] Result<LoadedScript> LoadBuiltin(const std::string& name);
 
 // Loads `source` as a file if one exists, otherwise as a link or a built-in id.
 [[nodiscard]] Result<LoadedScript> LoadScript(const std::string& source);
