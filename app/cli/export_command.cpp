@@ -36,7 +36,8 @@ the web app, and opens without a server or a network. OUT.zip is a SCORM 1.2 pac
 one score to a learning platform. That score is computed in the student's browser, so it is
 evidence of practice, not proof.
 
-Any other output is a script that replays FILE.
+Any other output is a script that replays FILE. A lecture is copied as it is written or, with
+--lang, in that language alone.
 FILE may be - for standard input. The window saves its last session as raftarium/last.raft in
 XDG_STATE_HOME (default: ~/.local/state).
 
@@ -63,10 +64,6 @@ Result<render::views::PackagedScript> ScriptToPackage(const std::string& operand
         return render::views::PackagedScript{std::filesystem::path(path).stem().string() + ".raft",
                                              text.value()};
     }
-    const auto& scenarios = session::Scenarios();
-    const auto lesson = std::ranges::find(scenarios, operand, &session::Scenario::lesson_number);
-    if (lesson != scenarios.end() && !operand.empty())
-        return render::views::PackagedScript{.id = lesson->id};
     const auto script = session::LoadScript(operand);
     if (!script.ok()) return Error{script.error()};
     if (!session::IsLink(operand))
@@ -138,8 +135,11 @@ Result<int> ExportMain(CommandLine& args) {
     if (session::HasSlideTitles(source.script) && !source.saved_session && !all_branches) {
         const auto text = UnchangedLecture(source, file);
         if (!text.ok()) return Error{text.error()};
-        return WriteOutput(output_path.empty() ? kStandardOutput : output_path, text.value(),
-                           {file}, "way.raft");
+        const std::string copy = args.HasFlag("--lang")
+                                     ? session::InOneLanguage(text.value(), args.language())
+                                     : text.value();
+        return WriteOutput(output_path.empty() ? kStandardOutput : output_path, copy, {file},
+                           "way.raft");
     }
     session::Session session(std::move(loaded.value()));
     // Export a saved session as it was left, without running its pending script lines.

@@ -76,6 +76,12 @@ Error ErrorIn(const session::LoadedScript& script, const raft::LocalizedText& se
                                   {{"file", script.path_or_id}, {"sentence", sentence}})};
 }
 
+Error ErrorIn(const session::LoadedScript& script, const raft::sim::Script::Line& line,
+              const raft::LocalizedText& sentence) {
+    return ErrorIn(script, raft::FormatText(_("line {line}: {sentence}"),
+                                            {{"line", line.line_number}, {"sentence", sentence}}));
+}
+
 bool IsBuiltinScenario(const session::LoadedScript& script) {
     return !RecordsAnswers(script.kind) && session::FindScenario(script.path_or_id);
 }
@@ -485,9 +491,15 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
 // Returns the size that the logs should fill, in drawing units.
 Vec2 LogsSize(const FigureOptions& options, const SectionLayout& layout) {
     constexpr float kMargins = 8;
+    // With the full height, a cluster that has a slide to itself would become a narrow circle, with
+    // no room for notes between its servers. It is enlarged when it is placed.
+    constexpr float kRingHeightCut = 32;
+    const bool is_ring_alone =
+        layout.has_slide_title && options.views == std::vector{views::ViewById("ring")};
     const float share = options.views.size() == 1 ? 0.95F : 0.47F;
     return Vec2{(layout.figure_size.x - layout.choices_width) * share,
-                layout.figure_size.y - layout.strip_height() - kMargins} *
+                layout.figure_size.y - layout.strip_height() - kMargins -
+                    (is_ring_alone ? kRingHeightCut : 0)} *
            (1 / layout.logs_scale);
 }
 
@@ -620,10 +632,15 @@ class PictureComposer {
                                              area.radius * placement.scale});
             }
             if (!placement.is_logs_view) continue;
+            const float bottom =
+                has_banner_ || has_long_legend_ ? size.y : box.max.y + layout_.strip_height();
+            // In a state that was not measured, the text of a comparison may take the legend's
+            // place.
+            if (placed(step.views[view]->Bounds().max).y >
+                bottom - layout_.strip_height() + kOverhangMax)
+                continue;
             // The banner has the left half.
-            DrawSmall(
-                *drawing, *step.legend, has_banner_ ? size.x : box.center().x,
-                has_banner_ || has_long_legend_ ? size.y : box.max.y + layout_.strip_height());
+            DrawSmall(*drawing, *step.legend, has_banner_ ? size.x : box.center().x, bottom);
         }
         DrawSmall(*drawing, *step.bug_banner, 0, size.y);
         picture.bounds = render::Union(bounds.value_or(Rect()), drawing->Bounds());
@@ -709,7 +726,11 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         figure_options.views.pop_back();
         drawn = DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options, layout));
     }
-    if (!drawn.ok()) return ErrorIn(part.script, drawn.error());
+    if (const std::size_t end = steps.front().end_line; !drawn.ok()) {
+        return end == 0 || steps.front().session->narration().page == 0
+                   ? ErrorIn(part.script, drawn.error())
+                   : ErrorIn(part.script, part.script.script.lines[end - 1], drawn.error());
+    }
     for (const raft::LocalizedText& warning : drawn.value().warnings)
         section.warnings.push_back(ErrorIn(part.script, warning).message);
     const std::vector<FigureSteps::Step>& drawn_steps = drawn.value().steps;
@@ -815,6 +836,22 @@ Rect FigureBoxOf(const views::SlideContent& slide) {
     return (slide.has_long_caption ? views::kLongCaptionBoxes : views::kShortCaptionBoxes).figure;
 }
 
+// Warns of the annotations among the lines from index `first` to `end`, and of the speaker notes
+// too if the lines belong to no slide.
+void WarnOfUnusedLines(const session::LoadedScript& script, std::size_t first, std::size_t end,
+                       bool lacks_slide, std::vector<raft::LocalizedText>& warnings) {
+    const raft::MsgId reason =
+        lacks_slide
+            ? _("no slide follows this line, so it was left out; move it before a say or an ask")
+            : _("this slide has no picture of the cluster, so the mark was left out");
+    for (std::size_t i = first; i < end; ++i) {
+        const raft::sim::Script::Line& line = script.script.lines[i];
+        if (line.command.Is<raft::sim::Annotation>() ||
+            (lacks_slide && line.command.Is<raft::sim::SpeakerNote>()))
+            warnings.push_back(ErrorIn(script, line, reason).message);
+    }
+}
+
 // REQUIRES: `steps` is not empty, and all of them have the same layout.
 Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& part,
                             const DeckOptions& options, SlideText& slide_text) {
@@ -832,8 +869,12 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     }
     const Rect box = FigureBoxOf(section.slides.front());
     layout.figure_size = box.max - box.min;
+    const bool is_diagram = part.views.empty() && views::IsSlideDiagram(first.view_id);
+    if (is_diagram || !first.bullet_points.empty())
+        WarnOfUnusedLines(part.script, steps.front().first_line, steps.back().end_line, false,
+                          section.warnings);
     if (!first.bullet_points.empty()) return section;
-    if (part.views.empty() && views::IsSlideDiagram(first.view_id)) {
+    if (is_diagram) {
         const auto drawing = slide_text.NewDrawing(layout.figure_size);
         const Rect area{{}, layout.figure_size - Vec2{layout.choices_width, 0}};
         views::DrawSlideDiagram(slide_text.theme(), *drawing, first.view_id, options.language,
@@ -844,8 +885,12 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
         }
         return section;
     }
-    for (std::size_t i = 0; i < steps.size(); ++i) section.slides[i].example = steps[i].example;
-    if (steps.front().example.is_numbered) layout.figure_size.y -= views::kExampleLabelHeight;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        section.slides[i].example =
+            layout.has_slide_title ? steps[i].example.ForTitledSlide() : steps[i].example;
+    }
+    if (section.slides.front().example.is_numbered)
+        layout.figure_size.y -= views::kExampleLabelHeight;
     const bool is_recap = first.view_id == NameOf(raft::sim::SlideTitle::View::kRecap) &&
                           part.views.empty() && !steps.front().session->narration().in_side_run();
     const std::vector<SlideStep> earlier_steps =
@@ -934,6 +979,7 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
                      raft::course::Example& example, SlideText& slide_text, Deck& deck) {
     std::vector<SlideStep> section;
     example.cluster_id = UINT64_MAX;  // No cluster is shared with the previous part.
+    std::size_t previous_number = 0;
     for (const std::size_t number : plan.step_numbers) {
         if (options.on_progress)
             options.on_progress(deck.slides.size() + section.size() + 1, slide_count);
@@ -950,6 +996,9 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
             example = example.Next(ClusterCountAt(session.script().script, step.value().end_line),
                                    session.history(), session.history().cursor());
         }
+        // The narrator has compared the step with the one before it in the script.
+        example.is_evidently_new = std::exchange(previous_number, number) + 1 == number &&
+                                   session.narration().example.is_evidently_new;
         step.value().example = example;
         if (!section.empty() && !InSameSection(section.back(), step.value(), plan.part)) {
             if (auto added = AddSection(section, plan.part, options, slide_text, deck); !added.ok())
@@ -958,6 +1007,10 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
         }
         section.push_back(std::move(step.value()));
     }
+    const session::LoadedScript& script = plan.part.script;
+    if (plan.part.step_ranges.empty() && session::HasSlideTitles(script.script))
+        WarnOfUnusedLines(script, section.back().end_line, script.script.lines.size(), true,
+                          deck.warnings);
     return AddSection(section, plan.part, options, slide_text, deck);
 }
 

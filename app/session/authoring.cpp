@@ -272,15 +272,15 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
             page_lines.erase(old_title);
         }
         erase([&](const sim::Command& line_command) {
-            return has_question ? line_command.Is<sim::Question, sim::Choice>()
-                                : line_command.Is<sim::Say>();
+            return line_command.Is<sim::SlidePoint, sim::SpeakerNote>() ||
+                   (has_question ? line_command.Is<sim::Question, sim::Choice>()
+                                 : line_command.Is<sim::Say>());
         });
-        ScriptLines added_lines;
         for (const sim::Command& command :
-             std::span(edit.commands).subspan(has_slide_title ? 1 : 0))
-            added_lines.push_back(sim::Print(command));
-        page_lines.insert(has_question ? page_lines.end() : find(is_text), added_lines.begin(),
-                          added_lines.end());
+             std::span(edit.commands).subspan(has_slide_title ? 1 : 0)) {
+            const bool is_last = command.Is<sim::Question, sim::Choice>();
+            page_lines.insert(is_last ? page_lines.end() : find(is_text), sim::Print(command));
+        }
     }
     script.lines.insert(script.lines.erase(begin, end), page_lines.begin(), page_lines.end());
     script.insert_index = *script.page_start_index + page_lines.size();
@@ -326,7 +326,75 @@ Result<std::string> CheckedText(const ScriptLines& lines) {
                                   {{"most", kPackedTextMax}})};
 }
 
+// ---- Translations ----
+
+// Returns the length of the string in double quotes with which `text` begins, or 0.
+std::size_t QuotedLength(std::string_view text) {
+    for (std::size_t i = 1; text.starts_with('"') && i < text.size(); ++i) {
+        if (text[i] == '"') return i + 1;
+        if (text[i] == '\\') ++i;
+    }
+    return 0;
+}
+
+// Replaces each "TEXT" CODE "TRANSLATION" ... in a command's `line` with one string.
+std::string CommandInLanguage(std::string_view line, raft::Language language) {
+    std::string result;
+    for (std::size_t start = 0; (start = line.find('"')) != line.npos;) {
+        result += line.substr(0, start);
+        line.remove_prefix(start);
+        std::string_view chosen = line.substr(0, std::max<std::size_t>(QuotedLength(line), 1));
+        line.remove_prefix(chosen.size());
+        while ((start = line.find('"')) != line.npos) {
+            const auto written_in =
+                raft::LanguageOf(raft::ToLower(raft::Trim(line.substr(0, start))));
+            const std::string_view translation =
+                line.substr(start, QuotedLength(line.substr(start)));
+            if (!written_in || translation.empty()) break;
+            if (written_in == language && translation != R"("")") chosen = translation;
+            line.remove_prefix(start + translation.size());
+        }
+        result += chosen;
+    }
+    return result.append(line);
+}
+
+// Keeps the fields of `header` in `language`, under their English names. A field such as
+// "# about-zh:" includes the lines that continue it.
+ScriptLines HeaderInLanguage(std::span<const std::string> header, raft::Language language) {
+    const std::string suffix = "-" + std::string(raft::CodeOf(language));
+    ScriptLines kept;
+    bool keeps_field = true;
+    for (std::string line : header) {
+        const std::string name = line.substr(0, line.find(':'));
+        const bool is_field = name != line && name.find(' ', 2) == name.npos;
+        if (is_field && name.ends_with(suffix)) {
+            line.erase(name.size() - suffix.size(), suffix.size());
+            keeps_field = true;
+        } else if (is_field) {
+            keeps_field = !raft::LanguageOf(name.substr(name.rfind('-') + 1)) &&
+                          std::ranges::none_of(header, [&](const std::string& other) {
+                              return other.starts_with(name + suffix + ":");
+                          });
+        } else if (!raft::Trim(line).starts_with("# ")) {
+            keeps_field = true;
+        }
+        if (keeps_field) kept.push_back(std::move(line));
+    }
+    return kept;
+}
+
 }  // namespace
+
+std::string InOneLanguage(std::string_view text, raft::Language language) {
+    const ScriptLines lines = SplitLines(text);
+    const auto is_comment = [](const std::string& line) { return line.starts_with('#'); };
+    const auto header_end = std::ranges::find_if_not(lines, is_comment);
+    ScriptLines result = HeaderInLanguage({lines.begin(), header_end}, language);
+    for (const std::string& line : std::span(header_end, lines.end()))
+        result.push_back(is_comment(line) ? line : CommandInLanguage(line, language));
+    return JoinLines(result);
+}
 
 bool HasSlideTitles(const sim::Script& script) {
     return CountLines<sim::SlideTitle>(script) > 0;

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/os/result.h"
@@ -33,5 +34,9 @@ namespace app::session {
 // `title` keeps the script's own.
 [[nodiscard]] Result<std::string> AuthoredScriptText(const Session& session,
                                                      const std::string& title, bool as_lesson);
+
+// Returns the script `text` with every text and header field in `language` alone, or in English
+// where it has no such translation. Comments and spacing stay as they are.
+[[nodiscard]] std::string InOneLanguage(std::string_view text, raft::Language language);
 
 }  // namespace app::session

@@ -475,7 +475,9 @@ struct Dispatcher {
     }
     void Handle(const views::ShareScript& share) const {
         Session& shared_session = session.reproducible_session();
-        const auto text = AuthoredScriptText(shared_session, share.title, share.as_lesson);
+        auto text = AuthoredScriptText(shared_session, share.title, share.as_lesson);
+        if (text.ok() && share.only_language)
+            text = InOneLanguage(text.value(), *share.only_language);
         if (text.ok() && share.path.empty())
             return ShareScriptLink(text.value(), 0, LinkMedium::kClipboard, ui);
         if (text.ok()) shared_session.document().SaveAs(share.path, text.value());

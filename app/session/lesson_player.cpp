@@ -4,10 +4,13 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "app/session/session.h"
 #include "raft/base/text.h"
+#include "raft/course/what_if_title.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
@@ -158,16 +161,11 @@ void LessonPlayer::CancelLookAhead() {
 // Returns the title that replaces a slide's in the side run that began at `start`.
 static raft::LocalizedText SideRunTitle(const raft::sim::History& history,
                                         const raft::sim::Position& start) {
-    constexpr std::size_t kListedActionsMax = 2;
-    std::string commands;
-    std::size_t count = 0;
+    std::vector<Command> actions;
     for (const raft::sim::HistoryAction* action : ActionsTo(history, history.cursor())) {
-        if (action->position < start || ++count > kListedActionsMax) continue;
-        commands += (commands.empty() ? "" : ", ") + raft::sim::Print(action->command);
+        if (action->position >= start) actions.push_back(action->command);
     }
-    if (count > kListedActionsMax) commands += ", …";
-    return raft::FormatText(count == 0 ? _("What if…?") : _("What if: {commands}"),
-                            {{"commands", raft::LocalizedText(commands)}});
+    return raft::course::WhatIfTitle(actions);
 }
 
 raft::course::Narration LessonPlayer::narration() const {
@@ -286,11 +284,11 @@ void LessonPlayer::PlayScene(raft::sim::Script scene) {
     script.homework = {};
     if (script.kind == RunKind::kLecture) script.kind = RunKind::kScenario;
     // Keep the names, the fields and what is visible, until the scene changes them.
-    script.script.lines.resize(narrator_.page_end_line());
-    std::erase_if(script.script.lines, [](const raft::sim::Script::Line& line) {
-        return EffectOf(line.command) != raft::sim::CommandEffect::kFigureStyle;
-    });
-    scene.lines.insert(scene.lines.begin(), script.script.lines.begin(), script.script.lines.end());
+    auto at = scene.lines.begin();
+    for (const auto* const line : LinesInForce(script.script, narrator_.page_end_line())) {
+        if (EffectOf(line->command) == raft::sim::CommandEffect::kFigureStyle)
+            at = scene.lines.insert(at, *line) + 1;
+    }
     script.script = std::move(scene);
     if (const auto parts = narrator_.CurrentNarration().visible_parts) {
         const Command show = raft::sim::Show{*parts};

@@ -158,10 +158,18 @@ AnnotationLines WithoutThoseOfPages(const raft::sim::Script& script, AnnotationL
 
 std::size_t SettingsLineCount(Session& session) {
     const std::size_t line = session.lesson().narrator().page_end_line();
-    return line > 0 && (HasLessonLayout(session.script().kind) ||
-                        !session.narration().slide.title.empty())
-               ? line
-               : session.script().script.lines.size();
+    if (line > 0 &&
+        (HasLessonLayout(session.script().kind) || !session.narration().slide.title.empty()))
+        return line;
+    const auto& lines = session.script().script.lines;
+    // Before the first `cluster` has run, there is nothing else to show.
+    const auto first_cluster = std::ranges::find_if(lines, BeginsCluster);
+    std::size_t end = line > 0 ? line
+                               : std::max<std::size_t>(
+                                     session.document().runner().next_line_index(session.history()),
+                                     first_cluster - lines.begin() + 1);
+    while (end < lines.size() && !BeginsCluster(lines[end])) end += 1;
+    return std::min(end, lines.size());
 }
 
 render::views::FigureSettings FigureSettingsHere(Session& session, raft::Language language) {

@@ -49,7 +49,7 @@ using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 [[nodiscard]] AnnotationLines WithoutThoseOfPages(const raft::sim::Script& script,
                                                   AnnotationLines annotations);
 // Returns how many of the script's lines decide names, fields and what is hidden: in a lesson
-// or on a slide with a title, those up to its current page, and otherwise all.
+// or on a slide with a title, those up to its current page, and otherwise up to the next `cluster`.
 [[nodiscard]] std::size_t SettingsLineCount(Session& session);
 // Returns the settings of those lines. A side run hides no server or message, since any can act.
 [[nodiscard]] render::views::FigureSettings FigureSettingsHere(Session& session,

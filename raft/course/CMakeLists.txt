@@ -18,6 +18,7 @@ raftarium_library(raft_course
     search_index.cpp
     suggestion.cpp
     systems_guide.cpp
+    what_if_title.cpp
     practice/commit_exercises.cpp
     practice/crash_exercises.cpp
     practice/election_exercises.cpp

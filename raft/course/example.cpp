@@ -31,6 +31,13 @@ LocalizedText Example::Label() const {
                       {{"change", change_text}, {"n", number}});
 }
 
+Example Example::ForTitledSlide() const {
+    Example example = *this;
+    example.is_numbered = false;
+    if (is_evidently_new && change == Change::kNewCluster) example.change = Change::kNone;
+    return example;
+}
+
 std::size_t ClusterCountAt(const sim::Script& script, std::size_t end) {
     return static_cast<std::size_t>(std::ranges::count_if(
         std::span(script.lines).first(end),

@@ -149,6 +149,8 @@ struct Narration {
     std::size_t page_count = 0;
     // The simulated time of the previous page, if this one continues its run.
     std::optional<Micros> previous_page_time{};
+    // In a side run from a slide: requests created before this time only prepared its picture.
+    Micros first_shown_request_time = 0;
     bool can_go_back = false;
     // The simulation has been run ahead to the next page, so the student has not yet seen the
     // history after the current time.

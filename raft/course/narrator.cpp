@@ -6,6 +6,7 @@
 #include <array>
 #include <memory>
 #include <span>
+#include <tuple>
 #include <utility>
 #include <variant>
 
@@ -14,9 +15,11 @@
 #include "raft/course/quiz.h"
 #include "raft/course/requested_action.h"
 #include "raft/protocol/configuration.h"
+#include "raft/sim/history/event_index.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/message_commands.h"
@@ -90,6 +93,57 @@ std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task_l
     return deadline;
 }
 
+// Returns the screen parts of the `show` command that is in force before `line`.
+std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, std::size_t line) {
+    const sim::Show* show = nullptr;
+    for (const sim::Script::Line* const one : sim::LinesInForce(script, line)) {
+        if (one->command.Is<sim::Show>()) show = one->command.As<sim::Show>();
+    }
+    return show != nullptr ? std::optional(show->parts) : std::nullopt;
+}
+
+// Returns the slide of the page that ends before `line`.
+Narration::Slide SlideAt(const sim::Script& script, std::size_t line) {
+    std::vector<LocalizedText> points;
+    while (line > 0) {
+        const sim::Command& command = script.lines[--line].command;
+        if (const auto* const point = command.As<sim::SlidePoint>()) points.push_back(point->text);
+        const auto* const slide = command.As<sim::SlideTitle>();
+        if (slide == nullptr) continue;
+        return {
+            slide->text, slide->view ? NameOf(*slide->view) : "", {points.rbegin(), points.rend()}};
+    }
+    return {};
+}
+
+// Returns the parts of the picture that move on the way to the first page after `line`, if that is
+// a slide that has chosen them. Otherwise any part may move.
+std::optional<std::vector<sim::ScreenPart>> MovingPartsAfter(const sim::Script& script,
+                                                             std::size_t line) {
+    while (line < script.lines.size() &&
+           EffectOf(script.lines[line].command) != sim::CommandEffect::kNarration)
+        line += 1;
+    const Narration::Slide slide = SlideAt(script, line);
+    return slide.title.empty() || !slide.view_id.empty() ? std::nullopt : PartsAt(script, line);
+}
+
+// Returns whether the slide that ends before `line` has another title than the one that ends before
+// `previous_line`, and another kind of picture or another number of servers.
+bool LooksUnrelated(const sim::Script& script, std::size_t previous_line, std::size_t line) {
+    const auto picture_at = [&](std::size_t end) {
+        std::uint32_t server_count = sim::ClusterShape{}.server_count();
+        for (const sim::Script::Line* const one : sim::LinesInForce(script, end)) {
+            if (const auto* const cluster = one->command.As<sim::MakeCluster>())
+                server_count = cluster->initial_membership.server_count();
+        }
+        const auto parts = PartsAt(script, end);
+        return std::tuple(server_count, SlideAt(script, end).view_id,
+                          !parts || std::ranges::count(*parts, sim::ScreenPart::kRing) > 0);
+    };
+    return SlideAt(script, previous_line).title != SlideAt(script, line).title &&
+           picture_at(previous_line) != picture_at(line);
+}
+
 bool SendsRequest(const sim::Command& command) {
     return CommandSpecOf(Unscheduled(command)).category == sim::CommandCategory::kClients;
 }
@@ -119,13 +173,21 @@ constexpr std::size_t kArrivalsMax = 10'000;
 
 class Narrator::PaceRecorder {
   public:
-    explicit PaceRecorder(const sim::History& history)
-        : now_(history.now()), in_flight_count_(history.cluster().network().size()) {
+    // No real time is spent on motion that is not among `moving_parts`; nullopt stands for all.
+    explicit PaceRecorder(const sim::History& history,
+                          std::optional<std::vector<sim::ScreenPart>> moving_parts = std::nullopt)
+        : moving_parts_(std::move(moving_parts)),
+          now_(history.now()),
+          in_flight_count_(history.cluster().network().size()) {
         pace_.points.push_back({0, now_});
     }
 
     void Take(const std::vector<sim::Event>& events) {
         for (const sim::Event& event : events) {
+            if (!Moves(sim::ScreenPart::kRing)) {
+                if (ChangesLogs(event)) CutTo(event.at);
+                continue;
+            }
             AdvanceTo(event.at);
             const auto* const message = std::get_if<sim::MessageEvent>(&event.body);
             if (message == nullptr) continue;
@@ -148,14 +210,43 @@ class Narrator::PaceRecorder {
     }
 
   private:
+    [[nodiscard]] bool Moves(sim::ScreenPart part) const {
+        return !moving_parts_ || std::ranges::count(*moving_parts_, part) > 0;
+    }
+
+    [[nodiscard]] bool ChangesLogs(const sim::Event& event) const {
+        using enum sim::SummaryKind;
+        const sim::EventSummary summary = SummarizeEvent(event, event.at, 0);
+        // The reply that moves nextIndex.
+        if (summary.kind == kDelivered) {
+            return Moves(sim::ScreenPart::kProgress) &&
+                   summary.detail == (static_cast<unsigned>(MessageType::kAppendEntriesReply) |
+                                      sim::EventSummary::kHeartbeatOrRejection);
+        }
+        if (summary.kind == kCommit) return Moves(sim::ScreenPart::kCommit);
+        return std::ranges::count(std::array{kLog, kRole, kTerm, kCrash, kRestart}, summary.kind) >
+               0;
+    }
+
+    // Holds the previous change, if there is one, and then shows the one at `at`.
+    void CutTo(Micros at) {
+        constexpr Micros kHoldDuration = 200 * kMillisecond;
+        if (std::exchange(has_changed_, true) && at > now_)
+            pace_.points.push_back({pace_.points.back().real_time + kHoldDuration, now_});
+        AdvanceTo(at);
+    }
+
     void AdvanceTo(Micros at) {
         if (at <= now_) return;
-        const Micros real_duration =
-            (at - now_) * (in_flight_count_ > 0 ? kSlowdownWithMessages : kSlowdownWhenIdle);
-        pace_.points.push_back({pace_.points.back().real_time + real_duration, at});
+        Micros slowdown = Moves(sim::ScreenPart::kTimers) ? kSlowdownWhenIdle : 0;
+        if (in_flight_count_ > 0) slowdown = kSlowdownWithMessages;
+        if (!Moves(sim::ScreenPart::kRing)) slowdown = 0;
+        pace_.points.push_back({pace_.points.back().real_time + (at - now_) * slowdown, at});
         now_ = at;
     }
 
+    std::optional<std::vector<sim::ScreenPart>> moving_parts_;
+    bool has_changed_ = false;
     Pace pace_{};
     Micros now_ = 0;
     std::size_t in_flight_count_ = 0;
@@ -179,7 +270,7 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
     Page page{.end_line = line + 1};
     const sim::Say* const own_say = SayIn(executed_line);
     if (const sim::Say* const say = own_say != nullptr ? own_say : SayAbove(script_, line)) {
-        page.text = say->text;
+        if (!say->text.english().empty()) page.text = say->text;
         page.text_is_question = say->is_question;
         page.departs_from_raft = say->departs_from_raft;
         page.subjects = say->subjects;
@@ -264,10 +355,11 @@ void Narrator::RunAhead(Run run) {
     sim::History& history = run.history;
     if (look_ahead_ == nullptr) {
         // Before the first text there is nothing to see yet.
-        look_ahead_ =
-            std::make_shared<LookAheadState>(LookAheadState{.start_cursor = history.cursor(),
-                                                            .pace = PaceRecorder(history),
-                                                            .skips_animation = pages_.empty()});
+        look_ahead_ = std::make_shared<LookAheadState>(LookAheadState{
+            .start_cursor = history.cursor(),
+            .pace = PaceRecorder(history,
+                                 MovingPartsAfter(script_, run.runner.next_line_index(history))),
+            .skips_animation = pages_.empty()});
     }
     std::optional<std::size_t> target_page;
     const std::uint64_t work_limit = history.total_work() + sim::kWorkPerFrameMax;
@@ -281,7 +373,7 @@ void Narrator::RunAhead(Run run) {
     const auto look_ahead = std::exchange(look_ahead_, nullptr);
     NumberExamples(history, *target_page, look_ahead->start_cursor);
     const sim::HistoryCursor& destination_cursor = pages_[*target_page].cursor;
-    if (look_ahead->skips_animation ||
+    if (look_ahead->skips_animation || !pages_[*target_page].shows_cluster ||
         destination_cursor.branch != look_ahead->start_cursor.branch ||
         destination_cursor.position == look_ahead->start_cursor.position) {
         pages_[*target_page].skips_animation = true;
@@ -291,6 +383,8 @@ void Narrator::RunAhead(Run run) {
     }
     Animation animation{.pace = look_ahead->pace.End(destination_cursor.position.at),
                         .target_page = *target_page};
+    if (IsOnSlide(script_, pages_[*target_page].end_line))
+        pages_[*target_page].slide_pace = animation.pace;
     history.Go(look_ahead->start_cursor);
     animation_ = std::move(animation);
 }
@@ -417,7 +511,8 @@ void Narrator::MoveTo(Run run, std::size_t page) {
     const sim::HistoryCursor& to = pages_[page].cursor;
     if (to.branch != history.branch()) history.Go({to.branch, current_page().cursor.position});
     PaceRecorder pace(history);
-    animation_ = Animation{.pace = pace.End(to.position.at), .target_page = page};
+    animation_ = Animation{.pace = pages_[page].slide_pace.value_or(pace.End(to.position.at)),
+                           .target_page = page};
 }
 
 void Narrator::Arrive(Run run) {
@@ -820,15 +915,6 @@ std::optional<sim::Script> Narrator::TakeScene() {
 
 namespace {
 
-// Returns the screen parts of the last `show` command before `line`.
-std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, std::size_t line) {
-    while (line > 0) {
-        const auto* const show = script.lines[--line].command.As<sim::Show>();
-        if (show != nullptr) return show->parts;
-    }
-    return std::nullopt;
-}
-
 // Removes the parts that belong to the script, and adds those that the student acts on or waits
 // for.
 void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
@@ -836,20 +922,6 @@ void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
     std::erase(parts, sim::ScreenPart::kWaiting);
     parts.insert(parts.end(), {sim::ScreenPart::kRing, sim::ScreenPart::kLinks,
                                sim::ScreenPart::kTimers, sim::ScreenPart::kClients});
-}
-
-// Returns the slide of the page that ends before `line`.
-Narration::Slide SlideAt(const sim::Script& script, std::size_t line) {
-    std::vector<LocalizedText> points;
-    while (line > 0) {
-        const sim::Command& command = script.lines[--line].command;
-        if (const auto* const point = command.As<sim::SlidePoint>()) points.push_back(point->text);
-        const auto* const slide = command.As<sim::SlideTitle>();
-        if (slide == nullptr) continue;
-        return {
-            slide->text, slide->view ? NameOf(*slide->view) : "", {points.rbegin(), points.rend()}};
-    }
-    return {};
 }
 
 // Returns the link below the text that ends before `line`.
@@ -910,6 +982,11 @@ void Narrator::NumberExamples(const sim::History& history, std::size_t first,
         const auto cluster_id =
             ends_here ? example.cluster_id : ClusterCountAt(script_, page.end_line);
         if (page.shows_cluster) example = example.Next(cluster_id, history, page.cursor);
+        const Page* const previous = &page == pages_.data() ? nullptr : &page - 1;
+        example.is_evidently_new = previous != nullptr &&
+                                   example.change == Example::Change::kNewCluster &&
+                                   (!previous->shows_cluster ||
+                                    LooksUnrelated(script_, previous->end_line, page.end_line));
         page.example = example;
     }
 }
@@ -1044,7 +1121,11 @@ Narration Narrator::CurrentNarration() const {
     narration.can_go_back =
         page_index_ > 0 || animation_ || !feedback_.empty() || page.is_answer_marked;
     if (side_run_start_) {
-        if (narration.visible_parts) AdaptToSideRun(*narration.visible_parts);
+        auto& parts = narration.visible_parts;
+        if (!narration.slide.title.empty() && parts &&
+            std::ranges::count(*parts, sim::ScreenPart::kClients) == 0)
+            narration.first_shown_request_time = side_run_start_->at;
+        if (parts) AdaptToSideRun(*parts);
         return narration;
     }
     narration.allows_side_run = AllowsSideRun();

@@ -154,12 +154,22 @@ class Narrator {
     [[nodiscard]] bool ended() const { return ended_; }
 
   private:
+    // A piecewise linear map from real time to simulated time, for the animation between two pages.
+    struct Pace {
+        struct Point {
+            Micros real_time = 0;
+            Micros sim_time = 0;
+        };
+        std::vector<Point> points{};
+    };
+
     // One point at which the script waits for the student.
     struct Page {
         enum class Kind : std::uint8_t { kText, kQuestion, kTask, kEnd };
 
-        std::size_t cluster_index = 0;  // Index into `clusters_`.
-        bool skips_animation = false;   // Reached from the previous page without animation.
+        std::size_t cluster_index = 0;     // Index into `clusters_`.
+        bool skips_animation = false;      // Reached from the previous page without animation.
+        std::optional<Pace> slide_pace{};  // For a slide: the pace of the way to it.
         sim::HistoryCursor cursor{};
         bool shows_cluster = true;  // False for a slide with only text or a schematic diagram.
         Example example{};          // Of the last page up to this one that shows a cluster.
@@ -199,14 +209,6 @@ class Narrator {
         LocalizedText explanation{};
     };
 
-    // A piecewise linear map from real time to simulated time, for the animation between two pages.
-    struct Pace {
-        struct Point {
-            Micros real_time = 0;
-            Micros sim_time = 0;
-        };
-        std::vector<Point> points{};
-    };
     // A running animation towards page `target_page`, with `elapsed` real time elapsed.
     struct Animation {
         Pace pace{};
@@ -222,7 +224,7 @@ class Narrator {
         Micros display_time = 0;  // Display duration in real time.
     };
 
-    // Builds a `Pace` that is slower while messages are in flight.
+    // Builds a `Pace` that is slower while messages are in flight, and skips what a slide hides.
     class PaceRecorder;
     // The state of the look-ahead to the next page.
     struct LookAheadState;

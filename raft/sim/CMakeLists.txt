@@ -27,6 +27,7 @@ raftarium_library(raft_sim
     script/bug_table.cpp
     script/client_commands.cpp
     script/command_table.cpp
+    script/display_settings.cpp
     script/expect_commands.cpp
     script/fault_commands.cpp
     script/figure_commands.cpp

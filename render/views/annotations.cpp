@@ -10,6 +10,7 @@
 #include <span>
 #include <variant>
 
+#include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/setup_commands.h"
@@ -46,14 +47,15 @@ FigureSettings FigureSettingsOf(const raft::sim::Script& script, raft::Language 
     bool shows_footnotes = true;
     std::vector<raft::LocalizedText> names;
     std::size_t server_count = raft::sim::kServersMax;  // From which a series of names continues.
-    for (const auto& line :
-         std::span(script.lines).first(std::min(line_count, script.lines.size()))) {
-        const raft::sim::Command& command = line.command;
+    for (const auto* const line : raft::sim::LinesInForce(script, line_count)) {
+        const raft::sim::Command& command = line->command;
         if (const auto* cluster = command.As<raft::sim::MakeCluster>()) {
             server_count = cluster->initial_membership.server_count();
-            settings.given_log_length = 0;
         } else if (const auto* given = command.As<raft::sim::SetInitialState>()) {
             settings.given_log_length = std::max(settings.given_log_length, given->log.size());
+            // The command does not tell [1 2] from [1:noop 2:noop].
+            if (line->text.find(':') != std::string::npos) continue;
+            for (const raft::Entry& entry : given->log) settings.bare_terms.push_back(entry.term);
         } else if (const auto* trace = command.As<raft::sim::BeginTrace>()) {
             server_count = raft::sim::kServersMax;
             names = std::vector<raft::LocalizedText>(trace->server_names.begin(),
@@ -73,6 +75,7 @@ FigureSettings FigureSettingsOf(const raft::sim::Script& script, raft::Language 
     }
     settings.server_names = raft::sim::ServerNamesIn(language, names, server_count);
     std::ranges::sort(settings.hidden_servers);
+    std::ranges::sort(settings.bare_terms);
     if (!shows_footnotes) settings.footnotes.clear();
     return settings;
 }

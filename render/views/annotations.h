@@ -27,10 +27,12 @@ struct FigureSettings {
     // The length of the longest log that the latest cluster starts with. A layout that depends on
     // this, and not on the current logs, stays the same throughout an example.
     std::size_t given_log_length = 0;
+    // The terms in the logs that were given as terms alone, sorted. Their no-ops are stand-ins.
+    std::vector<raft::Term> bare_terms{};
 };
 
-// Collects the settings from the first `line_count` lines of `script`. Where lines disagree, the
-// last one wins.
+// Collects the settings that are in force after the first `line_count` lines of `script`. Where
+// lines disagree, the last one wins.
 [[nodiscard]] FigureSettings FigureSettingsOf(const raft::sim::Script& script,
                                               raft::Language language,
                                               std::size_t line_count = SIZE_MAX);

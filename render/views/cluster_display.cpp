@@ -9,6 +9,7 @@
 #include "raft/protocol/configuration.h"
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/script/script.h"
+#include "render/views/annotations.h"
 #include "render/views/log_row.h"
 
 namespace render::views {
@@ -262,7 +263,10 @@ raft::VoteResponse AnswerOf(const raft::Node& server, raft::NodeId id) {
                               : progress != nullptr && progress->match_index >= last_index;
         return has_last_entry ? raft::VoteResponse::kYes : raft::VoteResponse::kNone;
     }
-    if (server.candidate_votes() != nullptr) return server.candidate_votes()->ResponseOf(id);
+    // A candidate has voted for itself at once, although it counts that vote only when it is
+    // durable.
+    if (const auto* votes = server.candidate_votes())
+        return id == server.id() ? raft::VoteResponse::kYes : votes->ResponseOf(id);
     return server.pre_candidate_votes() != nullptr ? server.pre_candidate_votes()->ResponseOf(id)
                                                    : raft::VoteResponse::kNone;
 }
@@ -325,9 +329,11 @@ std::string SerialSuffix(const View& view, std::uint64_t serial) {
 
 EntryCell CellOf(const View& view, const raft::Entry& entry) {
     const std::uint64_t serial = entry.command() != nullptr ? entry.command()->serial : 0;
+    const bool is_bare = entry.is_noop() && view.Shows(raft::sim::ScreenPart::kTerms) &&
+                         std::ranges::binary_search(SettingsOf(view).bare_terms, entry.term);
     return {.term = entry.term,
-            .label = Label(entry, view.translator) + SerialSuffix(view, serial),
-            .short_label = KindLabel(entry, view.translator),
+            .label = is_bare ? "" : Label(entry, view.translator) + SerialSuffix(view, serial),
+            .short_label = is_bare ? "" : KindLabel(entry, view.translator),
             .is_configuration = entry.configuration() != nullptr,
             .shows_term = view.Shows(raft::sim::ScreenPart::kTerms),
             .has_outline = !HidesCommitment(view)};

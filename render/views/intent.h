@@ -408,7 +408,8 @@ struct EditStep {
         kDelete,   // Removes that page.
     };
     Kind kind = Kind::kAdd;
-    // A note, a `say`, or an `ask` with its choices. A `slide` may precede the last two.
+    // A note, a `say`, or an `ask` with its choices. A `slide`, points and speaker notes may
+    // precede the last two, in this order, and replace those of the page.
     std::vector<raft::sim::Command> commands{};
 
     bool operator==(const EditStep&) const = default;
@@ -419,6 +420,7 @@ struct ShareScript {
     std::string path{};   // Empty for a link.
     std::string title{};  // Empty to keep the script's own.
     bool as_lesson = false;
+    std::optional<raft::Language> only_language{};  // If set, the other translations are removed.
 
     bool operator==(const ShareScript&) const = default;
 };

@@ -8,6 +8,7 @@
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
+#include "tests/translation_checks.h"
 
 namespace app::authoring_screen_test {
 
@@ -45,6 +46,47 @@ TEST_CASE("authoring: a caption that is edited keeps the marks after its text") 
     Click(driver, "Replace");
     CHECK(session.narration().text.english().find("Guess.") != std::string::npos);
     CHECK(session.narration().asks_about_commit);
+}
+
+TEST_CASE("authoring: Edit opens a slide's question, and keeps only unchanged translations") {
+    session::Session session(session::LoadBuiltin("lecture-1").value());
+    session.GoToPage(23);
+    views::UiState ui;
+    InputDriver driver{session, ui};
+    driver.DrawFrame();
+    ui.in_present_mode = ui.shows_title_slide = false;
+    for (const char* text : {"Menu", "Addacaption"}) Click(driver, text);
+    const auto delete_button = FindFrameText("Deletethisstep");
+    Click(driver, "Editthisstep");
+    CHECK(FindFrameText("Deletethisstep") == delete_button);
+    driver.Type("How many?");  // The field has the focus, with its text selected.
+    Click(driver, "Replace");
+    const raft::course::Narration page = session.narration();
+    CHECK((page.page == 23 && page.choices.size() == 5));
+    CHECK(page.prompt.In(kChinese) == "How many?");
+    CHECK(HasChinese(page.slide.title.In(kChinese)));
+    CHECK(session.script().source_text.find("usual mistakes are to wait") != std::string::npos);
+}
+
+TEST_CASE("authoring: a slide without a caption gets another point and a speaker note") {
+    session::Session session(ScriptOf("cluster 3\nslide \"Plan\"\npoint \"Votes\"\n"));
+    session.Narrate();
+    views::UiState ui;
+    InputDriver driver{session, ui};
+    driver.DrawFrame();
+    ui.in_present_mode = ui.shows_title_slide = false;
+    for (const char* text : {"Menu", "Addacaption", "Editthisstep"}) Click(driver, text);
+    const auto type_below_label = [&](const char* label, float rows, const char* text) {
+        driver.Click(FindFrameText(label).value() + render::Vec2{20, rows * 32 * ui.scale});
+        for (int i = 0; i < 3; ++i) driver.DrawFrame();
+        driver.Type(text);
+        for (int i = 0; i < 3; ++i) driver.DrawFrame();
+    };
+    type_below_label("Points(optional", 1.9F, "Logs");
+    type_below_label("Speakernotes", 0.9F, "Be brief.");
+    Click(driver, "Replace");
+    CHECK(session.script().source_text.ends_with(
+        "slide \"Plan\"\npoint \"Votes\"\npoint \"Logs\"\nspeaker-note \"Be brief.\"\nsay \"\"\n"));
 }
 
 TEST_CASE("authoring: the dialog is in the half of the window that does not show the logs") {

@@ -142,7 +142,7 @@ TEST_CASE("classroom: three keys show what if S2 had crashed there") {
     room.Press(ImGuiKey_C);
     room.Press(ImGuiKey_Space);
     for (int i = 0; i < 300 && room.ui.needs_another_frame; ++i) room.Wait(1);
-    CHECK(Reads("What if: crash S2"));
+    CHECK(Reads("What if S2 crashes?"));
     CHECK(Reads("S2 is the leader"));
     CHECK((Reads("S3 is the leader") || Reads("S4 is the leader") || Reads("S5 is the leader")));
     room.Press(ImGuiKey_PageUp);
@@ -161,7 +161,7 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
             const std::string before = session::SessionText(room.session);
             for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_1, ImGuiKey_C, ImGuiKey_PageDown})
                 room.Press(key);
-            CHECK(Reads("What if: "));
+            CHECK(Reads("crashes?"));
             CHECK(session::SessionText(room.session) == before);
             room.Press(ImGuiKey_Escape);
             CHECK_FALSE(Reads("Original run"));
@@ -180,7 +180,7 @@ TEST_CASE("classroom: closing the what-if page keeps its run, as a branch and fo
     CHECK(room.session.history().position() == before);
     CHECK(room.session.cluster().servers()[1].up());
     room.OpenWhatIf();
-    CHECK(Reads("What if: crash S2"));
+    CHECK(Reads("What if S2 crashes?"));
     // Undoing on the page starts another run, and leaves the kept one alone.
     for (const ImGuiKey key : {ImGuiKey_LeftArrow, ImGuiKey_3, ImGuiKey_C, ImGuiKey_Escape})
         room.Press(key);

@@ -282,6 +282,52 @@ TEST_CASE("lecture: on the way to a slide, messages move and servers stay") {
     }
 }
 
+TEST_CASE("lecture: every press changes the slide within a quarter of a second") {
+    for (const char* const id : {"lecture-1", "lecture-2"}) {
+        session::Session session(session::LoadBuiltin(id).value());
+        views::UiState ui;
+        InputDriver driver(Talk::Narrated(session), ui, {1280, 720});
+        const auto picture = [&] {
+            const auto drawing = exports::PresentedPicture(session, ui)->drawing;
+            return exports::SvgOf({std::const_pointer_cast<render::DisplayList>(drawing)});
+        };
+        while (session.narration().page < session.narration().page_count) {
+            INFO(std::string(id), " after slide ", session.narration().page);
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+            if (!session.playing()) continue;
+            REQUIRE(session.narration().slide.bullet_points.empty());
+            const std::string start = picture();
+            for (int i = 0; i < 5; ++i) session.Advance(50 * kMillisecond);
+            if (!session.playing()) continue;
+            CHECK((picture() != start));
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+        }
+    }
+}
+
+TEST_CASE(
+    "lecture: a what-if has a title in words, and shows neither the setup nor overprinted text") {
+    session::Session session(session::LoadBuiltin("lecture-1").value());
+    views::UiState ui;
+    InputDriver driver(Talk::Narrated(session), ui, {1280, 720});
+    driver.Type("31\n");
+    driver.DrawFrame();
+    session.Apply(ScriptOf("put x 24 to S1").script.lines.back().command);
+    for (int i = 0; i < 3; ++i) driver.DrawFrame();
+    CHECK(Shows("Whatifaclientsendsx=24toS1?"));
+    CHECK((Shows("putx24") && !Shows("putx23") && Shows("numberinentry")));
+    for (int i = 0; i < 2; ++i) driver.Press(ImGuiKey_PageDown);
+    for (int i = 0; i < 3; ++i) driver.DrawFrame();
+    CHECK((Shows("entry10matches") && !Shows("numberinentry")));
+}
+
+TEST_CASE("lecture: a new candidate has its own vote before that is durable") {
+    const session::Session session = PlayedToEnd("cluster 3\ntimeout S1\n");
+    const raft::Node& candidate = session.cluster().servers()[0].node();
+    REQUIRE(candidate.candidate_votes()->ResponseOf(candidate.id()) == raft::VoteResponse::kNone);
+    CHECK(views::AnswerOf(candidate, candidate.id()) == raft::VoteResponse::kYes);
+}
+
 TEST_CASE("lecture: a side run keeps the servers in place, and a slide's number ends it") {
     Talk talk;
     talk.GoTo("2");

@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
@@ -158,6 +160,9 @@ void ScriptRunner::DoLine(History& history, const Script::Line& line) {
         // The history has started over, so the old tracks are obsolete.
         BranchScriptState track{.state = std::move(branch_states_[previous_branch].state)};
         track.saved_states.push_back({Position{}, track.state});
+        for (const Script::Line& shared : SharedSettings(track.state.script->lines)) {
+            if (shared.command.Is<NameServer>()) static_cast<void>(history.Do(shared.command));
+        }
         branch_states_.clear();
         branch_states_.push_back(std::move(track));
         return;

@@ -32,7 +32,7 @@ struct Annotation {
 };
 
 // The remaining commands apply to all panels of every figure that is rendered after them. In a
-// lesson, they apply to the pages after them.
+// lesson, they apply to the pages after them. `cluster` resets them; see display_settings.h.
 
 // `footnote S2 at 1.5s "TEXT"`: a numbered mark on a sequence diagram, with its text below.
 struct Footnote {

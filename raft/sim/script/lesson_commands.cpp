@@ -60,7 +60,7 @@ constexpr CommandSpec kSayCommand{
 };
 
 Status Say::Do(Simulation& sim) const {
-    sim.Emit(std::nullopt, sim.command_event, SayEvent{text});
+    if (!text.english().empty()) sim.Emit(std::nullopt, sim.command_event, SayEvent{text});
     return Status::Ok();
 }
 
@@ -162,10 +162,10 @@ constexpr CommandSpec kSlideCommand{
     .category = CommandCategory::kTeaching,
     .summary = _("Sets the slide title of the following steps."),
     .example = "slide \"Leader election\"",
-    .details =
-        _("In exported slides and in Present mode, these steps show only the parts that "
-          "show names.\nWith view, they show that view instead of the cluster and the logs."
-          "\nrecap shows the logs of up to six earlier slides of this cluster, side by side."),
+    .details = _("In exported slides and in Present mode, these steps show only the parts that "
+                 "show names.\nWith view, they show that view instead of the cluster and the logs."
+                 "\nrecap shows the logs of up to six earlier slides of this cluster, side by side."
+                 "\nA slide without a say or an ask is a step without a caption."),
     .forms = {Form<SlideArguments>()},
 };
 
@@ -176,8 +176,7 @@ constexpr CommandSpec kPointCommand{
     .summary = _("Adds an item to a text slide. The items replace the picture until the next "
                  "slide."),
     .example = "point \"Election Safety: A term has at most one leader.\"",
-    .details = _("A say or ask after the items shows them. If every item begins with a short "
-                 "heading and a colon,\nthey form a table."),
+    .details = _("If every item begins with a short heading and a colon, they form a table."),
     .forms = {Form<TextArgument<SlidePoint>>()},
 };
 

@@ -17,7 +17,7 @@ namespace raft::sim {
 // `say "TEXT" [main] [question] [invitation] [not-raft] [about PART ...]`: shows a text and records
 // it as an event. The fields after `text` say what the text means; its wording decides nothing.
 struct Say {
-    LocalizedText text{};
+    LocalizedText text{};                // "" for a step without a caption.
     bool is_main_page = false;           // The end of the lesson returns to this page's picture.
     bool is_question = false;            // The picture must not give the answer away.
     bool is_invitation = false;          // It asks the reader to experiment, so exports omit it.
@@ -37,8 +37,8 @@ struct PauseHere {
     bool operator==(const PauseHere&) const = default;
 };
 
-// `show ring timers`: selects the parts of the screen that the lesson displays from here on, and
-// hides all others.
+// `show ring timers`: selects the parts of the screen that the lesson displays up to the next
+// `cluster`, and hides all others.
 struct Show {
     std::vector<ScreenPart> parts{};
 

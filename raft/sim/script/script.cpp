@@ -8,6 +8,7 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/protocol_commands.h"
@@ -102,7 +103,8 @@ std::optional<LocalizedText> ValidateActionPrompt(const std::vector<Script::Line
     return _("act must be followed directly by the action that it asks for, such as crash S1");
 }
 
-// Returns true for a `say`, `ask`, `act`, `task` or `slide` with an empty text.
+// Returns true for an `ask`, `act`, `task` or `slide` with an empty text, and for a `say` that has
+// only translations.
 bool HasEmptyText(const Script::Line& line) {
     const auto* const say = line.command.As<Say>();
     const auto* const ask = line.command.As<Question>();
@@ -110,7 +112,7 @@ bool HasEmptyText(const Script::Line& line) {
     const auto* const act = line.command.As<ActionPrompt>();
     const auto* const slide = line.command.As<SlideTitle>();
     return (act != nullptr && act->text.english().empty()) ||
-           (say != nullptr && say->text.english().empty()) ||
+           (say != nullptr && say->text.english().empty() && say->text != LocalizedText("")) ||
            (slide != nullptr && slide->text.english().empty()) ||
            (ask != nullptr && ask->text.english().empty()) ||
            (task != nullptr && task->text.english().empty());
@@ -156,6 +158,31 @@ std::optional<SyntaxError> ValidateLesson(const Script& script,
     return std::nullopt;
 }
 
+// Adds `say ""` to each slide that has no step, and after points that no step would show. It goes
+// after the slide's last point, mark or note, because the lines after that prepare the next slide.
+void CompleteSlides(std::vector<Script::Line>& lines) {
+    std::vector<Script::Line> completed;
+    std::size_t open_end = 0;  // In `completed`, the end of the slide that lacks a step; or 0.
+    bool has_left_cluster = false;
+    const auto complete = [&] {
+        if (open_end == 0) return;
+        const Say say{LocalizedText(std::string())};
+        const Script::Line step{completed[open_end - 1].line_number, Print(say), say};
+        completed.insert(completed.begin() + static_cast<std::ptrdiff_t>(open_end), step);
+    };
+    for (Script::Line& line : lines) {
+        if (line.command.Is<SlideTitle>()) complete();
+        const Command& command = completed.emplace_back(std::move(line)).command;
+        const bool opens = command.Is<SlideTitle, SlidePoint>();
+        has_left_cluster = !opens && (has_left_cluster || command.Is<MakeCluster>());
+        const bool extends = EffectOf(command) == CommandEffect::kPageDetail || command.Is<Show>();
+        if (opens || (extends && open_end > 0 && !has_left_cluster)) open_end = completed.size();
+        if (EffectOf(command) == CommandEffect::kNarration) open_end = 0;
+    }
+    complete();
+    lines = std::move(completed);
+}
+
 // Returns the number of servers after `command`, which may create some.
 std::uint32_t ServersAfter(const Command& command, std::uint32_t server_count) {
     if (const auto* cluster = command.As<MakeCluster>())
@@ -191,6 +218,7 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
     Script script;
     ParseContext context{.server_count = ClusterShape{}.server_count()};
     std::vector<LocalizedText> server_names;
+    std::optional<std::vector<LocalizedText>> shared_names;  // Set by the first `cluster`.
     std::uint32_t main_server_count = 0;  // Server count at the end of the main script.
     // Server count at the choice that leads to a scene.
     std::map<std::string, std::uint32_t> servers_at_choice;
@@ -204,10 +232,19 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
         if (const auto* error = std::get_if<SyntaxError>(&*parsed)) return *error;
         auto& command = std::get<Command>(*parsed);
         context.server_count = ServersAfter(command, context.server_count);
-        if (const auto* name = command.As<NameServer>()) {
-            name->StoreIn(server_names);
-            context.server_names = ServerNamesToParse(server_names, context.server_count);
+        if (const auto* name = command.As<NameServer>()) name->StoreIn(server_names);
+        // A scene keeps the names of the step that leads to it.
+        if (command.Is<MakeCluster>() && script.scenes.empty()) {
+            if (!shared_names) {
+                std::vector<Script::Line> top = script.lines;
+                top.push_back({.command = command});
+                if (SharedSettings(top).empty()) server_names.clear();
+                shared_names = server_names;
+            }
+            server_names = *shared_names;
         }
+        if (command.Is<NameServer, MakeCluster>())
+            context.server_names = ServerNamesToParse(server_names, context.server_count);
         if (const auto* scene = command.As<Scene>()) {
             if (script.scenes.empty()) main_server_count = context.server_count;
             const auto question = servers_at_choice.find(scene->name);
@@ -222,9 +259,11 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
         lines.push_back({line_number, reader.TextWithIds(0, line.size()), command});
     }
     if (auto error_found = ValidateLesson(script, script.lines)) return *error_found;
-    for (const Script::NamedScene& scene : script.scenes) {
+    for (Script::NamedScene& scene : script.scenes) {
         if (auto error_found = ValidateLesson(script, scene.lines)) return *error_found;
+        CompleteSlides(scene.lines);
     }
+    CompleteSlides(script.lines);
     return script;
 }
 

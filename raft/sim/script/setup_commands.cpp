@@ -46,9 +46,11 @@ constexpr CommandSpec kClusterCommand{
     .summary =
         _("Creates a new cluster. Voters are numbered from S1, then learners, then spare servers."),
     .example = "cluster 5",
-    .details = _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
-                 "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
-                 "client-retry off, inflight 1."),
+    .details =
+        _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
+          "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
+          "client-retry off, inflight 1.\nIt also resets show, hide, fields, name and footnote, "
+          "except those at the very top of the script.\nThe seed stays."),
     .forms = {Form<ClusterArguments>()},
 };
 
@@ -63,14 +65,12 @@ Status MakeCluster::Do(Simulation& sim) const {
         return Refused(
             FormatText(_("a cluster has at most {most} servers"), {{"most", kServersMax}}));
     }
-    // Reset everything except the servers' names and the caller's pending events. Event ids keep
-    // increasing.
+    // Reset everything except the seed and the caller's pending events. Event ids keep increasing.
     Simulation new_sim(initial_membership, sim.seed,
                        use_simple_options ? SimpleOptions() : ClusterOptions(), sim.last_event,
                        sim.record_events);
     std::move(new_sim.events.begin(), new_sim.events.end(), std::back_inserter(sim.events));
     new_sim.events = std::move(sim.events);
-    new_sim.server_names = std::move(sim.server_names);
     sim = std::move(new_sim);
     return Status::Ok();
 }

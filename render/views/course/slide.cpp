@@ -149,6 +149,22 @@ void DrawSlideChoices(const UiContext& ui_context, Canvas& canvas,
     }
 }
 
+// ---- The example ----
+
+// Returns a place for the label of an unnumbered example: the first corner of `box` that the
+// picture leaves free, or else the top left one.
+Rect FreeCornerOf(const Rect& box, const SlidePicture& picture, const SlideLayout& layout) {
+    constexpr Vec2 kSize{200, kExampleLabelHeight};
+    for (const Vec2 corner : {box.min, Vec2{box.min.x, box.max.y - kSize.y}}) {
+        const Vec2 start = (corner - layout.picture_origin) * (1 / layout.picture_scale);
+        const Rect covered{start, start + kSize * (1 / layout.picture_scale)};
+        const auto is_covered = [&](const Rect& shape) { return shape.Overlaps(covered); };
+        if (!picture.drawing || std::ranges::none_of(picture.drawing->bounding_boxes(), is_covered))
+            return {corner, corner + kSize};
+    }
+    return {box.min, box.min + kSize};
+}
+
 }  // namespace
 
 SlideContent SlideContentOf(const Narration& narration, const raft::sim::Translator& translator) {
@@ -157,7 +173,8 @@ SlideContent SlideContentOf(const Narration& narration, const raft::sim::Transla
     SlideContent slide{
         .number = std::min(narration.page + (is_moving ? 1 : 0), narration.page_count),
         .title = translator.Say(narration.slide.title),
-        .example = narration.example};
+        .example = narration.example.ForTitledSlide(),
+        .awaits_caption = is_moving};
     for (const raft::LocalizedText& point : narration.slide.bullet_points)
         slide.bullet_points.push_back(translator.Say(point));
     if (narration.judged_answer.verdict != Narration::Verdict::kNone) {
@@ -234,6 +251,12 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
         }
         slide.picture.drawing->DrawOn(canvas, layout.picture_origin, layout.picture_scale);
     }
+    if (!slide.example.is_numbered &&
+        slide.example.change != raft::course::Example::Change::kNone) {
+        const Rect corner = FreeCornerOf(box, slide.picture, layout).Inset(1);
+        DrawExampleLabel(ui_context.theme, canvas, slide.example, language,
+                         {corner.min, {corner.min.x, corner.max.y}});
+    }
     return layout;
 }
 
@@ -267,7 +290,8 @@ SlideLayout DrawWholeSlide(const UiContext& ui_context, Canvas& canvas, const Sl
     SlideLayout layout = DrawSlideFigure(ui_context, canvas, slide, language, boxes.figure);
     layout.title_size = style.size;
     const Rect& box = layout.caption_box = boxes.caption;
-    canvas.Line({box.min.x, box.min.y - 8}, {box.max.x, box.min.y - 8}, {theme.border, 2});
+    if (!slide.caption.empty() || slide.awaits_caption)
+        canvas.Line({box.min.x, box.min.y - 8}, {box.max.x, box.min.y - 8}, {theme.border, 2});
     style = {theme.text, slide.has_long_caption ? kSlideLongCaptionSize : kSlideCaptionSize};
     const auto caption = FitParagraphs(ui_context, slide.caption, box, style);
     DrawSlideLines(canvas, box.min, caption, style);

@@ -31,7 +31,8 @@ struct SlideBoxes {
 // For captions of up to two lines, and of up to four.
 inline constexpr SlideBoxes kShortCaptionBoxes{{{48, 80}, {1232, 618}}, {{48, 630}, {1232, 698}}};
 inline constexpr SlideBoxes kLongCaptionBoxes{{{48, 80}, {1232, 566}}, {{48, 578}, {1232, 698}}};
-// The top of the figure's box has the label of the example, if the examples are numbered.
+// The top of the figure's box has the label of the example, if the examples are numbered. Otherwise
+// the label of a change takes no room, and goes into a free corner.
 inline constexpr float kExampleLabelHeight = 32;
 
 // The views of a cluster, or a schematic diagram, as they appear on a slide.
@@ -64,6 +65,7 @@ struct SlideContent {
     std::vector<SlideChoice> answered_choices{};
     std::vector<std::string> caption{};  // Paragraphs.
     bool has_long_caption = true;
+    bool awaits_caption = false;  // The picture is moving, and the caption follows.
 };
 
 // The sizes with which the items of a text slide have been drawn.

@@ -277,8 +277,9 @@ void DrawExampleLabel(const Theme& theme, Canvas& canvas, const raft::course::Ex
     const Color color = is_new ? theme.accent : theme.text;
     style.color = theme.panel_fill;
     const float right = strip.min.x + canvas.MeasureText(label, style).x + 1.7F * height;
-    canvas.Line({right, y}, {strip.max.x, y},
-                {color, height / 8, is_new ? 0 : height / 2, height / 3});
+    if (right < strip.max.x)
+        canvas.Line({right, y}, {strip.max.x, y},
+                    {color, height / 8, is_new ? 0 : height / 2, height / 3});
     canvas.FillRect({strip.min, {right, strip.max.y}}, height / 2, color);
     DrawIcon(canvas, is_new ? Icon::kPlus : Icon::kUndo, {strip.min.x + 0.65F * height, y},
              0.6F * height, style.color);
@@ -345,9 +346,9 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     const SlideOnScreen on_screen = FitSlideInto(area);
     const SlideLayout layout = DrawSlideOnScreen(view, slide, on_screen);
     const Rect picture_box = on_screen(layout.picture_box);
-    // A toast and the way back from a side run go beside the example's label, above the picture.
+    // A toast goes just below the title.
     const Rect overlay_area = on_screen(
-        Rect{{layout.picture_box.min.x, layout.picture_box.min.y - 1.4F * kExampleLabelHeight},
+        Rect{{layout.picture_box.min.x, layout.picture_box.min.y - kExampleLabelHeight / 2},
              {layout.caption_box.max.x, layout.picture_box.max.y}});
     LessonLayout& positions = view.ViewState<LessonLayout>() = {overlay_area};
     for (HitArea& hit_area : slide.picture.hit_areas) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -32,13 +33,10 @@ struct AuthoredText {
         SetFieldText(buffer, shown_text);
     }
     [[nodiscard]] std::string trimmed() const { return std::string(raft::Trim(buffer.data())); }
-    // Returns what was typed, with the original's other translations.
+    // Returns what was typed. A changed text loses its translations, which would no longer match.
     [[nodiscard]] raft::LocalizedText Result(Language language) const {
-        const bool has_translation =
-            language == Language::kEnglish || original.LiteralIn(language) != nullptr;
-        raft::LocalizedText text = has_translation ? original : raft::LocalizedText();
-        text.Write(has_translation ? language : Language::kEnglish, trimmed());
-        return text;
+        return trimmed() == raft::Trim(original.In(language)) ? original
+                                                              : raft::LocalizedText(trimmed());
     }
 };
 
@@ -51,6 +49,8 @@ struct AuthoredChoice {
 // What has been typed. It is kept when the dialog is closed, until it has been added.
 struct AuthoringForm {
     AuthoredText slide_title{};
+    std::vector<AuthoredText> points{};
+    std::vector<AuthoredText> speaker_notes{};
     AuthoredText caption{};
     AuthoredText note{};
     raft::sim::ScreenTargets note_targets{};
@@ -65,6 +65,8 @@ struct AuthoringForm {
         replaces_page = false;
         for (AuthoredText* const text : {&slide_title, &caption, &note, &question})
             text->original = raft::LocalizedText();
+        for (AuthoredText& text : points) text.original = raft::LocalizedText();
+        for (AuthoredText& text : speaker_notes) text.original = raft::LocalizedText();
         for (AuthoredChoice& choice : choices) {
             choice.text.original = raft::LocalizedText();
             choice.original = {};
@@ -82,6 +84,7 @@ struct AuthoringState {
     AuthoredText title{};
     std::array<char, 400> path{};
     bool as_lesson = false;
+    bool in_one_language = false;
 };
 
 // Each choice has a digit key.
@@ -129,11 +132,14 @@ class AuthoringDialog {
                      theme_.spacing.tight;
     }
 
-    bool Button(const std::string& id, const std::string& text, ButtonStyle style = {}) {
+    [[nodiscard]] float ButtonWidth(const std::string& text) const {
         const TextStyle font{theme_.text, theme_.font_size.small, FontKind::kSemiBold};
-        const float width =
-            WindowCanvas(view_).MeasureText(text, font).x + 2 * theme_.spacing.small;
-        const Rect box{cursor_, cursor_ + Vec2{std::max(width, row_height_), row_height_}};
+        return std::max(WindowCanvas(view_).MeasureText(text, font).x + 2 * theme_.spacing.small,
+                        row_height_);
+    }
+
+    bool Button(const std::string& id, const std::string& text, ButtonStyle style = {}) {
+        const Rect box{cursor_, cursor_ + Vec2{ButtonWidth(text), row_height_}};
         cursor_.x = box.max.x + theme_.spacing.tight;
         return TextButton(view_, id.c_str(), text, box, style);
     }
@@ -166,9 +172,20 @@ class AuthoringDialog {
 
     // ---- The forms ----
 
-    void DrawSlideTitleField() {
+    // Draws one field for each of `texts`, and an empty one for the next.
+    void FieldList(const std::string& id, std::vector<AuthoredText>& texts) {
+        if (texts.empty() || !texts.back().trimmed().empty()) texts.emplace_back();
+        for (std::size_t i = 0; i < texts.size(); ++i)
+            Field(id + std::to_string(i + 1), texts[i].buffer);
+    }
+
+    void DrawSlideFields() {
         Label(_("Slide title (optional; it also applies to the following steps)"));
         submit_pressed_ |= Field("###slide-title", form_.slide_title.buffer);
+        Label(_("Points (optional; they replace the picture)"));
+        FieldList("###point-", form_.points);
+        Label(_("Speaker notes (optional)"));
+        FieldList("###speaker-note-", form_.speaker_notes);
     }
 
     void DrawCaptionForm() {
@@ -176,7 +193,7 @@ class AuthoringDialog {
             _("Playback stops at this moment and shows the caption. After a question, a caption "
               "explains its answer."));
         submit_pressed_ |= Field("###caption", form_.caption.buffer, true);
-        DrawSlideTitleField();
+        DrawSlideFields();
     }
 
     void DrawNoteForm() {
@@ -241,7 +258,7 @@ class AuthoringDialog {
         if (Button("###select-all", view_.Say(_("Select all that apply")), {.is_on = SelectsAll()}))
             form_.is_multi_select = !form_.is_multi_select;
         NewRow();
-        DrawSlideTitleField();
+        DrawSlideFields();
     }
 
     void DrawSaveForm() {
@@ -255,6 +272,12 @@ class AuthoringDialog {
         Label(state_.as_lesson
                   ? _("A lesson shows one step at a time, and students can hand in their answers.")
                   : _("A scenario shows its steps in the sandbox, with all panels."));
+        if (Button("###one-language", view_.Say(_("English only", "the interface's language")),
+                   {.is_on = state_.in_one_language}))
+            state_.in_one_language = !state_.in_one_language;
+        NewRow();
+        Label(state_.in_one_language ? _("The copy omits the script's other languages.")
+                                     : _("The copy keeps all of the script's languages."));
         Label(_("File"));
         submit_pressed_ |= Field("###script-path", state_.path);
     }
@@ -270,8 +293,11 @@ class AuthoringDialog {
 
     // Returns what the form still lacks; empty if it is complete.
     [[nodiscard]] MsgId WhyIncomplete() const {
-        if (state_.tab == Tab::kCaption)
-            return Unless(!form_.caption.trimmed().empty(), _("Type the caption."));
+        if (state_.tab == Tab::kCaption) {
+            return Unless(form_.replaces_page || !form_.caption.trimmed().empty() ||
+                              !form_.slide_title.trimmed().empty(),
+                          _("Type the caption."));
+        }
         if (state_.tab == Tab::kNote) {
             if (form_.note.trimmed().empty()) return _("Type the note.");
             return Unless(form_.note_targets.servers.empty() != form_.note_targets.entries.empty(),
@@ -299,6 +325,14 @@ class AuthoringDialog {
             commands.emplace_back(raft::sim::SlideTitle{
                 form_.slide_title.Result(language),
                 old_title != nullptr && form_.replaces_page ? old_title->view : std::nullopt});
+        }
+        for (const AuthoredText& point : form_.points) {
+            if (!point.trimmed().empty())
+                commands.emplace_back(raft::sim::SlidePoint{point.Result(language)});
+        }
+        for (const AuthoredText& note : form_.speaker_notes) {
+            if (!note.trimmed().empty())
+                commands.emplace_back(raft::sim::SpeakerNote{note.Result(language)});
         }
         if (state_.tab == Tab::kCaption) {
             auto say = EditedCommand<raft::sim::Say>();
@@ -342,20 +376,36 @@ class AuthoringDialog {
         return old_command != nullptr ? *old_command : Struct{};
     }
 
-    // Returns whether the page on screen has what this tab edits.
-    [[nodiscard]] bool CanEdit() const {
-        if (state_.tab == Tab::kCaption) return InStep<raft::sim::Say>() != nullptr;
+    // Returns whether the page on screen has what `tab` edits.
+    [[nodiscard]] bool CanEdit(Tab tab) const {
+        if (tab == Tab::kCaption) return InStep<raft::sim::Say>() != nullptr;
         const auto* const note = InStep<raft::sim::Annotation>();
-        if (state_.tab == Tab::kNote)
+        if (tab == Tab::kNote)
             return note != nullptr && note->kind == raft::sim::Annotation::Kind::kNote &&
                    !note->targets.message_filter;
         const auto* const choice = InStep<raft::sim::Choice>();
         return choice != nullptr && !choice->text.empty();
     }
 
-    void FillFromStep() {
+    // Returns the tab that can edit the page on screen, preferably the open one.
+    [[nodiscard]] std::optional<Tab> EditingTab() const {
+        for (const Tab tab : {state_.tab, Tab::kCaption, Tab::kQuestion}) {
+            if (CanEdit(tab)) return tab;
+        }
+        return std::nullopt;
+    }
+
+    void FillFromStep(Tab tab) {
         const Language language = view_.ui.language;
         form_ = {.replaces_page = true};
+        state_.tab = tab;
+        state_.is_focus_pending = true;
+        for (const raft::sim::Command& command : state_.step_commands) {
+            if (const auto* point = command.As<raft::sim::SlidePoint>())
+                form_.points.emplace_back().Set(point->text, language);
+            if (const auto* note = command.As<raft::sim::SpeakerNote>())
+                form_.speaker_notes.emplace_back().Set(note->text, language);
+        }
         if (const auto* slide = InStep<raft::sim::SlideTitle>())
             form_.slide_title.Set(slide->text, language);
         if (const auto* say = InStep<raft::sim::Say>()) form_.caption.Set(say->text, language);
@@ -386,17 +436,24 @@ class AuthoringDialog {
         if ((clicked || submit_pressed_) && incomplete_reason.empty())
             view_.PostIntent(
                 EditStep{form_.replaces_page ? Kind::kReplace : Kind::kAdd, Commands()});
-        if (!form_.replaces_page && CanEdit() &&
-            Button("###edit-step", view_.Say(_("Edit this step"))))
-            FillFromStep();
-        if (!state_.step_commands.empty() &&
-            Button("###delete-step", view_.Say(_("Delete this step"))))
+        if (const auto tab = EditingTab();
+            tab && !form_.replaces_page && Button("###edit-step", view_.Say(_("Edit this step"))))
+            FillFromStep(*tab);
+        // At the far end, Delete never takes the place of a button that was just clicked.
+        const std::string delete_label = view_.Say(_("Delete this step"));
+        const float end = state_.step_commands.empty()
+                              ? area_.max.x
+                              : std::max(cursor_.x, area_.max.x - ButtonWidth(delete_label));
+        const float room = end - cursor_.x - 2 * theme_.spacing.small;
+        if (!incomplete_reason.empty() && room > row_height_) {
+            ImguiCanvas canvas = WindowCanvas(view_);
+            DrawEllipsized(canvas, cursor_ + Vec2{theme_.spacing.small, row_height_ / 2},
+                           view_.Say(incomplete_reason),
+                           {theme_.text_muted, theme_.font_size.small}, room);
+        }
+        cursor_.x = end;
+        if (!state_.step_commands.empty() && Button("###delete-step", delete_label))
             view_.PostIntent(EditStep{Kind::kDelete});
-        if (incomplete_reason.empty()) return;
-        ImguiCanvas canvas = WindowCanvas(view_);
-        DrawEllipsized(canvas, cursor_ + Vec2{theme_.spacing.small, row_height_ / 2},
-                       view_.Say(incomplete_reason), {theme_.text_muted, theme_.font_size.small},
-                       right() - cursor_.x);
     }
 
     void DrawShareButtons() {
@@ -404,12 +461,14 @@ class AuthoringDialog {
         const bool is_renamed =
             state_.title.trimmed() != state_.title.original.In(view_.ui.language);
         const std::string title = is_renamed ? state_.title.trimmed() : "";
+        const auto only_language =
+            state_.in_one_language ? std::optional(view_.ui.language) : std::nullopt;
         const bool clicked = Button("###save", view_.Say(_("Save")),
                                     {.primary = !path.empty(), .enabled = !path.empty()});
         if ((clicked || submit_pressed_) && !path.empty())
-            view_.PostIntent(ShareScript{path, title, state_.as_lesson});
+            view_.PostIntent(ShareScript{path, title, state_.as_lesson, only_language});
         if (Button("###copy-link", view_.Say(_("Copy link"))))
-            view_.PostIntent(ShareScript{"", title, state_.as_lesson});
+            view_.PostIntent(ShareScript{"", title, state_.as_lesson, only_language});
     }
 
     const View& view_;

@@ -11,6 +11,7 @@
 #include <variant>
 #include <vector>
 
+#include "raft/course/what_if_title.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/what_if_run.h"
 #include "raft/sim/script/bug_table.h"
@@ -186,12 +187,7 @@ void DrawOneRun(const View& view, const char* id, const std::string& title, Colo
 
 std::string SecondTitle(const View& view, const WhatIfRun& runs) {
     if (runs.other_branch() != nullptr) return CurrentBranchName(*runs.other_branch());
-    std::string actions;
-    for (const raft::sim::Command& action : runs.actions()) {
-        actions += (actions.empty() ? "" : view.Say(_(", "))) + Print(action);
-    }
-    return view.translator.Say(actions.empty() ? _("What if…?") : _("What if: {commands}"),
-                               {{"commands", actions}});
+    return view.translator.Say(raft::course::WhatIfTitle(runs.actions()));
 }
 
 // `view` holds the second run; `narration` is that of the underlying session.

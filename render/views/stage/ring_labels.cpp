@@ -519,7 +519,9 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
     std::map<raft::ClientId, bool> omitted_clients;
     for (std::size_t age = 0; age < all_requests.size(); ++age) {
         const raft::sim::Request& request = all_requests[all_requests.size() - 1 - age];
-        if (request.is_implicit_registration) continue;
+        if (request.is_implicit_registration ||
+            request.created_at < view.app_state.narration.first_shown_request_time)
+            continue;
         if (!requests_by_client.contains(request.client) &&
             requests_by_client.size() == kClientsMax) {
             omitted_clients[request.client] = true;

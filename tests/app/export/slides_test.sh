@@ -31,6 +31,14 @@ xmllint --noout new/deck/*.svg || fail "a slide is not XML"
 env -u LC_ALL -u LC_MESSAGES LANG=zh_CN.UTF-8 "$program" slides split-vote:1 --out-dir zh >/dev/null
 grep -q '^lang: zh' zh/marp.md || fail "the deck does not follow the system locale"
 
+"$program" export lecture-1 --lang en | grep ' zh "' >/dev/null && fail "export --lang keeps other languages"
+"$program" export lecture-1 | grep ' zh "' >/dev/null || fail "export drops the translations"
+mkdir 1  # A folder does not hide the lesson of that number.
+"$program" slides 1:2 --out-dir 1 >/dev/null || fail "slides rejects a lesson's number"
+"$program" link 1 >/dev/null || fail "link rejects a lesson's number"
+"$program" grade 1 --lesson 1 >said 2>&1
+grep -q 'no file or scenario' said && fail "grade rejects a lesson's number"
+
 # ---- Errors ----
 
 printf '%s\n' 'cluster 3' 'say "One."' 'render "a.svg"' 'render "a.png --size 320x240"' \

@@ -280,7 +280,7 @@ TEST_CASE("side run: on a slide, forward and back step through it and then retur
                                         "point \"A\"\nsay \"No cluster.\"\n"));
     const std::string slide = PageOf(session);
     Type(session, "crash S1");
-    CHECK(session.visible_session().narration().slide.title.english() == "What if: crash S1");
+    CHECK(session.visible_session().narration().slide.title.english() == "What if S1 crashes?");
     CHECK_FALSE(session.visible_session().playing());
     CHECK(session.visible_session().lesson().homework().page ==
           1);  // A restart of the program resumes the slides.

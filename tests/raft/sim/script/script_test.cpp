@@ -375,7 +375,8 @@ TEST_CASE("script: scenes are parsed separately, and lesson structure is validat
           "the question");
     CHECK(error_of("say \"x\"\nchoice \"Yes\" right") ==
           "line 2, column 1: choice must directly follow a question or another choice");
-    CHECK(error_of("run 1ms\nsay \"\"") == "line 2, column 1: this text is empty");
+    CHECK(error_of("run 1ms\nslide \"\"") == "line 2, column 1: this text is empty");
+    CHECK(error_of("say \"\" zh \"x\"") == "line 1, column 1: this text is empty");
     CHECK(error_of("hint \"x\"") == "line 1, column 1: this command must be inside a task");
     CHECK(error_of("task \"x\" until leader\nrun 1ms") ==
           "line 1, column 1: this task has no done");

@@ -1,0 +1,15 @@
+// Words the user's actions as the question that they ask.
+#pragma once
+
+#include <span>
+
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/command.h"
+
+namespace raft::course {
+
+// Returns "What if S1 crashes and S2 times out?", naming at most two of `actions`. If one of
+// those has no wording, both are quoted as script lines.
+[[nodiscard]] LocalizedText WhatIfTitle(std::span<const sim::Command> actions);
+
+}  // namespace raft::course
