@@ -68,6 +68,7 @@ raftarium_library(render_views
     stage/logs.cpp
     stage/members.cpp
     stage/ring.cpp
+    stage/ring_areas.cpp
     stage/ring_labels.cpp
     stage/ring_layout.cpp
     stage/ring_stage.cpp

@@ -263,29 +263,6 @@ bool IsDisc(const Anchor& anchor) {
            std::abs(anchor.box.width() - anchor.box.height()) < 0.1F;
 }
 
-// Returns the convex outline, clockwise, that keeps the distance `radius` from `centers`.
-std::vector<Vec2> OutlineAround(std::span<const Vec2> centers, float radius) {
-    constexpr int kDirections = 96;
-    std::vector<Vec2> outline;
-    for (int i = 0; i < kDirections; ++i) {
-        const float angle = 2 * kPi * static_cast<float>(i) / kDirections;
-        const Vec2 direction{std::cos(angle), std::sin(angle)};
-        const auto extent = [&](Vec2 at) { return at.x * direction.x + at.y * direction.y; };
-        outline.push_back(*std::ranges::max_element(centers, {}, extent) + direction * radius);
-    }
-    return outline;
-}
-
-// REQUIRES: `outline` is convex and clockwise.
-bool Encloses(std::span<const Vec2> outline, Vec2 point) {
-    for (std::size_t i = 0; i < outline.size(); ++i) {
-        const Vec2 edge = outline[(i + 1) % outline.size()] - outline[i];
-        const Vec2 offset = point - outline[i];
-        if (edge.x * offset.y < edge.y * offset.x) return false;
-    }
-    return true;
-}
-
 // The wrapped text of an annotation.
 struct NoteText {
     std::vector<std::string> lines{};
@@ -563,8 +540,7 @@ class Annotator {
     bool WriteInsideGroup(const Note& note, std::span<const Rect> occupied_boxes) {
         if (note.group_outline.empty()) return false;
         constexpr int kSteps = 24;
-        Rect bounds{note.group_outline.front(), note.group_outline.front()};
-        for (const Vec2 point : note.group_outline) bounds = Union(bounds, {point, point});
+        const Rect bounds = BoundsOf(note.group_outline);
         TextStyle style = NoteStyle(theme_, Align::kCenter);
         style.color = note.group_color.value_or(style.color);
         for (const float factor : {1.5F, 1.3F, 1.15F, 1.0F}) {
@@ -662,24 +638,20 @@ class Annotator {
     std::vector<Rect> ShadeDiscs(const std::vector<raft::NodeId>& servers, float nesting_level,
                                  Color color, std::vector<Vec2>& first_outline) {
         std::vector<Vec2> member_centers;
-        std::vector<Vec2> other_centers;
+        std::vector<Obstacle> others;
         float outline_radius = 0;
         for (const Anchor& anchor : panel_.anchors) {
             if (!IsDisc(anchor)) continue;
-            (std::ranges::count(servers, anchor.target.servers[0]) > 0 ? member_centers
-                                                                       : other_centers)
-                .push_back(anchor.box.center());
-            outline_radius =
-                anchor.box.width() / 2 * (kTimerRadiusFactor + 0.04F + 0.12F * nesting_level);
+            const float radius = anchor.box.width() / 2;
+            if (std::ranges::count(servers, anchor.target.servers[0]) > 0) {
+                member_centers.push_back(anchor.box.center());
+            } else {
+                others.push_back({anchor.box.center(), radius * kTimerRadiusFactor});
+            }
+            outline_radius = radius * (kTimerRadiusFactor + 0.04F + 0.12F * nesting_level);
         }
         if (member_centers.empty()) return {};
-        std::vector<std::vector<Vec2>> outlines{OutlineAround(member_centers, outline_radius)};
-        if (std::ranges::any_of(other_centers,
-                                [&](Vec2 at) { return Encloses(outlines[0], at); })) {
-            outlines.clear();
-            for (const Vec2& center : member_centers)
-                outlines.push_back(OutlineAround({&center, 1}, outline_radius));
-        }
+        std::vector<Outline> outlines = OutlinesAround(member_centers, outline_radius, others);
         for (std::vector<Vec2>& outline : outlines) {
             display_list_.Polygon(outline, color.WithAlpha(kGroupOpacity));
             shaded_group_bounds_.push_back(display_list_.bounding_boxes().back());
@@ -690,7 +662,7 @@ class Annotator {
         // The side that faces away from the other servers is not part of another group.
         const auto distance_from_others = [&](Vec2 at) {
             float sum = 0;
-            for (const Vec2 other : other_centers) sum += Distance(at, other);
+            for (const Obstacle& other : others) sum += Distance(at, other.center);
             return sum;
         };
         const Vec2 edge = *std::ranges::max_element(outlines.front(), {}, distance_from_others);

@@ -24,15 +24,6 @@ constexpr float kDigitHeight = 0.6F;  // Divided by the font size.
 
 constexpr float kStackedHeightMin = 2.3F;  // Of a cell with two lines, in font sizes of commands.
 
-// Returns `style`, made smaller if `text` would be wider than `width`, but not below `min_size`.
-TextStyle FittedStyle(Canvas& canvas, std::string_view text, TextStyle style, float width,
-                      float min_size) {
-    const float text_width = canvas.MeasureText(text, style).x;
-    if (text_width > width)
-        style.size = std::max(std::floor(style.size * width / text_width), min_size);
-    return style;
-}
-
 // Draws the command of `cell` around `at`, or else its kind. Returns whether the command fit.
 bool DrawCommand(Canvas& canvas, const EntryCell& cell, Vec2 at, float width,
                  const TextStyle& full_style, float min_size) {
@@ -138,48 +129,54 @@ void DrawLostMark(Canvas& canvas, const Theme& theme, const Rect& box) {
     canvas.Line({box.min.x, box.max.y}, {box.max.x, box.min.y}, stroke);
 }
 
-// Draws the entries that a snapshot replaced as one block. Its last column shows lastIncludedTerm.
-void DrawSnapshotBlock(const View& view, Canvas& canvas, const raft::Node& node,
+// Returns the progress, in [0, 1], with which a snapshot from the leader arrives in `node`'s log.
+float SnapshotArrival(const View& view, const raft::Node& node) {
+    constexpr AnimationSpec kArrivalAnimation{1200, 0.5F};
+    const auto is_installation = [](const raft::sim::Event& event) {
+        const auto* const judged = RaftEventAs<raft::SnapshotJudged>(event);
+        return judged != nullptr && judged->verdict == raft::SnapshotVerdict::kInstalled;
+    };
+    if (view.figure_panel != nullptr || &view.cluster != &view.app_state.history.cluster())
+        return 1;
+    return AnimationProgress(view, view.cluster.server(node.id()), kArrivalAnimation,
+                             is_installation)
+        .value_or(1);
+}
+
+// Outlines the block in `box` while its snapshot arrives.
+void MarkArrival(Canvas& canvas, const Theme& theme, const Rect& box, float progress) {
+    if (progress >= 1) return;
+    canvas.StrokeRect(box.Inset(-theme.normal_stroke), theme.corner_radius_small,
+                      {theme.text.WithAlpha(std::min(2 - 2 * progress, 1.0F)), theme.thick_stroke});
+}
+
+// Draws the entries that a snapshot replaced as one block. One that arrives grows from its last
+// column to its full width.
+void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
                        const LogRowLayout& layout) {
-    const raft::EntryId last_included = node.log().base();
     const Theme& theme = view.theme;
+    const SnapshotBlock block{node.log().base(), view.Say(_("snapshot")),
+                              SnapshotValues(view, node)};
     const Index last_shown_index =
-        std::min(last_included.index, layout.first_index + layout.column_count - 1);
+        std::min(block.last_included.index, layout.first_index + layout.column_count - 1);
     const Rect last_cell = CellRect(theme, layout, last_shown_index);
-    Rect label_area = Union(CellRect(theme, layout, layout.first_index), last_cell);
-    FramedRect(canvas, label_area, 0, theme.down_fill, {theme.text_muted, theme.thin_stroke});
-    if (view.cluster.server(node.id()).disk().lacks_snapshot())
-        DrawLostMark(canvas, theme, label_area);
-    const std::string name = view.Say(_("snapshot"));
-    const std::string index_label = "≤" + std::to_string(last_included.index);
+    Rect box = Union(CellRect(theme, layout, layout.first_index), last_cell);
+    const float arrival = SnapshotArrival(view, node);
+    box.min.x = std::lerp(last_cell.min.x, box.min.x, std::min(3 * arrival, 1.0F));
+    const float cell_width = last_shown_index == block.last_included.index ? last_cell.width() : 0;
     TextStyle style{
-        theme.text,
-        std::min(std::max(layout.fonts.command, theme.font_size.tiny), layout.cell_height),
-        FontKind::kRegular, Align::kCenter};
-    if (last_shown_index == last_included.index) label_area.max.x = last_cell.min.x;
-    const std::string text =
-        last_shown_index == last_included.index ? name : name + " " + index_label;
-    const std::string values = SnapshotValues(view, node);
+        {}, std::min(std::max(layout.fonts.command, theme.font_size.tiny), layout.cell_height)};
     if (view.InLesson()) {
         // Enlarge the label, as far as the block allows.
-        const float width = std::max(
-            {canvas.MeasureText(text, style).x, canvas.MeasureText(values, style).x, 1.0F});
-        const float widest_size = style.size * (label_area.width() - theme.spacing.large) / width;
+        const float width = std::max({canvas.MeasureText(block.name, style).x,
+                                      canvas.MeasureText(block.values, style).x, 1.0F});
+        const float widest_size =
+            style.size * (box.width() - cell_width - theme.spacing.large) / width;
         style.size = std::max(style.size, std::min(layout.cell_height * 0.36F, widest_size * 0.9F));
     }
-    const bool label_fits =
-        canvas.MeasureText(text, style).x + theme.spacing.tight < label_area.width();
-    const bool has_values = label_fits && !values.empty() &&
-                            label_area.height() > 2.2F * style.size &&
-                            canvas.MeasureText(values, style).x < label_area.width();
-    const Vec2 half_line{0, has_values ? style.size * 0.55F : 0};
-    if (label_fits) canvas.Text(label_area.center() - half_line, text, style);
-    if (has_values) canvas.Text(label_area.center() + half_line, values, style);
-    if (last_shown_index != last_included.index) return;
-    const EntryCell cell{.term = last_included.term,
-                         .label = label_fits ? index_label : name,
-                         .short_label = index_label};
-    DrawCellText(canvas, theme, cell, last_cell, layout.fonts);
+    DrawSnapshot(canvas, theme, block, box, cell_width, layout.fonts, style.size);
+    if (view.cluster.server(node.id()).disk().lacks_snapshot()) DrawLostMark(canvas, theme, box);
+    MarkArrival(canvas, theme, box, arrival);
 }
 
 void DrawCommitIndex(Canvas& canvas, const Theme& theme, const raft::Node& node,
@@ -248,6 +245,8 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
     if (!HidesCommitment(view))
         canvas.StrokeRect(box, theme.corner_radius_small,
                           {hue.outline, theme.thin_stroke, dash, dash * 0.75F});
+    if (is_compacted && log.base().index > 0)
+        MarkArrival(canvas, theme, box, SnapshotArrival(view, node));
     const std::string terms = (has_one_term ? "" : "≤") + std::to_string(last_term);
     const std::string count = "×" + std::to_string(last - first + 1);
     TextStyle style{theme.text_on_term, std::min(font_size, box.height()), FontKind::kRegular,
@@ -282,6 +281,33 @@ bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const 
     const bool has_command = DrawCellText(canvas, theme, cell, box, fonts);
     if (cell.is_damaged) DrawLostMark(canvas, theme, box);
     return has_command;
+}
+
+void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
+                  float cell_width, const CellFonts& fonts, float font_size) {
+    FramedRect(canvas, box, 0, theme.down_fill, {theme.text_muted, theme.thin_stroke});
+    const std::string index_label = "≤" + std::to_string(block.last_included.index);
+    const std::string text = cell_width > 0 ? block.name : block.name + " " + index_label;
+    const Rect label_area{box.min, box.max - Vec2{cell_width, 0}};
+    const TextStyle style{theme.text, font_size, FontKind::kRegular, Align::kCenter};
+    const auto fits = [&](const std::string& line) {
+        return font_size > 0 && !line.empty() &&
+               canvas.MeasureText(line, style).x + theme.spacing.tight < label_area.width();
+    };
+    const float icon_size = std::min(box.height() * 0.6F, theme.font_size.title);
+    if (fits(text)) {
+        const bool has_values = fits(block.values) && box.height() > 2.2F * font_size;
+        const Vec2 half_line{0, has_values ? font_size * 0.55F : 0};
+        canvas.Text(label_area.center() - half_line, text, style);
+        if (has_values) canvas.Text(label_area.center() + half_line, block.values, style);
+    } else if (label_area.width() > icon_size) {
+        DrawIcon(canvas, Icon::kDisk, label_area.center(), icon_size, theme.text);
+    }
+    if (cell_width == 0) return;
+    const EntryCell cell{.term = block.last_included.term,
+                         .label = label_area.width() > icon_size ? index_label : block.name,
+                         .short_label = index_label};
+    DrawCellText(canvas, theme, cell, {{label_area.max.x, box.min.y}, box.max}, fonts);
 }
 
 bool TeachesConfigurations(const View& view, Index first, Index last) {
@@ -354,7 +380,7 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
     const raft::Log& log = node.log();
     const Index end = layout.first_index + layout.column_count;
     if (layout.column_count == 0) return 0;
-    if (log.base().index >= layout.first_index) DrawSnapshotBlock(view, canvas, node, layout);
+    if (log.base().index >= layout.first_index) DrawSnapshotInLog(view, canvas, node, layout);
     // Otherwise a log that has scrolled out of view would look empty.
     if (log.last_index() > 0 && log.last_index() < layout.first_index) {
         const Vec2 at = layout.top_left + Vec2{theme.spacing.small, layout.cell_height / 2};

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <span>
+#include <string>
 #include <utility>
 
 #include "render/views/cluster_display.h"
@@ -22,6 +23,19 @@ struct CellFonts {
 // Returns whether the command was drawn.
 bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
                const CellFonts& fonts);
+
+// What the block of a snapshot shows.
+struct SnapshotBlock {
+    raft::EntryId last_included{};
+    std::string name{};    // "snapshot", or the word for a part of one.
+    std::string values{};  // The contents of the state machine; may be empty.
+};
+
+// Draws a snapshot, in a log or in a message, as a gray block. Its right end, `cell_width` wide,
+// shows lastIncludedTerm and lastIncludedIndex as a cell would; 0 if that end is out of view. The
+// rest has the name at `font_size`, or a disk if that does not fit.
+void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
+                  float cell_width, const CellFonts& fonts, float font_size);
 
 // The position, cell size and visible index range of one log row. Lengths are in pixels.
 struct LogRowLayout {

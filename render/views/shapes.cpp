@@ -62,14 +62,6 @@ TextStyle TokenStyle(const View& view, const Server& server) {
             Align::kCenter};
 }
 
-// Returns `style`, made smaller if `text` would be wider than `width`.
-TextStyle ShrunkToFit(Canvas& canvas, std::string_view text, TextStyle style, float width) {
-    const float text_width = canvas.MeasureText(text, style).x;
-    if (text_width > width)
-        style.size = std::max(std::floor(style.size * width / text_width), 1.0F);
-    return style;
-}
-
 std::string TermText(const View& view, raft::Term term) {
     return view.translator.Say(_("term {term}"), {{"term", TermNumber(view, term)}});
 }
@@ -108,7 +100,7 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     const float r = placement.radius;
     const auto write = [&](const std::string& text, float y, float width, const TextStyle& style) {
         canvas.Text(placement.center + Vec2{0, y * r}, text,
-                    ShrunkToFit(canvas, text, style, width * r));
+                    FittedStyle(canvas, text, style, width * r, 1));
     };
     const auto style = [&](float size, FontKind font) {
         return TextStyle{colors.text_color, std::round(size * r), font, Align::kCenter};
@@ -177,6 +169,14 @@ void FramedRect(Canvas& canvas, const Rect& rect, float corner_radius, Color fil
                 const Stroke& border) {
     canvas.FillRect(rect, corner_radius, fill);
     canvas.StrokeRect(rect, corner_radius, border);
+}
+
+TextStyle FittedStyle(Canvas& canvas, std::string_view text, TextStyle style, float width,
+                      float min_size) {
+    const float text_width = canvas.MeasureText(text, style).x;
+    if (text_width > width)
+        style.size = std::max(std::floor(style.size * width / text_width), min_size);
+    return style;
 }
 
 void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spread, Color color) {
@@ -278,10 +278,8 @@ void TokenItem(const View& view, Canvas& canvas, const Server& server, const Rec
                                ImGui::IsMouseClicked(ImGuiMouseButton_Right);
     if (clicked) view.PostIntent(Select{target});
     if (right_clicked || (clicked && click == TokenClick::kOpensMenu)) {
-        ui.menu_target = target;
-        ui.menu_position =
-            hovered || right_clicked ? FromImgui(ImGui::GetMousePos()) : rect.center();
-        ui.menu_popup_opened = false;
+        ui.OpenMenu(target,
+                    hovered || right_clicked ? FromImgui(ImGui::GetMousePos()) : rect.center());
     }
     DrawToken(view, canvas, server, rect, hovered || ui.selected_target == target);
     view.AnchorAt(rect, server.id());

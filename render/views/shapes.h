@@ -8,6 +8,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -19,6 +20,9 @@ namespace render::views {
 // Draws a filled rectangle with a border.
 void FramedRect(Canvas& canvas, const Rect& rect, float corner_radius, Color fill,
                 const Stroke& border);
+// Returns `style`, made smaller if `text` would be wider than `width`, but not below `min_size`.
+[[nodiscard]] TextStyle FittedStyle(Canvas& canvas, std::string_view text, TextStyle style,
+                                    float width, float min_size);
 // Fills `rect` with diagonal lines, `spacing` pixels from each other horizontally.
 void Hatch(Canvas& canvas, const Rect& rect, float spacing, const Stroke& stroke);
 // Draws the head of an arrow from `from` to `tip`. `spread` is half its width divided by `length`.

@@ -77,7 +77,8 @@ MarkShape ShapeOf(raft::MessageType type) {
 // Returns `theme` with the colors of symbols moved toward the background.
 Theme FadedTheme(Theme theme, float fade_fraction) {
     if (fade_fraction <= 0) return theme;
-    for (Color* color : {&theme.text, &theme.text_on_term, &theme.alarm, &theme.panel_fill})
+    for (Color* color : {&theme.text, &theme.text_on_term, &theme.text_muted, &theme.alarm,
+                         &theme.panel_fill, &theme.down_fill})
         *color = Mix(*color, theme.stage_fill, fade_fraction);
     for (TermHue& hue : theme.term_hues)
         hue = {Mix(hue.fill, theme.stage_fill, fade_fraction),
@@ -128,9 +129,7 @@ void DrawRequest(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol
     DrawMarkShape(canvas, shape, center, size, is_pre_vote ? hue.fill : hue.outline,
                   {hue.outline, std::max(size * 0.085F, theme.thin_stroke)});
     if (symbol.type == raft::MessageType::kAppendEntries) return;
-    const Icon icon = shape == MarkShape::kCircle    ? Icon::kCrown
-                      : shape == MarkShape::kHexagon ? Icon::kDisk
-                                                     : Icon::kQuestion;
+    const Icon icon = shape == MarkShape::kCircle ? Icon::kCrown : Icon::kQuestion;
     DrawIcon(canvas, icon, center, size * (icon == Icon::kQuestion ? 0.8F : 0.62F),
              is_pre_vote ? hue.outline : theme.panel_fill);
 }
@@ -242,9 +241,14 @@ LegendMark MarkOf(const MessageSymbol& symbol) {
     RAFT_CHECK(false);
 }
 
-float WidthOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
-    if (symbol.cells.empty()) return placement.size;
-    return static_cast<float>(symbol.cells.size()) * CellSizeOf(symbol, placement).x;
+Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
+    if (symbol.snapshot) {
+        return placement.command_font_size > 0 ? Vec2{6.4F, 2.6F} * placement.command_font_size
+                                               : Vec2{1.6F, 1} * placement.size;
+    }
+    if (symbol.cells.empty()) return {placement.size, placement.size};
+    const Vec2 cell_size = CellSizeOf(symbol, placement);
+    return {static_cast<float>(symbol.cells.size()) * cell_size.x, cell_size.y};
 }
 
 void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::VoteResponse answer,
@@ -276,6 +280,11 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
     } else if (const auto* snapshot_reply =
                    std::get_if<raft::InstallSnapshotReply>(&message.body)) {
         symbol.is_success = snapshot_reply->success;
+    } else if (const auto* chunk = std::get_if<raft::InstallSnapshot>(&message.body)) {
+        const bool is_part =
+            view.cluster.Knows(Knowledge::kInternals) && (chunk->offset > 0 || !chunk->done);
+        symbol.snapshot = {chunk->last_included,
+                           view.Say(is_part ? _("chunk", "a part of a snapshot") : _("snapshot"))};
     } else if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
         // The cells show terms.
         if (!view.Shows(raft::sim::ScreenPart::kTerms)) return symbol;
@@ -322,6 +331,12 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
         DrawAnswer(canvas, theme, ShapeOf(symbol.type),
                    symbol.is_success ? raft::VoteResponse::kYes : raft::VoteResponse::kNo, at,
                    size);
+    } else if (symbol.snapshot) {
+        const Vec2 half = SizeOf(symbol, placement) * 0.5F;
+        const float font_size = placement.command_font_size;
+        box = {at - half, at + half};
+        DrawSnapshot(canvas, theme, *symbol.snapshot, box,
+                     font_size > 0 ? 2.2F * font_size : half.x, {.command = font_size}, font_size);
     } else if (symbol.cells.empty()) {
         DrawRequest(canvas, theme, symbol, at, size);
     } else {

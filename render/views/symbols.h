@@ -15,6 +15,7 @@
 
 #include "raft/protocol/configuration.h"
 #include "render/views/cluster_display.h"
+#include "render/views/log_row.h"
 #include "render/views/view.h"
 
 namespace render::views {
@@ -23,7 +24,7 @@ enum class MarkShape : std::uint8_t {
     kSquare,        // A vote.
     kDashedSquare,  // A pre-vote.
     kCircle,        // An acknowledgement, or the result of a consistency check.
-    kHexagon,       // A snapshot.
+    kHexagon,       // The reply to a snapshot.
     kDiamond,       // A read.
 };
 
@@ -50,6 +51,7 @@ enum class LegendMark : std::uint8_t {
     kCommittedBand,
     kCut,
     kClient,
+    kVoterSet,
 };
 
 // Record and return whether the window has shown `mark` in this run.
@@ -64,10 +66,11 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::VoteR
 struct MessageSymbol {
     raft::MessageType type = raft::MessageType::kAppendEntries;
     raft::Term term = 0;
-    bool is_success = true;          // For a reply.
-    bool is_routine = false;         // A heartbeat, or a reply that accepts one.
-    std::vector<EntryCell> cells{};  // The first entries of an AppendEntries,
-    bool has_more_entries = false;   // and whether there are others.
+    bool is_success = true;                   // For a reply.
+    bool is_routine = false;                  // A heartbeat, or a reply that accepts one.
+    std::vector<EntryCell> cells{};           // The first entries of an AppendEntries,
+    bool has_more_entries = false;            // and whether there are others.
+    std::optional<SnapshotBlock> snapshot{};  // What an InstallSnapshot carries.
     // If set, the message is a client's request or the reply to it, and the rest does not apply.
     std::optional<raft::sim::ClientMessageType> client_type{};
 };
@@ -89,7 +92,8 @@ struct MessagePlacement {
     float command_font_size = 0;  // In the entries that it carries; 0 omits their commands.
 };
 
-[[nodiscard]] float WidthOf(const MessageSymbol& symbol, const MessagePlacement& placement);
+// Returns the size of the symbol without its trail. That of a heartbeat is less.
+[[nodiscard]] Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement);
 
 // Draws `symbol`, and returns its bounds without the trail.
 Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,

@@ -18,6 +18,12 @@ void UiState::Open(Dialog dialog) {
     dialogs.push_back(dialog);
 }
 
+void UiState::OpenMenu(const Target& target, Vec2 at) {
+    menu_target = target;
+    menu_position = at;
+    menu_popup_opened = false;
+}
+
 void UiState::Close(Dialog dialog) {
     std::erase(dialogs, dialog);
 }

@@ -151,6 +151,8 @@ struct UiState {
     void Open(Dialog dialog);
     // Does nothing if `dialog` is not open.
     void Close(Dialog dialog);
+    // Requests the context menu of `target`, at the screen position `at`.
+    void OpenMenu(const Target& target, Vec2 at);
     // Closes the top dialog or, if there is none, the page. Returns false if neither was open.
     bool CloseTop();
     [[nodiscard]] bool IsOpen(Dialog dialog) const;

@@ -57,7 +57,7 @@ class Canvas {
     virtual void Polyline(std::span<const Vec2> points, const Stroke& stroke) = 0;
     virtual void FillRect(const Rect& rect, float corner_radius, Color fill) = 0;
     virtual void StrokeRect(const Rect& rect, float corner_radius, const Stroke& stroke) = 0;
-    // Fills a polygon. REQUIRES: it is convex and `points` are in clockwise order.
+    // Fills a polygon. REQUIRES: its edges do not cross, and `points` are in clockwise order.
     virtual void Polygon(std::span<const Vec2> points, Color fill) = 0;
 
     // Draws one line of text. `at` is its vertical center, and its left end, center or right end

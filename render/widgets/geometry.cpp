@@ -1,4 +1,4 @@
-// Distances, segment intersection and clipping, and rectangle union and intersection.
+// Distances, segment intersection and clipping, rectangles, and outlines around points.
 
 #include "render/widgets/geometry.h"
 
@@ -12,6 +12,54 @@ namespace {
 // The cross product: its sign tells on which side of the line ab the point c lies; 0 if on it.
 float Side(Vec2 a, Vec2 b, Vec2 c) {
     return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
+}
+
+// Returns the convex outline that keeps the distance `radius` from `centers`.
+Outline ConvexOutline(std::span<const Vec2> centers, float radius) {
+    constexpr int kDirections = 96;
+    Outline outline;
+    for (int i = 0; i < kDirections; ++i) {
+        const float angle = 2 * kPi * static_cast<float>(i) / kDirections;
+        const Vec2 direction{std::cos(angle), std::sin(angle)};
+        const auto extent = [&](Vec2 at) { return Dot(at, direction); };
+        outline.push_back(*std::ranges::max_element(centers, {}, extent) + direction * radius);
+    }
+    return outline;
+}
+
+// Appends the corners with which the edge from `from` to `to` bends inward, in parabolas, around
+// the `obstacles` that are less than `radius` inside it. Returns a point just inside the bend.
+std::optional<Vec2> AppendBend(Vec2 from, Vec2 to, float radius,
+                               std::span<const Obstacle> obstacles, Outline& outline) {
+    constexpr int kSteps = 24;
+    const Vec2 along = (to - from) * (1 / Distance(from, to));
+    const Vec2 inward{-along.y, along.x};
+    std::optional<Vec2> inside;
+    float max_depth = 0;
+    const std::size_t old_size = outline.size();
+    for (int i = 1; i < kSteps; ++i) {
+        const Vec2 point = Lerp(from, to, static_cast<float>(i) / kSteps);
+        float depth = 0;
+        for (const Obstacle& obstacle : obstacles) {
+            const float across = Dot(obstacle.center - point, inward);
+            const float aside = Dot(obstacle.center - point, along);
+            if (across < radius)
+                depth = std::max(depth, across + obstacle.radius - aside * aside / (2 * radius));
+        }
+        outline.push_back(point + inward * depth);
+        if (depth > max_depth) inside = point + inward * (depth + radius / 10);
+        max_depth = std::max(max_depth, depth);
+    }
+    if (!inside) outline.resize(old_size);
+    return inside;
+}
+
+// Returns the distance of `point` from `outline`: positive inside it, and negative outside.
+float DepthIn(const Outline& outline, Vec2 point) {
+    float distance = DistanceToSegment(point, outline.back(), outline.front());
+    for (std::size_t i = 1; i < outline.size(); ++i)
+        distance = std::min(distance, DistanceToSegment(point, outline[i - 1], outline[i]));
+    return Encloses(outline, point) ? distance : -distance;
 }
 
 }  // namespace
@@ -67,6 +115,52 @@ Rect Union(const Rect& a, const Rect& b) {
 Rect Intersection(const Rect& a, const Rect& b) {
     return {{std::max(a.min.x, b.min.x), std::max(a.min.y, b.min.y)},
             {std::min(a.max.x, b.max.x), std::min(a.max.y, b.max.y)}};
+}
+
+std::vector<Outline> OutlinesAround(std::span<const Vec2> centers, float radius,
+                                    std::span<const Obstacle> obstacles) {
+    const Outline convex = ConvexOutline(centers, radius);
+    Outline outline;
+    std::vector<Vec2> bends;
+    for (std::size_t i = 0; i < convex.size(); ++i) {
+        const Vec2 next = convex[(i + 1) % convex.size()];
+        outline.push_back(convex[i]);
+        if (Distance(convex[i], next) <= radius) continue;
+        if (const auto bend = AppendBend(convex[i], next, radius, obstacles, outline))
+            bends.push_back(*bend);
+    }
+    const float tolerance = 0.15F * radius;
+    const auto is_inside = [&](Vec2 at) { return DepthIn(outline, at) > radius - tolerance; };
+    const auto is_outside = [&](const Obstacle& obstacle) {
+        return -DepthIn(outline, obstacle.center) > std::max(obstacle.radius - tolerance, 0.0F);
+    };
+    // Two bends that have passed each other leave nothing inside between them.
+    if (std::ranges::all_of(bends, [&](Vec2 at) { return Encloses(outline, at); }) &&
+        (bends.empty() || std::ranges::all_of(centers, is_inside)) &&
+        std::ranges::all_of(obstacles, is_outside))
+        return {outline};
+    std::vector<Outline> circles;
+    for (const Vec2& center : centers) circles.push_back(ConvexOutline({&center, 1}, radius));
+    return circles;
+}
+
+bool Encloses(const Outline& outline, Vec2 point) {
+    // A ray from an inner point crosses the outline an odd number of times.
+    bool is_inside = false;
+    Vec2 from = outline.back();
+    for (const Vec2 to : outline) {
+        if ((from.y > point.y) != (to.y > point.y) &&
+            (Side(from, to, point) > 0) == (to.y > from.y))
+            is_inside = !is_inside;
+        from = to;
+    }
+    return is_inside;
+}
+
+Rect BoundsOf(std::span<const Vec2> points) {
+    Rect bounds{points.front(), points.front()};
+    for (const Vec2 point : points) bounds = Union(bounds, {point, point});
+    return bounds;
 }
 
 }  // namespace render

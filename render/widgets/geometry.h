@@ -5,7 +5,9 @@
 #include <cstdint>
 #include <numbers>
 #include <optional>
+#include <span>
 #include <utility>
+#include <vector>
 
 namespace render {
 
@@ -34,6 +36,10 @@ struct Vec2 {
 }
 [[nodiscard]] constexpr Vec2 operator*(Vec2 a, float factor) {
     return {a.x * factor, a.y * factor};
+}
+
+[[nodiscard]] constexpr float Dot(Vec2 a, Vec2 b) {
+    return a.x * b.x + a.y * b.y;
 }
 
 // An axis-aligned rectangle from `min` (inclusive) to `max` (exclusive). It is empty unless `max`
@@ -96,5 +102,24 @@ struct Color {
 [[nodiscard]] constexpr Vec2 Lerp(Vec2 a, Vec2 b, float fraction) {
     return a + (b - a) * fraction;
 }
+
+// ---- Outlines ----
+
+// The corners of a simple polygon, in clockwise order.
+using Outline = std::vector<Vec2>;
+
+// A disc that an outline must leave outside.
+struct Obstacle {
+    Vec2 center{};
+    float radius = 0;
+};
+
+// Returns an outline that keeps the distance `radius` from `centers`, and is convex except where it
+// bends around `obstacles`. If there is none, returns a circle around each center instead.
+[[nodiscard]] std::vector<Outline> OutlinesAround(std::span<const Vec2> centers, float radius,
+                                                  std::span<const Obstacle> obstacles);
+[[nodiscard]] bool Encloses(const Outline& outline, Vec2 point);
+// REQUIRES: `points` is not empty.
+[[nodiscard]] Rect BoundsOf(std::span<const Vec2> points);
 
 }  // namespace render

@@ -29,6 +29,17 @@ float DashPiece(ImDrawList& list, Vec2 from, Vec2 to, const Stroke& stroke, floa
     return std::fmod(phase + length, period);
 }
 
+// Returns whether no corner of the clockwise polygon `points` turns left by more than a rounding
+// error.
+bool IsConvex(std::span<const Vec2> points) {
+    for (std::size_t i = 0; i < points.size() && points.size() > 3; ++i) {
+        const Vec2 in = points[(i + 1) % points.size()] - points[i];
+        const Vec2 out = points[(i + 2) % points.size()] - points[(i + 1) % points.size()];
+        if (in.x * out.y - in.y * out.x < -0.01F) return false;
+    }
+    return true;
+}
+
 }  // namespace
 
 ImVec4 ToImguiVec4(Color c) {
@@ -94,7 +105,8 @@ void ImguiCanvas::StrokeRect(const Rect& rect, float corner_radius, const Stroke
 void ImguiCanvas::Polygon(std::span<const Vec2> points, Color fill) {
     DrawToExportCanvas([&](Canvas& export_canvas) { export_canvas.Polygon(points, fill); });
     for (const Vec2 point : points) list_.PathLineTo(ToImgui(point));
-    list_.PathFillConvex(ToImgui(fill));
+    // A concave polygon has to be triangulated, which is much slower.
+    IsConvex(points) ? list_.PathFillConvex(ToImgui(fill)) : list_.PathFillConcave(ToImgui(fill));
 }
 
 void ImguiCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {

@@ -2,24 +2,41 @@
 // way back from a side run.
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <span>
 #include <string>
 #include <utility>
 
 #include "render/views/course/large_text.h"
 #include "render/views/course/lesson.h"
+#include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 
 namespace render::views {
 
 namespace {
 
+// Returns how far to turn the arrow at `tip` around `center`, so that it covers no server or label.
+float PointerTurns(const View& view, Vec2 center, Vec2 tip) {
+    const RingLayout& ring = LastRingLayout(view.ui);
+    if (!view.Shows(raft::sim::ScreenPart::kRing) || !ring.area.Contains(center)) return 0;
+    const Vec2 offset = tip + Vec2{7, 16} * view.theme.scale - center;
+    for (const float eighths : {0.0F, 1.0F, -1.0F, 2.0F, -2.0F, 3.0F, -3.0F, 4.0F}) {
+        const float angle = eighths * kPi / 4;
+        const Vec2 at =
+            center + offset * std::cos(angle) + Vec2{-offset.y, offset.x} * std::sin(angle);
+        if (IsFree(ring, Rect{at, at}.Inset(-9 * view.theme.scale))) return eighths / 8;
+    }
+    return 0;
+}
+
 void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::string& id) {
     const Theme& theme = view.theme;
     // Large enough for a finger.
     const Vec2 half_min = Vec2{20, 20} * theme.scale;
     const Rect box = Union(mark.box, {mark.box.center() - half_min, mark.box.center() + half_min});
-    const float radius = std::min(box.width(), box.height()) / 2;
+    // Around a small message, a mark of that size would reach into the servers.
+    const Rect shown_box = mark.target.kind == TargetKind::kMessage ? mark.box : box;
     BeginPanel(id.c_str(), box, Color{0, 0, 0, 0});
     if (InvisibleButtonAt(id.c_str(), box)) AdvanceNarration(view);
     const bool is_hovered = ImGui::IsItemHovered();
@@ -32,10 +49,14 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
     ImGui::GetWindowDrawList()->PushClipRectFullScreen();
     ImguiCanvas canvas = WindowCanvas(view);
     const float glow = 1.5F * theme.thick_stroke;
-    canvas.StrokeRect(box.Inset(-glow / 2), radius + glow / 2,
+    const float radius = std::min(shown_box.width(), shown_box.height()) / 2;
+    canvas.StrokeRect(shown_box.Inset(-glow / 2), radius + glow / 2,
                       {theme.accent.WithAlpha(is_hovered ? 0.5F : 0.25F), 2 * glow});
-    canvas.StrokeRect(box, radius, {theme.accent, theme.thick_stroke});
-    DrawPointerArrow(canvas, theme, box.max - Vec2{radius, radius} * 0.36F, theme.accent);
+    canvas.StrokeRect(shown_box, radius, {theme.accent, theme.thick_stroke});
+    const Vec2 tip = shown_box.max - Vec2{radius, radius} * 0.36F;
+    canvas.BeginRotation(shown_box.center(), PointerTurns(view, shown_box.center(), tip));
+    DrawPointerArrow(canvas, theme, tip, theme.accent);
+    canvas.EndRotation();
     ImGui::GetWindowDrawList()->PopClipRect();
     EndPanel();
 }

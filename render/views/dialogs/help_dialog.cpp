@@ -135,7 +135,10 @@ void AddLegendSentences(const auto& add) {
         ScreenPart::kTimers);
     add({{LegendMark::kFocusedServer,
           _("A gray halo marks the server at which the latest event happened.")},
-         {LegendMark::kFadedServer, _("A faded server is not a member of the cluster.")}});
+         {LegendMark::kFadedServer, _("A faded server is not a member of the cluster.")},
+         {LegendMark::kVoterSet,
+          _("A majority is needed in each shaded configuration, but not in a dotted one.")},
+         {LegendMark::kVoterSet, _("A configuration is dashed until its entry is committed.")}});
     add({{LegendMark::kDashedEntry,
           _("An entry is dashed until its server knows that it is committed.")},
          {LegendMark::kCommittedBand,
@@ -194,8 +197,11 @@ std::vector<LegendRow> LegendRows(const View& view) {
           _("PreVote, and its replies"),
           {{kPreVote, 2}, {kPreVoteReply}, {kPreVoteReply, 2, false}}},
          {LegendMark::kSnapshot,
-          _("InstallSnapshot, and its replies"),
-          {{kInstallSnapshot, 2}, {kInstallSnapshotReply}, {kInstallSnapshotReply, 2, false}}},
+          _("InstallSnapshot, with its snapshot"),
+          {{.type = kInstallSnapshot,
+            .snapshot = SnapshotBlock{{.term = 2, .index = 5}, view.Say(_("snapshot"))}}}},
+         {LegendMark::kSnapshot, _("Snapshot accepted, snapshot rejected"),
+          replies(kInstallSnapshotReply)},
          {LegendMark::kReadIndex,
           _("ReadIndex, and its reply"),
           {{kReadIndex, 2}, {kReadIndexReply}}},
@@ -229,7 +235,7 @@ void DrawLegendRow(const View& view, Canvas& canvas, const LegendRow& row, Vec2 
                       size);
     }
     for (const MessageSymbol& symbol : row.symbols) {
-        placement.center.x += (WidthOf(symbol, placement) - size) / 2;
+        placement.center.x += (SizeOf(symbol, placement).x - size) / 2;
         DrawMessage(canvas, theme, symbol, placement);
         placement.center.x += 1.4F * size;
     }

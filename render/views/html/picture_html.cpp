@@ -515,7 +515,7 @@ void WritePicture(const View& view, HtmlWriter& html) {
     std::vector<RingLabel> labels;
     if (has_ring || view.Shows(ScreenPart::kClients)) {
         ImguiCanvas canvas = WindowCanvas(view);
-        labels = RingLabelsOf(view, canvas, OutsidersOf(view));
+        labels = RingLabelsOf(view, canvas, OutsidersOf(view), {});
     }
     WriteServerTable(view, html, labels);
     if (IsRequestedPart(view, ScreenPart::kFutures)) {
@@ -527,6 +527,13 @@ void WritePicture(const View& view, HtmlWriter& html) {
                (view.Shows(ScreenPart::kLogs) || narration.played_server)) {
         WriteLogTable(view, html, _("Logs"));
     }
+    std::vector<std::string> configurations;
+    for (const VoterSet& set : has_ring ? VoterSetsOf(view) : std::vector<VoterSet>{}) {
+        std::string& item = configurations.emplace_back();
+        for (const std::string& clause : VoterSetDescription(view, set))
+            AppendClause(view, item, clause);
+    }
+    WriteTitledList(view, html, _("Membership change"), configurations);
     WriteTitledList(view, html, _("Network"), NetworkItems(view, labels));
     if (has_ring || narration.played_server)
         WriteTitledList(view, html, _("Messages"), MessageItems(view));

@@ -1178,9 +1178,7 @@ class LogsWindow {
     void ActivateRowHead(Slot slot, Vec2 at) const {
         const Target target{TargetKind::kServer, slot, 0};
         if (!view_.InLesson() || !view_.AcceptsActions()) return view_.PostIntent(Select{target});
-        view_.ui.menu_target = target;
-        view_.ui.menu_position = at;
-        view_.ui.menu_popup_opened = false;
+        view_.ui.OpenMenu(target, at);
     }
 
     // Lets the keyboard pick entries, and also servers if the cluster is not shown.

@@ -7,6 +7,7 @@
 #include <set>
 #include <span>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -19,6 +20,7 @@
 #include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
 #include "render/views/panels/why_not_card.h"
+#include "render/views/stage/ring_areas.h"
 #include "render/views/stage/ring_labels.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/stage/ring_stage.h"
@@ -42,6 +44,15 @@ struct RingDrag {
     std::optional<Slot> server_slot{};                 // The dragged server, if any.
     std::optional<raft::sim::MessageId> message_id{};  // The dragged message, if any.
     Vec2 pointer{};                                    // The pointer position.
+};
+
+// The place that was last found for a message's card, and what it depends on.
+struct CardPlace {
+    using Key = std::tuple<Vec2, Vec2, std::vector<Vec2>, std::vector<std::optional<Rect>>,
+                           std::vector<std::size_t>>;
+
+    Key key{};
+    std::optional<Rect> place{};
 };
 
 // A message in flight, or one that was just lost or delivered.
@@ -70,7 +81,7 @@ float ProgressOf(Micros from, Micros to, Micros now) {
 
 // Returns how far `symbol` extends beyond a square one on each side.
 float Overhang(const MessageSymbol& symbol, const MessagePlacement& placement) {
-    return (WidthOf(symbol, placement) - placement.size) / 2;
+    return (SizeOf(symbol, placement).x - placement.size) / 2;
 }
 
 // Returns whether the page highlights servers or entries, but neither end of `message`.
@@ -280,8 +291,9 @@ class Ring {
           shown_messages_(ShownMessagesOf(view, focused_event_)),
           areas_(StageAreasOf(view, area)),
           outsiders_(OutsidersOf(view)),
-          labels_(RingLabelsOf(view, canvas, outsiders_)),
-          motion_(AdvanceLayout(view, areas_, labels_)),
+          voter_sets_(VoterSetsOf(view)),
+          labels_(RingLabelsOf(view, canvas, outsiders_, voter_sets_)),
+          motion_(AdvanceLayout(view, areas_, labels_, voter_sets_)),
           partition_sides_(motion_.spec.partition_sides),
           base_layout_(motion_.shown_layout),
           ring_layout_(base_layout_) {}
@@ -319,9 +331,7 @@ class Ring {
         if (ImGui::IsItemHovered() && !dragging) ui_.hovered_target = TargetAt(pointer);
         if (ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
             ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
-            ui_.menu_target = TargetAt(pointer);
-            ui_.menu_position = pointer;
-            ui_.menu_popup_opened = false;
+            ui_.OpenMenu(TargetAt(pointer), pointer);
         }
         const Vec2 press_position = FromImgui(ImGui::GetIO().MouseClickedPos[0]);
         if (ImGui::IsItemActivated()) {
@@ -356,8 +366,12 @@ class Ring {
 
     // Draws from back to front.
     void Draw() {
-        if (drag_.server_slot && *drag_.server_slot < servers_.size())
+        if (drag_.server_slot && *drag_.server_slot < servers_.size()) {
             MoveServer(ring_layout_, *drag_.server_slot, drag_.pointer);
+            // The sides stay, since the server may be on its way to another.
+            if (!voter_sets_.empty()) PlaceAreas(ring_layout_, motion_.spec);
+        }
+        DrawAreas(view_, canvas_, ring_layout_, motion_.spec, voter_sets_);
         const std::vector<ShownLink> links = ShownLinks();
         const ShownMessage* const focused = MessageInFocus();
         DrawFocusedServer();
@@ -407,9 +421,7 @@ class Ring {
             if (!focus.activated) return;
             if (!view_.InLesson() || !has_menus) view_.PostIntent(Select{target});
             if (!has_menus) return;
-            ui_.menu_target = target;
-            ui_.menu_position = at;
-            ui_.menu_popup_opened = false;
+            ui_.OpenMenu(target, at);
         };
         for (Slot slot = 0; slot < servers_.size(); ++slot) {
             if (IsHidden(view_, NodeAt(slot))) continue;
@@ -479,9 +491,7 @@ class Ring {
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         if (!ImGui::IsItemClicked() && !ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return;
         if (!has_menus) return view_.PostIntent(Select{target});
-        ui_.menu_target = target;
-        ui_.menu_position = pointer;
-        ui_.menu_popup_opened = false;
+        ui_.OpenMenu(target, pointer);
     }
 
     // Hit-tests in order of priority: message, server, link, background.
@@ -537,9 +547,7 @@ class Ring {
         if (drag_.message_id && IsDraggedOffPath())
             view_.Do(raft::sim::Drop{{.id = drag_.message_id}});
         if (!dragged && drag_.pressed_target.kind != TargetKind::kRing) {
-            ui_.menu_target = drag_.pressed_target;
-            ui_.menu_position = pointer;
-            ui_.menu_popup_opened = false;
+            ui_.OpenMenu(drag_.pressed_target, pointer);
         }
         if (!dragged && ui_.selected_target.kind != TargetKind::kNone &&
             drag_.pressed_target.kind == TargetKind::kRing) {
@@ -644,7 +652,7 @@ class Ring {
             if (label.latest_request != nullptr) NoteShown(view_, LegendMark::kClient);
             const bool was_sent = label.latest_request == nullptr ||
                                   view_.cluster.Has(label.latest_request->last_contacted_server);
-            if (label.border.width > 0 && was_sent)
+            if (label.border.width > 0 && label.spec.is_beside_server() && was_sent)
                 canvas_.Line(server, NearestIn(box, server), label.border);
             if (view_.shows_tooltips && ImGui::IsItemHovered() && box.Contains(pointer)) {
                 ui_.hovered_target = {};
@@ -683,34 +691,40 @@ class Ring {
             canvas_.Text({card.max.x, card.max.y - style.size}, text, style);
             card.max.x -= canvas_.MeasureText(text, style).x + theme_.spacing.tight;
         }
-        if (focused == nullptr) return;
-        // The card moves up to the cluster, from the side or from below.
-        const Rect cluster = ClusterBounds().Inset(-theme_.spacing.small);
-        if (card.max.x <= areas_.cluster_area.min.x) {
-            const float shift = std::max(cluster.min.x - card.max.x, 0.0F);
-            card = {{card.min.x + shift, areas_.cluster_area.min.y}, card.max + Vec2{shift, 0}};
-        } else {
-            card.min.y = std::min(card.min.y, cluster.max.y);
-        }
-        using enum raft::sim::MessageFate;
-        DrawMessageCard(view_, canvas_, *focused->message, focused->raw_fields,
-                        focused->loss_fade_progress ? kLost
-                        : focused->has_ended        ? kDelivered
-                        : focused->held             ? kHeld
-                                                    : kSent,
-                        areas_.min_font_size, card, cluster.center());
+        if (focused != nullptr) DrawCard(*focused, card);
     }
 
-    // Returns the bounds of the servers and their labels.
-    [[nodiscard]] Rect ClusterBounds() const {
-        const Vec2 first = base_layout_.node_centers.front();
-        Rect bounds{first, first};
-        for (const Vec2 center : base_layout_.node_centers)
-            bounds = Union(bounds, Rect{center, center}.Inset(-base_layout_.node_radius * 1.3F));
-        for (const std::optional<Rect>& box : ring_layout_.label_boxes) {
-            if (box) bounds = Union(bounds, *box);
+    // Draws the card of a message near it or, if there is no room, in `reserved`.
+    void DrawCard(const ShownMessage& one, const Rect& reserved) {
+        using enum raft::sim::MessageFate;
+        const raft::sim::MessageFate fate = one.loss_fade_progress ? kLost
+                                            : one.has_ended        ? kDelivered
+                                            : one.held             ? kHeld
+                                                                   : kSent;
+        const MessageCard card =
+            LayOutMessageCard(view_, canvas_, *one.message, one.raw_fields, fate,
+                              areas_.min_font_size, reserved.max - reserved.min);
+        // The card stays in place while its message moves.
+        const Lane lane = LaneOf(one);
+        const Vec2 anchor = fate == kDelivered ? PlaceOf(one).center : PointOn(lane, 0.5F);
+        auto& cache = view_.ViewState<CardPlace>();
+        const CardPlace::Key key{card.size, anchor, ring_layout_.node_centers,
+                                 ring_layout_.label_boxes, partition_sides_};
+        if (cache.key != key) {
+            RingLayout stage = ring_layout_;
+            stage.area = Union(stage.area, reserved);
+            stage.hyperlink_area = areas_.hyperlink_area;
+            for (std::size_t i = 0; i < labels_.size(); ++i) {
+                if (labels_[i].lines.empty()) stage.label_boxes[i].reset();
+            }
+            cache = {key, FreePlaceNear(stage, motion_.spec, card.size, anchor,
+                                        Rect{anchor, anchor}.Inset(-1.5F * MessageSize()))};
         }
-        return bounds;
+        const Vec2 half = card.size * 0.5F;
+        DrawMessageCard(view_, canvas_, card,
+                        cache.place
+                            ? cache.place->center()
+                            : NearestIn({reserved.min + half, reserved.max - half}, anchor));
     }
 
     // ---- Partitions and links ----
@@ -897,7 +911,7 @@ class Ring {
         const Vec2 along = DirectionOn(lane, 0.5F);
         Vec2 aside = Vec2{-along.y, along.x} * ring_layout_.node_radius;
         const Vec2 outward = ring_layout_.outward_directions[link.a];
-        if (aside.x * outward.x + aside.y * outward.y < 0) aside = aside * -1;
+        if (Dot(aside, outward) < 0) aside = aside * -1;
         for (const float distance : {0.5F, 1.0F, -0.5F, -1.0F, 1.5F, -1.5F})
             places.push_back(PointOn(lane, 0.5F) + aside * distance);
         for (const Vec2 at : places) {
@@ -988,7 +1002,7 @@ class Ring {
 
     // Returns the font size of the commands in a message; 0 if the servers leave no room for them.
     [[nodiscard]] float CommandFontSize() const {
-        if (ring_layout_.detail_level != DetailLevel::kFull) return 0;
+        if (ring_layout_.detail_level != DetailLevel::kFull || areas_.has_card_column) return 0;
         return IsProjected(view_)
                    ? areas_.min_font_size
                    : std::max(theme_.font_size.tiny, std::round(MessageSize() * 0.55F));
@@ -1082,17 +1096,34 @@ class Ring {
     [[nodiscard]] MessagePlacement PlaceOf(const ShownMessage& shown_message) const {
         const Lane lane = LaneOf(shown_message);
         const float fraction = FractionOf(shown_message, lane);
-        const Vec2 at = PointOn(lane, fraction);
-        const float trail = std::min(2.2F * MessageSize(), Distance(lane.from, at) + MessageSize());
-        return {.center = at,
-                .size = MessageSize(),
-                .trail_offset = DirectionOn(lane, fraction) * -trail,
-                .fade_fraction = shown_message.loss_fade_progress
-                                     ? 0.3F + 0.7F * *shown_message.loss_fade_progress
-                                     : 0,
-                .held = shown_message.held,
-                .lost = shown_message.loss_fade_progress.has_value(),
-                .command_font_size = CommandFontSize()};
+        const Vec2 along = DirectionOn(lane, fraction);
+        const std::optional<float> fade = shown_message.loss_fade_progress;
+        MessagePlacement placement{.center = PointOn(lane, fraction),
+                                   .size = MessageSize(),
+                                   .fade_fraction = fade ? 0.3F + 0.7F * *fade : 0,
+                                   .held = shown_message.held,
+                                   .lost = fade.has_value(),
+                                   .command_font_size = CommandFontSize()};
+        const float traveled = Distance(lane.from, placement.center);
+        placement.trail_offset = along * -std::min(2.2F * MessageSize(), traveled + MessageSize());
+        // Entries are larger than the room at the ends of their lane.
+        const Vec2 half = SizeOf(SymbolFor(shown_message), placement) * 0.5F;
+        const auto reach = [&](Vec2 direction) {
+            return std::abs(direction.x) * half.x + std::abs(direction.y) * half.y;
+        };
+        const float overhang = Clamp(reach(along) - 0.4F * ring_layout_.node_radius, 0.0F,
+                                     Distance(lane.from, lane.to) / 2);
+        placement.center = placement.center + along * (overhang * (1 - 2 * fraction));
+        // A delivered request makes way for its reply, which has just left.
+        if (shown_message.has_ended && !fade &&
+            !raft::IsReply(raft::TypeOf(*shown_message.message))) {
+            const Vec2 right{-along.y, along.x};
+            const float gap =
+                reach(right) + 0.85F * MessageSize() - 2 * kLaneShift * ring_layout_.node_radius;
+            placement.center = placement.center + right * std::max(gap, 0.0F);
+            placement.trail_offset = {};
+        }
+        return placement;
     }
 
     // Returns the message that the card describes, or null.
@@ -1127,8 +1158,8 @@ class Ring {
         const Vec2 start_offset = DirectionOn(lane, 0) * (ring_layout_.node_radius * 0.5F);
         const bool sender_is_server =
             SlotOf(view_.cluster, shown_message.message->from) < servers_.size();
-        DrawLane({sender_is_server ? lane.from - start_offset : lane.from, PointOn(lane, fraction),
-                  lane.midpoint_offset * fraction * fraction},
+        DrawLane({sender_is_server ? lane.from - start_offset : lane.from,
+                  PlaceOf(shown_message).center, lane.midpoint_offset * fraction * fraction},
                  {theme_.text, theme_.normal_stroke});
     }
 
@@ -1149,12 +1180,6 @@ class Ring {
             if (&one == focused)
                 placement.fade_fraction = std::min(placement.fade_fraction, kUnfocusedFade);
             const MessageSymbol symbol = SymbolFor(one);
-            // A row of entries is wider than the room at the ends of its lane.
-            const float overhang = Overhang(symbol, placement);
-            if (overhang > 0) {
-                placement.center.x +=
-                    DirectionOn(LaneOf(one), one.progress).x * overhang * (1 - 2 * one.progress);
-            }
             const Rect box = DrawMessage(canvas, theme_, symbol, placement);
             NoteShown(view_, MarkOf(symbol));
             if (placement.lost) NoteShown(view_, LegendMark::kLostMessage);
@@ -1170,8 +1195,9 @@ class Ring {
             } else if (!one.has_ended && view_.IsSelected(target)) {
                 DrawSelection(canvas, theme_, highlight_box);
             } else if (is_highlighted) {
-                DrawHighlight(canvas, theme_, highlight_box,
-                              placement.size * (symbol.cells.empty() ? 0.8F : 0.4F));
+                DrawHighlight(
+                    canvas, theme_, highlight_box,
+                    placement.size * (symbol.cells.empty() && !symbol.snapshot ? 0.8F : 0.4F));
             }
         };
         for (const ShownMessage& shown_message : shown_messages_) {
@@ -1235,6 +1261,7 @@ class Ring {
     const std::vector<ShownMessage> shown_messages_;
     const StageAreas areas_;
     const std::vector<Slot> outsiders_;
+    const std::vector<VoterSet> voter_sets_;
     const std::vector<RingLabel> labels_;
     RingMotion& motion_;
     const std::vector<std::size_t>& partition_sides_;

@@ -1,6 +1,5 @@
 // Words, measures and draws the text of the cluster picture.
 #include "render/views/stage/ring_labels.h"
-#include "render/views/log_row.h"
 
 #include <algorithm>
 #include <cmath>
@@ -15,6 +14,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
+#include "render/views/log_row.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
@@ -91,9 +91,9 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const La
     }
     const float y = bounds.min.y + kLabelLineHeight * font_size / 2;
     const bool is_table_row = !line.cells.empty();
-    canvas.Text({is_table_row ? bounds.min.x : bounds.center().x, y}, line.text,
-                LabelStyle(line.is_bold, font_size, line.color,
-                           is_table_row ? Align::kLeft : Align::kCenter));
+    DrawWithSubscripts(canvas, {is_table_row ? bounds.min.x : bounds.center().x, y}, line.text,
+                       LabelStyle(line.is_bold, font_size, line.color,
+                                  is_table_row ? Align::kLeft : Align::kCenter));
     float right = bounds.max.x;
     for (const float column : metrics.column_widths) right -= column;
     for (std::size_t i = 0; i < line.cells.size(); ++i) {
@@ -599,13 +599,7 @@ RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots, const std:
 
 void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     constexpr std::size_t kSidesMax = 5;
-    const Narration& narration = view.app_state.narration;
-    // A question may ask which side can commit, and a lesson without votes or terms has not
-    // explained majorities yet.
-    if (narration.state == Narration::State::kQuestion || narration.is_open_question ||
-        narration.kind == RunKind::kExercise || !view.cluster.Knows(Knowledge::kInternals) ||
-        !(view.Shows(ScreenPart::kVotes) || view.Shows(ScreenPart::kTerms)))
-        return;
+    if (!ShowsMajorities(view)) return;
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
     std::map<std::size_t, std::vector<Slot>> slots_by_side;
     for (Slot slot = 0; slot < sides.size(); ++slot) slots_by_side[sides[slot]].push_back(slot);
@@ -622,7 +616,27 @@ void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     }
 }
 
+// The name of a set stands near a voter that the other set lacks, if there is one.
+void AddAreaNames(const View& view, const std::vector<VoterSet>& sets,
+                  std::vector<RingLabel>& labels) {
+    for (std::size_t i = 0; i < sets.size(); ++i) {
+        const auto is_shared = [&](raft::NodeId id) {
+            return raft::Contains(sets[sets.size() - 1 - i].voters, id);
+        };
+        const raft::NodeId voter = std::ranges::min(sets[i].voters, {}, is_shared);
+        const Color color = VoterSetColor(view.theme, sets[i]);
+        labels.push_back({{LabelSpec::Kind::kAreaName, i,
+                           view.cluster.Has(voter) ? SlotOf(view.cluster, voter) : 0},
+                          {{VoterSetName(view, sets[i]), color, true}},
+                          {color, view.theme.thin_stroke},
+                          VoterSetDescription(view, sets[i])});
+    }
+}
+
 // ---- The card of a message ----
+
+constexpr float kCardIconWidth = 1.9F;
+constexpr float kCardTitleHeight = 1.25F;
 
 // Returns the first commands, and how many others there are: "x=1, y=2, +2".
 std::string CommandsText(const raft::Entries& entries) {
@@ -716,7 +730,8 @@ std::vector<std::string> FlowFields(Canvas& canvas, const std::vector<std::strin
 }  // namespace
 
 std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
-                                    const std::vector<Slot>& outsiders) {
+                                    const std::vector<Slot>& outsiders,
+                                    const std::vector<VoterSet>& voter_sets) {
     constexpr std::size_t kAllLabeledMax = 9;
     const std::vector<Server>& servers = view.cluster.servers();
     const bool is_small_cluster = servers.size() <= kAllLabeledMax;
@@ -737,6 +752,7 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
     labels.insert(labels.end(), state_labels.begin(), state_labels.end());
     if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
     AddSideHeadings(view, labels);
+    AddAreaNames(view, voter_sets, labels);
     const float font_size = view.theme.font_size.small;
     for (RingLabel& label : labels) {
         // Rounding up keeps most changes of text from changing the layout.
@@ -837,48 +853,58 @@ std::vector<std::string> MessageFields(const View& view, const raft::Message& me
     return fields;
 }
 
-void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
-                     const std::string* raw_fields, raft::sim::MessageFate fate, float font_size,
-                     const Rect& box, Vec2 cluster) {
-    const Theme& theme = view.theme;
+MessageCard LayOutMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
+                              const std::string* raw_fields, raft::sim::MessageFate fate,
+                              float font_size, Vec2 max_size) {
     const std::vector<std::string> fields = MessageFields(view, message, raw_fields);
-    const Vec2 padding = kCardPadding * font_size;
-    const float width = box.width() - 2 * padding.x;
-    const float icon_width = 1.9F * font_size;
-    const float min_text_scale = IsProjected(view) ? 1 : 0.75F;  // How far text may shrink to fit.
     const std::string title = MessageTitle(view, message, fate);
-    TextStyle title_style = LabelStyle(true, font_size, theme.text);
-    title_style.size = std::floor(
-        font_size * Clamp((width - icon_width) / canvas.MeasureText(title, title_style).x,
-                          min_text_scale, 1.0F));
-    TextStyle field_style = LabelStyle(false, font_size, theme.text);
-    const float title_height = 1.25F * font_size;
-    const float available_height = box.height() - 2 * padding.y - title_height;
-    std::vector<std::string> lines = FlowFields(canvas, fields, field_style, width);
-    const auto height = [&] { return static_cast<float>(lines.size()) * field_style.size; };
-    while (height() > available_height && field_style.size > min_text_scale * font_size) {
-        field_style.size -= 1;
-        lines = FlowFields(canvas, fields, field_style, width);
+    const float min_font_size = IsProjected(view) ? font_size : 0.75F * font_size;
+    for (float size = font_size;; size -= 1) {
+        MessageCard card{.symbol = SymbolOf(view, message, 1), .font_size = size};
+        const float width = max_size.x - 2 * kCardPadding.x * size;
+        const float title_width = width - kCardIconWidth * size;
+        bool splits_word = false;
+        for (const std::string_view word : raft::SplitWords(title))
+            splits_word |= !HasChinese(word) &&
+                           canvas.MeasureText(word, LabelStyle(true, size)).x > title_width;
+        for (const std::string_view line :
+             WrapLines(FontOf(view.fonts, FontKind::kSemiBold), size, title, title_width)) {
+            card.title_lines.emplace_back(line);
+            card.size.x =
+                std::max(card.size.x, kCardIconWidth * size +
+                                          canvas.MeasureText(line, LabelStyle(true, size)).x);
+        }
+        card.field_lines = FlowFields(canvas, fields, LabelStyle(false, size), width);
+        for (const std::string& line : card.field_lines)
+            card.size.x =
+                std::max(card.size.x, canvas.MeasureText(line, LabelStyle(false, size)).x);
+        const bool is_too_wide = splits_word || card.size.x > width;
+        const auto line_count =
+            static_cast<float>(card.title_lines.size() + card.field_lines.size());
+        card.size = Vec2{std::min(card.size.x, width), (line_count + kCardTitleHeight - 1) * size} +
+                    kCardPadding * (2 * size);
+        if (size <= min_font_size || (!is_too_wide && card.size.y <= max_size.y)) return card;
     }
+}
 
-    float content_width = icon_width + canvas.MeasureText(title, title_style).x;
-    for (const std::string& line : lines)
-        content_width = std::max(content_width, canvas.MeasureText(line, field_style).x);
-    const Vec2 half =
-        Vec2{std::min(content_width, width), title_height + height()} * 0.5F + padding;
-    const Vec2 center = NearestIn({box.min + half, box.max - half}, cluster);
-    const Vec2 corner = center - half + padding;
-    FramedRect(canvas, {center - half, center + half}, theme.corner_radius, theme.panel_fill,
+void DrawMessageCard(const View& view, Canvas& canvas, const MessageCard& card, Vec2 center) {
+    const Theme& theme = view.theme;
+    const float size = card.font_size;
+    const Rect box{center - card.size * 0.5F, center + card.size * 0.5F};
+    FramedRect(canvas, box, theme.corner_radius, theme.panel_fill,
                {theme.text, theme.normal_stroke});
-    DrawMessage(
-        canvas, theme, SymbolOf(view, message, 1),
-        {.center = corner + Vec2{0.6F * font_size, title_height / 2}, .size = 1.2F * font_size});
-    DrawEllipsized(canvas, corner + Vec2{icon_width, title_height / 2}, title, title_style,
-                   width - icon_width + 1);
-    Vec2 at = corner + Vec2{0, title_height + field_style.size / 2};
-    for (const std::string& line : lines) {
-        DrawEllipsized(canvas, at, line, field_style, width + 1);
-        at.y += field_style.size;
+    Vec2 at = box.min + (kCardPadding + Vec2{0, kCardTitleHeight / 2}) * size;
+    DrawMessage(canvas, theme, card.symbol,
+                {.center = at + Vec2{0.6F * size, 0}, .size = 1.2F * size});
+    for (const std::string& line : card.title_lines) {
+        canvas.Text(at + Vec2{kCardIconWidth * size, 0}, line, LabelStyle(true, size, theme.text));
+        at.y += size;
+    }
+    at.y += (kCardTitleHeight - 1) / 2 * size;
+    for (const std::string& line : card.field_lines) {
+        DrawEllipsized(canvas, at, line, LabelStyle(false, size, theme.text),
+                       card.size.x - 2 * kCardPadding.x * size + 1);
+        at.y += size;
     }
 }
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "render/views/stage/ring_areas.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/symbols.h"
 #include "render/views/view.h"
@@ -39,11 +40,12 @@ struct RingLabel {
     const raft::sim::Request* latest_request = nullptr;  // For a client: its latest request.
 };
 
-// Returns the labels of all visible servers, clients and sides, with their sizes. `outsiders` are
-// the slots of non-members. In a large cluster, only leaders, candidates and the selected server
-// get labels.
+// Returns the labels of all visible servers, clients, sides and `voter_sets`, with their sizes.
+// `outsiders` are the slots of non-members. In a large cluster, only leaders, candidates and the
+// selected server get labels.
 [[nodiscard]] std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
-                                                  const std::vector<Slot>& outsiders);
+                                                  const std::vector<Slot>& outsiders,
+                                                  const std::vector<VoterSet>& voter_sets);
 // Draws `label` in the part of `place` that is closest to `server`, and returns that part.
 // `font_size` is the font size.
 Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
@@ -71,11 +73,22 @@ Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
 // Names the modes in which the cluster does not run by itself, and any limit on the bandwidth.
 [[nodiscard]] std::string ModesText(const View& view);
 
-// Draws the symbol, name and fields of a message in the part of `box` that is closest to `cluster`.
-// The card grows beyond the top of `box` rather than omit a field. `raw_fields`, if not null, is
-// the fields as an imported trace prints them.
-void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
-                     const std::string* raw_fields, raft::sim::MessageFate fate, float font_size,
-                     const Rect& box, Vec2 cluster);
+// The symbol, name and fields of a message, laid out.
+struct MessageCard {
+    MessageSymbol symbol{};
+    std::vector<std::string> title_lines{};
+    std::vector<std::string> field_lines{};
+    float font_size = 0;
+    Vec2 size{};
+};
+
+// Lays out a card within `max_size`, in a font of at most `font_size`. It grows higher rather than
+// omit a field. `raw_fields`, if not null, is the fields as an imported trace prints them.
+[[nodiscard]] MessageCard LayOutMessageCard(const View& view, Canvas& canvas,
+                                            const raft::Message& message,
+                                            const std::string* raw_fields,
+                                            raft::sim::MessageFate fate, float font_size,
+                                            Vec2 max_size);
+void DrawMessageCard(const View& view, Canvas& canvas, const MessageCard& card, Vec2 center);
 
 }  // namespace render::views

@@ -19,6 +19,10 @@ constexpr float kOuterNameMargin = 30;  // The space for a name outside a smalle
 constexpr float kRadiusForFont = 2.3F;  // The radius that text needs, divided by its font size.
 // With more servers, curved links would be unreadable.
 constexpr std::size_t kCurvedLinkServersMax = 16;
+// The radius of the first area around a server, and how much larger the second is, divided by the
+// disc radius. A server that is in both shows both outlines.
+constexpr float kAreaRadiusFactor = 1.31F;
+constexpr float kAreaRadiusStep = 0.13F;
 
 DetailLevel DetailFor(float radius) {
     return radius >= kFullDetailRadiusMin      ? DetailLevel::kFull
@@ -108,6 +112,21 @@ float ReadableRadius(const RingSpec& spec) {
 
 enum class RingShape { kCircle, kEllipse };
 
+// Returns the least distance between the centers of two servers. Messages need room between the
+// discs, but not at the cost of the text in them.
+float SpacingOf(const RingLayout& ring, const RingSpec& spec, RingShape shape) {
+    const float r = ring.node_radius;
+    if (r > ReadableRadius(spec) * 1.01F) return 4 * r;
+    // On a phone, only the smallest disc that holds a role is worth a shorter link.
+    if (spec.card_column_width > 0 && shape == RingShape::kCircle)
+        return (std::abs(r / (kFullDetailRadiusMin * spec.scale) - 1.03F) < 0.03F ? 3.1F : 3.6F) *
+               r;
+    const float tight_radius =
+        std::max(1.15F * kFullDetailRadiusMin * spec.scale,
+                 spec.is_projected ? 1.06F * kRadiusForFont * spec.min_font_size : 0);
+    return (r > tight_radius ? 3.5F : 2.9F) * r;
+}
+
 // Positions the servers. They leave the fraction `squeeze` of the width and the height to
 // labels, and `shift`, from -1 to 1, moves them into that space. Returns false if they are too
 // close, or do not fit.
@@ -115,17 +134,11 @@ bool PlaceServers(RingLayout& ring, const RingSpec& spec, RingShape shape, Vec2 
                   Vec2 shift = {}) {
     constexpr float kStretchMax = 4;
     const float r = ring.node_radius;
-    // Messages need room between the discs, but not at the cost of the text in them.
-    const float spacing =
-        r * (r > ReadableRadius(spec) * 1.01F ? 4
-             : r > std::max(1.15F * kFullDetailRadiusMin * spec.scale,
-                            spec.is_projected ? 1.06F * kRadiusForFont * spec.min_font_size : 0)
-                 ? 3.5F
-                 : 2.9F);
-    const Rect& bounds = ring.area;
-    const float margin =
-        r * kTimerRadiusFactor +
-        (ring.detail_level == DetailLevel::kSmall ? kOuterNameMargin : 6) * spec.scale;
+    const float spacing = SpacingOf(ring, spec, shape);
+    const Rect bounds{ring.area.min, ring.area.max - Vec2{spec.card_column_width, 0}};
+    const float margin = r * kTimerRadiusFactor + (ring.detail_level == DetailLevel::kSmall
+                                                       ? kOuterNameMargin * spec.scale
+                                                       : std::max(0.32F * r, 5 * spec.scale));
     const Vec2 max_half_size{bounds.width() / 2 - margin, bounds.height() / 2 - margin};
     const Vec2 half{std::max(max_half_size.x * (1 - squeeze.x), 0.1F),
                     std::max(max_half_size.y * (1 - squeeze.y), 0.1F)};
@@ -139,9 +152,12 @@ bool PlaceServers(RingLayout& ring, const RingSpec& spec, RingShape shape, Vec2 
         points = RingPoints(server_count, half, r, kStretchMax);
     Vec2 extent{0.1F, 0.1F};
     for (const Vec2 p : points) extent = {std::max(extent.x, p.x), std::max(extent.y, p.y)};
-    const Vec2 center =
-        bounds.center() + Vec2{shift.x * std::max(max_half_size.x - extent.x, 0.0F),
-                               shift.y * std::max(max_half_size.y - extent.y, 0.0F)};
+    const Vec2 slack{std::max(max_half_size.x - extent.x, 0.0F),
+                     std::max(max_half_size.y - extent.y, 0.0F)};
+    // The ring is in the middle of the whole area, as far as the column for the card allows.
+    const float x =
+        std::min(shift.x * slack.x + (1 + shift.x) * spec.card_column_width / 2, slack.x);
+    const Vec2 center = bounds.center() + Vec2{x, shift.y * slack.y};
     for (std::size_t i = 0; i < server_count; ++i) {
         const Vec2 p = points[i];
         const Vec2 outward = server_count == 1 ? Vec2{0, -1} : Vec2{p.x / extent.x, p.y / extent.y};
@@ -175,8 +191,10 @@ RingShape PlaceLargestServers(RingLayout& ring, const RingSpec& spec) {
         }
     };
     const float min_round_radius =
-        std::max({0.7F * readable_radius, 1.16F * kFullDetailRadiusMin * spec.scale,
-                  (spec.is_projected ? 1 : 0.8F) * kRadiusForFont * spec.min_font_size});
+        spec.card_column_width > 0
+            ? kCompactDetailRadiusMin * spec.scale
+            : std::max({0.7F * readable_radius, 1.16F * kFullDetailRadiusMin * spec.scale,
+                        (spec.is_projected ? 1 : 0.8F) * kRadiusForFont * spec.min_font_size});
     const bool has_cards =
         std::ranges::count(spec.labels, LabelSpec::Kind::kState, &LabelSpec::kind) > 0;
     if (!has_cards && place(RingShape::kCircle, min_round_radius)) return RingShape::kCircle;
@@ -286,10 +304,64 @@ bool LiesOnLink(const RingLayout& ring, const RingSpec& spec, const Rect& box) {
     return false;
 }
 
-// Places heading `index` on its side, as near to the side's outer edge as there is room. It covers
-// links, or takes the place of optional labels, only if it must.
+// Returns what it costs that `box` lies on a link, or so near one that messages would pass over it.
+float LinkCost(const RingLayout& ring, const RingSpec& spec, const Rect& box) {
+    if (spec.server_count > kCurvedLinkServersMax ||
+        !LiesOnLink(ring, spec, box.Inset(-0.75F * ring.node_radius)))
+        return 0;
+    return ring.area.height() * (LiesOnLink(ring, spec, box) ? 4 : 2);
+}
+
+// Returns the box with the lowest cost among those of `size` on a grid over `area`; nullopt if each
+// costs `kNoPlace`. `cost_of` also gets the lowest cost so far, so that it can give up early.
+constexpr float kNoPlace = std::numeric_limits<float>::max();
+std::optional<Rect> CheapestPlace(const Rect& area, Vec2 size, const auto& cost_of) {
+    constexpr int kSteps = 32;
+    const Rect corners = Rect{area.min, area.max - size}.Inset(3);
+    float best_cost = kNoPlace;
+    std::optional<Rect> best_box;
+    for (int row = 0; row <= kSteps; ++row) {
+        for (int column = 0; column <= kSteps; ++column) {
+            const Vec2 offset{corners.width() * static_cast<float>(column),
+                              corners.height() * static_cast<float>(row)};
+            const Vec2 corner = corners.min + offset * (1.0F / kSteps);
+            const float cost = cost_of(Rect{corner, corner + size}, best_cost);
+            if (cost >= best_cost) continue;
+            best_cost = cost;
+            best_box = {corner, corner + size};
+        }
+    }
+    return best_box;
+}
+
+// Gives label `index` the place with the lowest `cost_of`, which is as for `CheapestPlace`. It
+// covers links, or takes the place of optional labels, only if it must.
+void PlaceFreely(RingLayout& ring, const RingSpec& spec, std::size_t index, Vec2 size_in_ems,
+                 const auto& cost_of) {
+    RingLayout required = ring;
+    Segments card_lines;
+    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
+        const std::optional<Rect>& box = ring.label_boxes[i];
+        const Vec2 node = ring.node_centers[spec.labels[i].server_slot];
+        if (!box || !spec.labels[i].is_beside_server()) continue;
+        if (spec.labels[i].is_optional) required.label_boxes[i].reset();
+        card_lines.emplace_back(node, NearestIn(*box, node));
+    }
+    const auto total_cost = [&](const Rect& box, float best_cost) {
+        if (!IsFree(required, box)) return kNoPlace;
+        const float cost = cost_of(box, best_cost);
+        if (cost >= best_cost || IsCutOff(card_lines, box, box.center())) return kNoPlace;
+        return cost + (IsFree(ring, box) ? 0 : ring.area.height()) + LinkCost(ring, spec, box);
+    };
+    const auto place = CheapestPlace(ring.area, size_in_ems * ring.label_font_size, total_cost);
+    for (std::optional<Rect>& other : ring.label_boxes) {
+        if (place && other && other->Overlaps(place->Inset(-2))) other.reset();
+    }
+    ring.label_boxes[index] = place;
+}
+
+// Places heading `index` on its side, as near to the side's outer edge as there is room.
 void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index, Vec2 size_in_ems) {
-    const Vec2 half = size_in_ems * (ring.label_font_size / 2);
     const Segments cuts = SegmentsOfCuts(ring, ring.cuts.size() == 1 ? ring.area.width() : 0);
     std::vector<Vec2> members;
     Vec2 sum{};
@@ -300,55 +372,47 @@ void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index, Vec
             sum + ring.node_centers[slot] + ring.outward_directions[slot] * (2 * ring.node_radius);
     }
     const Vec2 middle = sum * (1 / static_cast<float>(members.size()));
-    RingLayout required = ring;
-    Segments obstacles = cuts;
-    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
-        const std::optional<Rect>& box = ring.label_boxes[i];
-        const Vec2 node = ring.node_centers[spec.labels[i].server_slot];
-        if (!box || spec.labels[i].kind == LabelSpec::Kind::kHeading) continue;
-        if (spec.labels[i].is_optional) required.label_boxes[i].reset();
-        obstacles.emplace_back(node, NearestIn(*box, node));
-    }
-    float best_cost = std::numeric_limits<float>::max();
-    std::optional<Rect> best_box;
-    const auto consider = [&](const Rect& box) {
+    PlaceFreely(ring, spec, index, size_in_ems, [&](const Rect& box, float best_cost) {
         const auto distance = [&](Vec2 point) { return Distance(point, box.center()); };
         const Vec2 nearest = *std::ranges::min_element(members, {}, distance);
         float cost = distance(nearest) + distance(middle) / 2;
-        if (cost >= best_cost || !IsFree(required, box) || IsCutOff(obstacles, box, box.center()))
-            return;
-        const float penalty = ring.area.height();
+        if (cost >= best_cost || IsCutOff(cuts, box, box.center())) return kNoPlace;
         // Right beside a server, it would read as that server's caption.
         if (Distance(nearest, NearestIn(box, nearest)) < 1.7F * ring.node_radius)
             cost += ring.node_radius * 2;
-        if (IsCutOff(cuts, box, nearest) ||
+        const bool is_away_from_side =
+            IsCutOff(cuts, box, nearest) ||
             (ring.cuts.size() > 1 &&
-             *std::ranges::min_element(ring.node_centers, {}, distance) != nearest)) {
-            // Away from its side, only a letter says which side it is about.
-            if (!ring.needs_side_letters) return;
-            cost += 8 * penalty;
-        }
-        if (!IsFree(ring, box)) cost += penalty;
-        if (spec.server_count <= kCurvedLinkServersMax && LiesOnLink(ring, spec, box))
-            cost += 4 * penalty;
-        if (cost >= best_cost) return;
-        best_cost = cost;
-        best_box = box;
+             *std::ranges::min_element(ring.node_centers, {}, distance) != nearest);
+        if (!is_away_from_side) return cost;
+        // Only a letter then says which side it is about.
+        return ring.needs_side_letters ? cost + 8 * ring.area.height() : kNoPlace;
+    });
+}
+
+// Places label `index` on the outline of its area, if possible away from the other area.
+void PlaceAreaName(RingLayout& ring, const RingSpec& spec, std::size_t index) {
+    const LabelSpec& label = spec.labels[index];
+    const auto touches = [](const std::vector<Outline>& area, const Rect& box) {
+        return std::ranges::any_of(area, [&](const Outline& outline) {
+            for (std::size_t i = 0; i < outline.size(); i += 2) {
+                if (ClipSegment(outline[i], outline[(i + 2) % outline.size()], box)) return true;
+            }
+            return false;
+        });
     };
-    constexpr int kSteps = 32;
-    const Rect centers = Rect{ring.area.min + half, ring.area.max - half}.Inset(3);
-    for (int row = 0; row <= kSteps; ++row) {
-        for (int column = 0; column <= kSteps; ++column) {
-            const Vec2 offset{centers.width() * static_cast<float>(column),
-                              centers.height() * static_cast<float>(row)};
-            const Vec2 center = centers.min + offset * (1.0F / kSteps);
-            consider({center - half, center + half});
+    const Segments cuts = SegmentsOfCuts(ring);
+    PlaceFreely(ring, spec, index, label.size_in_ems, [&](const Rect& box, float /*best_cost*/) {
+        if (!touches(ring.areas[label.id], box.Inset(-2)) || IsCutOff(cuts, box, box.center()))
+            return kNoPlace;
+        float cost = Distance(box.center(), ring.node_centers[label.server_slot]);
+        for (std::size_t other = 0; other < ring.areas.size(); ++other) {
+            if (other != label.id && (touches(ring.areas[other], box.Inset(-4)) ||
+                                      Encloses(ring.areas[other].front(), box.center())))
+                cost += 3 * ring.area.height();
         }
-    }
-    for (std::optional<Rect>& other : ring.label_boxes) {
-        if (best_box && other && other->Overlaps(best_box->Inset(-2))) other.reset();
-    }
-    ring.label_boxes[index] = best_box;
+        return cost;
+    });
 }
 
 // ---- Labels ----
@@ -367,18 +431,16 @@ class LabelPlacer {
     // well. Unless `allow_partial`, stops at the first that does not.
     bool PlaceAll(bool requires_optional, bool allow_partial = false) {
         const std::vector<LabelSpec>& labels = spec_.labels;
-        const auto is_beside_server = [&](std::size_t i) {
-            return labels[i].kind != LabelSpec::Kind::kHeading;
-        };
         ring_.label_boxes.assign(labels.size(), std::nullopt);
         bool placed_all = true;
         for (std::size_t i = 0; i < labels.size() && (placed_all || allow_partial); ++i) {
-            if (!is_beside_server(i) || (labels[i].is_optional && !requires_optional)) continue;
+            if (!labels[i].is_beside_server() || (labels[i].is_optional && !requires_optional))
+                continue;
             ring_.label_boxes[i] = Place(labels[i]);
             placed_all = placed_all && ring_.label_boxes[i];
         }
         for (std::size_t i = 0; i < labels.size() && placed_all && !requires_optional; ++i) {
-            if (is_beside_server(i) && labels[i].is_optional)
+            if (labels[i].is_beside_server() && labels[i].is_optional)
                 ring_.label_boxes[i] = Place(labels[i]);
         }
 
@@ -395,7 +457,9 @@ class LabelPlacer {
         if (2 * half.x > bounds_.width() || 2 * half.y > bounds_.height()) return std::nullopt;
         for (int step = 0; step < (is_caption ? 1 : 4); ++step) {
             const float gap =
-                ring_.node_radius * (kTimerRadiusFactor + 0.08F) +
+                ring_.node_radius * (spec_.voter_sets.empty()
+                                         ? kTimerRadiusFactor + 0.08F
+                                         : kAreaRadiusFactor + 1.5F * kAreaRadiusStep) +
                 (is_caption ? 0 : 0.8F + 1.7F * static_cast<float>(step)) * ring_.label_font_size;
             for (int i = 0; i < kDirections; ++i) {
                 // Alternate between turning right and left, by growing angles.
@@ -426,8 +490,7 @@ class LabelPlacer {
         const Vec2 end = NearestIn(box, node);
         const Vec2 offset = box.center() - node;
         const Vec2 outward = ring_.outward_directions[slot];
-        const bool faces_inward =
-            offset.x * outward.x + offset.y * outward.y < -0.6F * Distance({}, offset);
+        const bool faces_inward = Dot(offset, outward) < -0.6F * Distance({}, offset);
         if (avoids_links_ && faces_inward && spec_.server_count > 2) return false;
         for (Slot a = 0; a < spec_.server_count; ++a) {
             const Vec2 other = ring_.node_centers[a];
@@ -518,7 +581,7 @@ RingLayout MakeRoomForLabels(const RingSpec& spec) {
                                                        {false, false, 0.7F, 0.8F},
                                                        {false, false, 0.58F, 0.72F}});
 
-    RingLayout ring{.area = spec.area};
+    RingLayout ring{.area = spec.area, .hyperlink_area = spec.hyperlink_area};
     ring.node_centers.resize(spec.server_count);
     ring.outward_directions.resize(spec.server_count);
     const RingShape shape = PlaceLargestServers(ring, spec);
@@ -565,6 +628,7 @@ RingLayout LayOutRing(const RingSpec& spec) {
     using enum LabelSpec::Kind;
     RingSpec lasting = spec;
     lasting.partition_sides.clear();
+    lasting.voter_sets.clear();
     lasting.labels.clear();
     const bool reserves_captions = std::cmp_equal(
         std::ranges::count(spec.labels, kCaption, &LabelSpec::kind), spec.server_count);
@@ -597,11 +661,14 @@ RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others) {
 bool DifferOnlyInLabels(RingSpec a, const RingSpec& b) {
     a.labels = b.labels;
     a.partition_sides = b.partition_sides;
+    a.has_areas = b.has_areas;
+    a.voter_sets = b.voter_sets;
     return a == b;
 }
 
 RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool allow_on_links) {
     PlaceCuts(ring, spec);
+    PlaceAreas(ring, spec);
     const auto fit = [&](bool requires_optional) {
         return LabelPlacer(ring, spec, spec.server_count <= kCurvedLinkServersMax)
             .PlaceAll(requires_optional);
@@ -609,6 +676,7 @@ RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool allow_on_links
     if (!fit(true) && !fit(false) && allow_on_links)
         LabelPlacer(ring, spec, false).PlaceAll(false, true);
     for (std::size_t i = 0; i < spec.labels.size(); ++i) {
+        if (spec.labels[i].kind == LabelSpec::Kind::kAreaName) PlaceAreaName(ring, spec, i);
         if (spec.labels[i].kind != LabelSpec::Kind::kHeading) continue;
         const Vec2 size = spec.labels[i].size_in_ems;
         PlaceHeading(ring, spec, i, size);
@@ -621,8 +689,7 @@ RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool allow_on_links
 bool HasAllLabels(const RingLayout& ring, const RingSpec& spec) {
     for (std::size_t i = 0; i < spec.labels.size(); ++i) {
         const LabelSpec& label = spec.labels[i];
-        if (!ring.label_boxes[i] && !label.is_optional && label.kind != LabelSpec::Kind::kHeading)
-            return false;
+        if (!ring.label_boxes[i] && !label.is_optional && label.is_beside_server()) return false;
     }
     return true;
 }
@@ -635,6 +702,7 @@ bool IsFree(const RingLayout& ring, const Rect& box) {
         return Distance(node, NearestIn(box, node)) < ring.node_radius * kTimerRadiusFactor;
     };
     return ring.area.Contains(box.min) && ring.area.Contains(box.max) &&
+           !ring.hyperlink_area.Overlaps(box) &&
            std::ranges::none_of(ring.label_boxes, covers_label) &&
            std::ranges::none_of(ring.node_centers, covers_server);
 }
@@ -675,6 +743,52 @@ void PlaceCuts(RingLayout& ring, const RingSpec& spec) {
     }
 }
 
+void PlaceAreas(RingLayout& ring, const RingSpec& spec) {
+    const float r = ring.node_radius;
+    std::vector<Obstacle> cut_points;
+    const auto add_area = [&](float radius, const auto& is_member) {
+        std::vector<Vec2> members;
+        std::vector<Obstacle> obstacles = cut_points;
+        for (Slot slot = 0; slot < spec.server_count; ++slot) {
+            if (is_member(slot)) {
+                members.push_back(ring.node_centers[slot]);
+            } else {
+                obstacles.push_back({ring.node_centers[slot], kAreaRadiusFactor * r});
+            }
+        }
+        // An area around a lone server would look like the halo of the server in focus.
+        const bool is_omitted = members.size() < (spec.voter_sets.empty() ? 2U : 1U);
+        ring.areas.push_back(is_omitted ? std::vector<Outline>{}
+                                        : OutlinesAround(members, radius, obstacles));
+    };
+    ring.areas.clear();
+    for (const std::vector<Slot>& voters : spec.voter_sets) {
+        add_area(r * (kAreaRadiusFactor + kAreaRadiusStep * static_cast<float>(ring.areas.size())),
+                 [&](Slot slot) { return std::ranges::count(voters, slot) > 0; });
+    }
+    if (!spec.has_areas || !ring.areas.empty() || ring.needs_side_letters) return;
+    for (const Lane& cut : ring.cuts) {
+        for (const Vec2 point : PointsOf(cut)) cut_points.push_back({point, 0.18F * r});
+    }
+    for (Slot side = 0; side < spec.partition_sides.size(); ++side) {
+        add_area(kAreaRadiusFactor * r,
+                 [&](Slot slot) { return spec.partition_sides[slot] == side; });
+        if (ring.areas.back().size() > 1) return ring.areas.clear();
+    }
+}
+
+std::optional<Rect> FreePlaceNear(const RingLayout& ring, const RingSpec& spec, Vec2 size,
+                                  Vec2 point, const Rect& avoided) {
+    const Segments cuts = SegmentsOfCuts(ring);
+    return CheapestPlace(ring.area, size, [&](const Rect& box, float best_cost) {
+        const float cost =
+            Distance(point, NearestIn(box, point)) + Distance(point, box.center()) / 4;
+        if (cost >= best_cost || box.Overlaps(avoided) || !IsFree(ring, box)) return kNoPlace;
+        return cost + LinkCost(ring, spec, box) +
+               (IsCutOff(cuts, box, box.center()) ? ring.area.height() : 0);
+    });
+}
+
 void MoveServer(RingLayout& ring, Slot slot, Vec2 to) {
     ring.node_centers[slot] = Clamped(ring, to, ring.node_radius * kTimerRadiusFactor);
     ring.has_curved_links = ring.node_centers.size() <= kCurvedLinkServersMax;
@@ -693,9 +807,6 @@ std::vector<Vec2> ManualPositions(const RingLayout& ring) {
 // ---- Paths ----
 
 namespace {
-
-// A lane's offset from the link's center line, relative to the disc radius.
-constexpr float kLaneShift = 0.2F;
 
 // Returns the unit normal to the right of the direction of travel.
 Vec2 RightOf(const Lane& lane) {
@@ -732,8 +843,7 @@ float BendOf(const RingLayout& ring, Slot from, Slot to) {
         if (other == from || other == to || DistanceTo(link, node) > ring.node_radius * 1.3F) {
             continue;
         }
-        const Vec2 offset = node - link.from;
-        obstacle_side += offset.x * right.x + offset.y * right.y;
+        obstacle_side += Dot(node - link.from, right);
         obstacle_count += 1;
     }
     if (obstacle_count == 0) return 0;

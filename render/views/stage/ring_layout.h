@@ -16,8 +16,9 @@ namespace render::views {
 // A label that needs a place beside a server.
 struct LabelSpec {
     // A caption touches its server. A card is joined to it by a line, and may be further away. A
-    // heading stands anywhere on its server's side of a partition.
-    enum class Kind : std::uint8_t { kCaption, kState, kClient, kHeading };
+    // heading stands anywhere on its server's side of a partition. The name of an area, whose
+    // index is `id`, stands on its outline.
+    enum class Kind : std::uint8_t { kCaption, kState, kClient, kHeading, kAreaName };
 
     Kind kind = Kind::kCaption;
     std::uint64_t id = 0;  // With `kind`, identifies the label from frame to frame.
@@ -26,6 +27,7 @@ struct LabelSpec {
     // It is empty or repeats the logs, and is left out if there is no room.
     bool is_optional = false;
 
+    [[nodiscard]] bool is_beside_server() const { return kind < Kind::kHeading; }
     bool operator==(const LabelSpec&) const = default;
 };
 
@@ -44,6 +46,12 @@ struct RingSpec {
     float min_font_size = 14;         // The smallest font size, unless the labels would not fit.
     bool is_projected = false;        // Give up anything else before that font size.
     std::vector<LabelSpec> labels{};  // In the order in which they choose their places.
+    bool has_areas = false;           // Whether `voter_sets`, or else the sides, get areas.
+    std::vector<std::vector<Slot>> voter_sets{};  // C_old and C_new, as far as they are shown.
+    // On a phone: the width at the right that the servers leave to a message's card, and the place
+    // of the links there, which nothing may cover.
+    float card_column_width = 0;
+    Rect hyperlink_area{};
 
     bool operator==(const RingSpec&) const = default;
 };
@@ -67,6 +75,10 @@ struct RingLayout {
     std::vector<Lane> cuts{};                // The lines between the sides of a partition.
     bool needs_side_letters = false;         // The cuts alone do not show who is on which side.
     std::vector<std::optional<Rect>> label_boxes{};  // As in the spec; nullopt if there is no room.
+    // The outlines of each voter set or, without those, of each side at the index of its first
+    // slot.
+    std::vector<std::vector<Outline>> areas{};
+    Rect hyperlink_area{};  // As in the spec.
 };
 
 // Makes the servers as large, and as far apart, as the lasting labels allow. Captions, clients and
@@ -75,7 +87,7 @@ struct RingLayout {
 // Like `LayOutRing`, but if possible with positions that also suit all of `others` that differ only
 // in their labels, so that no server moves from one slide to the next.
 [[nodiscard]] RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others);
-// Returns whether `a` and `b` are equal apart from their labels and partitions.
+// Returns whether `a` and `b` are equal apart from their labels, partitions and areas.
 [[nodiscard]] bool DifferOnlyInLabels(RingSpec a, const RingSpec& b);
 // Places the cuts and labels of `spec` without moving the servers of `ring`. With `allow_on_links`,
 // labels may lie on links and cuts if there is no other place.
@@ -86,6 +98,12 @@ struct RingLayout {
 [[nodiscard]] bool IsFree(const RingLayout& ring, const Rect& box);
 // Sets the cuts of `ring` for the partition in `spec`.
 void PlaceCuts(RingLayout& ring, const RingSpec& spec);
+// Sets the areas of `ring`, which has its cuts. Sides get areas only if each has one of its own.
+void PlaceAreas(RingLayout& ring, const RingSpec& spec);
+// Returns the free place of `size` that is nearest to `point`, if possible off the links and
+// outside `avoided`.
+[[nodiscard]] std::optional<Rect> FreePlaceNear(const RingLayout& ring, const RingSpec& spec,
+                                                Vec2 size, Vec2 point, const Rect& avoided);
 
 // Moves server `slot` to `to`, or as close to it as the area allows.
 void MoveServer(RingLayout& ring, Slot slot, Vec2 to);
@@ -96,6 +114,9 @@ void MoveServer(RingLayout& ring, Slot slot, Vec2 to);
 [[nodiscard]] const RingLayout& LastRingLayout(UiState& ui);
 
 // ---- Paths ----
+
+// A lane's offset from the link's center line, relative to the disc radius.
+inline constexpr float kLaneShift = 0.2F;
 
 // Returns the point at `fraction`, in [0, 1], of the lane.
 [[nodiscard]] Vec2 PointOn(const Lane& lane, float fraction);

@@ -144,6 +144,7 @@ RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
         }
     }
     PlaceCuts(ring, motion.spec);
+    if (servers_move) PlaceAreas(ring, motion.spec);
     for (std::size_t i = 0; i < ring.label_boxes.size(); ++i) {
         if (!ring.label_boxes[i]) continue;
         // A new label moves with its server.
@@ -201,6 +202,18 @@ StageAreas StageAreasOf(const View& view, const Rect& area) {
             {areas.cluster_area.min.x, body_area.max.y - margin}};
         return areas;
     }
+    // A strip below the cluster would flatten the ring on a phone.
+    if (!has_state_cards && view.figure_panel == nullptr && body_area.height() < 19 * font_size &&
+        body_area.width() > 24 * font_size) {
+        areas.has_card_column = true;
+        areas.cluster_area = body_area;
+        // The second link is for the sandbox.
+        areas.hyperlink_area.min.y += view.InLesson() ? 1.4F * font_size : 0;
+        areas.message_card_area = {
+            {body_area.max.x - 9.5F * font_size, body_area.min.y + margin / 2},
+            {body_area.max.x - margin / 2, areas.hyperlink_area.min.y}};
+        return areas;
+    }
     const float width = body_area.width() - 3 * margin - links_width;
     const float height = (width < 30 * font_size ? 3.8F : 2.8F) * font_size;
     areas.message_card_area = {{body_area.min.x + margin, body_area.max.y - margin / 2 - height},
@@ -221,7 +234,8 @@ void DrawStageHeader(const View& view, Canvas& canvas, const StageAreas& areas) 
 }
 
 RingMotion& AdvanceLayout(const View& view, const StageAreas& areas,
-                          const std::vector<RingLabel>& labels) {
+                          const std::vector<RingLabel>& labels,
+                          const std::vector<VoterSet>& voter_sets) {
     constexpr float kMotionSeconds = 0.5F;
     // A projector's larger scale would only cost detail, since the area stays the same.
     const bool is_projector_theme = view.ui.theme == ThemeKind::kProjector;
@@ -233,7 +247,16 @@ RingMotion& AdvanceLayout(const View& view, const StageAreas& areas,
                   .partition_sides = PartitionSidesOf(view.cluster),
                   .prefers_large_discs = is_projector_theme,
                   .min_font_size = areas.min_font_size,
-                  .is_projected = IsProjected(view)};
+                  .is_projected = IsProjected(view),
+                  .has_areas = ShowsAreas(view)};
+    if (areas.has_card_column) {
+        spec.card_column_width = areas.cluster_area.max.x - areas.message_card_area.min.x;
+        spec.hyperlink_area = areas.hyperlink_area;
+    }
+    for (const VoterSet& set : voter_sets) {
+        std::vector<Slot>& slots = spec.voter_sets.emplace_back();
+        for (const raft::NodeId id : set.voters) slots.push_back(SlotOf(view.cluster, id));
+    }
     for (const RingLabel& label : labels) spec.labels.push_back(label.spec);
 
     RingMotions& motions = view.SessionViewState<RingMotions>();

@@ -17,8 +17,10 @@ struct StageAreas {
     float min_font_size = 0;  // The smallest font size of the picture.
     Rect header_area{};       // The bug banner and the modes; without height if there are none.
     Rect cluster_area{};
-    Rect message_card_area{};  // The message in focus.
-    Rect hyperlink_area{};     // Two rows of links, right-aligned.
+    // Where the card of the message in focus goes if there is no room near that message.
+    Rect message_card_area{};
+    bool has_card_column = false;  // That area is part of `cluster_area`, as on a phone.
+    Rect hyperlink_area{};         // Two rows of links, right-aligned.
 };
 
 [[nodiscard]] StageAreas StageAreasOf(const View& view, const Rect& area);
@@ -41,6 +43,7 @@ struct RingMotion {
 // Lays out the cluster, and advances the motion toward that layout by one frame. Returns the state
 // of the picture in the current ImGui window, which is valid until the session changes.
 RingMotion& AdvanceLayout(const View& view, const StageAreas& areas,
-                          const std::vector<RingLabel>& labels);
+                          const std::vector<RingLabel>& labels,
+                          const std::vector<VoterSet>& voter_sets);
 
 }  // namespace render::views
