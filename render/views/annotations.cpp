@@ -777,13 +777,7 @@ class Annotator {
         const bool side_by_side = from.min.x >= to.max.x || to.min.x >= from.max.x;
         const auto [a, b, c, d] =
             side_by_side ? CurveAcross(from, to) : CurveInColumn(from, to, ends_are_servers);
-        std::vector<Vec2> points;
-        for (int i = 0; i <= kSteps; ++i) {
-            const float t = static_cast<float>(i) / kSteps;
-            const Vec2 middle = Lerp(b, c, t);
-            points.push_back(
-                Lerp(Lerp(Lerp(a, b, t), middle, t), Lerp(middle, Lerp(c, d, t), t), t));
-        }
+        std::vector<Vec2> points = BezierPoints(a, b, c, d, kSteps);
         const Vec2 midpoint = points[kSteps / 2];
         // End the line inside the head, so that the tip stays sharp.
         while (points.size() > 2 && Distance(points.back(), d) < kHeadLength) points.pop_back();

@@ -186,6 +186,12 @@ void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spre
     canvas.Polygon(std::array{tip, base_center + side, base_center - side}, color);
 }
 
+void DrawProgressBar(Canvas& canvas, const Theme& theme, const Rect& track, float fraction) {
+    const float end = std::lerp(track.min.x, track.max.x, Clamp(fraction, 0.0F, 1.0F));
+    canvas.FillRect(track, track.height() / 2, theme.track_fill);
+    canvas.FillRect({track.min, {end, track.max.y}}, track.height() / 2, theme.accent);
+}
+
 void Hatch(Canvas& canvas, const Rect& rect, float spacing, const Stroke& stroke) {
     canvas.PushClip(rect);
     for (float x = rect.min.x - rect.height(); x < rect.max.x; x += spacing) {

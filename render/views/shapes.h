@@ -23,6 +23,8 @@ void FramedRect(Canvas& canvas, const Rect& rect, float corner_radius, Color fil
 // Returns `style`, made smaller if `text` would be wider than `width`, but not below `min_size`.
 [[nodiscard]] TextStyle FittedStyle(Canvas& canvas, std::string_view text, TextStyle style,
                                     float width, float min_size);
+// Draws a rounded bar in `track`, filled from the left to `fraction`, which is clamped to [0, 1].
+void DrawProgressBar(Canvas& canvas, const Theme& theme, const Rect& track, float fraction);
 // Fills `rect` with diagonal lines, `spacing` pixels from each other horizontally.
 void Hatch(Canvas& canvas, const Rect& rect, float spacing, const Stroke& stroke);
 // Draws the head of an arrow from `from` to `tip`. `spread` is half its width divided by `length`.

@@ -91,7 +91,7 @@ Vec2 CellSizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) 
     const bool has_commands = std::ranges::any_of(
         symbol.cells, [](const EntryCell& cell) { return !cell.label.empty(); });
     if (has_commands && placement.command_font_size > 0)
-        return Vec2{3.0F, 2.6F} * placement.command_font_size;
+        return Vec2{3.3F, 2.6F} * placement.command_font_size;
     return Vec2{symbol.cells.back().term < 10 ? 1 : 1.25F, 1} * placement.size;
 }
 
@@ -243,8 +243,8 @@ LegendMark MarkOf(const MessageSymbol& symbol) {
 
 Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
     if (symbol.snapshot) {
-        return placement.command_font_size > 0 ? Vec2{6.4F, 2.6F} * placement.command_font_size
-                                               : Vec2{1.6F, 1} * placement.size;
+        return placement.command_font_size > 0 ? Vec2{7.0F, 2.6F} * placement.command_font_size
+                                               : Vec2{1.9F, 1} * placement.size;
     }
     if (symbol.cells.empty()) return {placement.size, placement.size};
     const Vec2 cell_size = CellSizeOf(symbol, placement);
@@ -335,8 +335,8 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
         const Vec2 half = SizeOf(symbol, placement) * 0.5F;
         const float font_size = placement.command_font_size;
         box = {at - half, at + half};
-        DrawSnapshot(canvas, theme, *symbol.snapshot, box,
-                     font_size > 0 ? 2.2F * font_size : half.x, {.command = font_size}, font_size);
+        DrawSnapshot(canvas, theme, *symbol.snapshot, box, font_size > 0 ? 2 * font_size : half.x,
+                     {.command = font_size}, font_size);
     } else if (symbol.cells.empty()) {
         DrawRequest(canvas, theme, symbol, at, size);
     } else {

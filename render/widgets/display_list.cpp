@@ -7,29 +7,12 @@
 
 namespace render {
 
-namespace {
-
-// Returns the bounding box. REQUIRES: at least one point.
-Rect AroundPoints(std::span<const Vec2> points) {
-    Rect box{points.front(), points.front()};
-    for (const Vec2 point : points) box = Union(box, {point, point});
-    return box;
-}
-
-}  // namespace
-
 void DisplayList::AddBoundingBox(Rect box) {
     if (rotation_turns_ != 0) {
-        const float sine = std::sin(rotation_turns_ * 2 * kPi);
-        const float cosine = std::cos(rotation_turns_ * 2 * kPi);
         std::array corners{box.min, Vec2{box.max.x, box.min.y}, box.max,
                            Vec2{box.min.x, box.max.y}};
-        for (Vec2& corner : corners) {
-            const Vec2 offset = corner - rotation_center_;
-            corner = rotation_center_ +
-                     Vec2{offset.x * cosine - offset.y * sine, offset.x * sine + offset.y * cosine};
-        }
-        box = AroundPoints(corners);
+        for (Vec2& corner : corners) corner = Rotated(corner, rotation_center_, rotation_turns_);
+        box = BoundsOf(corners);
     }
     bounding_boxes_.push_back(box);
 }
@@ -73,7 +56,7 @@ void DisplayList::Polyline(std::span<const Vec2> points, const Stroke& stroke) {
         for (float piece = 0; piece < piece_count; piece += 1) {
             const std::array ends{Lerp(from, to, piece / piece_count),
                                   Lerp(from, to, (piece + 1) / piece_count)};
-            AddBoundingBox(AroundPoints(ends).Inset(-stroke.width / 2));
+            AddBoundingBox(BoundsOf(ends).Inset(-stroke.width / 2));
         }
     }
     for (const std::vector<Vec2>& run : runs) {
@@ -99,7 +82,7 @@ void DisplayList::StrokeRect(const Rect& rect, float corner_radius, const Stroke
 
 void DisplayList::Polygon(std::span<const Vec2> points, Color fill) {
     if (points.empty()) return;
-    Add(AroundPoints(points),
+    Add(BoundsOf(points),
         [fill, all = std::vector(points.begin(), points.end())](
             Canvas& target, const Transform& transform) { target.Polygon(transform(all), fill); });
 }

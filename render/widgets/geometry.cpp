@@ -98,6 +98,22 @@ std::optional<std::pair<Vec2, Vec2>> ClipSegment(Vec2 a, Vec2 b, const Rect& rec
     return std::pair(Lerp(a, b, enter_fraction), Lerp(a, b, exit_fraction));
 }
 
+Vec2 Rotated(Vec2 point, Vec2 center, float turns) {
+    const Vec2 offset = point - center;
+    const float angle = 2 * kPi * turns;
+    return center + offset * std::cos(angle) + Vec2{-offset.y, offset.x} * std::sin(angle);
+}
+
+std::vector<Vec2> BezierPoints(Vec2 a, Vec2 b, Vec2 c, Vec2 d, int steps) {
+    std::vector<Vec2> points;
+    for (int i = 0; i <= steps; ++i) {
+        const float t = static_cast<float>(i) / static_cast<float>(steps);
+        const Vec2 middle = Lerp(b, c, t);
+        points.push_back(Lerp(Lerp(Lerp(a, b, t), middle, t), Lerp(middle, Lerp(c, d, t), t), t));
+    }
+    return points;
+}
+
 Color Mix(Color a, Color b, float fraction) {
     const auto mix = [fraction](std::uint8_t from, std::uint8_t to) {
         const auto start = static_cast<float>(from);

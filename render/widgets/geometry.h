@@ -96,6 +96,10 @@ struct Color {
 [[nodiscard]] constexpr Vec2 NearestIn(const Rect& box, Vec2 point) {
     return {Clamp(point.x, box.min.x, box.max.x), Clamp(point.y, box.min.y, box.max.y)};
 }
+// Returns `point`, turned clockwise around `center`; `turns` 1 is a full circle.
+[[nodiscard]] Vec2 Rotated(Vec2 point, Vec2 center, float turns);
+// Returns `steps` + 1 points of the cubic Bézier curve from `a` to `d`.
+[[nodiscard]] std::vector<Vec2> BezierPoints(Vec2 a, Vec2 b, Vec2 c, Vec2 d, int steps);
 // Mixes two colors: `a` at 0, `b` at 1.
 [[nodiscard]] Color Mix(Color a, Color b, float fraction);
 // Interpolates linearly: `a` at 0, `b` at 1.

@@ -144,14 +144,9 @@ void ImguiCanvas::BeginRotation(Vec2 around, float turns) {
 
 void ImguiCanvas::EndRotation() {
     DrawToExportCanvas([&](Canvas& export_canvas) { export_canvas.EndRotation(); });
-    const float angle = rotation_turns_ * 2 * kPi;
-    const float sine = std::sin(angle);
-    const float cosine = std::cos(angle);
     for (int i = first_rotated_vertex_; i < list_.VtxBuffer.Size; ++i) {
         ImVec2& at = list_.VtxBuffer[i].pos;
-        const Vec2 from = FromImgui(at) - rotation_center_;
-        at = ToImgui(rotation_center_ +
-                     Vec2{from.x * cosine - from.y * sine, from.x * sine + from.y * cosine});
+        at = ToImgui(Rotated(FromImgui(at), rotation_center_, rotation_turns_));
     }
 }
 

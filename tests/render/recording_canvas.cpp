@@ -9,15 +9,6 @@ namespace render::views {
 
 namespace {
 
-Rect BoundsOf(std::span<const Vec2> points) {
-    Rect out{points[0], points[0]};
-    for (const Vec2 p : points) {
-        out.min = {std::min(out.min.x, p.x), std::min(out.min.y, p.y)};
-        out.max = {std::max(out.max.x, p.x), std::max(out.max.y, p.y)};
-    }
-    return out;
-}
-
 Rect Around(Vec2 center, float radius) {
     return Rect{center, center}.Inset(-radius);
 }

@@ -2,7 +2,6 @@
 // way back from a side run.
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <span>
 #include <string>
 #include <utility>
@@ -20,11 +19,9 @@ namespace {
 float PointerTurns(const View& view, Vec2 center, Vec2 tip) {
     const RingLayout& ring = LastRingLayout(view.ui);
     if (!view.Shows(raft::sim::ScreenPart::kRing) || !ring.area.Contains(center)) return 0;
-    const Vec2 offset = tip + Vec2{7, 16} * view.theme.scale - center;
+    const Vec2 middle = tip + Vec2{7, 16} * view.theme.scale;
     for (const float eighths : {0.0F, 1.0F, -1.0F, 2.0F, -2.0F, 3.0F, -3.0F, 4.0F}) {
-        const float angle = eighths * kPi / 4;
-        const Vec2 at =
-            center + offset * std::cos(angle) + Vec2{-offset.y, offset.x} * std::sin(angle);
+        const Vec2 at = Rotated(middle, center, eighths / 8);
         if (IsFree(ring, Rect{at, at}.Inset(-9 * view.theme.scale))) return eighths / 8;
     }
     return 0;
@@ -41,11 +38,8 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
     if (InvisibleButtonAt(id.c_str(), box)) AdvanceNarration(view);
     const bool is_hovered = ImGui::IsItemHovered();
     if (is_hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
-        view.ui.menu_target = mark.target;
-        view.ui.menu_position = FromImgui(ImGui::GetMousePos());
-        view.ui.menu_popup_opened = false;
-    }
+    if (ImGui::IsItemClicked(ImGuiMouseButton_Right))
+        view.ui.OpenMenu(mark.target, FromImgui(ImGui::GetMousePos()));
     ImGui::GetWindowDrawList()->PushClipRectFullScreen();
     ImguiCanvas canvas = WindowCanvas(view);
     const float glow = 1.5F * theme.thick_stroke;

@@ -1,7 +1,6 @@
 // The clients view: each operation as an interval from invocation to response, as in diagrams of
 // linearizability, and below them the read leases.
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <map>
 #include <optional>
@@ -13,6 +12,7 @@
 #include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/shapes.h"
+#include "render/views/time_axis.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -111,6 +111,15 @@ std::map<sim::RequestId, Operation> AllOperations(const View& view) {
         violating_events.push_back(event.cause);
         violating_events.push_back(violation->conflicting_event);
     }
+    // A request has no event until it is sent, and the story drops its oldest events.
+    for (const sim::Request& request : view.cluster.requests()) {
+        if (!request.waiting() || operations.contains(request.id)) continue;
+        operations[request.id] = {.id = request.id,
+                                  .client = request.client,
+                                  .command = request.command(),
+                                  .read_mode = request.read_mode,
+                                  .sent_at = request.created_at};
+    }
     for (auto& [id, operation] : operations) {
         if (operation.status == RequestStatus::kWaiting) operation.ended_at = view.cluster.now();
         operation.violates_linearizability =
@@ -191,9 +200,11 @@ std::vector<std::string> OperationHint(const View& view, const Operation& operat
         lines.push_back(
             say(_("Read mode: {mode}"), {{"mode", raft::NameOf(*operation.read_mode)}}));
     }
-    const std::string server = operation.server ? view.translator.Server(*operation.server) : "?";
-    lines.push_back(say(_("Sent at {time}; server: {server}"),
-                        {{"time", TimeText(operation.sent_at)}, {"server", server}}));
+    if (operation.server) {
+        lines.push_back(say(_("Sent at {time}; server: {server}"),
+                            {{"time", TimeText(operation.sent_at)},
+                             {"server", view.translator.Server(*operation.server)}}));
+    }
     if (!operation.retry_times.empty()) {
         const std::string attempt_count = std::to_string(operation.retry_times.size() + 1);
         lines.push_back(say(_("Sent {n} times"), {{"n", attempt_count}}));
@@ -235,39 +246,19 @@ struct ClientsFrame {
     [[nodiscard]] float X(Micros at) const { return X(static_cast<double>(at)); }
 };
 
-// Returns the smallest step of the 1-2-5 series that is at least `minimum`.
-double AxisStep(double minimum) {
-    double step = 1;
-    while (step * 10 <= minimum) step *= 10;
-    for (const double factor : {1.0, 2.0, 5.0}) {
-        if (step * factor >= minimum) return step * factor;
-    }
-    return step * 10;
-}
-
-std::string AxisMoment(double at, double step) {
-    const bool in_seconds = step >= 1'000'000;
-    const double value = at / (in_seconds ? 1e6 : 1e3);
-    std::array<char, 32> text{};
-    const int decimals = step < 1'000 && !in_seconds ? 1 : 0;
-    std::snprintf(text.data(), text.size(), "%.*f %s", decimals, value, in_seconds ? "s" : "ms");
-    return text.data();
-}
-
 void DrawClientsAxis(const ClientsFrame& frame, Canvas& canvas, float y, float bottom) {
     const Theme& theme = frame.view.theme;
     const TextStyle style{theme.text_muted, theme.font_size.tiny, FontKind::kRegular,
                           Align::kCenter};
     // Space the ticks so that their labels do not touch.
     const float width = canvas.MeasureText("100.000 ms", style).x * 1.2F;
-    const double step =
-        AxisStep((frame.to - frame.from) * width / std::max(frame.plot_area.width(), 1.0F));
+    const double step = TickStep(frame.to - frame.from, frame.plot_area.width(), width);
     for (double at = std::ceil(std::max(frame.from, 0.0) / step) * step; at <= frame.to;
          at += step) {
         const float x = frame.X(at);
         canvas.Line({x, y + kClientsAxisHeight * theme.scale / 2}, {x, bottom},
                     {theme.track_fill, theme.thin_stroke});
-        const std::string text = AxisMoment(at, step);
+        const std::string text = TickLabel(at, step);
         const float half = canvas.MeasureText(text, style).x / 2;
         if (x - half < frame.plot_area.min.x - theme.spacing.large) continue;
         if (x + half > frame.plot_area.max.x) continue;
@@ -535,10 +526,7 @@ void DrawLeases(const ClientsFrame& frame, Canvas& canvas,
         const float width = std::max(right - 110 * theme.scale - frame.plot_area.min.x, 1.0F);
         const Rect track{{frame.plot_area.min.x, y - 4 * theme.scale},
                          {frame.plot_area.min.x + width, y + 4 * theme.scale}};
-        canvas.FillRect(track, 4 * theme.scale, theme.track_fill);
-        Rect filled_rect = track;
-        filled_rect.max.x = track.min.x + track.width() * Clamp(fraction, 0.0F, 1.0F);
-        canvas.FillRect(filled_rect, 4 * theme.scale, theme.accent);
+        DrawProgressBar(canvas, theme, track, fraction);
         canvas.Text({track.max.x + theme.spacing.small, y},
                     view.translator.Say(_("{length} left", "a lease"),
                                         {{"length", DurationText(time_left)}}),

@@ -611,13 +611,7 @@ class InsideServer {
             const Color color = highlighted ? theme_.accent : theme_.link_color;
             canvas_.Line(from, to,
                          {color, highlighted ? theme_.normal_stroke * 1.4F : theme_.normal_stroke});
-            if (!has_head) return;
-            const float size = 6 * theme_.scale;
-            const bool down = to.y > from.y;
-            const Vec2 back = down ? Vec2{0, -size} : Vec2{-size, 0};
-            const Vec2 side = down ? Vec2{-size * 0.6F, 0} : Vec2{0, size * 0.6F};
-            const Vec2 points[3] = {to, to + back + side, to + back - side};
-            canvas_.Polygon(points, color);
+            if (has_head) DrawArrowHead(canvas_, from, to, 6 * theme_.scale, 0.6F, color);
         };
         const auto down = [&](const Rect& from, const Rect& to, bool highlighted) {
             arrow({to.center().x, from.max.y}, {to.center().x, to.min.y}, highlighted);

@@ -1002,7 +1002,7 @@ class LogsWindow {
         if (!HasGrid()) return pitch;
         const bool is_low = row.cell_height < font_size * 2.3F;
         return std::max(pitch, is_low ? row.cell_height + font_size * 2.9F
-                                      : std::min(area_.width() / 11, row.cell_height * 1.5F));
+                                      : std::min(area_.width() / 10, row.cell_height * 1.5F));
     }
 
     // Moves the logs to the middle. The columns that an example is likely to add are counted in
@@ -1199,12 +1199,8 @@ class LogsWindow {
                  view_.AsksFor(TargetKind::kEntry) && index <= log.last_index() &&
                  index < row.first_index + row.column_count;
                  ++index) {
-                const Vec2 at =
-                    row.top_left +
-                    Vec2{static_cast<float>(index - row.first_index) * row.column_pitch, 0};
                 const std::string id = "###entry-" + number + "-" + std::to_string(index);
-                if (AddTabStop(id.c_str(), {at, at + Vec2{row.column_pitch, row.cell_height}})
-                        .activated)
+                if (AddTabStop(id.c_str(), CellRect(theme_, row, index)).activated)
                     view_.PostIntent(Select{{TargetKind::kEntry, slot, index}});
             }
         }

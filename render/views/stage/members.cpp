@@ -1,9 +1,11 @@
 // The members view: the configuration's quorums, who has voted or replicated, and pending changes.
 #include <algorithm>
 #include <string>
+#include <tuple>
 
 #include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
+#include "render/views/symbols.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -84,18 +86,12 @@ const Node& HolderOf(const raft::sim::Cluster& cluster) {
     if (leader && !IsSuperseded(cluster, cluster.server(*leader).node())) {
         return cluster.server(*leader).node();
     }
-    const auto rank = [](const Node& node) {
-        const int candidacy = node.candidate_votes() != nullptr       ? 2
-                              : node.pre_candidate_votes() != nullptr ? 1
-                                                                      : 0;
-        return std::pair(candidacy, node.current_term());
+    const auto rank = [](const Server& server) {
+        const Node& node = server.node();
+        return std::tuple(server.up(), node.candidate_votes() != nullptr,
+                          node.pre_candidate_votes() != nullptr, node.current_term());
     };
-    const Node* best_node = nullptr;
-    for (const Server& server : cluster.servers()) {
-        const bool is_better = best_node == nullptr || rank(server.node()) > rank(*best_node);
-        if (server.up() && is_better) best_node = &server.node();
-    }
-    return best_node != nullptr ? *best_node : cluster.servers().front().node();
+    return std::ranges::max_element(cluster.servers(), {}, rank)->node();
 }
 
 std::string WhatIsCounted(const View& view, const Node& node) {
@@ -159,15 +155,6 @@ int RowsOf(const View& view, Canvas& canvas, const std::vector<NodeId>& ids, flo
     return rows;
 }
 
-void DrawAnswer(Canvas& canvas, const Theme& theme, VoteResponse answer, Vec2 at) {
-    const float size = 12 * theme.scale;
-    if (answer == VoteResponse::kYes) DrawIcon(canvas, Icon::kCheck, at, size, theme.success);
-    if (answer == VoteResponse::kNo) DrawIcon(canvas, Icon::kCross, at, size * 0.8F, theme.text);
-    if (answer == VoteResponse::kNone) {
-        DrawIcon(canvas, Icon::kMinus, at, size * 0.7F, theme.text_muted);
-    }
-}
-
 // Draws the servers in rows. With a `node`, centers them and shows each one's answer to it.
 void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& ids,
                  const Rect& bounds, const Node* node) {
@@ -186,8 +173,11 @@ void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& id
         size.x = std::min(size.x, bounds.max.x - at.x);
         TokenItem(view, canvas, server, {at, at + size}, TokenClick::kOpensMenu);
         if (node != nullptr) {
-            DrawAnswer(canvas, theme, AnswerOf(*node, id),
-                       {at.x + size.x + kAnswerIconWidth / 2 * theme.scale, at.y + size.y / 2});
+            DrawAnswer(
+                canvas, theme, node->leading() != nullptr ? MarkShape::kCircle : MarkShape::kSquare,
+                AnswerOf(*node, id),
+                {at.x + size.x + (kAnswerIconWidth / 2 + 1) * theme.scale, at.y + size.y / 2},
+                12 * theme.scale);
         }
         at.x += node != nullptr ? width : size.x + theme.spacing.small;
     }
@@ -207,10 +197,8 @@ void DrawQuorumBox(const View& view, Canvas& canvas, const Node& node,
                    const std::vector<NodeId>& voters, const MsgId& phrase, const Rect& quorum_box,
                    Color color, bool name_below) {
     const Theme& theme = view.theme;
-    const auto yes_count =
-        static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), [&](NodeId id) {
-            return AnswerOf(node, id) == VoteResponse::kYes;
-        }));
+    const std::size_t yes_count =
+        raft::VotesOf(voters, [&](NodeId id) { return AnswerOf(node, id); }).granted_count;
     const std::size_t needed = raft::MajorityOf(voters.size());
     const bool has_majority = yes_count >= needed;
     // A follower counts neither votes nor replicas.
@@ -270,14 +258,11 @@ float DrawQuorumBoxes(const View& view, Canvas& canvas, const Node& node, const 
         return quorum_box.max.y;
     }
     std::vector<NodeId> sets[3];  // Only old, both, only new.
-    const auto combine = [](const auto& a, const auto& b, auto&& pick, auto& into) {
-        pick(a.begin(), a.end(), b.begin(), b.end(), std::back_inserter(into));
-    };
-    const auto difference = [](auto... all) { std::set_difference(all...); };
-    const auto intersection = [](auto... all) { std::set_intersection(all...); };
-    combine(shown_configuration.outgoing_voters, shown_configuration.voters, difference, sets[0]);
-    combine(shown_configuration.outgoing_voters, shown_configuration.voters, intersection, sets[1]);
-    combine(shown_configuration.voters, shown_configuration.outgoing_voters, difference, sets[2]);
+    for (const NodeId id : shown_configuration.Members()) {
+        const bool is_old = raft::Contains(shown_configuration.outgoing_voters, id);
+        const bool is_new = raft::Contains(shown_configuration.voters, id);
+        if (is_old || is_new) sets[!is_new ? 0 : is_old ? 1 : 2].push_back(id);
+    }
     // Widths are proportional to the member counts, with a minimum that fits a name.
     float weights[3];
     for (int i = 0; i < 3; ++i) {
@@ -372,9 +357,7 @@ class Notes {
         if (fraction >= 0) {
             const Rect track{cursor_ + Vec2{bullet_width, height + 2 * theme.scale},
                              cursor_ + Vec2{width_, height + 6 * theme.scale}};
-            canvas.FillRect(track, 2 * theme.scale, theme.track_fill);
-            const float end = track.min.x + track.width() * std::min(fraction, 1.0F);
-            canvas.FillRect({track.min, {end, track.max.y}}, 2 * theme.scale, theme.accent);
+            DrawProgressBar(canvas, theme, track, fraction);
         }
         cursor_.y += total_height;
     }
@@ -390,14 +373,11 @@ class Notes {
         return configuration.learners.empty() ? text : text + " + " + Set(configuration.learners);
     }
     [[nodiscard]] Index MatchOf(NodeId id) const {
-        for (const raft::Progress& progress : node_.leading()->progress) {
-            if (progress.id == id) return progress.match_index;
-        }
-        return 0;
+        const raft::Progress* const progress = node_.leading()->ProgressOf(id);
+        return progress != nullptr ? progress->match_index : 0;
     }
     static float Share(Index part, Index whole) {
-        return whole == 0 ? 1
-                          : std::min(static_cast<float>(part) / static_cast<float>(whole), 1.0F);
+        return whole == 0 ? 1 : static_cast<float>(part) / static_cast<float>(whole);
     }
 
     // Warns if two configurations in use have disjoint majorities, which joint consensus prevents.

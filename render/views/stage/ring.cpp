@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <limits>
 #include <map>
 #include <optional>
 #include <set>
@@ -46,13 +47,14 @@ struct RingDrag {
     Vec2 pointer{};                                    // The pointer position.
 };
 
-// The place that was last found for a message's card, and what it depends on.
-struct CardPlace {
+// The card that was last placed, and what its shape and place depend on.
+struct PlacedCard {
     using Key = std::tuple<Vec2, Vec2, std::vector<Vec2>, std::vector<std::optional<Rect>>,
                            std::vector<std::size_t>>;
 
     Key key{};
-    std::optional<Rect> place{};
+    Vec2 max_size{};
+    Vec2 center{};
 };
 
 // A message in flight, or one that was just lost or delivered.
@@ -77,11 +79,6 @@ struct ShownMessage {
 float ProgressOf(Micros from, Micros to, Micros now) {
     if (to <= from) return 1;
     return Clamp(static_cast<float>(now - from) / static_cast<float>(to - from), 0.0F, 1.0F);
-}
-
-// Returns how far `symbol` extends beyond a square one on each side.
-float Overhang(const MessageSymbol& symbol, const MessagePlacement& placement) {
-    return (SizeOf(symbol, placement).x - placement.size) / 2;
 }
 
 // Returns whether the page highlights servers or entries, but neither end of `message`.
@@ -330,9 +327,8 @@ class Ring {
         const bool dragging = ui_.cut_drag || drag_.server_slot || drag_.message_id;
         if (ImGui::IsItemHovered() && !dragging) ui_.hovered_target = TargetAt(pointer);
         if (ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
-            ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
+            ImGui::IsMouseClicked(ImGuiMouseButton_Right))
             ui_.OpenMenu(TargetAt(pointer), pointer);
-        }
         const Vec2 press_position = FromImgui(ImGui::GetIO().MouseClickedPos[0]);
         if (ImGui::IsItemActivated()) {
             drag_.pressed_target = TargetAt(press_position);
@@ -436,37 +432,36 @@ class Ring {
                 {TargetKind::kMessage, shown_message.id, 0}, PlaceOf(shown_message).center,
                 MessageSize() * 0.6F);
         }
-        for (Slot a = 0; a < servers_.size() && view_.StudentHasControl(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (!HasLink(a, b)) continue;
-                add("###link-" + std::to_string(a + 1) + "-" + std::to_string(b + 1),
-                    {TargetKind::kLink, a, b}, PointOn(LinkOf(base_layout_, a, b), 0.5F),
-                    theme_.spacing.small);
-            }
+        if (!view_.StudentHasControl()) return;
+        for (const auto& [a, b] : Links()) {
+            add("###link-" + std::to_string(a + 1) + "-" + std::to_string(b + 1),
+                {TargetKind::kLink, a, b}, PointOn(LinkOf(base_layout_, a, b), 0.5F),
+                theme_.spacing.small);
         }
+    }
+
+    [[nodiscard]] HitArea HitAreaOf(const ShownMessage& one) const {
+        const MessagePlacement placement = PlaceOf(one);
+        const Vec2 overhang{(SizeOf(SymbolFor(one), placement).x - placement.size) / 2, 0};
+        return {{TargetKind::kMessage, one.id, 0},
+                placement.center - overhang,
+                placement.center + overhang,
+                placement.size * 0.6F};
     }
 
     // Records where the messages and the links of a figure are, in the order of `TargetAt`.
     void AddHitAreas(std::vector<HitArea>& areas) const {
         for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
-            if (one->has_ended) continue;
-            const MessagePlacement placement = PlaceOf(*one);
-            const Vec2 half{Overhang(SymbolFor(*one), placement), 0};
-            const Vec2 at = placement.center;
-            areas.push_back(
-                {{TargetKind::kMessage, one->id, 0}, at - half, at + half, MessageSize() * 0.6F});
+            if (!one->has_ended) areas.push_back(HitAreaOf(*one));
         }
-        for (Slot a = 0; a < servers_.size(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (!HasLink(a, b)) continue;
-                const Lane lane = LinkOf(base_layout_, a, b);
-                // The middle of a curved link is beside the straight line.
-                const Vec2 bend = (PointOn(lane, 0.5F) - Lerp(lane.from, lane.to, 0.5F)) * 0.7F;
-                areas.push_back({{TargetKind::kLink, a, b},
-                                 lane.from + bend,
-                                 lane.to + bend,
-                                 base_layout_.node_radius * 0.16F});
-            }
+        for (const auto& [a, b] : Links()) {
+            const Lane lane = LinkOf(base_layout_, a, b);
+            // The middle of a curved link is beside the straight line.
+            const Vec2 bend = (PointOn(lane, 0.5F) - Lerp(lane.from, lane.to, 0.5F)) * 0.7F;
+            areas.push_back({{TargetKind::kLink, a, b},
+                             lane.from + bend,
+                             lane.to + bend,
+                             base_layout_.node_radius * 0.16F});
         }
     }
 
@@ -497,40 +492,33 @@ class Ring {
     // Hit-tests in order of priority: message, server, link, background.
     [[nodiscard]] Target TargetAt(Vec2 p) const {
         const float touch_radius = ui_.is_touch_input ? 14 * theme_.scale : 0;
+        const auto server_within = [&](float radius) -> std::optional<Target> {
+            for (Slot slot = 0; slot < servers_.size(); ++slot) {
+                if (!IsHidden(view_, NodeAt(slot)) &&
+                    Distance(base_layout_.node_centers[slot], p) <= radius)
+                    return Target{TargetKind::kServer, slot, 0};
+            }
+            return std::nullopt;
+        };
+        const float r = base_layout_.node_radius;
         // In a lesson, time may stand still while a message covers a server.
-        for (Slot slot = 0; slot < servers_.size() && view_.InLesson(); ++slot) {
-            if (!IsHidden(view_, NodeAt(slot)) &&
-                Distance(base_layout_.node_centers[slot], p) <= base_layout_.node_radius * 0.8F)
-                return {TargetKind::kServer, slot, 0};
+        if (const auto server = server_within(0.8F * r); server && view_.InLesson()) return *server;
+        for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
+            if (one->has_ended) continue;
+            const HitArea area = HitAreaOf(*one);
+            // Moving messages are hard to hit, so their target is larger than their shape.
+            if (DistanceToSegment(p, area.from, area.to) <= std::max(area.radius + 3, touch_radius))
+                return area.target;
         }
-        // Moving messages are hard to hit, so their target is larger than their shape.
-        const float hit_radius = std::max(MessageSize() * 0.6F + 3, touch_radius);
-        for (auto shown_message = shown_messages_.rbegin(); shown_message != shown_messages_.rend();
-             ++shown_message) {
-            const MessagePlacement placement = PlaceOf(*shown_message);
-            const Vec2 half{Overhang(SymbolFor(*shown_message), placement), 0};
-            const Vec2 at = placement.center;
-            if (!shown_message->has_ended &&
-                DistanceToSegment(p, at - half, at + half) <= hit_radius) {
-                return {TargetKind::kMessage, shown_message->id, 0};
-            }
-        }
-        for (Slot slot = 0; slot < servers_.size(); ++slot) {
-            if (!IsHidden(view_, NodeAt(slot)) &&
-                Distance(base_layout_.node_centers[slot], p) <=
-                    std::max(base_layout_.node_radius * 1.15F, 1.5F * touch_radius)) {
-                return {TargetKind::kServer, slot, 0};
-            }
-        }
+        if (const auto server = server_within(std::max(1.15F * r, 1.5F * touch_radius)))
+            return *server;
         Target nearest{TargetKind::kRing, 0, 0};
-        float nearest_distance = std::max({base_layout_.node_radius * 0.16F, 3.0F, touch_radius});
-        for (Slot a = 0; a < servers_.size(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                const float distance = DistanceTo(LinkOf(base_layout_, a, b), p);
-                if (distance >= nearest_distance || !HasLink(a, b)) continue;
-                nearest_distance = distance;
-                nearest = {TargetKind::kLink, a, b};
-            }
+        float nearest_distance = std::max({0.16F * r, 3.0F, touch_radius});
+        for (const auto& [a, b] : Links()) {
+            const float distance = DistanceTo(LinkOf(base_layout_, a, b), p);
+            if (distance >= nearest_distance) continue;
+            nearest_distance = distance;
+            nearest = {TargetKind::kLink, a, b};
         }
         return nearest;
     }
@@ -546,9 +534,8 @@ class Ring {
             DropServer(*drag_.server_slot);
         if (drag_.message_id && IsDraggedOffPath())
             view_.Do(raft::sim::Drop{{.id = drag_.message_id}});
-        if (!dragged && drag_.pressed_target.kind != TargetKind::kRing) {
+        if (!dragged && drag_.pressed_target.kind != TargetKind::kRing)
             ui_.OpenMenu(drag_.pressed_target, pointer);
-        }
         if (!dragged && ui_.selected_target.kind != TargetKind::kNone &&
             drag_.pressed_target.kind == TargetKind::kRing) {
             view_.PostIntent(Select{});
@@ -701,30 +688,55 @@ class Ring {
                                             : one.has_ended        ? kDelivered
                                             : one.held             ? kHeld
                                                                    : kSent;
-        const MessageCard card =
-            LayOutMessageCard(view_, canvas_, *one.message, one.raw_fields, fate,
-                              areas_.min_font_size, reserved.max - reserved.min);
+        const auto lay_out = [&](Vec2 max_size) {
+            return LayOutMessageCard(view_, canvas_, *one.message, one.raw_fields, fate,
+                                     areas_.min_font_size, max_size);
+        };
         // The card stays in place while its message moves.
-        const Lane lane = LaneOf(one);
-        const Vec2 anchor = fate == kDelivered ? PlaceOf(one).center : PointOn(lane, 0.5F);
-        auto& cache = view_.ViewState<CardPlace>();
-        const CardPlace::Key key{card.size, anchor, ring_layout_.node_centers,
-                                 ring_layout_.label_boxes, partition_sides_};
-        if (cache.key != key) {
-            RingLayout stage = ring_layout_;
-            stage.area = Union(stage.area, reserved);
-            stage.hyperlink_area = areas_.hyperlink_area;
-            for (std::size_t i = 0; i < labels_.size(); ++i) {
-                if (labels_[i].lines.empty()) stage.label_boxes[i].reset();
+        const Vec2 anchor = fate == kDelivered ? PlaceOf(one).center : PointOn(LaneOf(one), 0.5F);
+        const Vec2 reserved_size = reserved.max - reserved.min;
+        const MessageCard card = lay_out(reserved_size);
+        const PlacedCard::Key key{card.size, anchor, ring_layout_.node_centers,
+                                  ring_layout_.label_boxes, partition_sides_};
+        PlacedCard& placed = view_.ViewState<PlacedCard>();
+        if (placed.key != key) {
+            const Vec2 half = card.size * 0.5F;
+            placed = {key, reserved_size,
+                      NearestIn({reserved.min + half, reserved.max - half}, anchor)};
+            // A figure keeps its card below the cluster, out of the way of annotations.
+            float distance = view_.figure_panel == nullptr ? std::numeric_limits<float>::max() : 0;
+            const float em = areas_.min_font_size;
+            for (const Vec2 max_size :
+                 {reserved_size, Vec2{15, 12} * em, Vec2{10, 12} * em, Vec2{8, 7} * em}) {
+                // Another shape must be clearly nearer, and smaller text is the last resort.
+                const MessageCard candidate = lay_out(max_size);
+                if (distance < 4 * em || (candidate.font_size < card.font_size &&
+                                          distance < std::numeric_limits<float>::max()))
+                    break;
+                const std::optional<Rect> place = PlaceForCard(candidate.size, anchor);
+                if (!place || Distance(anchor, NearestIn(*place, anchor)) > distance - 2 * em)
+                    continue;
+                distance = Distance(anchor, NearestIn(*place, anchor));
+                placed = {key, max_size, place->center()};
             }
-            cache = {key, FreePlaceNear(stage, motion_.spec, card.size, anchor,
-                                        Rect{anchor, anchor}.Inset(-1.5F * MessageSize()))};
         }
-        const Vec2 half = card.size * 0.5F;
-        DrawMessageCard(view_, canvas_, card,
-                        cache.place
-                            ? cache.place->center()
-                            : NearestIn({reserved.min + half, reserved.max - half}, anchor));
+        DrawMessageCard(view_, canvas_,
+                        placed.max_size == reserved_size ? card : lay_out(placed.max_size),
+                        placed.center);
+    }
+
+    [[nodiscard]] std::optional<Rect> PlaceForCard(Vec2 size, Vec2 anchor) const {
+        RingLayout stage = ring_layout_;
+        stage.area = {areas_.stage_area.min + Vec2{0, areas_.header_area.height()},
+                      areas_.stage_area.max};
+        stage.hyperlink_area = areas_.hyperlink_area;
+        // The card also keeps off the halos and the areas around the servers.
+        if (!areas_.has_card_column) stage.node_radius *= 1.25F;
+        for (std::size_t i = 0; i < labels_.size(); ++i) {
+            if (labels_[i].lines.empty()) stage.label_boxes[i].reset();
+        }
+        return FreePlaceNear(stage, motion_.spec, size, anchor,
+                             Rect{anchor, anchor}.Inset(-1.5F * MessageSize()));
     }
 
     // ---- Partitions and links ----
@@ -757,6 +769,17 @@ class Ring {
                (partition_sides_.empty() || partition_sides_[a] == partition_sides_[b]);
     }
 
+    // Returns the pairs of servers (a < b) that have a link, in order.
+    [[nodiscard]] std::vector<std::pair<Slot, Slot>> Links() const {
+        std::vector<std::pair<Slot, Slot>> links;
+        for (Slot a = 0; a < servers_.size(); ++a) {
+            for (Slot b = a + 1; b < servers_.size(); ++b) {
+                if (HasLink(a, b)) links.emplace_back(a, b);
+            }
+        }
+        return links;
+    }
+
     [[nodiscard]] bool IsCut(Slot from, Slot to) const {
         return network_.IsCut(NodeAt(from), NodeAt(to));
     }
@@ -768,11 +791,8 @@ class Ring {
     // Returns the links (a < b) that `cut` crosses, in order.
     [[nodiscard]] std::vector<std::pair<Slot, Slot>> LinksAcross(const CutDrag& cut) const {
         std::vector<std::pair<Slot, Slot>> links;
-        for (Slot a = 0; a < servers_.size(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (HasLink(a, b) && Crosses(LinkOf(base_layout_, a, b), cut.from, cut.to))
-                    links.emplace_back(a, b);
-            }
+        for (const auto& [a, b] : Links()) {
+            if (Crosses(LinkOf(base_layout_, a, b), cut.from, cut.to)) links.emplace_back(a, b);
         }
         return links;
     }
@@ -812,17 +832,14 @@ class Ring {
     [[nodiscard]] std::vector<ShownLink> ShownLinks() const {
         if (!view_.Shows(raft::sim::ScreenPart::kLinks)) return {};
         std::vector<ShownLink> links;
-        for (Slot a = 0; a < servers_.size(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (!HasLink(a, b)) continue;
-                const bool cut = IsCut(a, b) || IsCut(b, a);
-                const bool held = IsHeld(network_, NodeAt(a), NodeAt(b)) ||
-                                  IsHeld(network_, NodeAt(b), NodeAt(a));
-                std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
-                const bool is_healthy = !cut && !held && note.empty();
-                if (is_healthy && !ShowsHealthyLink(a, b)) continue;
+        for (const auto& [a, b] : Links()) {
+            const bool cut = IsCut(a, b) || IsCut(b, a);
+            const bool held =
+                IsHeld(network_, NodeAt(a), NodeAt(b)) || IsHeld(network_, NodeAt(b), NodeAt(a));
+            std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
+            const bool is_healthy = !cut && !held && note.empty();
+            if (!is_healthy || ShowsHealthyLink(a, b))
                 links.push_back({a, b, held, std::move(note)});
-            }
         }
         return links;
     }
@@ -1121,6 +1138,9 @@ class Ring {
             const float gap =
                 reach(right) + 0.85F * MessageSize() - 2 * kLaneShift * ring_layout_.node_radius;
             placement.center = placement.center + right * std::max(gap, 0.0F);
+            // It stays clear of the receiver, with its highlight.
+            placement.center =
+                placement.center - along * std::min(0.45F * MessageSize(), traveled / 3);
             placement.trail_offset = {};
         }
         return placement;
@@ -1230,11 +1250,6 @@ class Ring {
         if (IsDraggedOffPath()) DrawDropHint(_("Release to drop the message"));
     }
 
-    [[nodiscard]] float WithinWidth(float x, float half) const {
-        const float left = base_layout_.area.min.x + half;
-        return Clamp(x, left, std::max(base_layout_.area.max.x - half, left));
-    }
-
     // Draws a label beside the pointer that says what releasing would do.
     void DrawDropHint(const MsgId& label) {
         const char* const text = view_.Say(label);
@@ -1242,7 +1257,7 @@ class Ring {
                               FontKind::kSemiBold, Align::kCenter};
         const Vec2 half{canvas_.MeasureText(text, style).x / 2 + theme_.spacing.medium,
                         theme_.font_size.small * 0.85F};
-        Vec2 at{WithinWidth(drag_.pointer.x, half.x),
+        Vec2 at{NearestIn(base_layout_.area.Inset(half.x), drag_.pointer).x,
                 drag_.pointer.y - (half.y + 24 * theme_.scale)};
         if (at.y - half.y < base_layout_.area.min.y)
             at.y = drag_.pointer.y + half.y + 30 * theme_.scale;

@@ -61,11 +61,9 @@ void DrawArea(const View& view, Canvas& canvas, const std::vector<Outline>& outl
 }  // namespace
 
 bool ShowsMajorities(const View& view) {
-    using enum raft::sim::ScreenPart;
     const Narration& narration = view.app_state.narration;
     return narration.state != Narration::State::kQuestion && !narration.is_open_question &&
-           narration.kind != RunKind::kExercise && view.cluster.Knows(Knowledge::kInternals) &&
-           (view.Shows(kVotes) || view.Shows(kTerms));
+           narration.kind != RunKind::kExercise && view.cluster.Knows(Knowledge::kInternals);
 }
 
 bool ShowsAreas(const View& view) {
@@ -136,7 +134,7 @@ void DrawAreas(const View& view, Canvas& canvas, const RingLayout& ring, const R
         const float width = theme.normal_stroke * 1.4F;
         if (sets[i].state == VoterSet::State::kNotInEffect) {
             DrawArea(view, canvas, ring.areas[i], color.WithAlpha(0),
-                     {color, theme.normal_stroke, theme.normal_stroke, 2 * width});
+                     {color, width, width, 2 * width});
             continue;
         }
         const bool is_dashed =

@@ -33,8 +33,7 @@ struct VoterSet {
 [[nodiscard]] std::vector<std::string> VoterSetDescription(const View& view, const VoterSet& set);
 [[nodiscard]] Color VoterSetColor(const Theme& theme, const VoterSet& set);
 
-// Whether the picture may say which servers form a majority. A question may ask exactly that, and a
-// lesson without votes or terms has not explained majorities yet.
+// Whether the picture may say which servers form a majority. A question may ask exactly that.
 [[nodiscard]] bool ShowsMajorities(const View& view);
 // Whether the picture may have areas. A script's own groups take their place.
 [[nodiscard]] bool ShowsAreas(const View& view);

@@ -516,13 +516,13 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
     constexpr std::size_t kClientsMax = 4;
     const std::vector<raft::sim::Request>& all_requests = view.cluster.requests();
     std::map<raft::ClientId, std::vector<const raft::sim::Request*>> requests_by_client;
-    std::map<raft::ClientId, bool> omitted_clients;
+    std::set<raft::ClientId> omitted_clients;
     for (std::size_t age = 0; age < all_requests.size(); ++age) {
         const raft::sim::Request& request = all_requests[all_requests.size() - 1 - age];
         if (request.is_implicit_registration) continue;
         if (!requests_by_client.contains(request.client) &&
             requests_by_client.size() == kClientsMax) {
-            omitted_clients[request.client] = true;
+            omitted_clients.insert(request.client);
         } else if (auto& client_requests = requests_by_client[request.client];
                    client_requests.empty() || request.waiting() || view.figure_panel != nullptr ||
                    age < kScannedMax) {
@@ -599,7 +599,10 @@ RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots, const std:
 
 void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     constexpr std::size_t kSidesMax = 5;
-    if (!ShowsMajorities(view)) return;
+    // A lesson without votes or terms has not explained majorities yet.
+    if (!ShowsMajorities(view) ||
+        !(view.Shows(ScreenPart::kVotes) || view.Shows(ScreenPart::kTerms)))
+        return;
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
     std::map<std::size_t, std::vector<Slot>> slots_by_side;
     for (Slot slot = 0; slot < sides.size(); ++slot) slots_by_side[sides[slot]].push_back(slot);
@@ -858,15 +861,19 @@ MessageCard LayOutMessageCard(const View& view, Canvas& canvas, const raft::Mess
                               float font_size, Vec2 max_size) {
     const std::vector<std::string> fields = MessageFields(view, message, raw_fields);
     const std::string title = MessageTitle(view, message, fate);
+    const auto name_length = static_cast<std::size_t>(
+        std::ranges::find_if_not(title, [](char c) { return c >= 'A' && c <= 'z'; }) -
+        title.begin());
     const float min_font_size = IsProjected(view) ? font_size : 0.75F * font_size;
     for (float size = font_size;; size -= 1) {
         MessageCard card{.symbol = SymbolOf(view, message, 1), .font_size = size};
         const float width = max_size.x - 2 * kCardPadding.x * size;
         const float title_width = width - kCardIconWidth * size;
-        bool splits_word = false;
-        for (const std::string_view word : raft::SplitWords(title))
-            splits_word |= !HasChinese(word) &&
-                           canvas.MeasureText(word, LabelStyle(true, size)).x > title_width;
+        // The name of an RPC is the longest word, and a colon may follow it.
+        const bool splits_word =
+            canvas.MeasureText(title.substr(0, name_length), LabelStyle(true, size)).x +
+                (HasChinese(title) ? size : size / 3) >
+            title_width;
         for (const std::string_view line :
              WrapLines(FontOf(view.fonts, FontKind::kSemiBold), size, title, title_width)) {
             card.title_lines.emplace_back(line);
@@ -894,8 +901,10 @@ void DrawMessageCard(const View& view, Canvas& canvas, const MessageCard& card, 
     FramedRect(canvas, box, theme.corner_radius, theme.panel_fill,
                {theme.text, theme.normal_stroke});
     Vec2 at = box.min + (kCardPadding + Vec2{0, kCardTitleHeight / 2}) * size;
-    DrawMessage(canvas, theme, card.symbol,
-                {.center = at + Vec2{0.6F * size, 0}, .size = 1.2F * size});
+    const float aspect_ratio = SizeOf(card.symbol, {.size = 1}).x;
+    DrawMessage(
+        canvas, theme, card.symbol,
+        {.center = at + Vec2{0.7F * size, 0}, .size = std::min(1.2F, 1.7F / aspect_ratio) * size});
     for (const std::string& line : card.title_lines) {
         canvas.Text(at + Vec2{kCardIconWidth * size, 0}, line, LabelStyle(true, size, theme.text));
         at.y += size;

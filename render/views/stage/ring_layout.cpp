@@ -112,13 +112,19 @@ float ReadableRadius(const RingSpec& spec) {
 
 enum class RingShape { kCircle, kEllipse };
 
+// Returns whether the area is as small as on a phone.
+bool IsCramped(const RingSpec& spec) {
+    return spec.card_column_width > 0 ||
+           (spec.area.width() < 400 * spec.scale && !spec.is_projected);
+}
+
 // Returns the least distance between the centers of two servers. Messages need room between the
 // discs, but not at the cost of the text in them.
 float SpacingOf(const RingLayout& ring, const RingSpec& spec, RingShape shape) {
     const float r = ring.node_radius;
     if (r > ReadableRadius(spec) * 1.01F) return 4 * r;
     // On a phone, only the smallest disc that holds a role is worth a shorter link.
-    if (spec.card_column_width > 0 && shape == RingShape::kCircle)
+    if (IsCramped(spec) && shape == RingShape::kCircle)
         return (std::abs(r / (kFullDetailRadiusMin * spec.scale) - 1.03F) < 0.03F ? 3.1F : 3.6F) *
                r;
     const float tight_radius =
@@ -190,11 +196,11 @@ RingShape PlaceLargestServers(RingLayout& ring, const RingSpec& spec) {
             if (radius < min_radius) return false;
         }
     };
-    const float min_round_radius =
-        spec.card_column_width > 0
-            ? kCompactDetailRadiusMin * spec.scale
-            : std::max({0.7F * readable_radius, 1.16F * kFullDetailRadiusMin * spec.scale,
-                        (spec.is_projected ? 1 : 0.8F) * kRadiusForFont * spec.min_font_size});
+    float min_round_radius =
+        std::max({0.7F * readable_radius, 1.16F * kFullDetailRadiusMin * spec.scale,
+                  (spec.is_projected ? 1 : 0.8F) * kRadiusForFont * spec.min_font_size});
+    if (IsCramped(spec)) min_round_radius = kFullDetailRadiusMin * spec.scale;
+    if (spec.card_column_width > 0) min_round_radius = kCompactDetailRadiusMin * spec.scale;
     const bool has_cards =
         std::ranges::count(spec.labels, LabelSpec::Kind::kState, &LabelSpec::kind) > 0;
     if (!has_cards && place(RingShape::kCircle, min_round_radius)) return RingShape::kCircle;
@@ -304,6 +310,15 @@ bool LiesOnLink(const RingLayout& ring, const RingSpec& spec, const Rect& box) {
     return false;
 }
 
+bool TouchesOutline(const std::vector<Outline>& area, const Rect& box) {
+    return std::ranges::any_of(area, [&](const Outline& outline) {
+        for (std::size_t i = 0; i < outline.size(); i += 2) {
+            if (ClipSegment(outline[i], outline[(i + 2) % outline.size()], box)) return true;
+        }
+        return false;
+    });
+}
+
 // Returns what it costs that `box` lies on a link, or so near one that messages would pass over it.
 float LinkCost(const RingLayout& ring, const RingSpec& spec, const Rect& box) {
     if (spec.server_count > kCurvedLinkServersMax ||
@@ -380,6 +395,8 @@ void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index, Vec
         // Right beside a server, it would read as that server's caption.
         if (Distance(nearest, NearestIn(box, nearest)) < 1.7F * ring.node_radius)
             cost += ring.node_radius * 2;
+        const auto crosses_box = [&](const auto& area) { return TouchesOutline(area, box); };
+        if (std::ranges::any_of(ring.areas, crosses_box)) cost += ring.area.height() / 2;
         const bool is_away_from_side =
             IsCutOff(cuts, box, nearest) ||
             (ring.cuts.size() > 1 &&
@@ -393,21 +410,14 @@ void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index, Vec
 // Places label `index` on the outline of its area, if possible away from the other area.
 void PlaceAreaName(RingLayout& ring, const RingSpec& spec, std::size_t index) {
     const LabelSpec& label = spec.labels[index];
-    const auto touches = [](const std::vector<Outline>& area, const Rect& box) {
-        return std::ranges::any_of(area, [&](const Outline& outline) {
-            for (std::size_t i = 0; i < outline.size(); i += 2) {
-                if (ClipSegment(outline[i], outline[(i + 2) % outline.size()], box)) return true;
-            }
-            return false;
-        });
-    };
     const Segments cuts = SegmentsOfCuts(ring);
     PlaceFreely(ring, spec, index, label.size_in_ems, [&](const Rect& box, float /*best_cost*/) {
-        if (!touches(ring.areas[label.id], box.Inset(-2)) || IsCutOff(cuts, box, box.center()))
+        if (!TouchesOutline(ring.areas[label.id], box.Inset(-2)) ||
+            IsCutOff(cuts, box, box.center()))
             return kNoPlace;
         float cost = Distance(box.center(), ring.node_centers[label.server_slot]);
         for (std::size_t other = 0; other < ring.areas.size(); ++other) {
-            if (other != label.id && (touches(ring.areas[other], box.Inset(-4)) ||
+            if (other != label.id && (TouchesOutline(ring.areas[other], box.Inset(-4)) ||
                                       Encloses(ring.areas[other].front(), box.center())))
                 cost += 3 * ring.area.height();
         }
@@ -464,9 +474,7 @@ class LabelPlacer {
             for (int i = 0; i < kDirections; ++i) {
                 // Alternate between turning right and left, by growing angles.
                 const int turn = i % 2 == 0 ? -i / 2 : (i + 1) / 2;
-                const float angle = 2 * kPi * static_cast<float>(turn) / kDirections;
-                const Vec2 direction{outward.x * std::cos(angle) - outward.y * std::sin(angle),
-                                     outward.x * std::sin(angle) + outward.y * std::cos(angle)};
+                const Vec2 direction = Rotated(outward, {}, static_cast<float>(turn) / kDirections);
                 // The box touches the circle with a corner, or near an axis with a side.
                 const Vec2 center =
                     NearestIn({bounds_.min + half, bounds_.max - half},
@@ -500,7 +508,11 @@ class LabelPlacer {
                     : DistanceToSegment(other, node, end) < ring_.node_radius * kTimerRadiusFactor;
             if (a != slot && is_ambiguous) return false;
         }
-        if (IsCutOff(cuts_, box, node) || (avoids_links_ && LiesOnLink(ring_, spec_, box)))
+        // On a phone, messages are large compared with the ring, and would pass over a card.
+        const float margin =
+            spec_.card_column_width > 0 && !is_caption ? 0.6F * ring_.node_radius : 0;
+        if (IsCutOff(cuts_, box, node) ||
+            (avoids_links_ && LiesOnLink(ring_, spec_, box.Inset(-margin))))
             return false;
         const auto crosses = [&](const auto& line) {
             return ClipSegment(line.first, line.second, box).has_value();
@@ -598,8 +610,8 @@ RingLayout MakeRoomForLabels(const RingSpec& spec) {
                   spec);
         ring.label_font_size = std::round(ring.label_font_size * attempt.font_factor);
         if (SqueezeForLabels(ring, spec, attempt, shape)) return true;
-        // A circle is given up only for a label that must be shown.
-        return shape == RingShape::kCircle &&
+        // A circle is given up only for a label that must be shown, and only after it has shrunk.
+        return shape == RingShape::kCircle && attempt.radius_factor <= 0.9F &&
                !std::ranges::all_of(spec.labels, &LabelSpec::is_optional) &&
                SqueezeForLabels(ring, spec, attempt, RingShape::kEllipse);
     };
@@ -673,7 +685,11 @@ RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool allow_on_links
         return LabelPlacer(ring, spec, spec.server_count <= kCurvedLinkServersMax)
             .PlaceAll(requires_optional);
     };
-    if (!fit(true) && !fit(false) && allow_on_links)
+    // The column for a message's card is used only if the labels have no other place.
+    ring.area.max.x -= spec.card_column_width;
+    const bool fits_beside_column = spec.card_column_width > 0 && fit(false);
+    ring.area = spec.area;
+    if (!fits_beside_column && !fit(true) && !fit(false) && allow_on_links)
         LabelPlacer(ring, spec, false).PlaceAll(false, true);
     for (std::size_t i = 0; i < spec.labels.size(); ++i) {
         if (spec.labels[i].kind == LabelSpec::Kind::kAreaName) PlaceAreaName(ring, spec, i);
@@ -784,8 +800,10 @@ std::optional<Rect> FreePlaceNear(const RingLayout& ring, const RingSpec& spec, 
         const float cost =
             Distance(point, NearestIn(box, point)) + Distance(point, box.center()) / 4;
         if (cost >= best_cost || box.Overlaps(avoided) || !IsFree(ring, box)) return kNoPlace;
-        return cost + LinkCost(ring, spec, box) +
-               (IsCutOff(cuts, box, box.center()) ? ring.area.height() : 0);
+        if (spec.server_count <= kCurvedLinkServersMax &&
+            LiesOnLink(ring, spec, box.Inset(-ring.node_radius / 2)))
+            return kNoPlace;
+        return cost + (IsCutOff(cuts, box, box.center()) ? ring.area.height() : 0);
     });
 }
 

@@ -100,8 +100,7 @@ struct RingLayout {
 void PlaceCuts(RingLayout& ring, const RingSpec& spec);
 // Sets the areas of `ring`, which has its cuts. Sides get areas only if each has one of its own.
 void PlaceAreas(RingLayout& ring, const RingSpec& spec);
-// Returns the free place of `size` that is nearest to `point`, if possible off the links and
-// outside `avoided`.
+// Returns the free place of `size` that is nearest to `point`, off the links and outside `avoided`.
 [[nodiscard]] std::optional<Rect> FreePlaceNear(const RingLayout& ring, const RingSpec& spec,
                                                 Vec2 size, Vec2 point, const Rect& avoided);
 

@@ -197,16 +197,7 @@ void CountRoles(RoleCounts& counts, raft::sim::History& history) {
 // Returns a cubic Bézier curve from `from` to `to`, with both control points offset by
 // `control_offset`.
 std::vector<Vec2> RolesArch(Vec2 from, Vec2 to, Vec2 control_offset) {
-    constexpr int kSteps = 18;
-    std::vector<Vec2> points;
-    for (int i = 0; i <= kSteps; ++i) {
-        const float t = static_cast<float>(i) / kSteps;
-        const Vec2 a = Lerp(from, from + control_offset, t);
-        const Vec2 b = Lerp(from + control_offset, to + control_offset, t);
-        const Vec2 c = Lerp(to + control_offset, to, t);
-        points.push_back(Lerp(Lerp(a, b, t), Lerp(b, c, t), t));
-    }
-    return points;
+    return BezierPoints(from, from + control_offset, to + control_offset, to, 18);
 }
 
 // Draws the states in a row, with forward transitions above and backward transitions below.

@@ -47,6 +47,15 @@ TEST_CASE("clients: without requests, the view explains how to start") {
     CHECK(screen.ShowsText("No client has sent a request yet"));
 }
 
+TEST_CASE("clients: a request is shown while it waits to be sent") {
+    HeadlessScreen screen;
+    Show(screen,
+         "cluster 3\nhold election timers\nset client-retry off\nput x 1 no-session\nrun 300ms\n");
+    REQUIRE_FALSE(screen.history.cluster().requests().back().was_sent);
+    CHECK_FALSE(screen.ShowsText("no client requests"));
+    CHECK(screen.ShowsText("put x 1"));
+}
+
 TEST_CASE("clients: hovering over an operation shows its time; a click asks why or why not") {
     for (const bool waits : {true, false}) {
         HeadlessScreen screen;

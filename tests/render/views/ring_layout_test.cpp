@@ -256,4 +256,62 @@ TEST_CASE("partition: two sides of neighbors need one line, and any others need 
     CHECK(lay_out({0, 1, 0, 1, 1}).needs_side_letters);
 }
 
+TEST_CASE("areas: any set of voters is enclosed, and no other server is touched") {
+    const auto check = [](const RingLayout& ring, std::size_t area, const std::vector<Slot>& set) {
+        for (Slot slot = 0; slot < ring.node_centers.size(); ++slot) {
+            int enclosed_count = 0;
+            for (int i = 0; i < 12; ++i) {
+                const Vec2 center = ring.node_centers[slot];
+                const Vec2 rim =
+                    Rotated(center + Vec2{ring.node_radius, 0}, center, static_cast<float>(i) / 12);
+                enclosed_count += std::ranges::any_of(
+                    ring.areas[area], [&](const Outline& one) { return Encloses(one, rim); });
+            }
+            CHECK(enclosed_count == (std::ranges::count(set, slot) > 0 ? 12 : 0));
+        }
+    };
+    for (std::size_t count = 2; count <= 9; ++count) {
+        const RingLayout phone = Circle({{0, 0}, {390, 150}}, count);
+        for (unsigned bits = 1; bits < 1U << count; ++bits) {
+            CAPTURE(count);
+            CAPTURE(bits);
+            std::vector<Slot> set;
+            for (Slot slot = 0; slot < count; ++slot) {
+                if ((bits >> slot & 1U) != 0) set.push_back(slot);
+            }
+            for (RingLayout ring :
+                 {Circle(kStage, count), phone, Row(std::min<std::size_t>(count, 5))}) {
+                if (ring.node_centers.size() != count) continue;
+                PlaceAreas(ring, {.server_count = count, .voter_sets = {set, set}});
+                check(ring, 0, set);
+                check(ring, 1, set);
+            }
+        }
+    }
+}
+
+TEST_CASE("areas: an outline bends around the servers between its members") {
+    const RingLayout ring =
+        LayOutRing({.area = kStage, .server_count = 9, .voter_sets = {{0, 2, 3, 5, 7}}});
+    CHECK(ring.areas.at(0).size() == 1);
+}
+
+TEST_CASE("areas: a side has one if its servers are neighbors, and no cut runs through it") {
+    using Sides = std::vector<std::size_t>;
+    const auto lay_out = [](const Sides& sides) {
+        return LayOutRing({.area = kStage,
+                           .server_count = sides.size(),
+                           .partition_sides = sides,
+                           .has_areas = true});
+    };
+    for (const Sides& sides : {Sides{0, 0, 2, 2, 2}, Sides{0, 1, 1, 1, 1}, Sides{0, 0, 2}}) {
+        const RingLayout ring = lay_out(sides);
+        const Outline& outline = ring.areas.at(sides[1]).at(0);
+        for (Slot slot = 0; slot < sides.size(); ++slot)
+            CHECK(Encloses(outline, ring.node_centers[slot]) == (sides[slot] == sides[1]));
+        for (const Vec2 point : PointsOf(ring.cuts.at(0))) CHECK_FALSE(Encloses(outline, point));
+    }
+    CHECK(lay_out({0, 1, 0, 1, 1}).areas.empty());
+}
+
 }  // namespace render::views::ring_layout_test

@@ -12,6 +12,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
+#include "render/views/log_row.h"
 #include "render/views/views.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
@@ -512,7 +513,7 @@ TEST_CASE("ring: the legend is one click away, and lists what the run has shown"
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kLegend));
 }
 
-TEST_CASE("ring: only the message that is hovered or in focus is named, outside the cluster") {
+TEST_CASE("ring: only the message that is hovered or in focus is named, off the servers") {
     HeadlessScreen screen;
     Show(screen, kVoting);
     CHECK_FALSE(screen.ShowsTextOnStage("RequestVote"));
@@ -528,7 +529,9 @@ TEST_CASE("ring: only the message that is hovered or in focus is named, outside 
     Record(screen, paper, ring);
     const auto is_title = [](const Shape& shape) { return shape.text.starts_with("RequestVote"); };
     REQUIRE(std::ranges::count_if(paper.shapes(), is_title) == 1);
-    CHECK_FALSE(std::ranges::find_if(paper.shapes(), is_title)->bounds.Overlaps(ring.area));
+    const Rect title = std::ranges::find_if(paper.shapes(), is_title)->bounds;
+    for (const Vec2 center : ring.node_centers)
+        CHECK(Distance(center, NearestIn(title, center)) > ring.node_radius * kTimerRadiusFactor);
 }
 
 TEST_CASE("ring: every message in flight is drawn, and stops before a cut") {
@@ -724,8 +727,9 @@ TEST_CASE("ring: the card is next to the cluster in a wide picture") {
     screen.Play("cluster 3\nset latency 10ms\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
     RecordingCanvas paper;
     screen.DrawOn(paper, [](const View& view) { DrawRing(view, {{0, 0}, {1280, 400}}); });
-    const auto title =
-        std::ranges::find(paper.shapes(), "RequestVote: S1 to S2, delivered", &Shape::text);
+    const auto title = std::ranges::find_if(paper.shapes(), [](const Shape& shape) {
+        return shape.text.starts_with("RequestVote: S1");
+    });
     REQUIRE(title != paper.shapes().end());
     CHECK(title->bounds.center().y < 280);
     CHECK(title->bounds.min.x > 60);
@@ -781,6 +785,137 @@ TEST_CASE("ring: old client cards are left out") {
     Show(screen, "run 600ms\n");
     CHECK_FALSE(screen.ShowsTextOnStage("acknowledged"));
     CHECK(screen.Ring().node_centers == centers);
+}
+
+namespace {
+
+// Describes C_old and C_new without their text: "-" for no area, and else "filled" or "empty" with
+// "solid" or "broken" for the outline.
+std::string AreasShown(HeadlessScreen& screen) {
+    RecordingCanvas paper;
+    RingLayout ring;
+    Record(screen, paper, ring);
+    std::string text;
+    for (const Color color : {kTheme.quorum_old, kTheme.quorum_new}) {
+        if (!text.empty()) text += ", ";
+        if (paper.Count(ShapeKind::kPolyline, color) == 0) {
+            text += "-";
+            continue;
+        }
+        text += paper.Count(ShapeKind::kPolygon, color.WithAlpha(0.13F)) > 0 ? "filled" : "empty";
+        text += paper.CountDashed(ShapeKind::kPolyline, color) > 0 ? " broken" : " solid";
+    }
+    return text;
+}
+
+}  // namespace
+
+TEST_CASE("ring: each phase of a membership change has areas of its own") {
+    for (const bool is_joint : {true, false}) {
+        CAPTURE(is_joint);
+        HeadlessScreen screen;
+        screen.Play(std::string("cluster 3 spare 2\nhold election timers\n") + kLed);
+        CHECK(AreasShown(screen) == "-, -");
+        screen.Play(is_joint ? "change {S1 S4 S5}\n" : "set membership single\nadd S4\n");
+        CHECK(AreasShown(screen) == "filled solid, empty broken");
+        screen.Play("run until log S1 [1 1 1]\n");
+        if (is_joint) {
+            CHECK(AreasShown(screen) == "filled broken, filled broken");
+            screen.Play("run until log S1 [1 1 1 1]\n");
+        }
+        CHECK(AreasShown(screen) == "empty broken, filled broken");
+        screen.Play("run 100ms\n");
+        CHECK(AreasShown(screen) == "-, filled solid");
+        screen.Play("put x 1 no-session\nrun 100ms\n");
+        CHECK(AreasShown(screen) == "-, -");
+    }
+}
+
+TEST_CASE("ring: a new learner changes no voters, and a question hides the configurations") {
+    HeadlessScreen screen;
+    screen.Play(std::string("cluster 3 spare 2\n") + kLed + "add S4 learner\n");
+    CHECK(AreasShown(screen) == "-, -");
+    screen.Play("run 100ms\n");
+    CHECK(AreasShown(screen) == "-, -");
+    screen.Play("add S5\n");
+    CHECK(AreasShown(screen) != "-, -");
+    screen.app_state.narration.is_open_question = true;
+    CHECK(AreasShown(screen) == "-, -");
+}
+
+TEST_CASE("ring: InstallSnapshot carries the block that then arrives in the follower's log") {
+    HeadlessScreen screen;
+    Show(screen, std::string("cluster 3\nhold election timers\n") + kLed +
+                     "crash S3\nput x 1 no-session\nrun 100ms\nsnapshot S1\nrestart S3\n"
+                     "run until sent InstallSnapshot S1 S3\nrun 4ms\n");
+    RecordingCanvas paper;
+    screen.app_state.focused_event = nullptr;
+    screen.DrawOn(paper, [](const View& view) { DrawRing(view, kPaper); });
+    CHECK(paper.HasText("snapshot"));
+    CHECK(paper.HasText("≤2"));
+    CHECK(paper.Count(ShapeKind::kFill, kTheme.down_fill) == 1);
+    const auto outlined_count = [&] {
+        RecordingCanvas logs;
+        screen.app_state.focused_event = nullptr;
+        screen.Draw([&](const View& view) {
+            const raft::Node& node = view.cluster.server(NodeAt(2)).node();
+            DrawLog(view, logs, node, {.column_count = 4, .column_pitch = 100, .cell_height = 40});
+        });
+        return logs.Count(ShapeKind::kStroke, kTheme.text);
+    };
+    CHECK(outlined_count() == 0);
+    screen.Play("run until delivered InstallSnapshot S1 S3\n");
+    CHECK(outlined_count() == 1);
+    screen.Play("run 5ms\n");
+    CHECK(outlined_count() == 0);
+}
+
+TEST_CASE("ring: on a phone it is round, and the card of a message covers no server") {
+    for (const float height : {165.0F, 215.0F}) {
+        for (const std::string count : {"3", "5"}) {
+            CAPTURE(height);
+            CAPTURE(count);
+            HeadlessScreen screen;
+            screen.ui.reduced_motion = true;
+            screen.Play("cluster " + count +
+                        "\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
+            RecordingCanvas paper;
+            screen.DrawOn(paper, [&](const View& view) {
+                DrawRing(view, {{0, 0}, {390, height}});
+            });
+            const RingLayout& ring = LastRingLayout(screen.ui);
+            const std::vector<Vec2>& centers = ring.node_centers;
+            Vec2 middle{};
+            for (const Vec2 p : centers)
+                middle = middle + p * (1 / static_cast<float>(centers.size()));
+            const auto title = std::ranges::find_if(
+                paper.shapes(), [](const Shape& shape) { return shape.text.starts_with("term="); });
+            REQUIRE(title != paper.shapes().end());
+            for (const Vec2 p : centers) {
+                CHECK(Distance(p, middle) == doctest::Approx(Distance(centers[0], middle)));
+                CHECK(Distance(p, NearestIn(title->bounds, p)) > ring.node_radius);
+            }
+            CHECK(Distance(centers[0], centers[1]) > 3 * ring.node_radius);
+        }
+    }
+}
+
+TEST_CASE("ring: a delivered request leaves its reply visible, and has its card nearby") {
+    HeadlessScreen screen;
+    screen.Play(
+        "set fsync 0ms\nset latency 10ms\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
+    RecordingCanvas paper;
+    RingLayout ring;
+    Record(screen, paper, ring);
+    // The highlight is the first outline in the color of text; the card is the last.
+    const Rect request = paper.First(ShapeKind::kStroke, kTheme.text).bounds;
+    const Vec2 reply = LaneOf(ring, 1, 0).from;
+    CHECK(Distance(reply, NearestIn(request, reply)) > 0.25F * ring.node_radius);
+    const auto title = std::ranges::find_if(
+        paper.shapes(), [](const Shape& shape) { return shape.text.starts_with("RequestVote"); });
+    REQUIRE(title != paper.shapes().end());
+    CHECK(Distance(request.center(), NearestIn(title->bounds, request.center())) <
+          4 * ring.node_radius);
 }
 
 }  // namespace render::views::ring_test
