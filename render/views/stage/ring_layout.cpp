@@ -611,7 +611,8 @@ RingLayout MakeRoomForLabels(const RingSpec& spec) {
         ring.label_font_size = std::round(ring.label_font_size * attempt.font_factor);
         if (SqueezeForLabels(ring, spec, attempt, shape)) return true;
         // A circle is given up only for a label that must be shown, and only after it has shrunk.
-        return shape == RingShape::kCircle && attempt.radius_factor <= 0.9F &&
+        return shape == RingShape::kCircle &&
+               attempt.radius_factor <= (IsCramped(spec) ? 0.7F : 0.9F) &&
                !std::ranges::all_of(spec.labels, &LabelSpec::is_optional) &&
                SqueezeForLabels(ring, spec, attempt, RingShape::kEllipse);
     };

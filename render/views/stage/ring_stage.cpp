@@ -114,7 +114,9 @@ void Retarget(const View& view, RingMotion& motion, RingSpec spec) {
         const auto& old_labels = motion.spec.labels;
         const auto matching_label =
             std::ranges::find_if(old_labels, [&](const LabelSpec& old_label) {
-                return old_label.kind == label.kind && old_label.id == label.id;
+                // An area changes at once, and so does the place of its name.
+                return old_label.kind == label.kind && old_label.id == label.id &&
+                       label.kind != LabelSpec::Kind::kAreaName;
             });
         const auto index = static_cast<std::size_t>(matching_label - old_labels.begin());
         from.label_boxes.push_back(matching_label != old_labels.end() &&
