@@ -703,8 +703,10 @@ class Ring {
             const Vec2 half = card.size * 0.5F;
             placed = {key, reserved_size,
                       NearestIn({reserved.min + half, reserved.max - half}, anchor)};
-            // A figure keeps its card below the cluster, out of the way of annotations.
-            float distance = view_.figure_panel == nullptr ? std::numeric_limits<float>::max() : 0;
+            // In a figure or on a projector, the card is always in the same place.
+            float distance = view_.figure_panel == nullptr && !IsProjected(view_)
+                                 ? std::numeric_limits<float>::max()
+                                 : 0;
             const float em = areas_.min_font_size;
             for (const Vec2 max_size :
                  {reserved_size, Vec2{15, 12} * em, Vec2{10, 12} * em, Vec2{8, 7} * em}) {
@@ -1137,7 +1139,12 @@ class Ring {
             const Vec2 right{-along.y, along.x};
             const float gap =
                 reach(right) + 0.85F * MessageSize() - 2 * kLaneShift * ring_layout_.node_radius;
-            placement.center = placement.center + right * std::max(gap, 0.0F);
+            const auto is_reply = [&](const ShownMessage& other) {
+                return other.from() == shown_message.to() && other.to() == shown_message.from() &&
+                       other.progress < 0.5F;
+            };
+            if (gap > 0 && std::ranges::any_of(shown_messages_, is_reply))
+                placement.center = placement.center + right * gap;
             // It stays clear of the receiver, with its highlight.
             placement.center =
                 placement.center - along * std::min(0.45F * MessageSize(), traveled / 3);

@@ -633,6 +633,7 @@ void AddAreaNames(const View& view, const std::vector<VoterSet>& sets,
                           {{VoterSetName(view, sets[i]), color, true}},
                           {color, view.theme.thin_stroke},
                           VoterSetDescription(view, sets[i])});
+        labels.back().spec.is_optional = true;
     }
 }
 

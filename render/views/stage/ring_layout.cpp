@@ -467,7 +467,7 @@ class LabelPlacer {
         if (2 * half.x > bounds_.width() || 2 * half.y > bounds_.height()) return std::nullopt;
         for (int step = 0; step < (is_caption ? 1 : 4); ++step) {
             const float gap =
-                ring_.node_radius * (spec_.voter_sets.empty()
+                ring_.node_radius * (spec_.voter_sets.empty() || IsCramped(spec_)
                                          ? kTimerRadiusFactor + 0.08F
                                          : kAreaRadiusFactor + 1.5F * kAreaRadiusStep) +
                 (is_caption ? 0 : 0.8F + 1.7F * static_cast<float>(step)) * ring_.label_font_size;
@@ -716,7 +716,11 @@ bool IsFree(const RingLayout& ring, const Rect& box) {
         return other && other->Overlaps(padded);
     };
     const auto covers_server = [&](Vec2 node) {
-        return Distance(node, NearestIn(box, node)) < ring.node_radius * kTimerRadiusFactor;
+        // The letter of its side is at its upper left.
+        const Vec2 letter = node - Vec2{0.86F, 0.86F} * ring.node_radius;
+        return Distance(node, NearestIn(box, node)) < ring.node_radius * kTimerRadiusFactor ||
+               (ring.needs_side_letters &&
+                box.Inset(-0.4F * ring.label_font_size).Contains(letter));
     };
     return ring.area.Contains(box.min) && ring.area.Contains(box.max) &&
            !ring.hyperlink_area.Overlaps(box) &&

@@ -8,6 +8,7 @@
 
 #include "raft/sim/script/bug_table.h"
 #include "render/views/cluster_display.h"
+#include "render/views/course/large_text.h"
 #include "render/views/stage/ring_labels.h"
 #include "render/views/views.h"
 
@@ -205,7 +206,8 @@ StageAreas StageAreasOf(const View& view, const Rect& area) {
         return areas;
     }
     // A strip below the cluster would flatten the ring on a phone.
-    if (!has_state_cards && view.figure_panel == nullptr && body_area.height() < 19 * font_size &&
+    if (!has_state_cards && view.figure_panel == nullptr && !IsProjected(view) &&
+        !(view.InLesson() && LayOutLargeText(view)) && body_area.height() < 19 * font_size &&
         body_area.width() > 24 * font_size) {
         areas.has_card_column = true;
         areas.cluster_area = body_area;

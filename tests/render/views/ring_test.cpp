@@ -914,8 +914,8 @@ TEST_CASE("ring: a delivered request leaves its reply visible, and has its card 
     const auto title = std::ranges::find_if(
         paper.shapes(), [](const Shape& shape) { return shape.text.starts_with("RequestVote"); });
     REQUIRE(title != paper.shapes().end());
-    CHECK(Distance(request.center(), NearestIn(title->bounds, request.center())) <
-          4 * ring.node_radius);
+    // The strip that is reserved for the card is below the ring.
+    CHECK(title->bounds.max.y < ring.area.max.y - ring.node_radius);
 }
 
 }  // namespace render::views::ring_test
