@@ -2,11 +2,13 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <limits>
 #include <map>
 #include <optional>
 #include <set>
 #include <span>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -19,6 +21,7 @@
 #include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
 #include "render/views/panels/why_not_card.h"
+#include "render/views/stage/ring_areas.h"
 #include "render/views/stage/ring_labels.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/stage/ring_stage.h"
@@ -44,6 +47,16 @@ struct RingDrag {
     Vec2 pointer{};                                    // The pointer position.
 };
 
+// The card that was last placed, and what its shape and place depend on.
+struct PlacedCard {
+    using Key = std::tuple<Vec2, Vec2, std::vector<Vec2>, std::vector<std::optional<Rect>>,
+                           std::vector<std::size_t>>;
+
+    Key key{};
+    Vec2 max_size{};
+    Vec2 center{};
+};
+
 // A message in flight, or one that was just lost or delivered.
 struct ShownMessage {
     const raft::Message* message = nullptr;  // Null for a client's request or reply.
@@ -66,11 +79,6 @@ struct ShownMessage {
 float ProgressOf(Micros from, Micros to, Micros now) {
     if (to <= from) return 1;
     return Clamp(static_cast<float>(now - from) / static_cast<float>(to - from), 0.0F, 1.0F);
-}
-
-// Returns how far `symbol` extends beyond a square one on each side.
-float Overhang(const MessageSymbol& symbol, const MessagePlacement& placement) {
-    return (WidthOf(symbol, placement) - placement.size) / 2;
 }
 
 // Returns whether the page highlights servers or entries, but neither end of `message`.
@@ -280,8 +288,9 @@ class Ring {
           shown_messages_(ShownMessagesOf(view, focused_event_)),
           areas_(StageAreasOf(view, area)),
           outsiders_(OutsidersOf(view)),
-          labels_(RingLabelsOf(view, canvas, outsiders_)),
-          motion_(AdvanceLayout(view, areas_, labels_)),
+          voter_sets_(VoterSetsOf(view)),
+          labels_(RingLabelsOf(view, canvas, outsiders_, voter_sets_)),
+          motion_(AdvanceLayout(view, areas_, labels_, voter_sets_)),
           partition_sides_(motion_.spec.partition_sides),
           base_layout_(motion_.shown_layout),
           ring_layout_(base_layout_) {}
@@ -318,11 +327,8 @@ class Ring {
         const bool dragging = ui_.cut_drag || drag_.server_slot || drag_.message_id;
         if (ImGui::IsItemHovered() && !dragging) ui_.hovered_target = TargetAt(pointer);
         if (ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
-            ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
-            ui_.menu_target = TargetAt(pointer);
-            ui_.menu_position = pointer;
-            ui_.menu_popup_opened = false;
-        }
+            ImGui::IsMouseClicked(ImGuiMouseButton_Right))
+            ui_.OpenMenu(TargetAt(pointer), pointer);
         const Vec2 press_position = FromImgui(ImGui::GetIO().MouseClickedPos[0]);
         if (ImGui::IsItemActivated()) {
             drag_.pressed_target = TargetAt(press_position);
@@ -356,8 +362,12 @@ class Ring {
 
     // Draws from back to front.
     void Draw() {
-        if (drag_.server_slot && *drag_.server_slot < servers_.size())
+        if (drag_.server_slot && *drag_.server_slot < servers_.size()) {
             MoveServer(ring_layout_, *drag_.server_slot, drag_.pointer);
+            // The sides stay, since the server may be on its way to another.
+            if (!voter_sets_.empty()) PlaceAreas(ring_layout_, motion_.spec);
+        }
+        DrawAreas(view_, canvas_, ring_layout_, motion_.spec, voter_sets_);
         const std::vector<ShownLink> links = ShownLinks();
         const ShownMessage* const focused = MessageInFocus();
         DrawFocusedServer();
@@ -407,9 +417,7 @@ class Ring {
             if (!focus.activated) return;
             if (!view_.InLesson() || !has_menus) view_.PostIntent(Select{target});
             if (!has_menus) return;
-            ui_.menu_target = target;
-            ui_.menu_position = at;
-            ui_.menu_popup_opened = false;
+            ui_.OpenMenu(target, at);
         };
         for (Slot slot = 0; slot < servers_.size(); ++slot) {
             if (IsHidden(view_, NodeAt(slot))) continue;
@@ -424,37 +432,36 @@ class Ring {
                 {TargetKind::kMessage, shown_message.id, 0}, PlaceOf(shown_message).center,
                 MessageSize() * 0.6F);
         }
-        for (Slot a = 0; a < servers_.size() && view_.StudentHasControl(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (!HasLink(a, b)) continue;
-                add("###link-" + std::to_string(a + 1) + "-" + std::to_string(b + 1),
-                    {TargetKind::kLink, a, b}, PointOn(LinkOf(base_layout_, a, b), 0.5F),
-                    theme_.spacing.small);
-            }
+        if (!view_.StudentHasControl()) return;
+        for (const auto& [a, b] : Links()) {
+            add("###link-" + std::to_string(a + 1) + "-" + std::to_string(b + 1),
+                {TargetKind::kLink, a, b}, PointOn(LinkOf(base_layout_, a, b), 0.5F),
+                theme_.spacing.small);
         }
+    }
+
+    [[nodiscard]] HitArea HitAreaOf(const ShownMessage& one) const {
+        const MessagePlacement placement = PlaceOf(one);
+        const Vec2 overhang{(SizeOf(SymbolFor(one), placement).x - placement.size) / 2, 0};
+        return {{TargetKind::kMessage, one.id, 0},
+                placement.center - overhang,
+                placement.center + overhang,
+                placement.size * 0.6F};
     }
 
     // Records where the messages and the links of a figure are, in the order of `TargetAt`.
     void AddHitAreas(std::vector<HitArea>& areas) const {
         for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
-            if (one->has_ended) continue;
-            const MessagePlacement placement = PlaceOf(*one);
-            const Vec2 half{Overhang(SymbolFor(*one), placement), 0};
-            const Vec2 at = placement.center;
-            areas.push_back(
-                {{TargetKind::kMessage, one->id, 0}, at - half, at + half, MessageSize() * 0.6F});
+            if (!one->has_ended) areas.push_back(HitAreaOf(*one));
         }
-        for (Slot a = 0; a < servers_.size(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (!HasLink(a, b)) continue;
-                const Lane lane = LinkOf(base_layout_, a, b);
-                // The middle of a curved link is beside the straight line.
-                const Vec2 bend = (PointOn(lane, 0.5F) - Lerp(lane.from, lane.to, 0.5F)) * 0.7F;
-                areas.push_back({{TargetKind::kLink, a, b},
-                                 lane.from + bend,
-                                 lane.to + bend,
-                                 base_layout_.node_radius * 0.16F});
-            }
+        for (const auto& [a, b] : Links()) {
+            const Lane lane = LinkOf(base_layout_, a, b);
+            // The middle of a curved link is beside the straight line.
+            const Vec2 bend = (PointOn(lane, 0.5F) - Lerp(lane.from, lane.to, 0.5F)) * 0.7F;
+            areas.push_back({{TargetKind::kLink, a, b},
+                             lane.from + bend,
+                             lane.to + bend,
+                             base_layout_.node_radius * 0.16F});
         }
     }
 
@@ -479,48 +486,39 @@ class Ring {
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         if (!ImGui::IsItemClicked() && !ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return;
         if (!has_menus) return view_.PostIntent(Select{target});
-        ui_.menu_target = target;
-        ui_.menu_position = pointer;
-        ui_.menu_popup_opened = false;
+        ui_.OpenMenu(target, pointer);
     }
 
     // Hit-tests in order of priority: message, server, link, background.
     [[nodiscard]] Target TargetAt(Vec2 p) const {
         const float touch_radius = ui_.is_touch_input ? 14 * theme_.scale : 0;
+        const auto server_within = [&](float radius) -> std::optional<Target> {
+            for (Slot slot = 0; slot < servers_.size(); ++slot) {
+                if (!IsHidden(view_, NodeAt(slot)) &&
+                    Distance(base_layout_.node_centers[slot], p) <= radius)
+                    return Target{TargetKind::kServer, slot, 0};
+            }
+            return std::nullopt;
+        };
+        const float r = base_layout_.node_radius;
         // In a lesson, time may stand still while a message covers a server.
-        for (Slot slot = 0; slot < servers_.size() && view_.InLesson(); ++slot) {
-            if (!IsHidden(view_, NodeAt(slot)) &&
-                Distance(base_layout_.node_centers[slot], p) <= base_layout_.node_radius * 0.8F)
-                return {TargetKind::kServer, slot, 0};
+        if (const auto server = server_within(0.8F * r); server && view_.InLesson()) return *server;
+        for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
+            if (one->has_ended) continue;
+            const HitArea area = HitAreaOf(*one);
+            // Moving messages are hard to hit, so their target is larger than their shape.
+            if (DistanceToSegment(p, area.from, area.to) <= std::max(area.radius + 3, touch_radius))
+                return area.target;
         }
-        // Moving messages are hard to hit, so their target is larger than their shape.
-        const float hit_radius = std::max(MessageSize() * 0.6F + 3, touch_radius);
-        for (auto shown_message = shown_messages_.rbegin(); shown_message != shown_messages_.rend();
-             ++shown_message) {
-            const MessagePlacement placement = PlaceOf(*shown_message);
-            const Vec2 half{Overhang(SymbolFor(*shown_message), placement), 0};
-            const Vec2 at = placement.center;
-            if (!shown_message->has_ended &&
-                DistanceToSegment(p, at - half, at + half) <= hit_radius) {
-                return {TargetKind::kMessage, shown_message->id, 0};
-            }
-        }
-        for (Slot slot = 0; slot < servers_.size(); ++slot) {
-            if (!IsHidden(view_, NodeAt(slot)) &&
-                Distance(base_layout_.node_centers[slot], p) <=
-                    std::max(base_layout_.node_radius * 1.15F, 1.5F * touch_radius)) {
-                return {TargetKind::kServer, slot, 0};
-            }
-        }
+        if (const auto server = server_within(std::max(1.15F * r, 1.5F * touch_radius)))
+            return *server;
         Target nearest{TargetKind::kRing, 0, 0};
-        float nearest_distance = std::max({base_layout_.node_radius * 0.16F, 3.0F, touch_radius});
-        for (Slot a = 0; a < servers_.size(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                const float distance = DistanceTo(LinkOf(base_layout_, a, b), p);
-                if (distance >= nearest_distance || !HasLink(a, b)) continue;
-                nearest_distance = distance;
-                nearest = {TargetKind::kLink, a, b};
-            }
+        float nearest_distance = std::max({0.16F * r, 3.0F, touch_radius});
+        for (const auto& [a, b] : Links()) {
+            const float distance = DistanceTo(LinkOf(base_layout_, a, b), p);
+            if (distance >= nearest_distance) continue;
+            nearest_distance = distance;
+            nearest = {TargetKind::kLink, a, b};
         }
         return nearest;
     }
@@ -536,11 +534,8 @@ class Ring {
             DropServer(*drag_.server_slot);
         if (drag_.message_id && IsDraggedOffPath())
             view_.Do(raft::sim::Drop{{.id = drag_.message_id}});
-        if (!dragged && drag_.pressed_target.kind != TargetKind::kRing) {
-            ui_.menu_target = drag_.pressed_target;
-            ui_.menu_position = pointer;
-            ui_.menu_popup_opened = false;
-        }
+        if (!dragged && drag_.pressed_target.kind != TargetKind::kRing)
+            ui_.OpenMenu(drag_.pressed_target, pointer);
         if (!dragged && ui_.selected_target.kind != TargetKind::kNone &&
             drag_.pressed_target.kind == TargetKind::kRing) {
             view_.PostIntent(Select{});
@@ -644,7 +639,7 @@ class Ring {
             if (label.latest_request != nullptr) NoteShown(view_, LegendMark::kClient);
             const bool was_sent = label.latest_request == nullptr ||
                                   view_.cluster.Has(label.latest_request->last_contacted_server);
-            if (label.border.width > 0 && was_sent)
+            if (label.border.width > 0 && label.spec.is_beside_server() && was_sent)
                 canvas_.Line(server, NearestIn(box, server), label.border);
             if (view_.shows_tooltips && ImGui::IsItemHovered() && box.Contains(pointer)) {
                 ui_.hovered_target = {};
@@ -683,34 +678,67 @@ class Ring {
             canvas_.Text({card.max.x, card.max.y - style.size}, text, style);
             card.max.x -= canvas_.MeasureText(text, style).x + theme_.spacing.tight;
         }
-        if (focused == nullptr) return;
-        // The card moves up to the cluster, from the side or from below.
-        const Rect cluster = ClusterBounds().Inset(-theme_.spacing.small);
-        if (card.max.x <= areas_.cluster_area.min.x) {
-            const float shift = std::max(cluster.min.x - card.max.x, 0.0F);
-            card = {{card.min.x + shift, areas_.cluster_area.min.y}, card.max + Vec2{shift, 0}};
-        } else {
-            card.min.y = std::min(card.min.y, cluster.max.y);
-        }
-        using enum raft::sim::MessageFate;
-        DrawMessageCard(view_, canvas_, *focused->message, focused->raw_fields,
-                        focused->loss_fade_progress ? kLost
-                        : focused->has_ended        ? kDelivered
-                        : focused->held             ? kHeld
-                                                    : kSent,
-                        areas_.min_font_size, card, cluster.center());
+        if (focused != nullptr) DrawCard(*focused, card);
     }
 
-    // Returns the bounds of the servers and their labels.
-    [[nodiscard]] Rect ClusterBounds() const {
-        const Vec2 first = base_layout_.node_centers.front();
-        Rect bounds{first, first};
-        for (const Vec2 center : base_layout_.node_centers)
-            bounds = Union(bounds, Rect{center, center}.Inset(-base_layout_.node_radius * 1.3F));
-        for (const std::optional<Rect>& box : ring_layout_.label_boxes) {
-            if (box) bounds = Union(bounds, *box);
+    // Draws the card of a message near it or, if there is no room, in `reserved`.
+    void DrawCard(const ShownMessage& one, const Rect& reserved) {
+        using enum raft::sim::MessageFate;
+        const raft::sim::MessageFate fate = one.loss_fade_progress ? kLost
+                                            : one.has_ended        ? kDelivered
+                                            : one.held             ? kHeld
+                                                                   : kSent;
+        const auto lay_out = [&](Vec2 max_size) {
+            return LayOutMessageCard(view_, canvas_, *one.message, one.raw_fields, fate,
+                                     areas_.min_font_size, max_size);
+        };
+        // The card stays in place while its message moves.
+        const Vec2 anchor = fate == kDelivered ? PlaceOf(one).center : PointOn(LaneOf(one), 0.5F);
+        const Vec2 reserved_size = reserved.max - reserved.min;
+        const MessageCard card = lay_out(reserved_size);
+        const PlacedCard::Key key{card.size, anchor, ring_layout_.node_centers,
+                                  ring_layout_.label_boxes, partition_sides_};
+        PlacedCard& placed = view_.ViewState<PlacedCard>();
+        if (placed.key != key) {
+            const Vec2 half = card.size * 0.5F;
+            placed = {key, reserved_size,
+                      NearestIn({reserved.min + half, reserved.max - half}, anchor)};
+            // In a figure or on a projector, the card is always in the same place.
+            float distance = view_.figure_panel == nullptr && !IsProjected(view_)
+                                 ? std::numeric_limits<float>::max()
+                                 : 0;
+            const float em = areas_.min_font_size;
+            for (const Vec2 max_size :
+                 {reserved_size, Vec2{15, 12} * em, Vec2{10, 12} * em, Vec2{8, 7} * em}) {
+                // Another shape must be clearly nearer, and smaller text is the last resort.
+                const MessageCard candidate = lay_out(max_size);
+                if (distance < 4 * em || (candidate.font_size < card.font_size &&
+                                          distance < std::numeric_limits<float>::max()))
+                    break;
+                const std::optional<Rect> place = PlaceForCard(candidate.size, anchor);
+                if (!place || Distance(anchor, NearestIn(*place, anchor)) > distance - 2 * em)
+                    continue;
+                distance = Distance(anchor, NearestIn(*place, anchor));
+                placed = {key, max_size, place->center()};
+            }
         }
-        return bounds;
+        DrawMessageCard(view_, canvas_,
+                        placed.max_size == reserved_size ? card : lay_out(placed.max_size),
+                        placed.center);
+    }
+
+    [[nodiscard]] std::optional<Rect> PlaceForCard(Vec2 size, Vec2 anchor) const {
+        RingLayout stage = ring_layout_;
+        stage.area = {areas_.stage_area.min + Vec2{0, areas_.header_area.height()},
+                      areas_.stage_area.max};
+        stage.hyperlink_area = areas_.hyperlink_area;
+        // The card also keeps off the halos and the areas around the servers.
+        if (!areas_.has_card_column) stage.node_radius *= 1.25F;
+        for (std::size_t i = 0; i < labels_.size(); ++i) {
+            if (labels_[i].lines.empty()) stage.label_boxes[i].reset();
+        }
+        return FreePlaceNear(stage, motion_.spec, size, anchor,
+                             Rect{anchor, anchor}.Inset(-1.5F * MessageSize()));
     }
 
     // ---- Partitions and links ----
@@ -743,6 +771,17 @@ class Ring {
                (partition_sides_.empty() || partition_sides_[a] == partition_sides_[b]);
     }
 
+    // Returns the pairs of servers (a < b) that have a link, in order.
+    [[nodiscard]] std::vector<std::pair<Slot, Slot>> Links() const {
+        std::vector<std::pair<Slot, Slot>> links;
+        for (Slot a = 0; a < servers_.size(); ++a) {
+            for (Slot b = a + 1; b < servers_.size(); ++b) {
+                if (HasLink(a, b)) links.emplace_back(a, b);
+            }
+        }
+        return links;
+    }
+
     [[nodiscard]] bool IsCut(Slot from, Slot to) const {
         return network_.IsCut(NodeAt(from), NodeAt(to));
     }
@@ -754,11 +793,8 @@ class Ring {
     // Returns the links (a < b) that `cut` crosses, in order.
     [[nodiscard]] std::vector<std::pair<Slot, Slot>> LinksAcross(const CutDrag& cut) const {
         std::vector<std::pair<Slot, Slot>> links;
-        for (Slot a = 0; a < servers_.size(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (HasLink(a, b) && Crosses(LinkOf(base_layout_, a, b), cut.from, cut.to))
-                    links.emplace_back(a, b);
-            }
+        for (const auto& [a, b] : Links()) {
+            if (Crosses(LinkOf(base_layout_, a, b), cut.from, cut.to)) links.emplace_back(a, b);
         }
         return links;
     }
@@ -798,17 +834,14 @@ class Ring {
     [[nodiscard]] std::vector<ShownLink> ShownLinks() const {
         if (!view_.Shows(raft::sim::ScreenPart::kLinks)) return {};
         std::vector<ShownLink> links;
-        for (Slot a = 0; a < servers_.size(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (!HasLink(a, b)) continue;
-                const bool cut = IsCut(a, b) || IsCut(b, a);
-                const bool held = IsHeld(network_, NodeAt(a), NodeAt(b)) ||
-                                  IsHeld(network_, NodeAt(b), NodeAt(a));
-                std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
-                const bool is_healthy = !cut && !held && note.empty();
-                if (is_healthy && !ShowsHealthyLink(a, b)) continue;
+        for (const auto& [a, b] : Links()) {
+            const bool cut = IsCut(a, b) || IsCut(b, a);
+            const bool held =
+                IsHeld(network_, NodeAt(a), NodeAt(b)) || IsHeld(network_, NodeAt(b), NodeAt(a));
+            std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
+            const bool is_healthy = !cut && !held && note.empty();
+            if (!is_healthy || ShowsHealthyLink(a, b))
                 links.push_back({a, b, held, std::move(note)});
-            }
         }
         return links;
     }
@@ -897,7 +930,7 @@ class Ring {
         const Vec2 along = DirectionOn(lane, 0.5F);
         Vec2 aside = Vec2{-along.y, along.x} * ring_layout_.node_radius;
         const Vec2 outward = ring_layout_.outward_directions[link.a];
-        if (aside.x * outward.x + aside.y * outward.y < 0) aside = aside * -1;
+        if (Dot(aside, outward) < 0) aside = aside * -1;
         for (const float distance : {0.5F, 1.0F, -0.5F, -1.0F, 1.5F, -1.5F})
             places.push_back(PointOn(lane, 0.5F) + aside * distance);
         for (const Vec2 at : places) {
@@ -988,7 +1021,7 @@ class Ring {
 
     // Returns the font size of the commands in a message; 0 if the servers leave no room for them.
     [[nodiscard]] float CommandFontSize() const {
-        if (ring_layout_.detail_level != DetailLevel::kFull) return 0;
+        if (ring_layout_.detail_level != DetailLevel::kFull || areas_.has_card_column) return 0;
         return IsProjected(view_)
                    ? areas_.min_font_size
                    : std::max(theme_.font_size.tiny, std::round(MessageSize() * 0.55F));
@@ -1082,17 +1115,42 @@ class Ring {
     [[nodiscard]] MessagePlacement PlaceOf(const ShownMessage& shown_message) const {
         const Lane lane = LaneOf(shown_message);
         const float fraction = FractionOf(shown_message, lane);
-        const Vec2 at = PointOn(lane, fraction);
-        const float trail = std::min(2.2F * MessageSize(), Distance(lane.from, at) + MessageSize());
-        return {.center = at,
-                .size = MessageSize(),
-                .trail_offset = DirectionOn(lane, fraction) * -trail,
-                .fade_fraction = shown_message.loss_fade_progress
-                                     ? 0.3F + 0.7F * *shown_message.loss_fade_progress
-                                     : 0,
-                .held = shown_message.held,
-                .lost = shown_message.loss_fade_progress.has_value(),
-                .command_font_size = CommandFontSize()};
+        const Vec2 along = DirectionOn(lane, fraction);
+        const std::optional<float> fade = shown_message.loss_fade_progress;
+        MessagePlacement placement{.center = PointOn(lane, fraction),
+                                   .size = MessageSize(),
+                                   .fade_fraction = fade ? 0.3F + 0.7F * *fade : 0,
+                                   .held = shown_message.held,
+                                   .lost = fade.has_value(),
+                                   .command_font_size = CommandFontSize()};
+        const float traveled = Distance(lane.from, placement.center);
+        placement.trail_offset = along * -std::min(2.2F * MessageSize(), traveled + MessageSize());
+        // Entries are larger than the room at the ends of their lane.
+        const Vec2 half = SizeOf(SymbolFor(shown_message), placement) * 0.5F;
+        const auto reach = [&](Vec2 direction) {
+            return std::abs(direction.x) * half.x + std::abs(direction.y) * half.y;
+        };
+        const float overhang = Clamp(reach(along) - 0.4F * ring_layout_.node_radius, 0.0F,
+                                     Distance(lane.from, lane.to) / 2);
+        placement.center = placement.center + along * (overhang * (1 - 2 * fraction));
+        // A delivered request makes way for its reply, which has just left.
+        if (shown_message.has_ended && !fade &&
+            !raft::IsReply(raft::TypeOf(*shown_message.message))) {
+            const Vec2 right{-along.y, along.x};
+            const float gap =
+                reach(right) + 0.85F * MessageSize() - 2 * kLaneShift * ring_layout_.node_radius;
+            const auto is_reply = [&](const ShownMessage& other) {
+                return other.from() == shown_message.to() && other.to() == shown_message.from() &&
+                       other.progress < 0.5F;
+            };
+            if (gap > 0 && std::ranges::any_of(shown_messages_, is_reply))
+                placement.center = placement.center + right * gap;
+            // It stays clear of the receiver, with its highlight.
+            placement.center =
+                placement.center - along * std::min(0.45F * MessageSize(), traveled / 3);
+            placement.trail_offset = {};
+        }
+        return placement;
     }
 
     // Returns the message that the card describes, or null.
@@ -1127,8 +1185,8 @@ class Ring {
         const Vec2 start_offset = DirectionOn(lane, 0) * (ring_layout_.node_radius * 0.5F);
         const bool sender_is_server =
             SlotOf(view_.cluster, shown_message.message->from) < servers_.size();
-        DrawLane({sender_is_server ? lane.from - start_offset : lane.from, PointOn(lane, fraction),
-                  lane.midpoint_offset * fraction * fraction},
+        DrawLane({sender_is_server ? lane.from - start_offset : lane.from,
+                  PlaceOf(shown_message).center, lane.midpoint_offset * fraction * fraction},
                  {theme_.text, theme_.normal_stroke});
     }
 
@@ -1149,12 +1207,6 @@ class Ring {
             if (&one == focused)
                 placement.fade_fraction = std::min(placement.fade_fraction, kUnfocusedFade);
             const MessageSymbol symbol = SymbolFor(one);
-            // A row of entries is wider than the room at the ends of its lane.
-            const float overhang = Overhang(symbol, placement);
-            if (overhang > 0) {
-                placement.center.x +=
-                    DirectionOn(LaneOf(one), one.progress).x * overhang * (1 - 2 * one.progress);
-            }
             const Rect box = DrawMessage(canvas, theme_, symbol, placement);
             NoteShown(view_, MarkOf(symbol));
             if (placement.lost) NoteShown(view_, LegendMark::kLostMessage);
@@ -1170,8 +1222,9 @@ class Ring {
             } else if (!one.has_ended && view_.IsSelected(target)) {
                 DrawSelection(canvas, theme_, highlight_box);
             } else if (is_highlighted) {
-                DrawHighlight(canvas, theme_, highlight_box,
-                              placement.size * (symbol.cells.empty() ? 0.8F : 0.4F));
+                DrawHighlight(
+                    canvas, theme_, highlight_box,
+                    placement.size * (symbol.cells.empty() && !symbol.snapshot ? 0.8F : 0.4F));
             }
         };
         for (const ShownMessage& shown_message : shown_messages_) {
@@ -1204,11 +1257,6 @@ class Ring {
         if (IsDraggedOffPath()) DrawDropHint(_("Release to drop the message"));
     }
 
-    [[nodiscard]] float WithinWidth(float x, float half) const {
-        const float left = base_layout_.area.min.x + half;
-        return Clamp(x, left, std::max(base_layout_.area.max.x - half, left));
-    }
-
     // Draws a label beside the pointer that says what releasing would do.
     void DrawDropHint(const MsgId& label) {
         const char* const text = view_.Say(label);
@@ -1216,7 +1264,7 @@ class Ring {
                               FontKind::kSemiBold, Align::kCenter};
         const Vec2 half{canvas_.MeasureText(text, style).x / 2 + theme_.spacing.medium,
                         theme_.font_size.small * 0.85F};
-        Vec2 at{WithinWidth(drag_.pointer.x, half.x),
+        Vec2 at{NearestIn(base_layout_.area.Inset(half.x), drag_.pointer).x,
                 drag_.pointer.y - (half.y + 24 * theme_.scale)};
         if (at.y - half.y < base_layout_.area.min.y)
             at.y = drag_.pointer.y + half.y + 30 * theme_.scale;
@@ -1235,6 +1283,7 @@ class Ring {
     const std::vector<ShownMessage> shown_messages_;
     const StageAreas areas_;
     const std::vector<Slot> outsiders_;
+    const std::vector<VoterSet> voter_sets_;
     const std::vector<RingLabel> labels_;
     RingMotion& motion_;
     const std::vector<std::size_t>& partition_sides_;
