@@ -104,10 +104,13 @@ std::string AnswerWhyNot(raft::sim::History& history, const raft::sim::Goal& goa
            "\n";
 }
 
-std::string AnswerReconstruct(const raft::sim::Cluster& cluster, Language language) {
+std::string AnswerReconstruct(const raft::sim::Cluster& cluster, const RunOptions& options) {
     raft::verify::Reconstruction reconstruction(cluster);
     reconstruction.Finish();
-    return reconstruction.Report(language);
+    if (!options.json) return reconstruction.Report(options.language);
+    Json json = {{"kind", "answer-key"}, {"at_us", cluster.now()}};
+    json.update(session::AnswerKeyJson(reconstruction));
+    return ToJsonLine(json) + "\n";
 }
 
 // The separator that follows a jump to another time or branch.
@@ -118,7 +121,7 @@ std::string JumpSeparator(const raft::sim::History& history, Language language) 
          {"branch", history.branches()[history.branch()].name}});
 }
 
-// With --json the output holds only events, so the checks that were skipped go to standard error.
+// With --json the output holds only JSON, so the checks that were skipped go to standard error.
 void AddVerdicts(const raft::sim::Cluster& cluster, const RunOptions& options,
                  raft::sim::ScriptVerdicts& verdicts) {
     verdicts.Add(cluster);
@@ -148,17 +151,17 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         if (stop_reason == Stop::kAboutToJump && !history.cluster().is_draw_only() &&
             script.lines[next_line].command.Is<raft::sim::MakeCluster>())
             AddVerdicts(history.cluster(), options, verdicts);
-        if (options.json || (stop_reason != Stop::kJumped && stop_reason != Stop::kNarrated))
-            continue;
+        if (stop_reason != Stop::kJumped && stop_reason != Stop::kNarrated) continue;
         const auto& command = script.lines[next_line - 1].command;
+        if (command.Is<raft::sim::AskReconstruct>())
+            emit(AnswerReconstruct(history.cluster(), options));
+        if (options.json) continue;
         if (stop_reason == Stop::kJumped && !command.Is<raft::sim::MakeCluster>()) {
             has_jumped = true;
             emit(JumpSeparator(history, options.language));
         }
         if (const auto* why_not = command.As<raft::sim::AskWhyNot>())
             emit(AnswerWhyNot(history, why_not->goal, options.language));
-        if (command.Is<raft::sim::AskReconstruct>())
-            emit(AnswerReconstruct(history.cluster(), options.language));
     }
     AddVerdicts(history.cluster(), options, verdicts);
     if (!options.json && (!prints_story || history.now() > 0)) {

@@ -20,7 +20,7 @@ struct Analyses::IntentHandler {
     }
     void operator()(const views::StartReconstruction& start) const {
         analyses.reconstruction_ =
-            std::make_unique<raft::verify::Reconstruction>(start.goal, start.names);
+            std::make_unique<raft::verify::Reconstruction>(start.goal, start.names, start.origin);
     }
     void operator()(views::CancelReconstruction /*intent*/) const {
         if (analyses.reconstruction_) analyses.reconstruction_->Cancel();

@@ -101,12 +101,7 @@ Json ReconstructAnswer(TokenReader& reader, const raft::sim::Cluster& cluster) {
     if (reader.failed()) return nullptr;
     raft::verify::Reconstruction job(cluster);
     job.Finish();
-    using enum raft::verify::Reconstruction::Answer;
-    return {{"ok", true},
-            {"answer", job.answer() == kReachable     ? "reachable"
-                       : job.answer() == kUnreachable ? "unreachable"
-                                                      : "unknown"},
-            {"script", job.Report(raft::Language::kEnglish)}};
+    return AnswerKeyJson(job);
 }
 
 EventFilter ParseEventFilter(TokenReader& reader) {

@@ -3,6 +3,7 @@
 #include "app/session/json.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -16,6 +17,7 @@
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/token_reader.h"
 #include "raft/verify/model_check/model_check_job.h"
+#include "raft/verify/reconstruct/reconstruction.h"
 
 namespace app::session {
 
@@ -804,6 +806,38 @@ Json ModelCheckJson(const raft::verify::ModelCheckJob& check_job) {
     for (const std::string& line : check_job.counterexample()->Lines(false))
         json["commands"].push_back(line);
     return json;
+}
+
+Json AnswerKeyJson(const raft::verify::Reconstruction& job) {
+    constexpr const char* kAnswerNames[] = {"unknown", "reachable", "unreachable"};
+    constexpr const char* kFateNames[] = {"unknown", "safe", "can-be-lost"};
+    Json elections = Json::array();
+    for (const raft::verify::Candidacy& candidacy : job.elections().candidacies) {
+        elections.push_back({{"server", NameJson(candidacy.candidate)},
+                             {"can_win", candidacy.wins()},
+                             {"voters", NamesJson(candidacy.voters)},
+                             {"refusers", NamesJson(candidacy.refusers)}});
+    }
+    Json runs = Json::array();
+    std::map<raft::EntryId, Json> run_of_entry;
+    for (const raft::verify::EntryLoss& loss : job.entries().losses) {
+        for (const raft::EntryId entry : loss.entries) run_of_entry[entry] = runs.size();
+        runs.push_back(loss.run.script());
+    }
+    Json entries = Json::array();
+    for (const auto& [entry, fate] : job.entries().fates) {
+        entries.push_back({{"index", entry.index},
+                           {"term", entry.term},
+                           {"answer", kFateNames[static_cast<std::size_t>(fate)]},
+                           {"run", run_of_entry[entry]}});
+    }
+    return {{"ok", true},
+            {"answer", kAnswerNames[static_cast<std::size_t>(job.answer())]},
+            {"caveat", job.caveat().empty() ? Json(nullptr) : Json(job.caveat().english())},
+            {"elections", elections},
+            {"entries", entries},
+            {"runs", runs},
+            {"script", job.Report(raft::Language::kEnglish)}};
 }
 
 }  // namespace app::session

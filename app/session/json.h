@@ -13,7 +13,8 @@
 
 namespace raft::verify {
 class ModelCheckJob;
-}
+class Reconstruction;
+}  // namespace raft::verify
 
 namespace app::session {
 
@@ -54,5 +55,8 @@ struct LogIndexRange {
 // Encodes a model checker result: its verdict, bounds (null: unbounded) and, if a run was found,
 // the commands of that run.
 [[nodiscard]] Json ModelCheckJson(const raft::verify::ModelCheckJob& check_job);
+// Returns {"ok":true,"answer":...,"elections":[...],"entries":[...],"runs":[...],"script":...},
+// with texts in English. REQUIRES: `job` is done.
+[[nodiscard]] Json AnswerKeyJson(const raft::verify::Reconstruction& job);
 
 }  // namespace app::session

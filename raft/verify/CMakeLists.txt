@@ -1,4 +1,4 @@
-# The fuzzer, the model checker, experiments, and the search for the history of a state.
+# The fuzzer, the model checker, experiments, and the answer key for a table of logs.
 raftarium_library(raft_verify
     experiment/experiment_plan.cpp
     experiment/experiment_report.cpp
@@ -14,6 +14,8 @@ raftarium_library(raft_verify
     model_check/model_check_job.cpp
     model_check/omissions.cpp
     model_check/witness.cpp
+    reconstruct/answer_key.cpp
+    reconstruct/entry_safety.cpp
     reconstruct/reconstruction.cpp
     reconstruct/story_writer.cpp
   O2

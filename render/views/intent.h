@@ -21,6 +21,7 @@
 namespace raft::verify {
 class ExperimentRunner;
 struct ModelCheckQuery;
+enum class TableOrigin : std::uint8_t;
 }  // namespace raft::verify
 
 namespace render::views {
@@ -240,6 +241,7 @@ struct CancelModelCheck {};
 struct StartReconstruction {
     std::vector<raft::sim::GivenServer> goal{};
     std::vector<std::string> names{};
+    raft::verify::TableOrigin origin{};
 
     bool operator==(const StartReconstruction&) const = default;
 };

@@ -174,15 +174,15 @@ TEST_CASE("state editor: what a paste leaves out is named, and Undo restores the
     CHECK_FALSE(FindFrameText("P2"));
 }
 
-TEST_CASE("state editor: Reconstruct gives a reason or a story, for the table as it is now") {
+TEST_CASE("state editor: Answer key gives a reason or a story, for the table as it is now") {
     EditorFixture fixture;
     fixture.Open();
     fixture.Paste("P1 2\nP2 2\nP3 3\n");
-    fixture.Click("ReconstructRun");  // The button, not the sentence that mentions it.
+    fixture.Click("AnswerkeyRun");  // The button, not the sentence that mentions it.
     CHECK(FindFrameText("Reachable"));
     fixture.Paste("server|log|term\nP1|2|3\nP2|2|3\nP3|3|3\n");
     CHECK_FALSE(FindFrameText("Reachable"));
-    fixture.Click("ReconstructRun");
+    fixture.Click("AnswerkeyRun");
     for (int i = 0; i < 4; ++i) fixture.Settle();
     CHECK(FindFrameText("Unreachable"));
     CHECK(FindFrameText("leaderofatermafter3"));
@@ -195,11 +195,34 @@ TEST_CASE("state editor: a script that ends in reconstruct opens it, and the his
     REQUIRE(fixture.ui.page == views::Page::kStateEditor);
     fixture.Click("Playthehistory");
     CHECK(fixture.ui.page == views::Page::kSession);
-    CHECK(FindFrameText("Alllogsareempty"));
+    CHECK(fixture.ui.in_present_mode);
+    fixture.ui.shows_title_slide = false;
+    fixture.Settle();
+    CHECK(FindFrameText("Thegoal"));
     CHECK(FindFrameText("P1"));
     fixture.session.document().FinishScript();
     CHECK(fixture.session.cluster().highest_term() == 4);
     CHECK(fixture.session.cluster().servers()[2].node().log().last() == raft::EntryId{3, 1});
+}
+
+TEST_CASE("state editor: the answer key lists the winners, and plays a run that loses an entry") {
+    EditorFixture fixture;
+    fixture.Open();
+    fixture.Paste("P1 1 2\nP2 1\nP3 1\n");
+    fixture.Click("AnswerkeyRun");
+    CHECK(FindFrameText("P1(term2,index2)canwin"));
+    CHECK(FindFrameText("Safe:entry1(term1)"));
+    fixture.Click("Playthisrun");
+    CHECK(fixture.ui.page == views::Page::kSession);
+    fixture.session.document().FinishScript();
+    CHECK(fixture.session.cluster().servers()[0].node().log().last() == raft::EntryId{3, 2});
+}
+
+TEST_CASE("state editor: the answer key does not apply to a cluster with an injected bug") {
+    EditorFixture fixture("cluster 3\nbreak count-old-terms\ngiven S1 log [1]\nreconstruct\n");
+    fixture.Settle();
+    CHECK(FindFrameText("injectedbug"));
+    CHECK_FALSE(FindFrameText("Canbelost"));
 }
 
 TEST_CASE("state editor: a table runs as Figure 2 unless optimized, and Home returns to it") {

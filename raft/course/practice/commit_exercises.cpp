@@ -389,11 +389,12 @@ std::optional<Question> AskWhatMayBeApplied(Rng& rng, ExerciseParams params) {
     return AskHowFar(draft, leader, first_commit, params.seed);
 }
 
-// ---- Which entries can still be lost? ----
+// ---- Which entries must the next leader have? ----
 
 namespace {
 
-// After a leader crash, an entry is safe if every server that can win the next election has it.
+// After a leader crash, the entries that every server that can win the next election has. A later
+// leader may still lack them; see raft/verify/reconstruct/entry_safety.cpp.
 struct Survival {
     NodeId leader{};
     std::vector<NodeId> possible_leaders{};  // The servers that can win.

@@ -273,6 +273,11 @@ std::size_t CountGiven(GivenServers servers, Predicate predicate) {
     return static_cast<std::size_t>(std::ranges::count_if(servers, predicate));
 }
 
+void AddToList(LocalizedText& list, const LocalizedText& item) {
+    list =
+        list.empty() ? item : FormatText(_("{first}, {last}"), {{"first", list}, {"last", item}});
+}
+
 MaybeBroken FindTermWithoutMajority(const GivenServer& given, GivenServers servers) {
     const EntryId last = given.last();
     const std::size_t servers_at_term =
@@ -294,24 +299,33 @@ MaybeBroken FindUnelectableLeader(const GivenServer& leader, GivenServers server
     GivenServer candidate = leader;
     while (!candidate.log.empty() && candidate.log.back().term == leader.term)
         candidate.log.pop_back();
-    const std::size_t possible_votes = CountGiven(servers, [&](const GivenServer& voter) {
+    const auto can_have_voted = [&](const GivenServer& voter) {
         // A server in a later term may have had any log and vote in the leader's term.
         if (voter.term != leader.term) return voter.term > leader.term;
         const bool more_up_to_date =
             voter.last().term < leader.term && voter.last() > candidate.last();
         return voter.vote.value_or(leader.server) == leader.server && !more_up_to_date;
-    });
+    };
+    const std::size_t possible_votes = CountGiven(servers, can_have_voted);
     if (possible_votes > servers.size() / 2) return std::nullopt;
-    return BrokenRule{
-        kRestrictionRule,
-        FormatText(_("At most {n} of {all} servers can have voted for {leader} in term {term}. The "
-                     "others are in an earlier term, voted for another server, or have a more "
-                     "up-to-date log."),
-                   {{"n", possible_votes},
-                    {"all", servers.size()},
-                    ServerArg("leader", leader),
-                    {"term", leader.term}}),
-        {{leader.server, GivenField::kRole}}};
+    LocalizedText refusals;
+    for (const GivenServer& voter : servers) {
+        if (can_have_voted(voter)) continue;
+        const MsgId why = voter.term < leader.term ? _("{server} is in an earlier term")
+                          : voter.vote.value_or(leader.server) != leader.server
+                              ? _("{server} voted for another server")
+                              : _("{server} has a more up-to-date log");
+        AddToList(refusals, FormatText(why, {ServerArg("server", voter)}));
+    }
+    return BrokenRule{kRestrictionRule,
+                      FormatText(_("{leader} cannot have won term {term}: {refusals}. That leaves "
+                                   "{n} of the {needed} votes needed."),
+                                 {ServerArg("leader", leader),
+                                  {"term", leader.term},
+                                  {"refusals", refusals},
+                                  {"n", possible_votes},
+                                  {"needed", servers.size() / 2 + 1}}),
+                      {{leader.server, GivenField::kRole}}};
 }
 
 // Returns one place for each branch that is older than `term` and more up-to-date than `base`.
@@ -342,26 +356,29 @@ MaybeBroken FindElectionWithoutVoters(const GivenServer& given, GivenServers ser
         if (servers.size() - branch_count > servers.size() / 2) continue;
         LocalizedText entries;
         for (const BrokenRule::Place& place : places) {
-            const LocalizedText entry =
-                FormatText(_("entry {index} of {server}"),
-                           {{"index", place.index}, {"server", PrintServer(place.server)}});
-            entries = entries.empty()
-                          ? entry
-                          : FormatText(_("{first}, {last}"), {{"first", entries}, {"last", entry}});
+            AddToList(entries,
+                      FormatText(_("entry {index} of {server}"),
+                                 {{"index", place.index}, {"server", PrintServer(place.server)}}));
         }
         places.push_back(EntryPlace(given, index));
         return BrokenRule{
             kRestrictionRule,
-            FormatText(_("The leader of term {term} was elected with {log}. Its voters therefore "
-                         "lacked these entries, and accepted nothing from earlier leaders "
-                         "afterwards: {entries}. Each was kept by a server that did not vote for "
-                         "it, and no log can hold two of them. That leaves at most {n} of {all} "
-                         "votes."),
+            FormatText(branch_count == 1
+                           ? _("Term {term} begins at index {index} on {server}, so its leader was "
+                               "elected with {log}. The server that kept {entries} would refuse. "
+                               "That leaves {n} of the {needed} votes needed.")
+                           : _("Term {term} begins at index {index} on {server}, so its leader was "
+                               "elected with {log}. {count} different servers kept more up-to-date "
+                               "entries ({entries}), and would refuse. That leaves {n} of the "
+                               "{needed} votes needed."),
                        {{"term", term},
+                        {"index", index},
+                        ServerArg("server", given),
                         {"log", DescribeLogEnd(base)},
+                        {"count", branch_count},
                         {"entries", entries},
                         {"n", servers.size() - branch_count},
-                        {"all", servers.size()}}),
+                        {"needed", servers.size() / 2 + 1}}),
             places};
     }
     return std::nullopt;

@@ -379,6 +379,7 @@ void Servers::RestartNow(Simulation& sim, Server& server) {
         discarded =
             DiskEventOf(DiskReason::kDiscardedDamaged, disk, disk.damaged_indexes().front());
         disk.DiscardDamagedEntries();
+        sim.has_lost_disk_data = true;
     }
     server.up_ = true;
     server.node_ticked_until_ = server.clock_.At(sim.now);
@@ -411,6 +412,7 @@ void Servers::WipeDisk(Simulation& sim, Server& server) {
     // A running server cannot lose its disk and continue, so it crashes first.
     if (server.up()) CrashNow(sim, server, std::nullopt, sim.command_event);
     server.disk_.Wipe();
+    sim.has_lost_disk_data = true;
     server.LoadMachine();
     server.node_.Restart(server.disk_.durable());
     server.node_.DiscardReady();

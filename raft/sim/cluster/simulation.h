@@ -148,6 +148,7 @@ struct Simulation {
     std::uint64_t role_change_count = 0;
     std::uint64_t commit_count = 0;
     std::uint64_t term_change_count = 0;
+    bool has_lost_disk_data = false;  // A disk has been wiped, edited or truncated at some time.
     std::vector<GivenServer> given_servers{};  // Cleared when the run begins.
     // The servers' snapshots when the run began. They are assumed to be right.
     std::vector<std::shared_ptr<const Snapshot>> given_snapshots{};

@@ -67,13 +67,15 @@ constexpr CommandSpec kReconstructQuery{
     .keyword = "reconstruct",
     .category = CommandCategory::kQuery,
     .effect = CommandEffect::kNarration,
-    .summary = _("Finds a run of Raft that leads to this state, or shows that there is none."),
+    .summary =
+        _("Tells whether these logs can occur, who can be elected, and which entries are safe."),
     .example = "reconstruct",
     .details =
-        _("Directly after \"given\" commands, the fields that they omit may be anything. The "
-          "answer is reachable,\nunreachable or unknown. raftarium run prints it, with a script "
-          "that leads from a new cluster to\nthe state. The window shows it in the state editor, "
-          "also for a script that ends with this command\nand takes no time."),
+        _("The state is reachable, unreachable or unknown. Directly after \"given\" commands, the "
+          "fields that\nthey omit may be anything. Each entry of a reachable state is safe, can be "
+          "lost or is unknown.\nraftarium run prints this answer key, and then a script with the "
+          "runs that lead to the state and\nlose the entries. The window shows it in the state "
+          "editor, also for a script that ends with this\ncommand and takes no time."),
     .forms = {Form<NoArguments<AskReconstruct>>()},
 };
 

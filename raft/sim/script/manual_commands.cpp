@@ -267,6 +267,7 @@ Status Edit::Do(Simulation& sim) const {
                                   {{"server", name}, {"why", error}}));
     }
     sim.Begin();
+    sim.has_lost_disk_data = true;
     EditEvent event{.hard_state = disk.hard_state, .last_log_id = disk.log.last()};
     event.term_edited = term.has_value();
     event.vote_edited = vote.has_value();

@@ -81,7 +81,7 @@ struct SetInitialState : GivenServer {
     bool operator==(const SetInitialState&) const = default;
 };
 
-// `reconstruct`: asks how the state could have arisen. It has no effect on the cluster; the caller
+// `reconstruct`: asks for the answer key to the state. It has no effect on the cluster; the caller
 // computes the answer with raft/verify/reconstruct/reconstruction.h.
 struct AskReconstruct {
     static constexpr CommandKind kKind = CommandKind::kQuestion;

@@ -38,6 +38,8 @@ constexpr std::array<MsgId, kPastedFieldCount> kFieldHeadings{
     _("role, state, status", "headings of a pasted table")};
 constexpr MsgId kIndexHeadings =
     _("index, indexes, idx, log index, entry, slot, server index", "headings of a pasted table");
+constexpr MsgId kIndexLabels =
+    _("log entry, log entry number, entry number, log slot, indices", "headings of a pasted table");
 constexpr MsgId kCaptionWords =
     _("figure, fig, table, slide, example, exercise, question, problem", "words of a caption");
 
@@ -143,6 +145,18 @@ bool HoldsSeveralEntries(const std::string& cell) {
 
 // ---- Lines that have only spaces between their cells ----
 
+// Turns "10 11 12 <- log entry #" into "index 10 11 12". Returns other lines as they are.
+std::string WithIndexLabelFirst(std::string_view line) {
+    const std::size_t label_at = line.find_first_not_of("0123456789 ,");
+    if (!BeginsWithDigit(line) || label_at == std::string_view::npos) return std::string(line);
+    std::string_view label = line.substr(label_at);
+    if (label.starts_with("←")) label.remove_prefix(std::string_view("←").size());
+    label = Trim(label, "<-=#/( ");
+    if (IsOneOfWords(label, kIndexHeadings) || IsOneOfWords(label, kIndexLabels))
+        return "index " + std::string(line.substr(0, label_at));
+    return std::string(line);
+}
+
 // Splits `line` into words, but keeps "Server 1" and "commit index" together.
 PastedCells SplitPlainLine(std::string_view line) {
     const bool has_bullet =
@@ -183,6 +197,10 @@ PastedCells FieldsOfWords(const PastedCells& words) {
         const bool is_labeled_value =
             label > PastedField::kLog && label != PastedField::kUnknown && i + 1 < words.size();
         if (is_labeled_value) {
+            // The name in "leader for term 7" is "leader".
+            for (const std::string_view link : {" for", " of", " in"}) {
+                if (fields[0].ends_with(link)) fields[0].resize(fields[0].size() - link.size());
+            }
             fields[static_cast<std::size_t>(label)] = Trim(words[++i], "():;");
         } else if (RoleOfWord(word) &&
                    (current == PastedField::kLog || IsTypicalServerName(fields[0]))) {
@@ -225,7 +243,8 @@ class TablePaste {
     TablePaste(std::string_view text, TableColumn column)
         : grid_(SplitPastedText(text)), focus_(static_cast<PastedField>(column)) {
         if (grid_.is_delimited) return;
-        for (PastedLine& line : grid_.lines) line.cells = SplitPlainLine(line.cells.front());
+        for (PastedLine& line : grid_.lines)
+            line.cells = SplitPlainLine(WithIndexLabelFirst(Trim(line.cells.front())));
         std::erase_if(grid_.lines, [](const PastedLine& line) { return line.cells.empty(); });
     }
 
@@ -486,17 +505,23 @@ class TablePaste {
     // Removes captions, notes, rows of other things, and a second table.
     void RemoveOtherLines() {
         std::vector<PastedLine> lines = std::exchange(grid_.lines, {});
+        // A slide's side labels have no entries, and must not outnumber the servers' names.
+        const auto is_typical = [](const PastedLine& line) {
+            return IsTypicalServerName(line.cells[0]) || line.cells[0].empty();
+        };
+        const auto is_bare_text = [&](const PastedLine& line) {
+            return !is_typical(line) && !LooksLikeEntry(line.cells[0]) &&
+                   std::all_of(line.cells.begin() + 1, line.cells.end(),
+                               [](const std::string& cell) { return cell.empty(); });
+        };
         const bool names_are_typical =
-            2 * std::ranges::count_if(lines,
-                                      [](const PastedLine& line) {
-                                          return IsTypicalServerName(line.cells[0]) ||
-                                                 line.cells[0].empty();
-                                      }) >
-            std::ssize(lines);
+            2 * std::ranges::count_if(lines, is_typical) >
+            std::ssize(lines) - std::ranges::count_if(lines, is_bare_text);
         // Among named lines, one with only numbers is a page number, indexes or a wrapped line.
         const bool has_named_logs = std::ranges::any_of(lines, [](const PastedLine& line) {
             return IsTypicalServerName(line.cells[0]) && !NamesSomethingElse(line.cells[0]);
         });
+        const bool has_entries = !std::ranges::all_of(lines, is_bare_text);
         for (PastedLine& line : lines) {
             const std::string& name = line.cells[0];
             const bool repeats_heading =
@@ -514,6 +539,11 @@ class TablePaste {
                     : !NamesSomethingElse(name) &&
                           (IsTypicalServerName(name) || LooksLikeEntry(name) || value_count > 1 ||
                            (!names_are_typical && SplitWords(name).size() <= words_max));
+            if (is_server && has_entries && is_bare_text(line)) {
+                Warn(_("“{text}” was read as a server with an empty log. If it is only a label, "
+                       "remove its row."),
+                     name);
+            }
             if (is_server) {
                 grid_.lines.push_back(std::move(line));
             } else {

@@ -10,8 +10,6 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/state_table.h"
-#include "raft/verify/reconstruct/story_writer.h"
-#include "raft/verify/reconstruct/term_search.h"
 
 namespace raft::verify {
 
@@ -110,6 +108,7 @@ std::vector<sim::GivenServer> WithoutField(std::vector<sim::GivenServer> goal, G
 std::optional<sim::BrokenRule> ShortOfVoters(const std::vector<sim::GivenServer>& goal, Term term,
                                              EntryId base) {
     std::vector<GoalPlace> places;
+    std::vector<NodeId> refusers;
     for (const sim::GivenServer& voter : goal) {
         const EntryId last = voter.LastBefore(term);
         const bool abstains = voter.role == Role::kCandidate || (voter.has_vote() && !voter.vote);
@@ -120,17 +119,20 @@ std::optional<sim::BrokenRule> ShortOfVoters(const std::vector<sim::GivenServer>
         }
     }
     if (goal.size() - places.size() > goal.size() / 2) return std::nullopt;
+    refusers.reserve(places.size());
+    for (const GoalPlace& place : places) refusers.push_back(place.server);
     return sim::BrokenRule{
         kElectionRules,
         FormatText(
-            _("The leader of term {term} was elected with {log}, by a majority. But {n} of {all} "
-              "servers are marked, because they have not voted for it or hold a more up-to-date "
-              "entry. A voter can get such an entry only afterwards, from a leader of a term after "
-              "{term}, and no sequence of such leaders ends in this state."),
+            _("The leader of term {term} was elected with {log}. The marked values rule out a vote "
+              "from {refusers}, which leaves {n} of the {needed} votes needed. A voter could get a "
+              "more up-to-date entry afterwards, from a leader of a term after {term}, but no such "
+              "history ends in this state."),
             {{"term", term},
              {"log", sim::DescribeLogEnd(base)},
-             {"n", places.size()},
-             {"all", goal.size()}}),
+             {"refusers", sim::ListOfServers(refusers)},
+             {"n", goal.size() - refusers.size()},
+             {"needed", goal.size() / 2 + 1}}),
         places};
 }
 
@@ -184,14 +186,42 @@ sim::BrokenRule WhyNoHistory(const std::vector<sim::GivenServer>& core) {
             places};
 }
 
+bool HasHole(const sim::GivenServer& given) {
+    return std::ranges::any_of(given.log, sim::IsHole);
+}
+
+bool IsChangingMembership(const sim::Cluster& cluster) {
+    return !cluster.waiting_changes().empty() ||
+           std::ranges::any_of(cluster.servers(), [&](const sim::Server& server) {
+               const Node& node = server.node();
+               const Index index = node.latest_configuration_index();
+               return (server.id() == cluster.leader() && node.configuration().joint()) ||
+                      (index > node.commit_index() && !cluster.IsCommitted(node.log(), index));
+           });
+}
+
 }  // namespace
 
-Reconstruction::Reconstruction(std::vector<sim::GivenServer> goal, std::vector<std::string> names)
-    : goal_(std::move(goal)), names_(std::move(names)) {
+TableOrigin OriginOf(const sim::Cluster& cluster) {
+    const auto has_damage = [](const sim::Server& server) { return server.disk().has_lost_data(); };
+    if (!cluster.options().node.bugs.empty()) return TableOrigin::kInjectedBug;
+    if (cluster.simulation().has_lost_disk_data || cluster.options().wipe_on_restart ||
+        std::ranges::any_of(cluster.servers(), has_damage))
+        return TableOrigin::kLostDiskData;
+    if (IsChangingMembership(cluster)) return TableOrigin::kMembershipChange;
+    return cluster.simulation().has_begun ? TableOrigin::kRunningCluster : TableOrigin::kEntered;
+}
+
+Reconstruction::Reconstruction(std::vector<sim::GivenServer> goal, std::vector<std::string> names,
+                               TableOrigin origin)
+    : goal_(std::move(goal)), names_(std::move(names)), origin_(origin) {
     if (IsUnsupported(goal_)) {
         why_unknown_ = kUnsupportedState;
         return;
     }
+    if (origin_ <= TableOrigin::kRunningCluster && std::ranges::none_of(goal_, HasHole))
+        elections_ = AnswerElections(goal_);
+    first_index_ = std::ranges::min_element(goal_, {}, &sim::GivenServer::first_index)->first_index;
     const LocalizedText too_large = FormatText(
         _("The search is limited to {servers} servers, {entries} different entries and {terms} "
           "terms."),
@@ -200,7 +230,7 @@ Reconstruction::Reconstruction(std::vector<sim::GivenServer> goal, std::vector<s
          {"terms", kReconstructedTermMax}});
     for (sim::GivenServer& given : goal_) {
         if (given.first_index > kReconstructedEntriesMax) {
-            why_unknown_ = too_large;
+            GiveUp(too_large);
             return;
         }
         has_omitted_entries_ = has_omitted_entries_ || given.first_index > 1;
@@ -209,9 +239,9 @@ Reconstruction::Reconstruction(std::vector<sim::GivenServer> goal, std::vector<s
     }
     reasons_ = RulesBrokenByGoal(goal_);
     if (!reasons_.empty()) {
-        answer_ = Answer::kUnreachable;
+        Conclude(Answer::kUnreachable);
     } else if (IsTooLargeToSearch(goal_)) {
-        why_unknown_ = too_large;
+        GiveUp(too_large);
     } else {
         search_ = std::make_unique<TermSearch>(goal_);
     }
@@ -222,7 +252,7 @@ Reconstruction::Reconstruction(const sim::Cluster& cluster)
                              cluster.servers().size() == cluster.initial_membership().voter_count
                          ? sim::StatesOf(cluster)
                          : std::vector<sim::GivenServer>(),
-                     sim::OwnNamesOf(cluster, Language::kEnglish)) {}
+                     sim::OwnNamesOf(cluster, Language::kEnglish), OriginOf(cluster)) {}
 
 Reconstruction::~Reconstruction() = default;
 
@@ -235,23 +265,41 @@ void Reconstruction::RunSlice(std::int64_t /*events*/) {
     if (status == kSearching) return;
     if (const std::optional<std::size_t> server = search_->unfounded_commit()) {
         reasons_ = {UnfoundedCommit(goal_[*server])};
-        answer_ = Answer::kUnreachable;
+        Conclude(Answer::kUnreachable);
     } else if (status == kExhausted || !suspects_.empty()) {
-        return NarrowDown(status == kExhausted);
+        NarrowDown(status == kExhausted);
     } else if (status == kFound) {
-        script_ = WriteStory(goal_, names_, search_->history()).value_or("");
-        has_failed_replay_ = script_.empty();
-        if (has_failed_replay_) return;
-        answer_ = Answer::kReachable;
+        std::optional<Story> story = WriteHistory(goal_, names_, search_->history());
+        has_failed_replay_ = !story;
+        if (!story) return;
+        history_ = std::move(*story);
+        Conclude(Answer::kReachable);
     } else {
-        why_unknown_ = has_failed_replay_
-                           ? _("The search found histories that might lead here, but none did when "
-                               "it was replayed. Try again with fewer commit indexes, votes or "
-                               "roles.")
-                           : _("The search reached its limit. Try again with fewer servers or "
-                               "terms.");
+        GiveUp(has_failed_replay_
+                   ? _("The search found histories that might lead here, but none did when it was "
+                       "replayed. Try again with fewer commit indexes, votes or roles.")
+                   : _("The search reached its limit, with neither a history nor a proof that "
+                       "there is none."));
     }
+}
+
+void Reconstruction::GiveUp(LocalizedText why) {
+    why_unknown_ = std::move(why);
+    Conclude(Answer::kUnknown);
+}
+
+void Reconstruction::Conclude(Answer answer) {
+    answer_ = answer;
     search_.reset();
+    if (origin_ > TableOrigin::kRunningCluster) return;
+    if (answer == Answer::kReachable) {
+        entries_ = AnswerEntries(goal_, names_, first_index_);
+    } else {
+        entries_.paragraphs = {
+            answer == Answer::kUnreachable
+                ? _("No entry is marked, because the table cannot occur.")
+                : _("No entry is marked, because it is unknown whether the table can occur.")};
+    }
 }
 
 void Reconstruction::NarrowDown(bool is_unreachable) {
@@ -271,8 +319,7 @@ void Reconstruction::NarrowDown(bool is_unreachable) {
         return;
     }
     reasons_ = {WhyNoHistory(goal_)};
-    answer_ = Answer::kUnreachable;
-    search_.reset();
+    Conclude(Answer::kUnreachable);
 }
 
 std::optional<float> Reconstruction::progress() const {
@@ -307,15 +354,59 @@ LocalizedText Reconstruction::assumptions() const {
         {{"first", text}, {"second", _("The entries before the first index have term 1.")}});
 }
 
-std::string Reconstruction::Report(Language language) const {
-    std::string report = "# " + summary().In(language) + "\n";
-    for (const sim::BrokenRule& reason : reasons_) {
-        const LocalizedText line = FormatText(
-            _("{topic}: {text}"), {{"topic", reason.rule_name}, {"text", reason.explanation}});
-        report += "# " + line.In(language) + "\n# " + MarkedPlaces(reason).In(language) + "\n";
+LocalizedText Reconstruction::caveat() const {
+    const auto does_not_apply = [](const MsgId& why) {
+        return FormatText(_("The answers on elections and safe entries do not apply to this "
+                            "cluster, because {why}."),
+                          {{"why", why}});
+    };
+    switch (origin_) {
+        case TableOrigin::kEntered:
+            break;
+        case TableOrigin::kRunningCluster:
+            return _(
+                "These answers are for the table alone. They ignore the cluster's messages in "
+                "flight, its settings, and which of its servers are down or cut off.");
+        case TableOrigin::kInjectedBug:
+            return does_not_apply(_("it has an injected bug"));
+        case TableOrigin::kLostDiskData:
+            return does_not_apply(_("its disks can lose data, or have been wiped or edited"));
+        case TableOrigin::kMembershipChange:
+            return does_not_apply(_("a membership change is under way"));
     }
-    if (answer_ != Answer::kUnknown) report += "# " + assumptions().In(language) + "\n";
-    return sim::Translator(language, false, &names_).Relabel(report) + script_;
+    return {};
+}
+
+std::string Reconstruction::Report(Language language) const {
+    std::string report;
+    const auto add = [&](const LocalizedText& text, const char* prefix = "# ") {
+        if (!text.empty()) report += prefix + text.In(language) + "\n";
+    };
+    const auto add_steps = [&](const Story& story) {
+        for (const LocalizedText& step : story.steps) add(step, "#   - ");
+    };
+    add(summary());
+    add_steps(history_);
+    for (const sim::BrokenRule& reason : reasons_) {
+        add(FormatText(_("{topic}: {text}"),
+                       {{"topic", reason.rule_name}, {"text", reason.explanation}}));
+        add(MarkedPlaces(reason));
+    }
+    add(assumptions());
+    add(caveat(), "#\n# ");
+    if (!elections_.paragraphs.empty()) add(kElectionQuestion, "#\n# ");
+    for (const LocalizedText& paragraph : elections_.paragraphs) add(paragraph);
+    if (!entries_.paragraphs.empty() || !entries_.losses.empty()) add(kEntryQuestion, "#\n# ");
+    for (const LocalizedText& paragraph : entries_.paragraphs) add(paragraph);
+    std::string runs = history_.script();
+    for (const EntryLoss& loss : entries_.losses) {
+        add(loss.text);
+        add_steps(loss.run);
+        runs += "\n" + loss.run.commands;
+    }
+    add(entries_.assumptions);
+    return sim::Translator(language, false, &names_).Relabel(report) + (runs.empty() ? "" : "\n") +
+           runs;
 }
 
 }  // namespace raft::verify

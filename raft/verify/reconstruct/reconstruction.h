@@ -1,4 +1,5 @@
-// Decides whether Raft can reach a given state, and finds a script that does.
+// The answer key for a table of logs: whether Raft can reach it and how, who can be elected, and
+// which entries are safe.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +12,22 @@
 #include "raft/base/job.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/given_state.h"
+#include "raft/verify/reconstruct/answer_key.h"
+#include "raft/verify/reconstruct/story_writer.h"
+#include "raft/verify/reconstruct/term_search.h"
 
 namespace raft::verify {
 
-class TermSearch;
+// Where a table comes from. With the last three, a table does not tell what can happen next.
+enum class TableOrigin : std::uint8_t {
+    kEntered,  // It was typed, or set up with `given`.
+    kRunningCluster,
+    kInjectedBug,
+    kLostDiskData,
+    kMembershipChange,
+};
+
+[[nodiscard]] TableOrigin OriginOf(const sim::Cluster& cluster);
 
 // The answer does not depend on how the job is sliced, or on the machine.
 class Reconstruction : public Job {
@@ -27,8 +40,8 @@ class Reconstruction : public Job {
 
     // `goal` has one element for each server, S1 first; all are voters, and omitted fields are
     // unconstrained. The script calls the servers by their `names`, which may be empty.
-    explicit Reconstruction(std::vector<sim::GivenServer> goal,
-                            std::vector<std::string> names = {});
+    explicit Reconstruction(std::vector<sim::GivenServer> goal, std::vector<std::string> names = {},
+                            TableOrigin origin = TableOrigin::kEntered);
     // Reconstructs `sim::StatesOf(cluster)`.
     explicit Reconstruction(const sim::Cluster& cluster);
     ~Reconstruction() override;
@@ -38,11 +51,16 @@ class Reconstruction : public Job {
     [[nodiscard]] LocalizedText summary() const;
     // What the answer assumes, in complete sentences; empty for `kUnknown`.
     [[nodiscard]] LocalizedText assumptions() const;
-    // For `kReachable`: a script that was replayed from a new cluster, and ended in the goal.
-    [[nodiscard]] const std::string& script() const { return script_; }
+    // For `kReachable`: a run that leads from a new cluster to the goal.
+    [[nodiscard]] const Story& history() const { return history_; }
     // For `kUnreachable`: at least one reason.
     [[nodiscard]] const std::vector<sim::BrokenRule>& reasons() const { return reasons_; }
-    // Returns all of the above as a script, in which everything but `script()` is a comment.
+    // These two are complete once the job is done. Where there is no answer, they say why.
+    [[nodiscard]] const ElectionKey& elections() const { return elections_; }
+    [[nodiscard]] const EntryKey& entries() const { return entries_; }
+    // What the table leaves out about the cluster that it comes from; empty for `kEntered`.
+    [[nodiscard]] LocalizedText caveat() const;
+    // Returns all of the above as a script: the answers as comments, and then the runs.
     [[nodiscard]] std::string Report(Language language) const;
 
     // The fraction of the work limit that has been used.
@@ -55,18 +73,25 @@ class Reconstruction : public Job {
     // Once the goal is unreachable, searches again without each of its fields in turn, and omits
     // those without which it stays so. `is_unreachable` is the result of the last search.
     void NarrowDown(bool is_unreachable);
+    // Ends the search with `answer`, and answers for the entries.
+    void Conclude(Answer answer);
+    void GiveUp(LocalizedText why);
 
     std::vector<sim::GivenServer> goal_;
     std::vector<std::string> names_;
+    TableOrigin origin_;
     bool has_omitted_entries_ = false;
+    Index first_index_ = 1;  // `goal_` has made-up entries before it.
     std::unique_ptr<TermSearch> search_;
     bool has_failed_replay_ = false;
     std::vector<sim::BrokenRule::Place>
         suspects_{};  // The fields that `NarrowDown` has yet to try.
     Answer answer_ = Answer::kUnknown;
     LocalizedText why_unknown_{};
-    std::string script_{};
+    Story history_{};
     std::vector<sim::BrokenRule> reasons_{};
+    ElectionKey elections_{};
+    EntryKey entries_{};
 };
 
 }  // namespace raft::verify

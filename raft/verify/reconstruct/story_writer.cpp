@@ -6,14 +6,18 @@
 #include "raft/verify/reconstruct/story_writer.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <utility>
 #include <variant>
 #include <vector>
 
+#include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace raft::verify {
 
@@ -30,19 +34,11 @@ std::string LinkFilter(const char* type, std::size_t from, std::size_t to) {
     return std::string(type) + " " + SlotName(from) + " -> " + SlotName(to);
 }
 
-// "S1, S2 and S4", or "S1 to S6". REQUIRES: `servers` is sorted and not empty.
 LocalizedText SlotList(const Slots& servers) {
-    if (servers.size() > 3 && servers.back() - servers.front() + 1 == servers.size()) {
-        return FormatText(
-            _("{first} to {last}", "a range of servers"),
-            {{"first", SlotName(servers.front())}, {"last", SlotName(servers.back())}});
-    }
-    LocalizedText list(SlotName(servers.front()));
-    for (std::size_t i = 1; i < servers.size(); ++i) {
-        list = FormatText(i + 1 < servers.size() ? _("{first}, {last}") : _("{first} and {last}"),
-                          {{"first", list}, {"last", SlotName(servers[i])}});
-    }
-    return list;
+    std::vector<NodeId> ids;
+    for (const std::size_t server : servers)
+        ids.push_back(NodeId{static_cast<std::uint32_t>(server + 1)});
+    return sim::ListOfServers(ids);
 }
 
 // The terms of the first `length` entries, as in "[1 1 2]".
@@ -76,32 +72,66 @@ bool ShowsGoal(const sim::Cluster& cluster, std::span<const GivenServer> goal) {
            });
 }
 
+// The reader gets the text of a story, so that is what must end as planned.
+bool Replays(const Story& story, const std::function<bool(const sim::Cluster&)>& is_as_planned) {
+    auto script = sim::ParseScript(story.commands);
+    if (!std::holds_alternative<sim::Script>(script)) return false;
+    sim::History replay;
+    sim::ScriptRunner runner(std::get<sim::Script>(std::move(script)));
+    while (!runner.finished(replay) && !runner.problem()) {
+        runner.RunSlice(replay);
+        replay.ClearEvents();
+    }
+    return !runner.problem() && is_as_planned(replay.cluster());
+}
+
+// Writes one story. It steers the cluster towards the fields that `goal` states.
 class StoryWriter {
   public:
-    explicit StoryWriter(std::span<const GivenServer> goal) : goal_(goal), has_ended_(goal.size()) {
+    StoryWriter(std::span<const GivenServer> goal, std::span<const std::string> names)
+        : goal_(goal), names_(names), has_ended_(goal.size()) {
         cluster_.SetRecording(false);
         for (std::size_t server = 0; server < goal.size(); ++server) all_.push_back(server);
     }
 
-    std::optional<std::string> Write(std::span<const std::string> names,
-                                     std::span<const TermPlan> history) {
-        SetUp(names);
-        for (const TermPlan& plan : history) {
-            plan_ = &plan;
-            if (plan.term > 0 && !has_failed_) PlayTerm();
-            for (const std::size_t server : all_) {
-                if (plan.parts[server].is_last_term) has_ended_[server] = 1;
+    // With `resets_commits`, a candidate restarts to forget a commitIndex that the goal may lack.
+    std::optional<Story> History(std::span<const TermPlan> history, bool resets_commits) {
+        resets_commits_ = resets_commits;
+        for (const GivenServer& given : goal_) {
+            for (Index index = 1; index <= given.last_index(); ++index) {
+                if (const LogCommand* const command = given.At(index)->command())
+                    operations_[{given.At(index)->term, index}] = command->operation;
             }
         }
+        shows_commands_ = !operations_.empty();
+        shows_commits_ = has_commit_goals();
+        Begin(_("How this state arose"));
+        DrawGoal();
+        SetUp();
+        Slide(_("The start"));
+        Tell(
+            _("All logs are empty. In this history, a new leader appends no no-op entry, and a "
+              "log changes only as the captions say. Other entries that are sent get lost."));
+        Play(history);
         ResetVolatileState();
-        for (const std::size_t server : all_) {
-            const Log& log = node(server).log();
-            Do("expect log " + SlotName(server) + " " + TermList(log, log.last_index()));
-        }
         Tell(_("The cluster is now in the given state."));
-        Say();
-        if (has_failed_ || !ShowsGoal(cluster_, goal_)) return std::nullopt;
-        return script_ + "pause-here\n";
+        if (!ShowsGoal(cluster_, goal_)) return std::nullopt;
+        return End();
+    }
+
+    std::optional<Story> Loss(std::span<const GivenServer> table, std::span<const TermPlan> terms,
+                              const LocalizedText& entries) {
+        Begin(_("How entries can be lost"));
+        SetUp();
+        for (GivenServer given : table) {
+            if (given.role == Role::kPreCandidate) given.role = Role::kFollower;
+            Do(sim::Print(sim::SetInitialState{given}));
+        }
+        Slide(_("How entries can be lost"));
+        Tell(_("This run starts from the table, and loses {entries}."), {{"entries", entries}});
+        Play(terms);
+        Tell(_("No log has {entries} any more."), {{"entries", entries}});
+        return End();
     }
 
   private:
@@ -112,10 +142,11 @@ class StoryWriter {
     }
 
     void Do(const std::string& line) {
+        if (is_step_over_) Say();
         const auto parsed = sim::ParseLine(line);
         const sim::Command* const command = std::get_if<sim::Command>(&*parsed);
         has_failed_ = has_failed_ || command == nullptr || !cluster_.Do(*command).ok();
-        script_ += line + "\n";
+        story_.commands += line + "\n";
     }
 
     void Hold(const std::string& filter) {
@@ -140,7 +171,7 @@ class StoryWriter {
         };
         while (is_busy()) cluster_.RunUntil(cluster_.now() + kMillisecond);
         if (cluster_.now() > start)
-            script_ += "run " + sim::PrintDuration(cluster_.now() - start) + "\n";
+            story_.commands += "run " + sim::PrintDuration(cluster_.now() - start) + "\n";
     }
 
     // The oldest message of type `Body` on a link, or null.
@@ -164,49 +195,79 @@ class StoryWriter {
     }
 
     void Say() {
-        if (!caption_.empty())
-            script_ += "say " + sim::PrintPhrase(InEveryLanguage(caption_)) + "\n";
-        caption_ = {};
+        is_step_over_ = false;
+        if (caption_.empty()) return;
+        story_.commands += "say " + sim::PrintPhrase(InEveryLanguage(caption_)) + "\n";
+        story_.steps.push_back(std::exchange(caption_, {}));
+    }
+
+    void Slide(const LocalizedText& title) {
+        Do("slide " + sim::PrintPhrase(InEveryLanguage(title)));
+        if (!shows_commands_) Do("hide commands");
+        Do(shows_commits_ ? "show logs terms commit" : "show logs terms");
     }
 
     void EndStep() {
         Settle();
-        if (!cluster_.network().empty()) {
-            Do("drop all");
-            Tell(_("Other messages are lost."));
-        }
+        if (!cluster_.network().empty()) Do("drop all");
         if (!std::exchange(holds_, {}).empty()) Do("release");
-        Say();
+        is_step_over_ = true;
     }
 
-    void SetUp(std::span<const std::string> names) {
-        constexpr MsgId kTitle = _("How this state arose");
-        script_ = std::string("# title: ") + kTitle.english() + "\n";
+    // ---- The parts of a story ----
+
+    void Begin(const MsgId& title) {
+        std::string& header = story_.header;
+        header = std::string("# title: ") + title.english() + "\n";
         for (std::size_t i = 1; i < Languages().size(); ++i) {
-            script_.append("# title-").append(Languages()[i]).append(": ");
-            script_.append(kTitle.In(static_cast<Language>(i))).append("\n");
+            header.append("# title-").append(Languages()[i]).append(": ");
+            header.append(title.In(static_cast<Language>(i))).append("\n");
         }
-        script_ += "# view: logs\n";
+        header += "# view: logs\n";
         Do("cluster " + std::to_string(goal_.size()));
+        for (std::size_t server = 0; server < std::min(names_.size(), goal_.size()); ++server) {
+            if (!names_[server].empty() && names_[server] != SlotName(server))
+                Do("name " + SlotName(server) + " " + sim::PrintText(names_[server]));
+        }
+    }
+
+    void DrawGoal() {
+        for (const GivenServer& given : goal_) Do(sim::Print(sim::SetInitialState{given, true}));
+        Slide(_("The goal"));
+        Tell(_("How can this state arise? Here is one history, term by term."));
+        Say();
+        Do("cluster " + std::to_string(goal_.size()));
+    }
+
+    void SetUp() {
         for (const char* const line :
              {"set noop off", "set client-sessions off", "set client-retry off",
               "set error-at-step-down on", "set latency 5ms", "hold timers"})
             Do(line);
-        for (std::size_t server = 0; server < std::min(names.size(), goal_.size()); ++server) {
-            if (!names[server].empty() && names[server] != SlotName(server))
-                Do("name " + SlotName(server) + " " + sim::PrintText(names[server]));
-        }
-        for (const GivenServer& given : goal_) {
-            for (Index index = 1; index <= given.last_index(); ++index) {
-                if (const LogCommand* const command = given.At(index)->command())
-                    operations_[{given.At(index)->term, index}] = command->operation;
+    }
+
+    void Play(std::span<const TermPlan> terms) {
+        Say();
+        story_.steps.clear();
+        for (const TermPlan& plan : terms) {
+            plan_ = &plan;
+            if (plan.term > 0 && !has_failed_) PlayTerm();
+            for (const std::size_t server : all_) {
+                if (plan.parts[server].is_last_term) has_ended_[server] = 1;
             }
         }
-        if (operations_.empty()) Do("hide commands");
-        Do("show logs terms commit");
-        Do("slide " + sim::PrintPhrase(InEveryLanguage(kTitle)));
-        Tell(_("All logs are empty. In this history, a new leader appends no no-op entry."));
+    }
+
+    std::optional<Story> End() {
+        is_step_over_ = false;
+        for (const std::size_t server : all_) {
+            const Log& log = node(server).log();
+            Do("expect log " + SlotName(server) + " " + TermList(log, log.last_index()));
+        }
         Say();
+        if (has_failed_) return std::nullopt;
+        story_.commands += "pause-here\n";
+        return story_;
     }
 
     // ---- Changes of role ----
@@ -248,7 +309,10 @@ class StoryWriter {
     void PrepareToCampaign(std::size_t server) {
         const std::string name = SlotName(server);
         StepDown(server);
-        if (has_commit_goals() && node(server).commit_index() > 0 && !HasFinalCommit(server)) {
+        const auto is_below = [&](const GivenServer& given) {
+            return given.has_commit() && given.commit < node(server).commit_index();
+        };
+        if (resets_commits_ && std::ranges::any_of(goal_, is_below) && !HasFinalCommit(server)) {
             Restart(server);
             Tell(_("{server} crashes and restarts."), {{"server", name}});
         }
@@ -354,12 +418,33 @@ class StoryWriter {
              {{"server", SlotName(server)}, {"other", SlotName(candidate)}});
     }
 
+    // Says which servers have refused their votes because of their logs, and why.
+    void TellRefusals(const Slots& later_term, const Slots& longer_log) {
+        if (!later_term.empty()) {
+            Tell(_("It is refused by {servers}, whose last entry has a later term."),
+                 {{"servers", SlotList(later_term)}});
+        }
+        if (!longer_log.empty()) {
+            Tell(_("It is refused by {servers}, whose log ends in the same term but is longer."),
+                 {{"servers", SlotList(longer_log)}});
+        }
+    }
+
     void Elect(std::size_t leader) {
         for (const std::size_t server : all_) {
             if (server == leader || !HasOpenVote(server)) continue;
             const bool grants = node(server).log().last() <= node(leader).log().last();
             if (grants != (goal_[server].vote == goal_[leader].server))
                 Hold(LinkFilter("RequestVote", leader, server));
+        }
+        Slots later_term;
+        Slots longer_log;
+        for (const std::size_t server : all_) {
+            const EntryId last = node(server).log().last();
+            if (last > node(leader).log().last() && has_ended_[server] == 0 &&
+                !holds_.contains(LinkFilter("RequestVote", leader, server)))
+                (last.term > node(leader).log().last().term ? later_term : longer_log)
+                    .push_back(server);
         }
         Do("timeout " + SlotName(leader));
         Settle();
@@ -373,13 +458,27 @@ class StoryWriter {
         Tell(voters == all_ ? _("{server} wins term {term} unanimously.")
                             : _("{server} wins term {term} with the votes of {voters}."),
              {{"server", SlotName(leader)}, {"term", plan_->term}, {"voters", SlotList(voters)}});
+        TellRefusals(later_term, longer_log);
+    }
+
+    // Whether `server` has been given as the leader of this term.
+    [[nodiscard]] bool IsElected(std::size_t server) const {
+        return node(server).role() == Role::kLeader && node(server).current_term() == plan_->term;
+    }
+
+    void GoOnLeading(std::size_t leader) {
+        Do("heartbeat " + SlotName(leader));
+        Settle();
+        Tell(_("{server} is still the leader of term {term}."),
+             {{"server", SlotName(leader)}, {"term", plan_->term}});
     }
 
     void PlayTerm() {
         Slots candidates = Losers();
-        for (const std::size_t server : candidates) PrepareToCampaign(server);
-        if (plan_->leader) PrepareToCampaign(*plan_->leader);
         if (candidates.empty() && !plan_->leader) return;
+        Slide(FormatText(_("Term {term}"), {{"term", plan_->term}}));
+        for (const std::size_t server : candidates) PrepareToCampaign(server);
+        if (plan_->leader && !IsElected(*plan_->leader)) PrepareToCampaign(*plan_->leader);
         for (const std::size_t server : all_) {
             if (has_ended_[server] != 0) Hold("-> " + SlotName(server));
         }
@@ -425,7 +524,8 @@ class StoryWriter {
                                      log.last() > node(leader).log().last());
             if (votes_late) stops.emplace_back(server, SharedLength(log, node(leader).log()) + 1);
             if (length && *length < base) stops.emplace_back(server, *length);
-            const bool is_current = log.last() == node(leader).log().last();
+            const bool is_current = log.last() == node(leader).log().last() &&
+                                    node(server).current_term() <= plan_->term;
             if (length ? *length >= base : is_current && !MustNotHear(server, leader))
                 followers[server] = length.value_or(base);
             if (votes_late || !followers.contains(server))
@@ -433,7 +533,11 @@ class StoryWriter {
         }
         if (!stops.empty() && cluster_.options().node.max_entries_per_append != 1)
             Do("set max-entries 1");
-        Elect(leader);
+        if (IsElected(leader)) {
+            GoOnLeading(leader);
+        } else {
+            Elect(leader);
+        }
         for (const auto& [server, length] : stops) {
             Release(LinkFilter("AppendEntries", leader, server));
             Do("run until log " + SlotName(server) + " " + TermList(node(leader).log(), length));
@@ -523,7 +627,11 @@ class StoryWriter {
                                       : FormatText(_("{first}; {second}"),
                                                    {{"first", extents}, {"second", extent}});
         }
-        if (!extents.empty()) Tell(_("Its log reaches {servers}."), {{"servers", extents}});
+        if (!extents.empty()) {
+            Tell(_("Its log reaches {servers}."), {{"servers", extents}});
+        } else if (all_.size() > 1 && node(leader).log().last() != old_logs[leader].last()) {
+            Tell(_("No other log changes."));
+        }
         if (!overwritten.empty())
             Tell(_("That overwrites entries on {servers}."), {{"servers", SlotList(overwritten)}});
     }
@@ -572,13 +680,19 @@ class StoryWriter {
     }
 
     std::span<const GivenServer> goal_;
+    std::span<const std::string> names_;
+    bool resets_commits_ = false;
+    bool shows_commands_ = false;
+    bool shows_commits_ = false;
     Slots all_{};
     std::map<EntryId, Operation> operations_{};  // The commands that the goal shows.
     int filler_count_ = 0;                       // The commands that were made up.
 
     sim::Cluster cluster_{};
-    std::string script_{};
+    Story story_{};
     LocalizedText caption_{};
+    // `caption_` is written before the next command. Until then, a closing sentence can join it.
+    bool is_step_over_ = false;
     bool has_failed_ = false;
     const TermPlan* plan_ = nullptr;  // Of the term that is being played.
     std::vector<std::uint8_t> has_ended_;
@@ -588,21 +702,30 @@ class StoryWriter {
 
 }  // namespace
 
-std::optional<std::string> WriteStory(std::span<const GivenServer> goal,
-                                      std::span<const std::string> names,
-                                      std::span<const TermPlan> history) {
-    std::optional<std::string> text = StoryWriter(goal).Write(names, history);
-    if (!text) return std::nullopt;
-    // The reader gets the text, so that is what must lead to the goal.
-    auto script = sim::ParseScript(*text);
-    if (!std::holds_alternative<sim::Script>(script)) return std::nullopt;
-    sim::History replay;
-    sim::ScriptRunner runner(std::get<sim::Script>(std::move(script)));
-    while (!runner.finished(replay) && !runner.problem()) {
-        runner.RunSlice(replay);
-        replay.ClearEvents();
-    }
-    return !runner.problem() && ShowsGoal(replay.cluster(), goal) ? text : std::nullopt;
+std::optional<Story> WriteHistory(std::span<const GivenServer> goal,
+                                  std::span<const std::string> names,
+                                  std::span<const TermPlan> history) {
+    std::optional<Story> story = StoryWriter(goal, names).History(history, false);
+    if (!story && std::ranges::any_of(goal, &GivenServer::has_commit))
+        story = StoryWriter(goal, names).History(history, true);
+    const auto shows_goal = [&](const sim::Cluster& cluster) { return ShowsGoal(cluster, goal); };
+    return story && Replays(*story, shows_goal) ? story : std::nullopt;
+}
+
+std::optional<Story> WriteLoss(std::span<const GivenServer> table,
+                               std::span<const std::string> names, std::span<const TermPlan> terms,
+                               std::span<const EntryId> lost, const LocalizedText& description) {
+    std::vector<GivenServer> no_goal;
+    for (const GivenServer& given : table) no_goal.push_back({given.server});
+    const std::optional<Story> story = StoryWriter(no_goal, names).Loss(table, terms, description);
+    const auto has_lost_all = [&](const sim::Cluster& cluster) {
+        return cluster.violations().empty() &&
+               std::ranges::none_of(cluster.servers(), [&](const sim::Server& server) {
+                   return std::ranges::any_of(
+                       lost, [&](EntryId entry) { return server.node().log().Matches(entry); });
+               });
+    };
+    return story && Replays(*story, has_lost_all) ? story : std::nullopt;
 }
 
 }  // namespace raft::verify

@@ -1,22 +1,42 @@
-// Turns the history that `TermSearch` found into a script with one caption for each term.
+// Turns a run that is planned term by term into a script with one slide for each term.
 #pragma once
 
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
+#include "raft/base/i18n.h"
 #include "raft/sim/cluster/given_state.h"
 #include "raft/verify/reconstruct/term_search.h"
 
 namespace raft::verify {
 
-// Returns a script that leads from a new cluster to `goal`, or nullopt if following `history` does
-// not. The script has been replayed, and its last state compared with `goal`. Of an entry, the term
-// is compared, and the command if it is one that a client can send.
-//
-// `names` has one element for each server, or none. REQUIRES: the logs begin at index 1.
-[[nodiscard]] std::optional<std::string> WriteStory(std::span<const sim::GivenServer> goal,
-                                                    std::span<const std::string> names,
-                                                    std::span<const TermPlan> history);
+// A run whose script has been parsed and replayed, and has ended as planned.
+struct Story {
+    std::string header{};                // The comments that give the script its title and view.
+    std::string commands{};              // They begin with `cluster`, so they can follow others.
+    std::vector<LocalizedText> steps{};  // The captions after the opening ones.
+
+    [[nodiscard]] std::string script() const { return header + commands; }
+};
+
+// In both functions, `names` has one element for each server, or none. REQUIRES: the logs begin at
+// index 1.
+
+// Returns a story that draws `goal` and then leads to it from a new cluster, or nullopt if
+// following `history` does not. Of an entry, the term is compared, and the command if it is one
+// that a client can send.
+[[nodiscard]] std::optional<Story> WriteHistory(std::span<const sim::GivenServer> goal,
+                                                std::span<const std::string> names,
+                                                std::span<const TermPlan> history);
+
+// Returns a story that begins with `table` and follows `terms`, or nullopt if some log then still
+// has one of the `lost` entries. `description` names them, as in "entry 3 (term 2)".
+[[nodiscard]] std::optional<Story> WriteLoss(std::span<const sim::GivenServer> table,
+                                             std::span<const std::string> names,
+                                             std::span<const TermPlan> terms,
+                                             std::span<const EntryId> lost,
+                                             const LocalizedText& description);
 
 }  // namespace raft::verify

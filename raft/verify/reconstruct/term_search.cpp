@@ -1,4 +1,37 @@
 // A depth-first search over terms, in passes that allow more and more unusual histories.
+//
+// The model. A server ignores messages of earlier terms, so the steps of any run can be sorted by
+// term without changing any server's view. One term then consists of:
+//
+// - An election, or none. The leader's log is at least as up-to-date as the logs of a majority at
+//   the start of the term (`AddElections`).
+// - Appends. The leader sends entries while it writes them, so after a crash it may keep any number
+//   of its own.
+// - Replication. Each other server keeps its log, or takes a prefix of the leader's log that is not
+//   a prefix of its own (`AddReplication`).
+//
+// A server with a given currentTerm takes no part in later terms. Its vote and role constrain only
+// that last term (`RestrictEnding`). A vote may also be granted late, after the leader has
+// overwritten the voter's log (`RestrictVoter`).
+//
+// The goal's logs form a tree, which fixes the log with which each of its terms was won. Once the
+// leaders and their voters are chosen, the servers no longer depend on each other. A state thus
+// holds a set of possible logs for each server, and replication needs no branching. A state whose
+// sets are all contained in those of an earlier state is skipped (`IsNew`).
+//
+// Why an exhausted search is a proof. The last pass covers every run, because it errs only towards
+// allowing more. A change to it must keep that property:
+//
+// - Entries that no log keeps are transient. All transient entries of a term become one, which a
+//   server may receive even if it already has it.
+// - All terms beyond the goal's highest become one term that may repeat, and whose entries are
+//   equally up-to-date. The number of states is then finite.
+// - Commit indexes are checked only by a necessary condition: some leader's own entry, at or after
+//   that index, is on a majority and in every later leader's log (`FindCommitSource`).
+//
+// A history from this pass may fail its replay. The answer is then unknown, as it is when the work
+// limit or a size limit is reached. The limits count work, not time. The earlier passes prove
+// nothing, so they may leave out any move.
 
 #include "raft/verify/reconstruct/term_search.h"
 

@@ -18,12 +18,14 @@
 #include "render/views/cluster_display.h"
 #include "render/views/screen.h"
 #include "render/views/views.h"
+#include "render/widgets/icons.h"
 
 namespace render::views {
 
 namespace {
 
 namespace sim = raft::sim;
+using raft::verify::EntryFate;
 using raft::verify::Reconstruction;
 using sim::TableColumn;
 using RuleField = sim::BrokenRule::Place::Field;
@@ -42,7 +44,8 @@ enum class EditorItem : std::uint8_t {
     kClear,
     kUndo,
     kOptimize,
-    kReconstruct,
+    kPlayLoss,
+    kAnswerKey,
     kRun,
     kFigure,
     kLink,
@@ -55,7 +58,7 @@ constexpr std::array<MsgId, kItemsPerRow - 1> kColumnTitles{
 
 struct EditorFocus {
     EditorItem item = EditorItem::kLog;
-    std::size_t row = 0;  // 0 outside the table.
+    std::size_t row = 0;  // For `kPlayLoss`, which run it plays. Otherwise 0 outside the table.
 
     [[nodiscard]] bool is_cell() const { return item <= EditorItem::kCommit; }
     [[nodiscard]] bool is_field() const { return is_cell() || item == EditorItem::kFirstIndex; }
@@ -79,9 +82,12 @@ struct EditorState {
     // The commands that turn that into `disk_draft.table`.
     std::vector<sim::Command> edit_commands{};
 
+    std::optional<sim::StateTable> loaded_table{};  // Of the open cluster, as last loaded.
+    raft::verify::TableOrigin loaded_origin{};
     std::optional<sim::StateTable> reconstructed_table{};  // Of `AnalysisJobs::reconstruction`.
     bool is_optimized = false;                             // See `sim::ScriptOfTable`.
 
+    float body_height = 0;  // Of the table and all above it, in the last frame.
     EditorFocus focus{};
     bool is_focus_pending = false;         // `focus` has yet to take the keyboard.
     std::vector<EditorFocus> tab_order{};  // The items of the last frame, in the order of Tab.
@@ -162,6 +168,8 @@ struct VerdictLine {
     std::string text{};
     FontKind font = FontKind::kRegular;
     Color color{};
+    const raft::verify::Story* run = nullptr;  // If set, a button below the text plays it.
+    bool begins_column = false;                // If the page is wide enough for two.
 };
 
 class StateEditorPage {
@@ -198,7 +206,8 @@ class StateEditorPage {
         const float buttons_top = area.max.y + theme_.spacing.small -
                                   button_rows * (control_height_ + theme_.spacing.small);
         const std::vector<VerdictLine> verdict = WithPasteReport(Verdict());
-        const float verdict_top = buttons_top - theme_.spacing.small - VerdictHeight(verdict, area);
+        const float verdict_top = buttons_top - theme_.spacing.small -
+                                  VerdictHeight(verdict, {area.min, {area.max.x, buttons_top}});
         const Rect body{area.min,
                         {area.max.x, std::max(verdict_top - theme_.spacing.small, area.min.y + 1)}};
         DrawBody(body);
@@ -245,6 +254,8 @@ class StateEditorPage {
 
     void LoadCluster() {
         pending_table_ = sim::TableOf(view_.cluster, DisplayNames(view_));
+        state_.loaded_table = pending_table_;
+        state_.loaded_origin = raft::verify::OriginOf(view_.cluster);
         if (pending_table_) return;
         view_.ui.toast_text =
             view_.Say(_("The table cannot hold this cluster: it is imported, "
@@ -255,7 +266,9 @@ class StateEditorPage {
         Parse();
         if (!ready()) return;
         state_.reconstructed_table = table_;
-        view_.PostIntent(StartReconstruction{parsed().entered, parsed().names});
+        const auto origin = state_.loaded_table == table_ ? state_.loaded_origin
+                                                          : raft::verify::TableOrigin::kEntered;
+        view_.PostIntent(StartReconstruction{parsed().entered, parsed().names, origin});
         view_.ui.needs_another_frame = true;
     }
 
@@ -310,6 +323,12 @@ class StateEditorPage {
         const bool is_runnable = parsed().broken_rules.empty();
         PutOnStage(view_.ui, is_runnable ? ViewById("ring") : ViewById("logs"));
         view_.PostIntent(OpenState{TableScript(), is_runnable});
+    }
+
+    void Play(const raft::verify::Story& story) const {
+        Close();
+        PutOnStage(view_.ui, ViewById("logs"));
+        view_.PostIntent(OpenState{.script_text = story.script(), .is_story = true});
     }
 
     void OpenFigure() const {
@@ -430,14 +449,15 @@ class StateEditorPage {
     }
 
     // Draws a button at the left end of `free_area`, and removes it from `free_area`.
-    bool NextButton(EditorItem item, Rect& free_area, const MsgId& label, ButtonStyle style) {
+    bool NextButton(EditorItem item, Rect& free_area, const MsgId& label, ButtonStyle style,
+                    std::size_t row = 0) {
         const TextStyle text_style{{}, theme_.font_size.small, FontKind::kSemiBold};
         const float width =
             WindowCanvas(view_).MeasureText(view_.Say(label), text_style).x +
             2 * (is_narrow_ || style.borderless ? theme_.spacing.small : theme_.spacing.large);
         const Rect rect{free_area.min, {free_area.min.x + width, free_area.max.y}};
         free_area.min.x = rect.max.x + (style.borderless ? 0 : theme_.spacing.small);
-        return Button({item}, rect, view_.Say(label), style);
+        return Button({item, row}, rect, view_.Say(label), style);
     }
 
     // ---- Above the table ----
@@ -600,6 +620,22 @@ class StateEditorPage {
             box.width() + theme_.spacing.tight);
     }
 
+    [[nodiscard]] EntryFate FateOf(raft::EntryId entry) const {
+        if (reconstruction_ == nullptr) return EntryFate::kUnknown;
+        const auto& fates = reconstruction_->entries().fates;
+        return fates.contains(entry) ? fates.at(entry) : EntryFate::kUnknown;
+    }
+
+    void DrawFate(Canvas& canvas, EntryFate fate, const Rect& box) const {
+        if (fate == EntryFate::kUnknown) return;
+        const bool is_safe = fate == EntryFate::kSafe;
+        const float radius = 6 * theme_.scale;
+        const Vec2 center = Vec2{box.max.x, box.min.y} + Vec2{-radius, radius} * 0.5F;
+        canvas.Disc(center, radius, is_safe ? theme_.success : theme_.alarm);
+        DrawIcon(canvas, is_safe ? Icon::kCheck : Icon::kCross, center, 1.5F * radius,
+                 theme_.panel_fill);
+    }
+
     // Draws the log of `row` as the editor has understood it.
     void DrawPicture(std::size_t row, float top) const {
         ImguiCanvas canvas = WindowCanvas(view_);
@@ -612,7 +648,10 @@ class StateEditorPage {
                 std::ranges::any_of(parsed().errors, [&](const sim::TableError& error) {
                     return error.row == row && error.entry_position == index - given.first_index;
                 });
-            if (const raft::Entry* const entry = given.At(index)) DrawEntry(canvas, *entry, box);
+            if (const raft::Entry* const entry = given.At(index)) {
+                DrawEntry(canvas, *entry, box);
+                DrawFate(canvas, FateOf({entry->term, index}), box);
+            }
             if (has_parse_error) {
                 canvas.Text(
                     box.center(), "?",
@@ -754,7 +793,9 @@ class StateEditorPage {
             y = DrawTools({column.cursor, {right, y + control_height_}}) + theme_.spacing.small;
         LayOutRow(corner.x, right);
         LayOutEntries();
-        ImGui::SetCursorScreenPos({corner.x, DrawTable(y)});
+        y = DrawTable(y);
+        state_.body_height = y - corner.y + theme_.spacing.medium;
+        ImGui::SetCursorScreenPos({corner.x, y});
         ImGui::Dummy({1, theme_.spacing.tight});
         EndPanel();
         if (pending_table_) Replace(std::move(*pending_table_));
@@ -795,7 +836,9 @@ class StateEditorPage {
             footnote = reconstruction_->assumptions();
         } else if (marked_rules().empty()) {
             add_heading(_("This state breaks none of the rules that the editor checks."), color);
-            footnote = _("Choose Reconstruct to find out whether a run of Raft can reach it.");
+            footnote =
+                _("Choose Answer key to find out whether these logs can occur, who can be elected, "
+                  "and which entries are safe.");
         } else {
             add_heading(_("This state is impossible. It can be drawn, but not run."), color);
         }
@@ -805,7 +848,34 @@ class StateEditorPage {
                 raft::LocalizedText(translator.Relabel(rule.explanation.In(language))));
         if (!footnote.empty())
             lines.push_back({footnote.In(language), FontKind::kRegular, theme_.text_muted});
+        if (reconstruction_ != nullptr && reconstruction_->done()) AddAnswerKey(translator, lines);
         return lines;
+    }
+
+    void AddAnswerKey(const Translator& translator, std::vector<VerdictLine>& lines) const {
+        const auto add = [&](const raft::LocalizedText& text, VerdictLine line) {
+            line.text = translator.Relabel(text.In(view_.ui.language));
+            if (!text.empty()) lines.push_back(std::move(line));
+        };
+        const VerdictLine body{.color = theme_.text};
+        const raft::verify::ElectionKey& elections = reconstruction_->elections();
+        const raft::verify::EntryKey& entries = reconstruction_->entries();
+        add(reconstruction_->caveat(), body);
+        if (!elections.paragraphs.empty())
+            add(raft::verify::kElectionQuestion, {{}, FontKind::kSemiBold, theme_.text});
+        for (const raft::LocalizedText& paragraph : elections.paragraphs) add(paragraph, body);
+        if (entries.paragraphs.empty() && entries.losses.empty()) return;
+        add(raft::verify::kEntryQuestion,
+            {{}, FontKind::kSemiBold, theme_.text, nullptr, !entries.fates.empty()});
+        for (const raft::LocalizedText& paragraph : entries.paragraphs) add(paragraph, body);
+        for (const raft::verify::EntryLoss& loss : entries.losses)
+            add(loss.text, {.color = theme_.text, .run = &loss.run});
+        if (entries.fates.empty()) return;
+        add(raft::FormatText(_("{first} {second}"),
+                             {{"first", _("In the table, a check mark means safe, and a cross "
+                                          "means that the entry can be lost.")},
+                              {"second", entries.assumptions}}),
+            {.color = theme_.text_muted});
     }
 
     // Warnings come first, because the verdict is only about what was pasted.
@@ -824,52 +894,83 @@ class StateEditorPage {
         return lines;
     }
 
-    [[nodiscard]] float VerdictWidth(const Rect& area) const {
-        return area.width() - 2 * theme_.spacing.medium;
+    // Returns the rectangle of each line, relative to the corner of the verdict's `area`.
+    [[nodiscard]] std::vector<Rect> LayOutVerdict(const std::vector<VerdictLine>& lines,
+                                                  const Rect& area) const {
+        const float margin = theme_.spacing.medium;
+        const bool has_two_columns = area.width() > 1000 * theme_.scale &&
+                                     std::ranges::any_of(lines, &VerdictLine::begins_column);
+        const float width = (area.width() - margin) / (has_two_columns ? 2 : 1) - margin -
+                            ImGui::GetStyle().ScrollbarSize;
+        const float top = theme_.spacing.small + theme_.spacing.hairline;
+        std::vector<Rect> rects;
+        Vec2 corner{margin, top};
+        for (const VerdictLine& line : lines) {
+            if (has_two_columns && line.begins_column) corner = {area.width() / 2, top};
+            const float height = WrappedHeight(view_, line.text, line.font, TextSize(line), width) +
+                                 (line.run != nullptr ? control_height_ : 0);
+            rects.push_back({corner, corner + Vec2{width, height}});
+            corner.y += height + theme_.spacing.tight;
+        }
+        return rects;
     }
 
-    // A long verdict scrolls, so that it leaves most of the page to the table.
+    [[nodiscard]] float TextSize(const VerdictLine& line) const {
+        return line.color == theme_.text_muted ? theme_.font_size.small : theme_.font_size.body;
+    }
+
+    [[nodiscard]] float BottomOf(const std::vector<Rect>& rects) const {
+        const auto bottom = [](const Rect& rect) { return rect.max.y; };
+        return bottom(std::ranges::max(rects, {}, bottom)) + theme_.spacing.small;
+    }
+
+    // A long verdict takes the part of `area` that the table leaves, or else scrolls.
     [[nodiscard]] float VerdictHeight(const std::vector<VerdictLine>& lines,
                                       const Rect& area) const {
-        float height = 2 * theme_.spacing.small;
-        for (const VerdictLine& line : lines) {
-            height +=
-                theme_.spacing.tight + WrappedHeight(view_, line.text, line.font,
-                                                     theme_.font_size.body, VerdictWidth(area));
-        }
-        return Clamp(area.height() * 0.3F, 1.0F, height);
+        const float share = reconstruction_ != nullptr ? 0.45F : 0.3F;
+        const float room = area.height() - state_.body_height - 2 * theme_.spacing.small;
+        return Clamp(std::max(area.height() * share, room), 1.0F,
+                     BottomOf(LayOutVerdict(lines, area)));
     }
 
-    void DrawVerdict(const std::vector<VerdictLine>& lines, const Rect& area) const {
+    void DrawVerdict(const std::vector<VerdictLine>& lines, const Rect& area) {
         const bool is_error = lines.front().color == theme_.alarm;
         BeginPanel("###state-verdict", area, is_error ? theme_.alarm_soft : theme_.stage_fill,
                    true);
         const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
-        TextColumn column{
-            view_,
-            corner + Vec2{theme_.spacing.medium, theme_.spacing.small + theme_.spacing.hairline},
-            VerdictWidth(area), theme_.spacing.tight};
-        for (const VerdictLine& line : lines)
-            column.AddParagraph(line.text, line.font, theme_.font_size.body, line.color);
-        ImGui::SetCursorScreenPos(ToImgui(column.cursor));
+        const std::vector<Rect> rects = LayOutVerdict(lines, area);
+        for (std::size_t i = 0, run_count = 0; i < lines.size(); ++i) {
+            const VerdictLine& line = lines[i];
+            const Rect rect{corner + rects[i].min, corner + rects[i].max};
+            DrawWrappedText(view_, rect.min, line.text, line.font, TextSize(line), line.color,
+                            rect.width());
+            if (line.run == nullptr) continue;
+            Rect free_area{{rect.min.x, rect.max.y - control_height_ + theme_.spacing.tight},
+                           rect.max};
+            if (NextButton(EditorItem::kPlayLoss, free_area, _("Play this run"), {}, run_count++))
+                Play(*line.run);
+        }
+        ImGui::SetCursorScreenPos(
+            ToImgui(corner + Vec2{0, BottomOf(rects) - theme_.spacing.tight}));
         ImGui::Dummy({0, 0});
         EndPanel();
     }
 
-    void DrawReconstructButton(Rect& free_area) {
+    void DrawAnswerKeyButton(Rect& free_area) {
         const bool has_story = HasAnswer(Reconstruction::Answer::kReachable);
         const MsgId label = has_story        ? _("Play the history")
                             : is_searching() ? _("Cancel")
-                                             : _("Reconstruct");
-        const bool pressed = NextButton(EditorItem::kReconstruct, free_area, label,
+                                             : _("Answer key");
+        const bool pressed = NextButton(EditorItem::kAnswerKey, free_area, label,
                                         {.primary = has_story, .enabled = ready()});
-        TooltipForLastItem(view_, view_.Say(_("Find out how this state could have arisen.")));
+        TooltipForLastItem(view_,
+                           view_.Say(has_story ? _("Find out how this state could have arisen.")
+                                               : _("Tells whether these logs can occur, who can be "
+                                                   "elected, and which entries are safe.")));
         if (!pressed) return;
         if (is_searching()) return view_.PostIntent(CancelReconstruction{});
         if (!has_story) return StartSearch();
-        Close();
-        PutOnStage(view_.ui, ViewById("logs"));
-        view_.PostIntent(OpenState{.script_text = reconstruction_->script(), .is_story = true});
+        Play(reconstruction_->history());
     }
 
     void DrawOptimizeButton(Rect& free_area) {
@@ -884,7 +985,7 @@ class StateEditorPage {
 
     void DrawButtons(const Rect& area) {
         Rect free_area{area.min, {area.max.x, area.min.y + control_height_}};
-        if (!edits_disks_) DrawReconstructButton(free_area);
+        if (!edits_disks_) DrawAnswerKeyButton(free_area);
         if (!edits_disks_ && is_narrow_) {
             DrawOptimizeButton(free_area);
             free_area = {{area.min.x, area.max.y - control_height_}, area.max};

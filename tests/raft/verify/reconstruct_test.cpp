@@ -66,16 +66,21 @@ std::string ReportFor(const State& state) {
 
 // Runs the story, and compares its end with `goal` without the help of the code under test.
 void CheckStoryOf(const State& goal) {
-    const std::string report = ReportFor(goal);
-    INFO(TextOf(goal), report);
-    REQUIRE(report.starts_with("# Reachable"));
+    Reconstruction job(goal);
+    job.Finish();
+    INFO(TextOf(goal), job.Report(Language::kEnglish));
+    REQUIRE(job.answer() == Answer::kReachable);
     Cluster cluster;
-    const Script script = std::get<Script>(ParseScript(report));
+    const Script script = std::get<Script>(ParseScript(job.history().script()));
+    // The first cluster only draws the goal.
+    int cluster_count = 0;
     for (const Script::Line& line : script.lines) {
+        cluster_count += line.command.Is<MakeCluster>() ? 1 : 0;
         for (const char* const forbidden : {"given", "edit", "inject", "wipe", "break"})
-            CHECK_FALSE(line.text.starts_with(forbidden));
+            CHECK_FALSE((cluster_count > 1 && line.text.starts_with(forbidden)));
         REQUIRE(cluster.Do(line.command).ok());
     }
+    CHECK(cluster_count == 2);
     CHECK(cluster.violations().empty());
     for (const GivenServer& given : goal) {
         const Node& node = cluster.server(given.server).node();
@@ -202,13 +207,21 @@ TEST_CASE("reconstruct: a history has the unusual steps that its state needs, an
         CHECK(ordinary.find(step) == std::string::npos);
     }
     CHECK(ordinary.find("crash") == std::string::npos);
+    CHECK(ReportFor(Given({"log [1] commit 1", "log [1 2]", "log [1]"})).find("crash") ==
+          std::string::npos);
+    const std::string figure_7 = ReportFor(Given(kTextbookStates.at("Figure 7")));
+    CHECK(figure_7.find("It is refused by S5, whose last entry has a later term. It is refused by "
+                        "S4, whose log ends in the same term but is longer.") != std::string::npos);
     CHECK(ReportFor(Given({"log [1:k=7 1:-k]"})).find("put k 7 to S1\ndelete k to S1") !=
           std::string::npos);
 }
 
 TEST_CASE("reconstruct: an unreachable state has a reason and marked cells") {
     const std::pair<std::vector<std::string>, const char*> cases[] = {
-        {{"log [1]", "log [2]", "log [3]"}, "The leader of term 3 was elected with an empty log"},
+        {{"log [1]", "log [2]", "log [3]"},
+         "Term 3 begins at index 1 on S3, so its leader was elected with an empty log"},
+        {{"log [1]", "log [2]", "log [3]"},
+         "(entry 1 of S1, entry 1 of S2), and would refuse. That leaves 1 of the 2 votes needed."},
         {{"log [1 3]", "log [2 3]", "log []"}, "Log Matching"},
         {{"term 2 log [1] commit 1", "log [1 3]", "log [1 3]", "log [1 3]", "log [2]"},
          "There is no such entry"},

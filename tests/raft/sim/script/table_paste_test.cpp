@@ -107,7 +107,7 @@ TEST_CASE("paste: names and commands") {
     CheckPaste("Server\tLog\n1\t1 2\n2\t1", "1|1 2; 2|1");
     CheckPaste("\t5\t6\n1\t1\t2\n2\t1", "5; 1|1 2; 2|1");
     CheckPaste("Log\t5\t6\nP\t1\t2\nQ\t1", "5; P|1 2; Q|1");
-    CheckPaste("Alice 1 1\nBob 1\nCarol", "Alice|1 1; Bob|1; Carol");
+    CheckPaste("Alice 1 1\nBob 1\nCarol", "Alice|1 1; Bob|1; Carol", {"“Carol”"});
     CheckPaste("leader 1 1\n(a) 1\n(b)", "leader|1 1||||L; (a)|1; (b)");
     CheckPaste("S1\t\"1\nadd\"\t2 mov\nS2\t1\t\nS3\t\t", "S1|1:add 2:mov; S2|1; S3");
     CheckPaste("S1 & \\makecell{1\\\\add} & 2 $x\\gets3$\\\\ S2 & -- & 2",
@@ -141,6 +141,17 @@ TEST_CASE("paste: a line, column or role that is not understood is named") {
     StateTable table;
     CHECK(PasteIntoTable(table, 0, TableColumn::kLog, rows)->warnings.size() == 1);
     CHECK(table.rows.size() == kTableRowsMax);
+}
+
+TEST_CASE("paste: the headings and side labels of lecture notes and slides") {
+    for (const std::string label : {"<- log entry #", "← index", "(log index)"})
+        CheckPaste("    10 11 12  " + label + "\nS1:  3\nS2:  3  3  4", "10; S1|3; S2|3 3 4");
+    CheckPaste("leader for term 7 1 1 4\npossible\nfollowers\n(a) 1 1\nMissing\n(b) 1\nExtraneous",
+               "leader|1 1 4|7|||L; (a)|1 1; (b)|1",
+               {"“possible” was left out", "“followers” was left out", "“Missing” was left out",
+                "“Extraneous” was left out"});
+    CheckPaste("Alice 1 1\nMissing\nBob 1", "Alice|1 1; Missing; Bob|1",
+               {"“Missing” was read as a server"});
 }
 
 TEST_CASE("paste: a table that cannot be read changes nothing") {

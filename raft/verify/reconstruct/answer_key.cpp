@@ -1,0 +1,214 @@
+// Counts the votes for each server, picks the runs that lose entries, and words both answers.
+
+#include "raft/verify/reconstruct/answer_key.h"
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <utility>
+
+#include "raft/sim/cluster/table_completion.h"
+#include "raft/sim/events/translator.h"
+#include "raft/verify/reconstruct/entry_safety.h"
+
+namespace raft::verify {
+
+namespace {
+
+using KeyTable = std::span<const sim::GivenServer>;
+
+LocalizedText FollowedBy(const LocalizedText& first, const LocalizedText& second) {
+    return FormatText(_("{first} {second}"), {{"first", first}, {"second", second}});
+}
+
+// ---- Elections ----
+
+LocalizedText DescribeCandidacy(const Candidacy& candidacy, const std::vector<NodeId>& equals,
+                                EntryId last) {
+    const LocalizedText servers = FormatText(
+        last.index == 0 ? _("{servers} (empty log)") : _("{servers} (term {term}, index {index})"),
+        {{"servers", sim::ListOfServers(equals)}, {"term", last.term}, {"index", last.index}});
+    return FormatText(
+        candidacy.refusers.empty() ? _("{servers} can win: no server would refuse.")
+        : candidacy.wins()
+            ? _("{servers} can win: {voters} would vote yes, and {refusers} would refuse.")
+            : _("{servers} cannot win: only {voters} would vote yes, and {refusers} would refuse."),
+        {{"servers", servers},
+         {"voters", sim::ListOfServers(candidacy.voters)},
+         {"refusers", sim::ListOfServers(candidacy.refusers)}});
+}
+
+// ---- Entries ----
+
+bool HoldsEntry(const sim::GivenServer& given, EntryId entry) {
+    return given.At(entry.index) != nullptr && given.At(entry.index)->term == entry.term;
+}
+
+std::vector<EntryId> EntriesWith(const EntryKey& key, EntryFate fate) {
+    std::vector<EntryId> entries;
+    for (const auto& [entry, its_fate] : key.fates) {
+        if (its_fate == fate) entries.push_back(entry);
+    }
+    return entries;
+}
+
+// "entries 3 to 6 (term 2) and entry 7 (term 4)". REQUIRES: `entries` is sorted.
+LocalizedText ListOfEntries(const std::vector<EntryId>& entries) {
+    std::vector<LocalizedText> ranges;
+    for (std::size_t first = 0, last = 0; first < entries.size(); first = ++last) {
+        const Term term = entries[first].term;
+        while (last + 1 < entries.size() &&
+               entries[last + 1] == EntryId{term, entries[last].index + 1})
+            ++last;
+        ranges.push_back(FormatText(
+            first == last ? _("entry {first} (term {term})")
+                          : _("entries {first} to {last} (term {term})"),
+            {{"first", entries[first].index}, {"last", entries[last].index}, {"term", term}}));
+    }
+    return sim::JoinWithAnd(ranges);
+}
+
+// States the invariant of entry_safety.cpp for this table.
+LocalizedText WhySafe(KeyTable table, const SafePrefix& prefix) {
+    const auto has_prefix = [&](const sim::GivenServer& given) {
+        const Term term = table[prefix.guards.front()].At(prefix.length)->term;
+        return HoldsEntry(given, {term, prefix.length});
+    };
+    if (std::ranges::all_of(table, has_prefix)) {
+        return FormatText(_("All logs agree up to index {index}, so every leader has that part."),
+                          {{"index", prefix.length}});
+    }
+    std::vector<NodeId> guards;
+    for (const std::size_t server : prefix.guards) guards.push_back(table[server].server);
+    LocalizedText reason = FormatText(
+        _("{guards} agree up to index {index}, and every majority includes one of them. No leader "
+          "can cut their logs back further than to entry {floor} (term {term}), which is more "
+          "up-to-date than any other log. So no server can ever win without that part."),
+        {{"guards", sim::ListOfServers(guards)},
+         {"index", prefix.length},
+         {"floor", prefix.floor.index},
+         {"term", prefix.floor.term}});
+    if (guards.size() == 1) {
+        reason = FormatText(_("Every majority includes {server}, which votes only for a log that "
+                              "contains its own."),
+                            {{"server", PrintServer(guards.front())}});
+    }
+    for (const sim::GivenServer& given : table) {
+        if (given.role != Role::kLeader || has_prefix(given)) continue;
+        reason = FollowedBy(
+            reason, FormatText(_("{server} still leads term {term}, but is rejected by {guards}."),
+                               {{"server", PrintServer(given.server)},
+                                {"term", given.term},
+                                {"guards", sim::ListOfServers(guards)}}));
+    }
+    return reason;
+}
+
+LocalizedText HowLost(KeyTable table, const Takeover& takeover) {
+    const TermPlan& first = takeover.terms.front();
+    const sim::GivenServer& first_leader = table[*first.leader];
+    const bool goes_on = first_leader.role == Role::kLeader && first_leader.term == first.term;
+    const bool appends = first.parts[*first.leader].length.has_value();
+    const MsgId sentence =
+        takeover.terms.size() == 1
+            ? (goes_on ? _("{server} is the leader, and can overwrite every copy.")
+                       : _("{server} can win now, and overwrite every copy."))
+        : goes_on && appends
+            ? _("{leader} can still append as the leader of term {term}. After that, {server} can "
+                "come to win, and overwrite every copy.")
+            : _("{server} cannot win now, but a leader can make other logs less up-to-date by "
+                "repairing them in part. {server} can then win, and overwrite every copy.");
+    return FormatText(sentence, {{"server", PrintServer(table[takeover.winner].server)},
+                                 {"leader", PrintServer(first_leader.server)},
+                                 {"term", first.term}});
+}
+
+// Gives each undecided entry the shortest run that loses it. Of equally long runs, the one that
+// loses most comes first, which keeps their number small.
+void AddLosses(KeyTable table, std::span<const std::string> names, EntryKey& key) {
+    const auto lost_in = [&](const Takeover& takeover) {
+        std::vector<EntryId> entries = EntriesWith(key, EntryFate::kUnknown);
+        std::erase_if(entries,
+                      [&](EntryId entry) { return HoldsEntry(table[takeover.winner], entry); });
+        return entries;
+    };
+    for (std::vector<Takeover> takeovers = PlanTakeovers(table); !takeovers.empty();) {
+        const auto best = std::ranges::min_element(takeovers, {}, [&](const Takeover& takeover) {
+            return std::pair(takeover.terms.size(), -std::ssize(lost_in(takeover)));
+        });
+        const Takeover takeover = *best;
+        takeovers.erase(best);
+        const std::vector<EntryId> entries = lost_in(takeover);
+        if (entries.empty()) continue;
+        const LocalizedText list = ListOfEntries(entries);
+        std::optional<Story> run = WriteLoss(table, names, takeover.terms, entries, list);
+        if (!run) continue;
+        for (const EntryId entry : entries) key.fates[entry] = EntryFate::kCanBeLost;
+        const LocalizedText verdict = FormatText(_("Can be lost: {entries}."), {{"entries", list}});
+        key.losses.push_back(
+            {entries, FollowedBy(verdict, HowLost(table, takeover)), std::move(*run)});
+    }
+}
+
+}  // namespace
+
+ElectionKey AnswerElections(KeyTable table) {
+    std::map<EntryId, std::vector<NodeId>, std::greater<>> by_last_entry;
+    for (const sim::GivenServer& given : table) by_last_entry[given.last()].push_back(given.server);
+    ElectionKey key;
+    key.paragraphs.push_back(FormatText(
+        _("Votes needed in a new term: {n} of {all}. The logs are ordered by their last entry, the "
+          "most up-to-date first. A server refuses any candidate that is listed below it."),
+        {{"n", table.size() / 2 + 1}, {"all", table.size()}}));
+    for (const auto& [last, equals] : by_last_entry) {
+        Candidacy candidacy;
+        for (const sim::GivenServer& voter : table)
+            (voter.last() <= last ? candidacy.voters : candidacy.refusers).push_back(voter.server);
+        key.paragraphs.push_back(DescribeCandidacy(candidacy, equals, last));
+        for (const NodeId server : equals) {
+            candidacy.candidate = server;
+            key.candidacies.push_back(candidacy);
+        }
+    }
+    return key;
+}
+
+EntryKey AnswerEntries(const std::vector<sim::GivenServer>& table,
+                       std::span<const std::string> names, Index first_index) {
+    const std::vector<sim::GivenServer> complete = sim::CompleteTable(table);
+    if (!sim::BrokenRules(complete).empty()) {
+        return {.paragraphs = {_("Unknown: the terms and votes that were filled in do not fit "
+                                 "these logs. Enter the term of each server.")}};
+    }
+    const SafePrefix prefix = FindSafePrefix(complete);
+    EntryKey key;
+    for (const sim::GivenServer& given : complete) {
+        for (Index index = first_index; index <= given.last_index(); ++index) {
+            const EntryId entry{given.At(index)->term, index};
+            const bool is_safe =
+                index <= prefix.length && HoldsEntry(complete[prefix.guards.front()], entry);
+            key.fates[entry] = is_safe ? EntryFate::kSafe : EntryFate::kUnknown;
+        }
+    }
+    if (key.fates.empty()) return {.paragraphs = {_("The table has no entries.")}};
+    AddLosses(complete, names, key);
+    if (const auto safe = EntriesWith(key, EntryFate::kSafe); !safe.empty()) {
+        key.paragraphs.push_back(
+            FollowedBy(FormatText(_("Safe: {entries}."), {{"entries", ListOfEntries(safe)}}),
+                       WhySafe(complete, prefix)));
+    }
+    if (const auto unknown = EntriesWith(key, EntryFate::kUnknown); !unknown.empty()) {
+        key.paragraphs.push_back(
+            FormatText(_("Unknown: {entries}. Neither a proof nor a run was found."),
+                       {{"entries", ListOfEntries(unknown)}}));
+    }
+    key.assumptions =
+        _("An entry is safe if no run removes it from every log. That is not the same as known to "
+          "be committed: a server may apply it only once its commitIndex covers it. The runs "
+          "follow Figure 2, with a fixed membership and disks that keep what was written. They "
+          "start with no message in flight and no vote received by a candidate. A leader that the "
+          "table names can still act, and omitted terms are filled in as in the state editor.");
+    return key;
+}
+
+}  // namespace raft::verify

@@ -1,0 +1,60 @@
+// Answers two questions about a table of logs: who can be elected, and which entries are safe.
+//
+// The texts are complete sentences that call the servers S1, S2 and so on.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/given_state.h"
+#include "raft/verify/reconstruct/story_writer.h"
+
+namespace raft::verify {
+
+inline constexpr MsgId kElectionQuestion = _("Who can win an election now?");
+inline constexpr MsgId kEntryQuestion = _("Which entries are safe?");
+
+// What happens if a server asks all others for their votes, in a term that is new to them.
+struct Candidacy {
+    NodeId candidate{};
+    std::vector<NodeId> voters{};  // Including the candidate.
+    std::vector<NodeId> refusers{};
+
+    [[nodiscard]] bool wins() const { return voters.size() > refusers.size(); }
+};
+
+struct ElectionKey {
+    std::vector<Candidacy> candidacies{};  // For each server, the most up-to-date first.
+    std::vector<LocalizedText> paragraphs{};
+};
+
+// `table` has one element for each server, all of them voters. It need not be reachable.
+[[nodiscard]] ElectionKey AnswerElections(std::span<const sim::GivenServer> table);
+
+enum class EntryFate : std::uint8_t { kUnknown, kSafe, kCanBeLost };
+
+// Entries that one run removes from every log.
+struct EntryLoss {
+    std::vector<EntryId> entries{};
+    LocalizedText text{};
+    Story run{};
+};
+
+struct EntryKey {
+    std::map<EntryId, EntryFate> fates{};     // Of each entry; empty if there is no answer.
+    std::vector<LocalizedText> paragraphs{};  // On the safe and unknown entries, or why none is.
+    std::vector<EntryLoss> losses{};          // Each entry that can be lost is in one of them.
+    LocalizedText assumptions{};
+};
+
+// Omitted terms and votes are those of `sim::CompleteTable`. Entries before `first_index` are not
+// reported. `names` are for the runs, and may be empty. REQUIRES: Raft can reach `table`, and its
+// logs begin at index 1.
+[[nodiscard]] EntryKey AnswerEntries(const std::vector<sim::GivenServer>& table,
+                                     std::span<const std::string> names, Index first_index);
+
+}  // namespace raft::verify
