@@ -136,6 +136,7 @@ struct Simulation {
     EventQueue event_queue{};
     bool has_begun = false;           // The setup phase is over.
     bool stepping_by_stages = false;  // Stepping by stages: a server may be in mid-input.
+    bool has_lost_disk_data = false;  // A disk has been wiped, edited or truncated at some time.
     EventId command_event = 0;  // Event of the current command, the cause of its direct effects.
 
     Servers servers{};
@@ -148,7 +149,6 @@ struct Simulation {
     std::uint64_t role_change_count = 0;
     std::uint64_t commit_count = 0;
     std::uint64_t term_change_count = 0;
-    bool has_lost_disk_data = false;  // A disk has been wiped, edited or truncated at some time.
     std::vector<GivenServer> given_servers{};  // Cleared when the run begins.
     // The servers' snapshots when the run began. They are assumed to be right.
     std::vector<std::shared_ptr<const Snapshot>> given_snapshots{};

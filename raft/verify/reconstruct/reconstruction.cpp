@@ -104,6 +104,11 @@ std::vector<sim::GivenServer> WithoutField(std::vector<sim::GivenServer> goal, G
     return goal;
 }
 
+std::vector<sim::GivenServer> LogsAlone(std::vector<sim::GivenServer> goal) {
+    for (const GoalPlace& place : EnteredFields(goal)) goal = WithoutField(std::move(goal), place);
+    return goal;
+}
+
 // Explains why the election of `term`, whose winner had the log `base`, lacks voters, if it does.
 std::optional<sim::BrokenRule> ShortOfVoters(const std::vector<sim::GivenServer>& goal, Term term,
                                              EntryId base) {
@@ -267,19 +272,28 @@ void Reconstruction::RunSlice(std::int64_t /*events*/) {
         reasons_ = {UnfoundedCommit(goal_[*server])};
         Conclude(Answer::kUnreachable);
     } else if (status == kExhausted || !suspects_.empty()) {
+        if (std::exchange(searches_only_logs_, false)) goal_ = LogsAlone(goal_);
         NarrowDown(status == kExhausted);
     } else if (status == kFound) {
-        std::optional<Story> story = WriteHistory(goal_, names_, search_->history());
+        std::optional<Story> story = WriteHistory(searches_only_logs_ ? LogsAlone(goal_) : goal_,
+                                                  names_, search_->history());
         has_failed_replay_ = !story;
         if (!story) return;
-        history_ = std::move(*story);
-        Conclude(Answer::kReachable);
+        if (!searches_only_logs_) history_ = std::move(*story);
+        Conclude(searches_only_logs_ ? Answer::kUnknown : Answer::kReachable);
+    } else if (searches_only_logs_) {
+        searches_only_logs_ = false;
+        Conclude(Answer::kUnknown);
     } else {
-        GiveUp(has_failed_replay_
-                   ? _("The search found histories that might lead here, but none did when it was "
-                       "replayed. Try again with fewer commit indexes, votes or roles.")
-                   : _("The search reached its limit, with neither a history nor a proof that "
-                       "there is none."));
+        why_unknown_ =
+            has_failed_replay_
+                ? _("The search found histories that might lead here, but none did when it was "
+                    "replayed. Try again with fewer commit indexes, votes or roles.")
+                : _("The search reached its limit, with neither a history nor a proof that "
+                    "there is none.");
+        searches_only_logs_ = !EnteredFields(goal_).empty();
+        if (!searches_only_logs_) return Conclude(Answer::kUnknown);
+        search_ = std::make_unique<TermSearch>(LogsAlone(goal_));
     }
 }
 
@@ -292,8 +306,12 @@ void Reconstruction::Conclude(Answer answer) {
     answer_ = answer;
     search_.reset();
     if (origin_ > TableOrigin::kRunningCluster) return;
-    if (answer == Answer::kReachable) {
+    if (answer == Answer::kReachable || searches_only_logs_) {
         entries_ = AnswerEntries(goal_, names_, first_index_);
+        if (!searches_only_logs_) return;
+        entries_.paragraphs.emplace(entries_.paragraphs.begin(),
+                                    _("The logs alone can occur. What follows assumes that the "
+                                      "table's other values can occur with them."));
     } else {
         entries_.paragraphs = {
             answer == Answer::kUnreachable

@@ -75,6 +75,7 @@ class Reconstruction : public Job {
     void NarrowDown(bool is_unreachable);
     // Ends the search with `answer`, and answers for the entries.
     void Conclude(Answer answer);
+    // Likewise for `kUnknown`.
     void GiveUp(LocalizedText why);
 
     std::vector<sim::GivenServer> goal_;
@@ -84,6 +85,8 @@ class Reconstruction : public Job {
     Index first_index_ = 1;  // `goal_` has made-up entries before it.
     std::unique_ptr<TermSearch> search_;
     bool has_failed_replay_ = false;
+    // The goal was not decided, so `search_` looks for a history of its logs alone.
+    bool searches_only_logs_ = false;
     std::vector<sim::BrokenRule::Place>
         suspects_{};  // The fields that `NarrowDown` has yet to try.
     Answer answer_ = Answer::kUnknown;

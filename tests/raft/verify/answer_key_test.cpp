@@ -297,7 +297,8 @@ Cluster ManualCluster(std::size_t server_count) {
 void TakeRandomStep(Cluster& cluster, Rng& rng) {
     const auto pick = [&] { return PrintServer(rng.Pick(cluster.servers()).id()); };
     const std::string server = pick();
-    const std::string leader = cluster.leader() ? PrintServer(*cluster.leader()) : server;
+    std::string leader = cluster.leader() ? PrintServer(*cluster.leader()) : pick();
+    while (leader == server) leader = pick();
     const std::vector<std::vector<std::string>> steps{
         {"timeout " + server},
         {"timeout " + server},
@@ -415,7 +416,7 @@ TEST_CASE("answer key: it says what it leaves out about a running cluster") {
         DoAll(cluster, "cluster 3; timeout S1; run 100ms; put x 1; run 100ms");
         DoAll(cluster, commands);
         const std::string report = ReportOf(Reconstruction(cluster));
-        INFO(commands, "\n", report);
+        INFO(report);
         CHECK(Contains(report, caveat));
         const bool applies = commands == cases[0].first;
         CHECK(Contains(report, "Safe: ") == applies);
