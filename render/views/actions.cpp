@@ -361,8 +361,8 @@ std::vector<ActionSpec> ToolActions() {
     };
     return {
         PageAction(_("State editor"),
-                   _("Type or paste a table of logs, terms and votes, to run it or draw it."), {},
-                   Page::kStateEditor, Action::kStateEditor),
+                   _("Type or paste a table of logs, to run it, draw it or get its answer key."),
+                   {}, Page::kStateEditor, Action::kStateEditor),
         what_if,
         WithScope(ActionScope::kSandbox,
                   DialogAction(_("Model checker"),

@@ -203,7 +203,6 @@ class StoryWriter {
 
     void Slide(const LocalizedText& title) {
         Do("slide " + sim::PrintPhrase(InEveryLanguage(title)));
-        if (!shows_commands_) Do("hide commands");
         Do(shows_commits_ ? "show logs terms commit" : "show logs terms");
     }
 
@@ -233,8 +232,11 @@ class StoryWriter {
 
     void DrawGoal() {
         for (const GivenServer& given : goal_) Do(sim::Print(sim::SetInitialState{given, true}));
+        if (!shows_commands_) Do("hide commands");
         Slide(_("The goal"));
         Tell(_("How can this state arise? Here is one history, term by term."));
+        if (!std::ranges::all_of(goal_, &GivenServer::has_term))
+            Tell(_("A currentTerm that was not given may turn out differently."));
         Say();
         Do("cluster " + std::to_string(goal_.size()));
     }
@@ -244,6 +246,7 @@ class StoryWriter {
              {"set noop off", "set client-sessions off", "set client-retry off",
               "set error-at-step-down on", "set latency 5ms", "hold timers"})
             Do(line);
+        if (!shows_commands_) Do("hide commands");
     }
 
     void Play(std::span<const TermPlan> terms) {

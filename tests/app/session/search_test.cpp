@@ -87,6 +87,12 @@ TEST_CASE("search: a subject finds its lesson first, before scenarios and the FA
     }
 }
 
+TEST_CASE("search: a student's question about a table of logs leads to its answer key") {
+    for (const char* query : {"is this log possible", "can these logs occur", "这些日志可能出现吗"})
+        CHECK_MESSAGE(RankOf("possible-logs", query) == 0, std::string(query));
+    CHECK(RankOf("safe-entries", "which entries are safe") == 0);
+}
+
 TEST_CASE("search: the FAQ leaves room for other results") {
     for (const char* query : {"snapshots", "membership", "leader election", "lost reply"}) {
         const std::vector<SearchResult> results = Find(query);

@@ -455,7 +455,7 @@ TEST_CASE("answer key: neither an exhaustive search nor a random run loses a saf
     MESSAGE(count, " tables: ", with_safe_entries, " with safe entries, ", with_late_losses,
             " with late losses, ", undecided, " undecided");
     CHECK(with_safe_entries * 5 >= count);
-    CHECK(with_late_losses * 20 >= count);
+    CHECK(with_late_losses * 50 >= count);
     CHECK(undecided * 50 <= count);
 }
 

@@ -250,7 +250,9 @@ TEST_CASE("reconstruct: a limit, an unsupported state or a cancellation gives no
     CHECK_FALSE(job.done());
     CHECK(job.progress() < 1);
     job.Cancel();
-    CHECK(job.Report(Language::kEnglish) == "# Unknown. The search was canceled.\n");
+    CHECK(job.summary().english() == "Unknown. The search was canceled.");
+    CHECK(job.history().script().empty());
+    CHECK(job.entries().fates.empty());
 }
 
 TEST_CASE("reconstruct: every small table gets the answer that an enumeration gives") {
