@@ -3,6 +3,7 @@
 #include "raft/sim/cluster/given_state.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "raft/protocol/configuration.h"
@@ -308,24 +309,33 @@ MaybeBroken FindUnelectableLeader(const GivenServer& leader, GivenServers server
     };
     const std::size_t possible_votes = CountGiven(servers, can_have_voted);
     if (possible_votes > servers.size() / 2) return std::nullopt;
-    LocalizedText refusals;
+    constexpr std::array kRefusals{_("{servers} (in an earlier term)"),
+                                   _("{servers} (voted for another server)"),
+                                   _("{servers} (more up-to-date log)")};
+    std::array<LocalizedText, kRefusals.size()> refusers;
     for (const GivenServer& voter : servers) {
         if (can_have_voted(voter)) continue;
-        const MsgId why = voter.term < leader.term ? _("{server} is in an earlier term")
-                          : voter.vote.value_or(leader.server) != leader.server
-                              ? _("{server} voted for another server")
-                              : _("{server} has a more up-to-date log");
-        AddToList(refusals, FormatText(why, {ServerArg("server", voter)}));
+        const bool chose_another = voter.vote.value_or(leader.server) != leader.server;
+        AddToList(refusers.at(voter.term < leader.term ? 0
+                              : chose_another          ? 1
+                                                       : 2),
+                  LocalizedText(PrintServer(voter.server)));
     }
-    return BrokenRule{kRestrictionRule,
-                      FormatText(_("{leader} cannot have won term {term}: {refusals}. That leaves "
-                                   "{n} of the {needed} votes needed."),
-                                 {ServerArg("leader", leader),
-                                  {"term", leader.term},
-                                  {"refusals", refusals},
-                                  {"n", possible_votes},
-                                  {"needed", servers.size() / 2 + 1}}),
-                      {{leader.server, GivenField::kRole}}};
+    LocalizedText refusals;
+    for (std::size_t i = 0; i < kRefusals.size(); ++i) {
+        if (!refusers.at(i).empty())
+            AddToList(refusals, FormatText(kRefusals.at(i), {{"servers", refusers.at(i)}}));
+    }
+    return BrokenRule{
+        kRestrictionRule,
+        FormatText(_("In term {term}, {leader} can have had no vote from {refusals}. That leaves "
+                     "{n} of the {needed} votes needed."),
+                   {ServerArg("leader", leader),
+                    {"term", leader.term},
+                    {"refusals", refusals},
+                    {"n", possible_votes},
+                    {"needed", servers.size() / 2 + 1}}),
+        {{leader.server, GivenField::kRole}}};
 }
 
 // Returns one place for each branch that is older than `term` and more up-to-date than `base`.

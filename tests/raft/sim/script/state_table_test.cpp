@@ -192,7 +192,7 @@ TEST_CASE("state table: each impossible state names its rule, and becomes a draw
         {{"1|3|||leader", "1 2|||2", "1 2"}, "lacks entry 2, which S2 has committed"},
         {{"1 2|2", "1|1", "1|1"}, "Only 1 of 3 servers have reached it"},
         {{"1|2|||leader", "1 1|2", "1 1|2"},
-         "S3 has a more up-to-date log. That leaves 1 of the 2"},
+         "S2, S3 (more up-to-date log). That leaves 1 of the 2"},
         {{"1", "2", "3"}, "That leaves 1 of the 2 votes needed"},
         {{"1 1|||2", "1", "1"}, "on only 1 of 3 servers"},
         {{"1 2 4|||2", "1 2", "1 2", "1", "1 3"}, "as in Figure 8"}};
