@@ -3,6 +3,7 @@
 #include "raft/sim/cluster/given_state.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "raft/protocol/configuration.h"
@@ -273,6 +274,11 @@ std::size_t CountGiven(GivenServers servers, Predicate predicate) {
     return static_cast<std::size_t>(std::ranges::count_if(servers, predicate));
 }
 
+void AddToList(LocalizedText& list, const LocalizedText& item) {
+    list =
+        list.empty() ? item : FormatText(_("{first}, {last}"), {{"first", list}, {"last", item}});
+}
+
 MaybeBroken FindTermWithoutMajority(const GivenServer& given, GivenServers servers) {
     const EntryId last = given.last();
     const std::size_t servers_at_term =
@@ -294,23 +300,41 @@ MaybeBroken FindUnelectableLeader(const GivenServer& leader, GivenServers server
     GivenServer candidate = leader;
     while (!candidate.log.empty() && candidate.log.back().term == leader.term)
         candidate.log.pop_back();
-    const std::size_t possible_votes = CountGiven(servers, [&](const GivenServer& voter) {
+    const auto can_have_voted = [&](const GivenServer& voter) {
         // A server in a later term may have had any log and vote in the leader's term.
         if (voter.term != leader.term) return voter.term > leader.term;
         const bool more_up_to_date =
             voter.last().term < leader.term && voter.last() > candidate.last();
         return voter.vote.value_or(leader.server) == leader.server && !more_up_to_date;
-    });
+    };
+    const std::size_t possible_votes = CountGiven(servers, can_have_voted);
     if (possible_votes > servers.size() / 2) return std::nullopt;
+    constexpr std::array kRefusals{_("{servers} (in an earlier term)"),
+                                   _("{servers} (voted for another server)"),
+                                   _("{servers} (more up-to-date log)")};
+    std::array<LocalizedText, kRefusals.size()> refusers;
+    for (const GivenServer& voter : servers) {
+        if (can_have_voted(voter)) continue;
+        const bool chose_another = voter.vote.value_or(leader.server) != leader.server;
+        AddToList(refusers.at(voter.term < leader.term ? 0
+                              : chose_another          ? 1
+                                                       : 2),
+                  LocalizedText(PrintServer(voter.server)));
+    }
+    LocalizedText refusals;
+    for (std::size_t i = 0; i < kRefusals.size(); ++i) {
+        if (!refusers.at(i).empty())
+            AddToList(refusals, FormatText(kRefusals.at(i), {{"servers", refusers.at(i)}}));
+    }
     return BrokenRule{
         kRestrictionRule,
-        FormatText(_("At most {n} of {all} servers can have voted for {leader} in term {term}. The "
-                     "others are in an earlier term, voted for another server, or have a more "
-                     "up-to-date log."),
-                   {{"n", possible_votes},
-                    {"all", servers.size()},
-                    ServerArg("leader", leader),
-                    {"term", leader.term}}),
+        FormatText(_("In term {term}, {leader} can have had no vote from {refusals}. That leaves "
+                     "{n} of the {needed} votes needed."),
+                   {ServerArg("leader", leader),
+                    {"term", leader.term},
+                    {"refusals", refusals},
+                    {"n", possible_votes},
+                    {"needed", servers.size() / 2 + 1}}),
         {{leader.server, GivenField::kRole}}};
 }
 
@@ -342,26 +366,29 @@ MaybeBroken FindElectionWithoutVoters(const GivenServer& given, GivenServers ser
         if (servers.size() - branch_count > servers.size() / 2) continue;
         LocalizedText entries;
         for (const BrokenRule::Place& place : places) {
-            const LocalizedText entry =
-                FormatText(_("entry {index} of {server}"),
-                           {{"index", place.index}, {"server", PrintServer(place.server)}});
-            entries = entries.empty()
-                          ? entry
-                          : FormatText(_("{first}, {last}"), {{"first", entries}, {"last", entry}});
+            AddToList(entries,
+                      FormatText(_("entry {index} of {server}"),
+                                 {{"index", place.index}, {"server", PrintServer(place.server)}}));
         }
         places.push_back(EntryPlace(given, index));
         return BrokenRule{
             kRestrictionRule,
-            FormatText(_("The leader of term {term} was elected with {log}. Its voters therefore "
-                         "lacked these entries, and accepted nothing from earlier leaders "
-                         "afterwards: {entries}. Each was kept by a server that did not vote for "
-                         "it, and no log can hold two of them. That leaves at most {n} of {all} "
-                         "votes."),
+            FormatText(branch_count == 1
+                           ? _("Term {term} begins at index {index} on {server}, so its leader was "
+                               "elected with {log}. The server that kept {entries} would refuse. "
+                               "That leaves {n} of the {needed} votes needed.")
+                           : _("Term {term} begins at index {index} on {server}, so its leader was "
+                               "elected with {log}. {count} different servers kept more up-to-date "
+                               "entries ({entries}), and would refuse. That leaves {n} of the "
+                               "{needed} votes needed."),
                        {{"term", term},
+                        {"index", index},
+                        ServerArg("server", given),
                         {"log", DescribeLogEnd(base)},
+                        {"count", branch_count},
                         {"entries", entries},
                         {"n", servers.size() - branch_count},
-                        {"all", servers.size()}}),
+                        {"needed", servers.size() / 2 + 1}}),
             places};
     }
     return std::nullopt;

@@ -136,6 +136,7 @@ struct Simulation {
     EventQueue event_queue{};
     bool has_begun = false;           // The setup phase is over.
     bool stepping_by_stages = false;  // Stepping by stages: a server may be in mid-input.
+    bool has_lost_disk_data = false;  // A disk has been wiped, edited or truncated at some time.
     EventId command_event = 0;  // Event of the current command, the cause of its direct effects.
 
     Servers servers{};
