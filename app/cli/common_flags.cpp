@@ -92,6 +92,20 @@ ValueSyntax<std::uint64_t> SeedSyntax() {
             "42"};
 }
 
+static std::optional<render::Vec2> ParseServerPosition(const std::string& text) {
+    const std::size_t colon = text.find(':');
+    if (colon == std::string::npos) return std::nullopt;
+    const double x = ParseDecimal(text.substr(0, colon)).value_or(-1);
+    const double y = ParseDecimal(text.substr(colon + 1)).value_or(-1);
+    if (!(x >= 0 && x <= 1 && y >= 0 && y <= 1)) return std::nullopt;
+    return render::Vec2{static_cast<float>(x), static_cast<float>(y)};
+}
+
+ValueSyntax<std::vector<render::Vec2>> PositionsSyntax() {
+    return {"X:Y,...", ParseCommaList<render::Vec2, ParseServerPosition>,
+            _("one X:Y from 0:0 to 1:1 for each server"), "0.5:0.1,0.1:0.9,0.9:0.9"};
+}
+
 ValueSyntax<render::ThemeKind> ThemeSyntax() {
     std::vector<std::pair<std::string, render::ThemeKind>> themes;
     for (const render::ThemeKind theme : render::kThemeKinds)
@@ -132,12 +146,22 @@ Result<int> WriteOutput(const std::string& path, const std::string& text,
 
 // Accepts only those screen parts that are marks inside a view.
 static std::optional<raft::sim::ScreenPart> ParseMark(const std::string& text) {
-    using Part = raft::sim::ScreenPart;
-    for (const Part part : {Part::kTimers, Part::kLinks, Part::kVotes, Part::kCommit,
-                            Part::kProgress, Part::kValues, Part::kDisks}) {
-        if (text == NameOf(part)) return part;
+    for (const render::views::FigureMark& mark : render::views::kFigureMarks) {
+        if (text == NameOf(mark.part)) return mark.part;
     }
     return std::nullopt;
+}
+
+static raft::FormatArg MarkNamesArg() {
+    std::string names;
+    for (const render::views::FigureMark& mark : render::views::kFigureMarks)
+        names.append(names.empty() ? "" : ", ").append(NameOf(mark.part));
+    return {"names", names};
+}
+
+ValueSyntax<std::vector<raft::sim::ScreenPart>> MarksSyntax(const char* example) {
+    return {"MARK,...", ParseCommaList<raft::sim::ScreenPart, ParseMark>,
+            raft::FormatText(_("one or more of: {names}"), {MarkNamesArg()}), example};
 }
 
 raft::FormatArg ViewNamesArg() {
@@ -149,19 +173,14 @@ raft::FormatArg ViewNamesArg() {
 
 void AddViewFlags(CommandLine& args, std::vector<render::views::ViewKind>& shown_views,
                   std::vector<raft::sim::ScreenPart>& hidden_parts) {
-    using raft::sim::ScreenPart;
     using render::views::ViewKind;
     args.Add("--figure",
              ValueSyntax<std::vector<ViewKind>>{
                  "VIEW,...", ParseCommaList<ViewKind, render::views::FindViewById>,
                  raft::FormatText(_("one or more of: {names}"), {ViewNamesArg()}), "ring,logs"},
              shown_views, _("Views to draw side by side, such as ring,logs"));
-    const raft::FormatArg marks("names", "timers, links, votes, commit, progress, values, disks");
-    args.Add("--without",
-             ValueSyntax<std::vector<ScreenPart>>{
-                 "MARK,...", ParseCommaList<ScreenPart, ParseMark>,
-                 raft::FormatText(_("one or more of: {names}"), {marks}), "commit,progress"},
-             hidden_parts, raft::FormatText(_("Marks to omit: {names}"), {marks}));
+    args.Add("--without", MarksSyntax("commit,votes"), hidden_parts,
+             raft::FormatText(_("Marks to omit: {names}"), {MarkNamesArg()}));
 }
 
 void AddFigureFlags(CommandLine& args, double& width, bool& serif) {

@@ -84,6 +84,10 @@ void AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help);
 
 // Returns the ids of all views, for the placeholder {names}.
 [[nodiscard]] raft::FormatArg ViewNamesArg();
+// A list of points, such as "0.5:0.1,0.1:0.9", with coordinates from 0 to 1.
+[[nodiscard]] ValueSyntax<std::vector<render::Vec2>> PositionsSyntax();
+// A list of marks of `kFigureMarks`, such as "timers,links".
+[[nodiscard]] ValueSyntax<std::vector<raft::sim::ScreenPart>> MarksSyntax(const char* example);
 // Adds --figure and --without, which select the views of a figure and the marks to leave out.
 void AddViewFlags(CommandLine& args, std::vector<render::views::ViewKind>& shown_views,
                   std::vector<raft::sim::ScreenPart>& hidden_parts);

@@ -12,13 +12,13 @@
 #include <utility>
 
 #include "app/cli/subcommands.h"
+#include "app/export/export_setup.h"
 #include "app/export/figure_files.h"
 #include "app/export/offscreen.h"
 #include "app/export/output_files.h"
-#include "app/export/slides.h"
+#include "app/export/video.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/assets.h"
 #include "app/session/link.h"
 #include "app/session/session.h"
 #include "app/session/session_file.h"
@@ -34,6 +34,9 @@ namespace app::cli {
 // ---- Flags ----
 
 namespace {
+
+using views::PanelSwitch;
+using views::VideoFormatOf;
 
 constexpr Usage kRenderUsage{
     .help = _(R"(Runs a script and exports a screenshot, a figure or a video. It needs no display.
@@ -176,6 +179,8 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
     args.Add("--view", view, options.dock_view,
              raft::FormatText(_("View in the side panel, one of: {names}"), {ViewNamesArg()}));
     args.Add("--alone", options.main_view_only, _("Draw only the main view"));
+    args.Add("--positions", PositionsSyntax(), options.server_positions,
+             _("Positions of the servers, as fractions of the view (default: a ring)"));
     args.AddRepeatable(
         "--panel",
         ValueSyntax<PanelSwitch>{"NAME=on|off", ParsePanel,
@@ -200,6 +205,10 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
 void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::FigureOptions& figure) {
     args.BeginGroup(kFigureFlagGroup);
     AddViewFlags(args, figure.views, figure.hidden_parts);
+    args.Add("--with", MarksSyntax("timers,progress"), figure.added_parts,
+             _("Marks to add: timers, progress, clients, values, disks"));
+    args.Add("--focus", figure.shows_focus,
+             _("Mark the latest event: its message, or its check of a log"));
     AddFigureFlags(args, figure.width_mm, figure.use_serif_font);
     args.Add("--text", ChoiceSyntax<bool>({{"paths", true}, {"text", false}}),
              options.text_as_paths,
@@ -232,14 +241,6 @@ void AddVideoFlags(CommandLine& args, RenderFlags& flags) {
     args.Add("--title", "TEXT", flags.video.title, _("Title above the video"));
     args.Add("--fps", CountSyntax(1, 60, "30"), flags.video.fps,
              _("Frames per second (default: 30, or 20 for GIF)"));
-}
-
-// Returns the video format for the file extension; nullopt if it is not a video.
-std::optional<exports::VideoFormat> VideoFormatOf(std::string_view path) {
-    if (path.ends_with(".gif")) return exports::VideoFormat::kGif;
-    if (path.ends_with(".mp4")) return exports::VideoFormat::kMp4;
-    if (path.ends_with(".webm")) return exports::VideoFormat::kWebm;
-    return std::nullopt;
 }
 
 bool IsVectorFile(std::string_view path) {
@@ -281,14 +282,10 @@ std::optional<Error> CheckFigureFlags(const CommandLine& args, const RenderOptio
     }
     if (args.HasFlag("--text") && !options.output_path.ends_with(".svg"))
         return Error{_("--text applies only to SVG: -o OUT.svg")};
-    const auto has_time_axis = [](views::ViewKind view) {
-        return view == views::ViewById("diagram") || view == views::ViewById("clients") ||
-               view == views::ViewById("story");
-    };
     // Without --at, --to also selects the time that is drawn.
     const bool has_time_range =
         args.HasFlag("--from") || (args.HasFlag("--to") && args.HasFlag("--at"));
-    if (has_time_range && std::ranges::none_of(options.figure->views, has_time_axis))
+    if (has_time_range && std::ranges::none_of(options.figure->views, views::HasTimeAxis))
         return Error{_("a time range applies only to the views diagram, clients and story")};
     return args.Conflict("--page", "--to");
 }
@@ -328,21 +325,9 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
     video.narrated = video.narrated || video.page_range;
     if (fixed_speed) video.speed = raft::sim::SpeedFrom(*flags.speed);
     const bool is_gif = video.format == exports::VideoFormat::kGif;
-    if (!args.HasFlag("--fps") && is_gif) video.fps = 20;
+    if (!args.HasFlag("--fps")) video.fps = views::DefaultFps(video.format);
     if (is_gif && video.fps > 50) return Error{_("--fps: a GIF has at most 50 frames per second")};
     return std::nullopt;
-}
-
-// Whether a --panel flag opens a part that only the layout of the full window has.
-bool OpensWindowPanel(const RenderOptions& options) {
-    return std::ranges::any_of(options.panel_switches, [](const PanelSwitch& panel) {
-        return panel.should_open && panel.tab;
-    });
-}
-
-// Whether to use the slide layout rather than that of the full window.
-bool IsSlide(const RenderOptions& options) {
-    return options.main_view_only || (options.video && !OpensWindowPanel(options));
 }
 
 // Returns an error if a flag has no effect on the layout of this screenshot or video.
@@ -352,10 +337,10 @@ std::optional<Error> CheckLayoutFlags(const CommandLine& args, const RenderOptio
         std::ranges::any_of(options.panel_switches, [](const PanelSwitch& panel) {
             return panel.should_open && panel.visibility_field == &views::UiState::side_panels_open;
         });
-    if (options.main_view_only && (opens_dock || OpensWindowPanel(options)))
+    if (options.main_view_only && (opens_dock || exports::OpensWindowPanel(options)))
         return Error{_("--alone draws only the main view, so --panel cannot open another part")};
     for (const char* const flag : {"--title", "--caption"}) {
-        if (IsSlide(options) || !args.HasFlag(flag)) continue;
+        if (exports::IsSlide(options) || !args.HasFlag(flag)) continue;
         return Error{raft::FormatText(
             _("{flag} does not apply to a video of the whole window; omit it, or omit --panel"),
             {{"flag", flag}})};
@@ -457,49 +442,6 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
 
 namespace {
 
-// Returns the tab that --view, --panel or --select asks for, in that order of priority.
-std::optional<views::ViewKind> RequestedTab(const RenderOptions& options) {
-    if (options.dock_view || IsSlide(options)) return options.dock_view;
-    for (const PanelSwitch& panel : options.panel_switches) {
-        if (panel.tab && panel.should_open) return panel.tab;
-    }
-    if (options.selection.kind == raft::course::TargetKind::kNone && options.selected_name.empty())
-        return std::nullopt;
-    return views::FindViewById("inspector");
-}
-
-}  // namespace
-
-views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScript& script) {
-    views::UiState ui;
-    ui.is_screenshot = !options.video;
-    ui.theme = options.theme;
-    ui.language = options.language;
-    ui.uses_classroom_names = script.use_student_names;
-    ui.selected_target = options.selection;
-    if (IsSlide(options)) {
-        ui.slide = {.title = options.video ? options.video->title : "",
-                    .main_view_only = options.main_view_only};
-        ui.dock_view = views::FindViewById(script.dock_view_id).value_or(views::ViewById("logs"));
-        ui.caption_open = options.video || options.page;
-        if (options.video) exports::ScaleForVideo(ui, options.size, script);
-    }
-    for (const PanelSwitch& panel : options.panel_switches) {
-        if (panel.visibility_field != nullptr) ui.*panel.visibility_field = panel.should_open;
-        if (panel.dialog) panel.should_open ? ui.Open(*panel.dialog) : ui.Close(*panel.dialog);
-    }
-    if (const auto tab = RequestedTab(options)) ui.dock_view = *tab;
-    // If the dock shows the requested view, swap the two.
-    if (options.main_view) {
-        const views::ViewKind previous_main_view = ui.stage_view;
-        ui.stage_view = *options.main_view;
-        if (ui.dock_view == ui.stage_view) ui.dock_view = previous_main_view;
-    }
-    return ui;
-}
-
-namespace {
-
 // Prints the alt text and, unless the file is an SVG, the LaTeX that includes it.
 void PrintFigureSnippets(const std::string& file, const exports::Figure& figure) {
     std::string text = figure.alt_text + "\n";
@@ -509,11 +451,7 @@ void PrintFigureSnippets(const std::string& file, const exports::Figure& figure)
         text +=
             "\\ifdefined\\pdfsuppresswarningpagegroup\\global\\pdfsuppresswarningpagegroup=1\\fi\n";
     }
-    if (!file.ends_with(".svg")) {
-        const std::string number = std::to_string(figure.width_mm);
-        text += "\\includegraphics[width=" + number.substr(0, number.find('.') + 2) + "mm]{" +
-                file + "}\n";
-    }
+    if (!file.ends_with(".svg")) text += views::LatexIncluding(file, figure.width_mm) + "\n";
     Print(text);
 }
 
@@ -529,21 +467,11 @@ std::optional<Error> CheckOutputOf(const session::Session& session, const Render
 // Writes the figure or, if `pending` is not null, appends it there.
 Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
                          const RenderOptions& options, PendingFiles* pending) {
-    if (options.figure->use_serif_font && !session::FindAsset("fonts/Serif-Regular.ttf")) {
-        return Error{
-            _("this raftarium was built without a serif font; install Debian's package "
-              "fonts-liberation2 and rebuild it, or omit --font")};
-    }
-    const exports::FigureFormat format =
-        options.output_path.ends_with(".pdf") ? exports::FigureFormat::kPdf
-        : !IsVectorFile(options.output_path)  ? exports::FigureFormat::kPng
-        : options.text_as_paths               ? exports::FigureFormat::kSvgOfPaths
-                                              : exports::FigureFormat::kSvg;
     const auto figure_result = exports::DrawFigure(session, ui, *options.figure);
     if (!figure_result.ok()) return Error{figure_result.error()};
     if (auto refusal = CheckOutputOf(session, options)) return *refusal;
     const exports::Figure& figure = figure_result.value();
-    std::string bytes = exports::EncodeFigure(figure, format);
+    std::string bytes = exports::EncodeFigure(figure, exports::FigureFormatOf(options));
     if (pending != nullptr) {
         pending->push_back({options.output_path, std::move(bytes)});
     } else if (const auto written = WriteFileAtomically(options.output_path, bytes);
@@ -642,10 +570,7 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
                       PendingFiles* pending = nullptr) {
     const auto writable = CheckReplaceable(options.output_path, options);
     if (!writable.ok()) return Error{writable.error()};
-    if ((IsSlide(options) || options.figure) && !options.page) exports::RemoveInvitations(script);
-    // Otherwise the first frame would switch to the tab that the scenario prefers.
-    if (const auto tab = RequestedTab(options)) script.dock_view_id = views::RowOf(*tab).id;
-    session::Session session(std::move(script));
+    session::Session session = exports::SessionFor(options, std::move(script));
     if (options.video || (options.figure && !options.figure->times.empty())) {
         // These seek by themselves.
     } else if (options.page) {
@@ -671,7 +596,7 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
             {{"n", server_count}})};
     }
 
-    views::UiState ui = UiStateFor(options, session.script());
+    views::UiState ui = exports::UiStateFor(options, session.script());
     ui.selected_target = *selection;
     if (!options.page && !options.screenshot_time)
         ui.why_not_goal =

@@ -488,7 +488,7 @@ class ScriptReloader {
     session::Stopwatch clock_{};
 };
 
-// Returns the desktop's services, including the recording of `window`.
+// Returns the desktop's services, including screenshots and recordings of `window`.
 session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& recorder) {
     const auto framebuffer_size = [window] {
         exports::PixelSize pixels;
@@ -502,17 +502,18 @@ session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& record
     platform.record = [framebuffer_size, &recorder](const session::Session& session,
                                                     views::UiState& ui,
                                                     views::RecordVideo request) {
-        using Kind = views::RecordVideo::Kind;
-        if (request.kind == Kind::kStop) {
-            recorder.Stop(session::Stopwatch::Now());
+        if (request.starts) {
+            const exports::VideoFormat format = exports::BestRecordingFormat();
+            const char* const extension = format == exports::VideoFormat::kGif ? ".gif" : ".mp4";
+            recorder.Start(format, framebuffer_size(), session.document().SuggestedPath(extension));
         } else {
-            const bool is_gif = request.kind == Kind::kStartGif;
-            recorder.Start(is_gif ? exports::VideoFormat::kGif : exports::VideoFormat::kMp4,
-                           framebuffer_size(),
-                           session::UnusedPath(session.script().title.english(),
-                                               session::ExportFolder(), is_gif ? ".gif" : ".mp4"));
+            recorder.Stop(session::Stopwatch::Now());
         }
         recorder.Follow(ui);
+    };
+    platform.save_screenshot = [](exports::PixelSize size, const std::string& path) {
+        return exports::WritePng(
+            exports::ImageOfFrame(size, session::ReadFramebuffer(size.width, size.height)), path);
     };
     platform.capture_frame = [framebuffer_size, &recorder] {
         const Micros now = session::Stopwatch::Now();

@@ -1,6 +1,7 @@
 # Screenshots, figures and videos. The web app needs only the layout of figures and slides, the
 # rasterizer and packages for students.
 target_sources(app PRIVATE
+    export_setup.cpp
     figure.cpp
     headless_imgui.cpp
     package_file.cpp

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "app/export/headless_imgui.h"
+#include "app/session/assets.h"
 #include "app/session/frame.h"
 #include "imgui.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -222,23 +223,29 @@ class FigureLayout {
     [[nodiscard]] Result<Figure> Draw() {
         const std::size_t columns = ChooseColumns();
         const float panel_width = ColumnWidth(columns);
+        ShowRingAllShots({panel_width, HeightOf(views::ViewById("ring"), shots_[0], panel_width)});
         const auto combined = std::make_unique<render::DisplayList>(metrics_);
+        // The views of one time start a new row and share a heading.
+        const std::size_t view_count = options_.views.size();
+        const std::size_t group_size = view_count > 1 ? view_count : shots_.size();
         std::size_t placed_count = 0;
         float top = 0;
         for (const Shot& shot : shots_) {
             const auto panels = PanelsOf(shot, panel_width);
             if (!panels.ok()) return Error{panels.error()};
-            // The views of one time start a new row and share a heading.
-            if (panels.value().size() > 1)
-                placed_count += (columns - placed_count % columns) % columns;
             float heading_height = 0;
             for (const auto& panel : panels.value()) {
-                const auto column = static_cast<float>(placed_count % columns);
+                const std::size_t index = placed_count % group_size;
+                const std::size_t column = index % columns;
                 if (placed_count++ > 0 && column == 0) {
                     top = combined->Bounds().max.y + kPanelGap;
                     heading_height = 0;
                 }
-                const Vec2 corner{column * (panel_width + kPanelGap), top};
+                // A row that is not full is centered, so that it leaves no hole.
+                const std::size_t row_size = std::min(columns, group_size - (index - column));
+                const float indent = static_cast<float>(columns - row_size) / 2;
+                const Vec2 corner{(static_cast<float>(column) + indent) * (panel_width + kPanelGap),
+                                  top};
                 if (panel == panels.value().front())
                     heading_height = DrawHeading(*combined, shot, corner, panel_width);
                 panel->DrawOn(*combined, corner + Vec2{0, heading_height});
@@ -267,12 +274,7 @@ class FigureLayout {
                 RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
             log_columns_ = panel.log_columns;
         }
-        // The cluster chooses one layout for all steps, so it must have seen them all.
-        if (std::ranges::count(options_.views, views::ViewById("ring")) > 0) {
-            views::FigurePanel layout_panel{.omitted_parts = options_.hidden_parts};
-            for (const Shot& shot : shots_)
-                RunView(shot, layout_panel, &views::DrawRing, slide_size_);
-        }
+        ShowRingAllShots(slide_size_);
         FigureSteps result;
         for (const Shot& shot : shots_) {
             auto step = StepOf(shot);
@@ -318,6 +320,13 @@ class FigureLayout {
         return (width_ + kPanelGap) / static_cast<float>(columns) - kPanelGap;
     }
 
+    // The cluster chooses one layout for all shots, so it must have seen them all.
+    void ShowRingAllShots(Vec2 size) {
+        if (std::ranges::count(options_.views, views::ViewById("ring")) == 0) return;
+        views::FigurePanel panel{.omitted_parts = options_.hidden_parts};
+        for (const Shot& shot : shots_) RunView(shot, panel, &views::DrawRing, size);
+    }
+
     // Draws the views of a slide and its banner.
     Result<FigureSteps::Step> StepOf(const Shot& shot) {
         auto panels = PanelsOf(shot, width_);
@@ -341,25 +350,32 @@ class FigureLayout {
         return RunView(shot, panel, &views::DrawLogsLegend, {kHeightMax, 28});
     }
 
-    // Log panels can be narrow and report when they are too crowded; other views need half a page.
-    // Also sets `log_columns_` to column sizes that fit all logs.
+    // Log panels can be narrow and report when they are too crowded. Three clusters fit across a
+    // page; other views need half of it. Also sets `log_columns_` to sizes that fit all logs.
     std::size_t ChooseColumns() {
-        const std::size_t panel_count = shots_.size() * options_.views.size();
-        const bool only_logs = HasLogs() && options_.views.size() == 1;
-        const float width_min = only_logs ? 110 : 250;
+        const std::size_t count = options_.views.size() > 1 ? options_.views.size() : shots_.size();
+        const bool only_logs = options_.views == std::vector{views::ViewById("logs")};
+        const bool has_rows_of_three =
+            options_.views == std::vector{views::ViewById("ring")} && count % 3 == 0;
+        const float width_min = only_logs ? 110 : has_rows_of_three ? 200 : 250;
         std::size_t columns = std::clamp<std::size_t>(
             static_cast<std::size_t>(width_ / width_min), 1,
-            only_logs ? panel_count : std::min<std::size_t>(panel_count, 2));
+            only_logs ? count : std::min<std::size_t>(count, has_rows_of_three ? 3 : 2));
         for (; HasLogs(); --columns) {
             views::FigurePanel panel{.omitted_parts = options_.hidden_parts};
-            for (const Shot& shot : shots_)
+            // Full rows are worth narrow entries, as long as nothing is left out.
+            bool may_be_crowded = only_logs && count % columns == 0;
+            for (const Shot& shot : shots_) {
                 RunView(shot, panel, &views::DrawLogs, {ColumnWidth(columns), kHeightMax});
+                may_be_crowded &= panel.omitted_label_count == 0 && shot.annotations.empty();
+            }
             log_columns_ = panel.log_columns;
-            if (columns == 1 || (!panel.is_crowded && panel.fit_error.empty())) break;
+            if (columns == 1 || ((may_be_crowded || !panel.is_crowded) && panel.fit_error.empty()))
+                break;
         }
         // Balance the rows.
-        const std::size_t rows = (panel_count + columns - 1) / columns;
-        return (panel_count + rows - 1) / rows;
+        const std::size_t rows = (count + columns - 1) / columns;
+        return (count + rows - 1) / rows;
     }
 
     [[nodiscard]] static float HeightOf(views::ViewKind view, const Shot& shot, float panel_width) {
@@ -381,6 +397,8 @@ class FigureLayout {
         panel.tally_shown_elsewhere =
             HasLogs() || std::ranges::count(options_.views, views::ViewById("members")) > 0;
         panel.is_slide = drawing_slides_;
+        // The rules are those of the event in focus.
+        panel.hides_focus = !drawing_slides_ && !options_.shows_focus && draw != &views::DrawRules;
         panel.annotations = AnnotationsIn(shot.annotations);
         const views::FigurePanel initial_panel = panel;
         Drawing drawing;
@@ -565,13 +583,28 @@ class FigureLayout {
     bool follows_motion_ = false;  // Views keep their layout from one call to the next.
 };
 
-Result<Figure> DrawShots(const std::vector<Shot>& shots, views::UiState& ui,
-                         const FigureOptions& options) {
-    const auto range =
-        session::RangeOf(shots.front().session->script(), options.range_start, options.range_end);
-    if (!range.ok()) return Error{range.error()};
-    ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
-    return FigureLayout(shots, ui, options, range.value()).Draw();
+// Returns whether the script's `show` lists `part`: on the page of `shot` or, without pages, in its
+// last `show` line.
+bool ScriptAsksFor(const Shot& shot, raft::sim::ScreenPart part) {
+    auto parts = shot.session->narration().visible_parts;
+    for (const raft::sim::Script::Line& line : shot.session->script().script.lines) {
+        const auto* const show = line.command.As<raft::sim::Show>();
+        if (show != nullptr && !shot.session->lesson().narrator().active()) parts = show->parts;
+    }
+    return parts && std::ranges::count(*parts, part) > 0;
+}
+
+// Hides the marks that nobody has asked for, and switches on those that only `ui` can.
+void ChooseMarks(const std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options) {
+    for (const views::FigureMark& mark : views::kFigureMarks) {
+        const auto asks = [&](const Shot& shot) { return ScriptAsksFor(shot, mark.part); };
+        if (!mark.is_default && std::ranges::count(options.added_parts, mark.part) == 0 &&
+            std::ranges::none_of(shots, asks))
+            options.hidden_parts.push_back(mark.part);
+    }
+    ui.show_state_machines =
+        std::ranges::count(options.hidden_parts, raft::sim::ScreenPart::kValues) == 0;
+    ui.show_disks = std::ranges::count(options.hidden_parts, raft::sim::ScreenPart::kDisks) == 0;
 }
 
 }  // namespace
@@ -610,10 +643,21 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
 
 Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
                           const FigureOptions& options) {
+    if (options.use_serif_font && !session::FindAsset("fonts/Serif-Regular.ttf")) {
+        return Error{
+            _("this raftarium was built without a serif font; install Debian's package "
+              "fonts-liberation2 and rebuild it, or omit --font")};
+    }
     std::deque<session::Session> sessions;
     const auto shots = ShotsOf(session, options, ui.language, sessions);
     if (!shots.ok()) return Error{shots.error()};
-    return DrawShots(shots.value(), ui, options);
+    const auto range = session::RangeOf(shots.value().front().session->script(),
+                                        options.range_start, options.range_end);
+    if (!range.ok()) return Error{range.error()};
+    ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
+    FigureOptions chosen_options = options;
+    ChooseMarks(shots.value(), ui, chosen_options);
+    return FigureLayout(shots.value(), ui, chosen_options, range.value()).Draw();
 }
 
 Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const views::UiState& ui,
@@ -651,45 +695,6 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
         return state->layout->DrawOtherState(session);
     };
     return drawn;
-}
-
-Result<Figure> DrawFigure(session::Session& session, const views::UiState& window_ui,
-                          const views::FigureRequest& request) {
-    if (request.experiment)
-        return DrawFigure(*request.experiment, window_ui.language, request.width_mm, false);
-    views::UiState ui;
-    ui.language = window_ui.language;
-    ui.uses_classroom_names = window_ui.uses_classroom_names;
-    ui.selected_target = window_ui.selected_target;
-    ui.show_state_machines = window_ui.show_state_machines;
-    ui.show_disks = window_ui.show_disks;
-    ui.server_arrangement = window_ui.server_arrangement;
-    ui.custom_server_positions = window_ui.custom_server_positions;
-    FigureOptions options{.views = {request.view}, .width_mm = request.width_mm};
-    // A given state is shown with only what was given.
-    if (const raft::sim::Cluster& cluster = session.cluster(); cluster.now() == 0) {
-        const auto has_committed = [&](const raft::sim::Server& server) {
-            return server.node().commit_index() > cluster.omitted_entry_count();
-        };
-        if (!window_ui.logs_show_progress)
-            options.hidden_parts.push_back(raft::sim::ScreenPart::kProgress);
-        if (std::ranges::none_of(cluster.servers(), has_committed))
-            options.hidden_parts.push_back(raft::sim::ScreenPart::kCommit);
-    }
-    if (request.end_us > request.start_us) {
-        options.range_start = session::TimeSpec{request.start_us};
-        options.range_end = session::TimeSpec{request.end_us};
-    }
-    Shot shot(session, ui.language);
-    shot.annotations = AnnotationsHere(session);
-    return DrawShots({shot}, ui, options);
-}
-
-views::FigurePreview PreviewFigure(session::Session& session, const views::UiState& window_ui,
-                                   const views::FigureRequest& request) {
-    const auto figure = DrawFigure(session, window_ui, request);
-    if (!figure.ok()) return {.error = figure.error()};
-    return {figure.value().drawing};
 }
 
 Figure DrawFigure(const raft::verify::ExperimentRunner& experiment, raft::Language language,

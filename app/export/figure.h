@@ -10,6 +10,7 @@
 
 #include "app/session/session.h"
 #include "app/session/time_spec.h"
+#include "render/views/export_options.h"
 #include "render/views/ui_state.h"
 #include "render/views/views.h"
 #include "render/widgets/display_list.h"
@@ -20,20 +21,7 @@ namespace views = render::views;
 
 inline constexpr double kPointsPerMillimetre = 72 / 25.4;
 
-// What a figure shows, and how large it is.
-struct FigureOptions {
-    std::vector<views::ViewKind> views{views::ViewById("ring")};
-    // Each view is drawn at each of these times, in order. Empty: at the session's current time.
-    std::vector<session::TimeSpec> times{};
-    // The range of views that have a time axis. Default: from the start of the run to the time
-    // drawn; for the time diagram, the last 60 ms.
-    std::optional<session::TimeSpec> range_start{};
-    std::optional<session::TimeSpec> range_end{};
-    // Marks to leave out.
-    std::vector<raft::sim::ScreenPart> hidden_parts{};
-    double width_mm = 180;  // In millimetres.
-    bool use_serif_font = false;
-};
+using views::FigureOptions;
 
 // A finished figure: a display list plus metadata, not yet encoded in a file format.
 struct Figure {
@@ -55,13 +43,6 @@ struct Figure {
 // time never occurs in the run, or if part of the cluster would not fit.
 [[nodiscard]] Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
                                         const FigureOptions& options);
-// Draws the figure requested in the export dialog, with the window's language and layout.
-[[nodiscard]] Result<Figure> DrawFigure(session::Session& session, const views::UiState& window_ui,
-                                        const views::FigureRequest& request);
-// The same, for display in the export dialog.
-[[nodiscard]] views::FigurePreview PreviewFigure(session::Session& session,
-                                                 const views::UiState& window_ui,
-                                                 const views::FigureRequest& request);
 
 // One step of a sequence of figures, such as slides.
 struct FigureStep {

@@ -1,17 +1,19 @@
-// Saves figures on the desktop. Cairo renders PDF, PNG and SVG with outlined text.
+// Saves figures, clips and slides on the desktop. Cairo renders PDF, PNG and SVG with outlined
+// text.
 
 #include "app/export/figure_files.h"
 
 #include <algorithm>
-#include <filesystem>
-#include <iterator>
+#include <chrono>
+#include <memory>
 #include <utility>
 #include <vector>
 
 #include "app/export/cairo_canvas.h"
+#include "app/export/export_setup.h"
 #include "app/export/slide_files.h"
+#include "app/export/video.h"
 #include "app/os/desktop.h"
-#include "app/os/files.h"
 #include "app/session/session_file.h"
 #include "raft/sim/script/lesson_commands.h"
 
@@ -21,6 +23,14 @@ static CairoTarget CairoTargetOf(const Figure& figure, CairoFormat kind, const r
     const double points_per_unit =
         figure.width_mm * kPointsPerMillimetre / static_cast<double>(area.width());
     return {kind, area, points_per_unit, figure.use_serif_font, figure.title, figure.alt_text};
+}
+
+FigureFormat FigureFormatOf(const views::ExportOptions& options) {
+    const std::string& path = options.output_path;
+    if (path.ends_with(".pdf")) return FigureFormat::kPdf;
+    if (path.ends_with(".csv")) return FigureFormat::kCsv;
+    if (!path.ends_with(".svg")) return FigureFormat::kPng;
+    return options.text_as_paths ? FigureFormat::kSvgOfPaths : FigureFormat::kSvg;
 }
 
 std::string EncodeFigure(const Figure& figure, FigureFormat format) {
@@ -66,7 +76,7 @@ static Result<Deck> DrawDeckOf(session::Session& session, const views::UiState& 
 
 static views::FigurePreview PreviewFigureOrSlides(session::Session& session,
                                                   const views::UiState& window_ui,
-                                                  const views::FigureRequest& request) {
+                                                  const views::ExportRequest& request) {
     if (!request.is_slide_deck) return PreviewFigure(session, window_ui, request);
     const auto deck = DrawDeckOf(session, window_ui);
     if (!deck.ok()) return {.error = deck.error()};
@@ -75,76 +85,63 @@ static views::FigurePreview PreviewFigureOrSlides(session::Session& session,
 
 static Result<std::vector<OutputFile>> SlideFilesOf(session::Session& session,
                                                     const views::UiState& window_ui,
-                                                    const views::SaveFigure& request,
-                                                    const std::string& stem) {
+                                                    const std::string& path) {
     const auto deck = DrawDeckOf(session, window_ui);
     if (!deck.ok()) return Error{deck.error()};
-    std::vector<OutputFile> files;
-    for (const std::string& extension : request.extensions) {
-        if (extension == ".pdf") {
-            files.push_back({stem + extension, EncodePdf(DrawDeckPages(deck.value(), false))});
-        } else if (extension == ".pptx") {
-            if (const auto found = CheckPandoc(); !found.ok()) return Error{found.error()};
-            const auto bytes = EncodePptx(deck.value(), [] { return false; });
-            if (!bytes.ok()) return Error{bytes.error()};
-            files.push_back({stem + extension, bytes.value()});
-        } else {
-            std::ranges::move(MarkdownFiles(deck.value(), stem), std::back_inserter(files));
-        }
-    }
-    return files;
+    if (path.ends_with(".pdf"))
+        return std::vector<OutputFile>{{path, EncodePdf(DrawDeckPages(deck.value(), false))}};
+    if (!path.ends_with(".pptx")) return MarkdownFiles(deck.value(), path);
+    if (const auto found = CheckPandoc(); !found.ok()) return Error{found.error()};
+    const auto bytes = EncodePptx(deck.value(), [] { return false; });
+    if (!bytes.ok()) return Error{bytes.error()};
+    return std::vector<OutputFile>{{path, bytes.value()}};
 }
 
-static Result<std::vector<OutputFile>> FigureFilesOf(session::Session& session,
-                                                     const views::UiState& window_ui,
-                                                     const views::SaveFigure& request,
-                                                     const std::string& stem) {
-    const auto figure = DrawFigure(session, window_ui, request.figure);
+static Result<Done> SaveFigureOrSlides(session::Session& session, const views::UiState& window_ui,
+                                       const views::ExportRequest& request) {
+    const std::string& path = request.options.output_path;
+    if (request.is_slide_deck) {
+        const auto files = SlideFilesOf(session, window_ui, path);
+        return files.ok() ? WriteFilesTogether(files.value()) : Error{files.error()};
+    }
+    const auto figure = DrawRequestedFigure(session, window_ui, request);
     if (!figure.ok()) return Error{figure.error()};
-    std::vector<OutputFile> files;
-    for (const std::string& extension : request.extensions) {
-        const FigureFormat format = extension == ".svg"   ? FigureFormat::kSvg
-                                    : extension == ".pdf" ? FigureFormat::kPdf
-                                    : extension == ".png" ? FigureFormat::kPng
-                                                          : FigureFormat::kCsv;
-        files.push_back({stem + extension, EncodeFigure(figure.value(), format)});
-    }
-    return files;
+    const OutputFile files[] = {
+        {path, EncodeFigure(figure.value(), FigureFormatOf(request.options))}};
+    return WriteFilesTogether(files);
 }
 
-void SaveFigure(session::Session& session, views::UiState& window_ui,
-                const views::SaveFigure& request) {
-    window_ui.last_figure_path.clear();
-    std::string stem = session::FullPath(request.path, "");
-    for (const std::string_view extension : {".svg", ".pdf", ".png", ".csv", ".pptx"}) {
-        if (stem.ends_with(extension)) stem.resize(stem.size() - extension.size());
-    }
-    std::error_code error;
-    const auto existing = std::find_if(request.extensions.begin(), request.extensions.end(),
-                                       [&](const std::string& extension) {
-                                           return std::filesystem::exists(stem + extension, error);
-                                       });
-    if (existing != request.extensions.end() && !session.document().MayWrite(stem + *existing))
-        return;
-
-    const auto files = (request.figure.is_slide_deck ? SlideFilesOf : FigureFilesOf)(
-        session, window_ui, request, stem);
-    const auto written = files.ok() ? WriteFilesTogether(files.value()) : Error{files.error()};
-    if (!written.ok()) return session.Notify({written.error(), raft::sim::Tone::kBad});
-    std::string names;
-    for (const std::string& extension : request.extensions) {
-        if (names.empty()) window_ui.last_figure_path = stem + extension;
-        const std::string folder = std::filesystem::path(stem).filename().string();
-        names += names.empty() ? stem + extension
-                               : ", " + (extension.empty() ? folder + "/" : extension);
-    }
-    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(names)}}),
-                    raft::sim::Tone::kGood});
+static Result<session::ClipExport> StartClip(session::Session& window,
+                                             const views::UiState& window_ui,
+                                             const views::ExportRequest& request) {
+    struct Clip {
+        session::Session replay;
+        std::unique_ptr<VideoExport> job{};  // Refers to `replay`.
+    };
+    auto replay = SessionFor(window, window_ui, request);
+    if (!replay.ok()) return Error{replay.error()};
+    const auto clip = std::make_shared<Clip>(Clip{std::move(replay.value())});
+    const views::ExportOptions& options = request.options;
+    auto job = VideoExport::Start(clip->replay, UiStateFor(options, clip->replay.script()),
+                                  options.video.value(), options.size, options.output_path);
+    if (!job.ok()) return Error{job.error()};
+    clip->job = std::move(job.value());
+    clip->job->OmitCompanions();
+    return session::ClipExport([clip]() -> Result<float> {
+        // Short enough for Cancel to respond, and long enough to outweigh drawing the window.
+        const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
+        const auto is_late = [deadline] { return std::chrono::steady_clock::now() >= deadline; };
+        if (!clip->job->Step({.should_yield = is_late}))
+            return std::min(clip->job->progress().value_or(0), 0.99F);
+        if (const auto& error = clip->job->error()) return *error;
+        return 1.0F;
+    });
 }
 
 session::Platform DesktopPlatform() {
     return {.preview_figure = PreviewFigureOrSlides,
-            .save_figure = SaveFigure,
+            .save_figure = SaveFigureOrSlides,
+            .start_clip = StartClip,
             .can_write_pdf = true,
             .slide_picture = PresentedPicture,
             .slide_at = PresentedSlide,

@@ -14,18 +14,15 @@ namespace app::exports {
 // `kSvgOfPaths` draws text as outlines, which look the same everywhere but cannot be searched.
 enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
 
+// Returns the format that the extension of `options.output_path` selects; PNG for any other.
+[[nodiscard]] FigureFormat FigureFormatOf(const views::ExportOptions& options);
 // Returns the contents of a file in `format`.
 [[nodiscard]] std::string EncodeFigure(const Figure& figure, FigureFormat format);
 // Returns a PDF with one page per figure. The first figure supplies the page's area and width, the
 // font and the metadata. REQUIRES: `pages` is not empty.
 [[nodiscard]] std::string EncodePdf(std::span<const Figure> pages);
 
-// Saves the figure or slides requested in the export dialog. Reports the result as the session's
-// notice, and stores the path in `UiState::last_figure_path`.
-void SaveFigure(session::Session& session, views::UiState& window,
-                const views::SaveFigure& request);
-
-// Returns the desktop's services: figures, the file manager and video recording.
+// Returns the desktop's services that need no window: figures, clips, slides and the file manager.
 [[nodiscard]] session::Platform DesktopPlatform();
 
 }  // namespace app::exports

@@ -7,17 +7,13 @@
 #include <vector>
 
 #include "app/os/result.h"
+#include "render/views/export_options.h"
 
 namespace app::exports {
 
 using Rgb = std::uint32_t;  // 0xRRGGBB, in sRGB.
 
-struct PixelSize {
-    int width = 0;
-    int height = 0;
-
-    bool operator==(const PixelSize&) const = default;
-};
+using render::views::PixelSize;
 
 // The pixels with `left` <= x < `right` and `top` <= y < `bottom`.
 struct PixelRect {

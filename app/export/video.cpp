@@ -13,8 +13,6 @@
 #include "app/os/files.h"
 #include "imgui.h"
 #include "raft/base/text.h"
-#include "render/views/layout.h"
-#include "render/widgets/theme.h"
 
 namespace app::exports {
 
@@ -56,14 +54,6 @@ std::string CuePayload(std::string text) {
 }
 
 }  // namespace
-
-void ScaleForVideo(views::UiState& ui, PixelSize size, const session::LoadedScript& script) {
-    const render::Vec2 pixels{static_cast<float>(size.width), static_cast<float>(size.height)};
-    const float height = HasLessonLayout(script.kind) ? 630 : 540;
-    const float aspect = ui.slide->main_view_only ? 1.3F : 16.0F / 9;
-    const float scale = std::min(pixels.x / aspect, pixels.y) / height;
-    ui.user_ui_scale = scale / views::SuggestedScale(pixels) / render::MakeTheme(ui.theme).scale;
-}
 
 std::string WebVttOf(const std::vector<CaptionCue>& cues, std::uint32_t fps) {
     std::string file = std::string("WEBVTT\n\nNOTE ") + kCompanionMark + "\n";
@@ -178,6 +168,7 @@ Result<Done> VideoExport::WriteFiles() {
     if (!poster.ok()) return Error{poster.error()};
     if (auto written = WriteFileAtomically(path_, bytes.value()); !written.ok()) return written;
     written_ = true;
+    if (!writes_companions_) return Done{};
     WriteCompanion(".png", poster.value());
     if (UsesFfmpeg(video_.format)) WriteCompanion(".vtt", WebVttOf(cues_, video_.fps));
     return Done{};

@@ -18,10 +18,6 @@
 
 namespace app::exports {
 
-// Enlarges the UI to the layout of a small window, since videos are read from far away.
-// REQUIRES: `ui.slide` and `ui.theme` are set.
-void ScaleForVideo(views::UiState& ui, PixelSize size, const session::LoadedScript& script);
-
 // A caption, and the frames `begin_frame` <= i < `end_frame` that show it.
 struct CaptionCue {
     std::size_t begin_frame = 0;
@@ -50,6 +46,9 @@ class VideoExport : public raft::Job {
                                                                     PixelSize size,
                                                                     const std::string& path);
     ~VideoExport() override;
+
+    // Writes only the video, without NAME.png and NAME.vtt.
+    void OmitCompanions() { writes_companions_ = false; }
 
     [[nodiscard]] std::optional<float> progress() const override;
     // Why the video was not written, once the job is done.
@@ -81,6 +80,7 @@ class VideoExport : public raft::Job {
     std::optional<VideoEncoder> encoder_{};
     std::vector<CaptionCue> cues_{};
 
+    bool writes_companions_ = true;
     bool written_ = false;
     std::optional<Error> error_{};
     std::vector<raft::LocalizedText> warnings_{};

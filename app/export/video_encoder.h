@@ -11,10 +11,11 @@
 
 #include "app/export/image.h"
 #include "app/os/result.h"
+#include "render/views/export_options.h"
 
 namespace app::exports {
 
-enum class VideoFormat : std::uint8_t { kGif, kMp4, kWebm };
+using render::views::VideoFormat;
 
 // One image of a video.
 struct VideoFrame {

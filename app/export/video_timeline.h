@@ -16,33 +16,15 @@
 #include "app/session/session.h"
 #include "app/session/time_spec.h"
 #include "raft/sim/history/playback.h"
+#include "render/views/export_options.h"
 #include "render/views/ui_state.h"
 
 namespace app::exports {
 
 namespace views = render::views;
 
-// A caption that is shown from `start_time` until the next caption starts.
-struct VideoCaption {
-    session::TimeSpec start_time{};
-    std::string text{};
-};
-
-// The format, time range, pace and texts of a video or animation.
-struct VideoOptions {
-    VideoFormat format = VideoFormat::kGif;
-    std::optional<session::TimeSpec> range_start{};  // Default: the start of the script.
-    std::optional<session::TimeSpec> range_end{};    // Default: the end of the script.
-    // The pace. At most one of the next three is set; with none, the speed is automatic.
-    std::optional<raft::sim::Speed> speed{};
-    // Automatic speed, scaled to this playing time.
-    std::optional<raft::sim::Micros> target_duration{};
-    bool narrated = false;  // Stop at each text of the script, long enough for it to be read.
-    std::optional<session::NumberRange> page_range{};  // If `narrated`: record only these pages.
-    std::uint32_t fps = 30;
-    std::string title{};
-    std::vector<VideoCaption> captions{};  // Shown instead of the descriptions of events.
-};
+using views::VideoCaption;
+using views::VideoOptions;
 
 // The captions are the script's texts if the video is narrated, and otherwise the main events. A
 // text describes one instant, so it is shown only while the clock stands at that instant. Unless

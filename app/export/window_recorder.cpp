@@ -75,6 +75,21 @@ std::vector<PixelRect> CopyFrame(const CapturedFrame& frame, Image& image) {
 
 }  // namespace
 
+Image ImageOfFrame(PixelSize size, std::vector<std::uint8_t> rgba) {
+    const CapturedFrame frame{.size = size, .rgba = std::move(rgba)};
+    Image image{.size = size};
+    for (int y = 0; y < size.height; ++y) {
+        for (int x = 0; x < size.width; ++x)
+            image.pixels.push_back(frame.Average({x, y, x + 1, y + 1}));
+    }
+    return image;
+}
+
+VideoFormat BestRecordingFormat() {
+    const bool has_ffmpeg = MakeFfmpegEncoder({2, 2}, 1, VideoFormat::kMp4).ok();
+    return has_ffmpeg ? VideoFormat::kMp4 : VideoFormat::kGif;
+}
+
 // One recording.
 struct WindowRecorder::ActiveRecording {
     VideoFormat format{};
@@ -161,7 +176,7 @@ void WindowRecorder::Start(VideoFormat format, PixelSize window_size, std::strin
     recording.size = {std::max(window_size.width / divisor & ~1, 2),
                       std::max(window_size.height / divisor & ~1, 2)};
     recording.path = std::move(path);
-    recording.fps = format == VideoFormat::kGif ? 20 : 30;
+    recording.fps = views::DefaultFps(format);
     recording.encoder_thread = std::thread([&recording] {
         Result<Done> result = recording.Encode();
         const std::scoped_lock lock(recording.mutex);

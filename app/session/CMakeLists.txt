@@ -12,6 +12,7 @@ raftarium_library(app
     document.cpp
     drive.cpp
     event_feed.cpp
+    export_script.cpp
     frame.cpp
     fuzz_job.cpp
     input_files.cpp

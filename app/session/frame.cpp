@@ -5,11 +5,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <filesystem>
 #include <limits>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -20,11 +22,13 @@
 #include <glad/gl.h>
 #endif
 
+#include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/analyses.h"
 #include "app/session/assets.h"
 #include "app/session/authoring.h"
 #include "app/session/demo_cluster.h"
+#include "app/session/export_script.h"
 #include "app/session/json.h"
 #include "app/session/learning.h"
 #include "app/session/link.h"
@@ -276,7 +280,7 @@ views::AppState AppStateOf(Session& outermost, const views::UiState& ui, const P
             },
         .default_save_path =
             [&](const std::string& suffix) { return document.SuggestedPath(suffix); },
-        .render_figure = [&](const views::FigureRequest& request) -> views::FigurePreview {
+        .render_figure = [&](const views::ExportRequest& request) -> views::FigurePreview {
             if (!platform.preview_figure) return {};
             return platform.preview_figure(session, ui, request);
         },
@@ -289,6 +293,7 @@ views::AppState AppStateOf(Session& outermost, const views::UiState& ui, const P
         .has_web_address = LinkBaseUrl(ui).starts_with("http"),
         .has_authored_steps = HasAuthoredSteps(session),
         .can_write_pdf = platform.can_write_pdf,
+        .can_export_clips = platform.start_clip != nullptr,
         .can_show_folders = platform.show_folder_of != nullptr,
         .title = session.script().title,
         .script_path_or_id = session.script().path_or_id,
@@ -396,6 +401,45 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     return state;
 }
 
+// The clip that is being exported, while `UiState::clip_progress` is set.
+struct RunningClip {
+    ClipExport advance{};
+    std::string path{};
+};
+
+void EndClip(views::UiState& ui) {
+    ui.view_state.Of<RunningClip>() = {};
+    ui.clip_progress.reset();
+}
+
+// Returns false, with a notice, if `path` exists and the user has not yet confirmed to replace it.
+bool MayExportTo(Session& session, views::UiState& ui, const std::string& path) {
+    ui.last_export_path.clear();
+    std::error_code error;
+    return !std::filesystem::exists(path, error) || session.document().MayWrite(path);
+}
+
+void ReportExport(Session& session, views::UiState& ui, const std::string& path,
+                  const Result<Done>& result) {
+    if (!result.ok()) return session.Notify({result.error(), raft::sim::Tone::kBad});
+    ui.last_export_path = path;
+    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}}),
+                    raft::sim::Tone::kGood});
+}
+
+void AdvanceClip(Session& session, views::UiState& ui) {
+    if (!ui.clip_progress) return;
+    const RunningClip& clip = ui.view_state.Of<RunningClip>();
+    const Result<float> progress = clip.advance();
+    if (progress.ok() && progress.value() < 1) {
+        ui.clip_progress = progress.value();
+        return;
+    }
+    ReportExport(session, ui, clip.path,
+                 progress.ok() ? Result<Done>(Done{}) : Error{progress.error()});
+    EndClip(ui);
+}
+
 // Passes each group of intents to its owner, and carries out the app's own.
 struct Dispatcher {
     Session& session;
@@ -436,11 +480,35 @@ struct Dispatcher {
     }
 
     void Handle(const views::HandIn& hand_in) const { HandInAs(session, ui, hand_in.student_name); }
-    void Handle(const views::SaveFigure& figure) const {
-        if (platform.save_figure) platform.save_figure(session.visible_session(), ui, figure);
+    void Handle(const views::SaveExport& save) const {
+        views::ExportRequest request = save.request;
+        std::string& path = request.options.output_path;
+        path = FullPath(path, "");
+        Session& shown = session.visible_session();
+        if (!MayExportTo(shown, ui, path)) return;
+        if (!request.options.video) {
+            if (platform.save_figure)
+                ReportExport(session, ui, path, platform.save_figure(shown, ui, request));
+        } else if (platform.start_clip) {
+            auto clip = platform.start_clip(shown, ui, request);
+            if (!clip.ok()) return ReportExport(session, ui, path, Error{clip.error()});
+            ui.view_state.Of<RunningClip>() = {std::move(clip.value()), path};
+            ui.clip_progress = 0;
+        }
     }
-    void Handle(views::ShowFigureFolder /*intent*/) const {
-        if (platform.show_folder_of) platform.show_folder_of(ui.last_figure_path);
+    void Handle(const views::SaveExportScript& save) const {
+        const std::string path = FullPath(save.path, "");
+        if (!MayExportTo(session.visible_session(), ui, path)) return;
+        const auto text = ExportScriptText(session.visible_session(), ui, save.request);
+        ReportExport(session, ui, path,
+                     text.ok() ? WriteFileAtomically(path, text.value()) : Error{text.error()});
+    }
+    void Handle(views::CancelClip /*intent*/) const {
+        EndClip(ui);
+        session.Notify({_("The export was cancelled.")});
+    }
+    void Handle(views::ShowExportFolder /*intent*/) const {
+        if (platform.show_folder_of) platform.show_folder_of(ui.last_export_path);
     }
     void Handle(views::RecordVideo request) const {
         if (platform.record) platform.record(session, ui, request);
@@ -579,6 +647,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
                                                             ui);
     Analyses& analyses = session.analyses();
     analyses.Advance(ui);
+    AdvanceClip(session, ui);
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
     views::AppState app_state = AppStateOf(session, ui, platform);
@@ -588,14 +657,15 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     app_state.has_saved_sandbox = session.can_return_to_sandbox();
     const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, elapsed);
     if (demo) app_state.start_page_demo = &*demo;
-    const auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
+    auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
     if (ui.recording_state == views::Recording::kOn && platform.capture_frame) {
         const auto capture = [](const ImDrawList* /*list*/, const ImDrawCmd* command) {
             static_cast<const Platform*>(command->UserCallbackData)->capture_frame();
         };
         ImGui::GetForegroundDrawList()->AddCallback(capture, const_cast<Platform*>(&platform));
     }
-    views::DrawRecordingIndicator({theme, fonts}, ui);
+    if (views::DrawRecordingIndicator({theme, fonts}, ui))
+        intents.emplace_back(views::RecordVideo{.starts = false});
     // The commands of one frame come from one gesture, such as a drag across several links. A long
     // command defers the rest to later frames.
     UndoStack& undo_stack = session.visible_session().document().undo_stack();
@@ -642,8 +712,9 @@ void RunFigureView(Session& session, views::UiState& ui, const render::UiContext
                    views::FigurePanel& panel, views::DrawView draw, const render::Rect& area) {
     render::ApplyStyle(ui_context.theme);
     const Platform empty_platform;
-    views::DrawViewForFigure(ui_context, AppStateOf(session, ui, empty_platform), ui, panel, draw,
-                             area);
+    views::AppState app_state = AppStateOf(session, ui, empty_platform);
+    if (panel.hides_focus) app_state.focused_event = nullptr;
+    views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);
 }
 
 }  // namespace app::session

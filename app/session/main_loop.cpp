@@ -170,7 +170,8 @@ bool MainLoop::is_animating() const {
     // Time is paused while a full-screen page is open.
     const bool is_playing = session_.visible_session().playing() &&
                             ui_.page == views::Page::kSession && !ui_.is_screen_blank;
-    return settle_frames_left_ > 0 || is_playing || ui_.needs_another_frame || zoom_.is_animating();
+    return settle_frames_left_ > 0 || is_playing || ui_.needs_another_frame ||
+           zoom_.is_animating() || ui_.clip_progress;
 }
 
 std::optional<double> MainLoop::seconds_until_frame() const {
@@ -256,6 +257,8 @@ void MainLoop::Draw() {
     const Micros elapsed = std::min(stopwatch_.Lap(), kElapsedMax);
     settle_frames_left_ = std::max(settle_frames_left_ - 1, 0);
     zoom_.AnimateTowards(ui_.pointer_zoom, static_cast<float>(elapsed) / 1e6F, ui_.reduced_motion);
+    // The frame in which the user asks for a screenshot may still show a menu.
+    const bool is_captured = ui_.captures_frame;
     Frame(elapsed, 0);
     input_sequencer_.OnFrameDrawn();
     // If the pointer has left the window, use its last position.
@@ -266,8 +269,22 @@ void MainLoop::Draw() {
         ApplyZoom(*ImGui::GetDrawData(), {region.min + window_.min, region.max + window_.min},
                   surface_.framebuffer_size);
     }
-    gui_.Draw(static_cast<int>(surface_.framebuffer_size.x),
-              static_cast<int>(surface_.framebuffer_size.y));
+    const views::PixelSize size{static_cast<int>(surface_.framebuffer_size.x),
+                                static_cast<int>(surface_.framebuffer_size.y)};
+    gui_.Draw(size.width, size.height);
+    if (is_captured) SaveScreenshot(size);
+}
+
+void MainLoop::SaveScreenshot(views::PixelSize size) {
+    ui_.captures_frame = false;
+    if (!platform_.save_screenshot) return;
+    const std::string path = session_.document().SuggestedPath(".png");
+    const Result<Done> saved = platform_.save_screenshot(size, path);
+    const raft::LocalizedText message =
+        saved.ok() ? raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}})
+                   : saved.error();
+    ui_.toast_text = message.In(ui_.language);
+    Wake();
 }
 
 void MainLoop::DrawProjector(Projector& projector, render::Vec2 size) {

@@ -136,6 +136,8 @@ class MainLoop {
   private:
     // Opens dropped files and builds one frame without drawing it. Does nothing after a quit.
     void Frame(raft::sim::Micros elapsed, float seconds);
+    // Saves the frame that has just been drawn, and says where.
+    void SaveScreenshot(views::PixelSize size);
 
     BeginFrame begin_frame_;
     Gui& gui_;

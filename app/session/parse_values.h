@@ -8,6 +8,7 @@
 
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/script/script.h"
+#include "render/views/export_options.h"
 
 namespace app::session {
 
@@ -16,11 +17,7 @@ using raft::sim::ParseExactNumber;
 // Parses a duration in script syntax, such as "300ms". Returns nullopt if it is invalid.
 [[nodiscard]] std::optional<raft::sim::Micros> ParseDuration(const std::string& text);
 
-// An inclusive range.
-struct NumberRange {
-    std::uint64_t first = 0;
-    std::uint64_t last = 0;
-};
+using render::views::NumberRange;
 // Parses "1..10000" or a single number. Returns nullopt if it is invalid or descending.
 [[nodiscard]] std::optional<NumberRange> ParseNumberRange(std::string_view text);
 

@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 
+#include "app/os/result.h"
 #include "render/views/app_state.h"
 #include "render/views/ui_state.h"
 
@@ -15,14 +16,24 @@ namespace views = render::views;
 class PackagePlayer;
 class Session;
 
+// Each call draws a little more of a clip. Returns the fraction that is done, which is 1 once the
+// file has been written. Destroying it earlier cancels the export.
+using ClipExport = std::function<Result<float>()>;
+
 // The layers above app/session/ fill this in. An empty function means that the service is
-// unavailable. Results are reported as the session's notice.
+// unavailable. A result that is not returned is reported as the session's notice.
 struct Platform {
-    // Draws and saves the figure of the export dialog.
+    // Draws and saves a figure or slides.
     std::function<views::FigurePreview(Session&, const views::UiState&,
-                                       const views::FigureRequest&)>
+                                       const views::ExportRequest&)>
         preview_figure{};
-    std::function<void(Session&, views::UiState&, const views::SaveFigure&)> save_figure{};
+    std::function<Result<Done>(Session&, const views::UiState&, const views::ExportRequest&)>
+        save_figure{};
+    // Plans a clip, which the result then draws and saves.
+    std::function<Result<ClipExport>(Session&, const views::UiState&, const views::ExportRequest&)>
+        start_clip{};
+    // Saves the frame that has just been drawn, of this size, as a PNG file at this path.
+    std::function<Result<Done>(views::PixelSize, const std::string& path)> save_screenshot{};
     bool can_write_pdf = false;
     // See `AppState::slide_picture` and `AppState::slide_at`.
     std::function<std::shared_ptr<const views::SlidePicture>(Session&, views::UiState&)>

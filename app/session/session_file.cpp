@@ -494,10 +494,10 @@ std::string UnusedPath(const std::string& title, const std::string& folder,
         const auto exists = [&](const std::string& ending) {
             return files::exists(path + ending, error);
         };
-        // The figure dialog saves all of its formats under the name proposed for ".svg".
-        const bool taken =
-            exists(extension) || exists(".raft") ||
-            (extension == ".svg" && (exists(".pdf") || exists(".png") || exists(".pptx")));
+        // The export dialog uses the name proposed for ".svg" for any format.
+        constexpr const char* kExportExtensions[] = {".pdf", ".png", ".gif", ".mp4", ".pptx", ""};
+        const bool taken = exists(extension) || exists(".raft") ||
+                           (extension == ".svg" && std::ranges::any_of(kExportExtensions, exists));
         if (!taken) return path + extension;
     }
 }

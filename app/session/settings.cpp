@@ -109,6 +109,7 @@ void ForFlags(Ui& ui, Visit visit) {
     visit("single-key-shortcuts", ui.uses_single_key_shortcuts);
     visit("suggestions", ui.shows_suggestions);
     visit("start-page", ui.show_start_page_at_launch);
+    visit("figure-serif", ui.figure_uses_serif);
 }
 
 // Visits the lengths, in logical pixels; 0 means automatic.
@@ -146,6 +147,9 @@ std::string SettingsText(const UiState& ui) {
     settings["reading"] = ui.unfinished_lesson_id;
     settings["reading-page"] = ui.unfinished_lesson_page;
     settings["links"] = ui.link_base_url;
+    settings["figure-width"] = ui.figure_width_mm;
+    settings["figure-format"] = ui.figure_extension;
+    settings["clip-format"] = ui.clip_extension;
     return settings.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
@@ -182,6 +186,9 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
         ParsedBy([](std::string_view id) { return std::optional(std::string(id)); });
     load_setting("reading", text_of, ui.unfinished_lesson_id);
     load_setting("links", text_of, ui.link_base_url);
+    load_setting("figure-width", NumberWithin(40, 1000), ui.figure_width_mm);
+    load_setting("figure-format", text_of, ui.figure_extension);
+    load_setting("clip-format", text_of, ui.clip_extension);
     const auto parse_page = [](const Json& value) {
         return value.is_number_unsigned() ? std::optional(value.get<std::size_t>()) : std::nullopt;
     };

@@ -9,34 +9,16 @@
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/script/script.h"
 #include "render/views/annotations.h"
+#include "render/views/export_options.h"
 
 namespace app::session {
 
 class Session;
 struct LoadedScript;
 
-// A point in a run: an event, identified by `kind` and `number` (from 1) or `bookmark_name`, plus
-// `offset`.
-struct TimeSpec {
-    enum class Kind : std::uint8_t {
-        kTime,      // "300ms"
-        kElection,  // "election:2": the second term that has a candidate.
-        kTerm,      // "term:3": when the first server reaches term 3.
-        kCrash,     // "crash:1": the first crash.
-        kBookmark,  // "bookmark:split", on any branch. "bookmarks" (empty `bookmark_name`): all of
-                    // them.
-    };
+using render::views::TimeSpec;
 
-    raft::sim::Micros offset = 0;  // From the event ("election:2-10ms"); for `kTime`, from time 0.
-    Kind kind = Kind::kTime;
-    std::uint64_t number = 0;
-    std::string bookmark_name{};
-
-    [[nodiscard]] bool is_absolute() const { return kind == Kind::kTime; }
-    bool operator==(const TimeSpec&) const = default;
-};
-
-// Parses one of the forms above. Returns nullopt for anything else.
+// Parses one of the forms of `TimeSpec::Kind`. Returns nullopt for anything else.
 [[nodiscard]] std::optional<TimeSpec> ParseTimeSpec(const std::string& text);
 
 using AnnotationLines = std::vector<const raft::sim::Script::Line*>;

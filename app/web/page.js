@@ -697,6 +697,8 @@ const page = {
     URL.revokeObjectURL(image.src);
     paper.toBlob(blob => download(path.split('/').pop(), blob));
   },
+  // Called right after drawing, because WebGL keeps the image only until the browser shows it.
+  screenshot(path) { canvas.toBlob(blob => download(path.split('/').pop(), blob)); },
   chooseFile() {
     const chooser = document.createElement('input');
     chooser.type = 'file';

@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "app/export/export_setup.h"
 #include "app/export/figure.h"
 #include "app/export/slides.h"
 #include "app/os/files.h"
@@ -31,6 +32,8 @@ EM_JS(bool, BeginCanvasRecording, (), { return Module.page.beginRecording(); });
 EM_JS(void, EndCanvasRecording, (const char* name),
       { Module.page.endRecording(UTF8ToString(name)); });
 
+EM_JS(void, SaveCanvas, (const char* path), { Module.page.screenshot(UTF8ToString(path)); });
+
 // An SVG loaded as an image cannot use the page's fonts, so they are embedded in it.
 EM_JS(void, SavePng, (const char* path, const char* svg, double pixels),
       { Module.page.png(UTF8ToString(path), UTF8ToString(svg), pixels); });
@@ -52,32 +55,28 @@ void LendFonts() {
     }
 }
 
-void DownloadFigure(session::Session& session, views::UiState& window_ui,
-                    const views::SaveFigure& request) {
+Result<Done> DownloadFigure(session::Session& session, const views::UiState& window_ui,
+                            const views::ExportRequest& request) {
     constexpr double kPixelsPerMillimetre = 300 / 25.4;
-    const auto figure_result = exports::DrawFigure(session, window_ui, request.figure);
-    if (!figure_result.ok()) return session.Notify({figure_result.error(), raft::sim::Tone::kBad});
+    const auto figure_result = exports::DrawRequestedFigure(session, window_ui, request);
+    if (!figure_result.ok()) return Error{figure_result.error()};
     const exports::Figure& figure = figure_result.value();
+    const std::string& path = request.options.output_path;
+    if (path.ends_with(".csv")) return WriteFileAtomically(path, figure.csv);
     const std::string svg = exports::SvgOf(figure);
-    std::string files;
-    for (const std::string& extension : request.extensions) {
-        const std::string path = session::FullPath(request.path, extension);
-        if (extension == ".png") {
-            LendFonts();
-            SavePng(path.c_str(), svg.c_str(), figure.width_mm * kPixelsPerMillimetre);
-        } else if (const auto written =
-                       WriteFileAtomically(path, extension == ".csv" ? figure.csv : svg);
-                   !written.ok()) {
-            return session.Notify({written.error(), raft::sim::Tone::kBad});
-        }
-        files += files.empty() ? path : ", " + extension;
-    }
-    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(files)}}),
-                    raft::sim::Tone::kGood});
+    if (path.ends_with(".svg")) return WriteFileAtomically(path, svg);
+    LendFonts();
+    SavePng(path.c_str(), svg.c_str(), figure.width_mm * kPixelsPerMillimetre);
+    return Done{};
+}
+
+Result<Done> DownloadScreenshot(views::PixelSize /*size*/, const std::string& path) {
+    SaveCanvas(path.c_str());
+    return Done{};
 }
 
 void RecordCanvas(const session::Session& session, views::UiState& ui, views::RecordVideo request) {
-    if (request.kind == views::RecordVideo::Kind::kStop) {
+    if (!request.starts) {
         const std::string path = session::UnusedPath(session.script().title.english(), "", ".webm");
         EndCanvasRecording(path.c_str());
         ui.recording_state = views::Recording::kOff;
@@ -95,6 +94,7 @@ void RecordCanvas(const session::Session& session, views::UiState& ui, views::Re
 session::Platform WebPlatform() {
     return {.preview_figure = exports::PreviewFigure,
             .save_figure = DownloadFigure,
+            .save_screenshot = DownloadScreenshot,
             .slide_picture = exports::PresentedPicture,
             .slide_at = exports::PresentedSlide,
             .choose_file = AskForFile,

@@ -4,6 +4,7 @@ raftarium_library(render_views
     annotations.cpp
     cluster_actions.cpp
     cluster_display.cpp
+    export_options.cpp
     intent.cpp
     lanes.cpp
     layout.cpp
@@ -33,7 +34,7 @@ raftarium_library(render_views
     dialogs/branches_dialog.cpp
     dialogs/context_menu.cpp
     dialogs/evidence_dialog.cpp
-    dialogs/figure_dialog.cpp
+    dialogs/export_dialog.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp
     dialogs/menu_content.cpp

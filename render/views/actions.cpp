@@ -272,13 +272,13 @@ std::vector<ActionSpec> HistoryActions() {
                MakeAction(_("Copy link"), _("Copy a URL that opens this moment."), {},
                           PostsIntent(CopyLink{}))),
 #ifdef __EMSCRIPTEN__
-        DialogAction(_("Export a figure"),
-                     _("Save a screenshot of the main view as SVG, PDF or PNG."), {},
-                     Dialog::kFigure, Action::kFigure, OpenFigureDialog),
+        DialogAction(_("Export a figure"), _("Save moments of the run as one SVG or PNG figure."),
+                     {}, Dialog::kExport, Action::kExport, OpenExportDialog),
 #else
-        DialogAction(_("Export a figure or slides"),
-                     _("Save a screenshot of the main view, or every step as a slide."), {},
-                     Dialog::kFigure, Action::kFigure, OpenFigureDialog),
+        DialogAction(_("Export a figure, clip or slides"),
+                     _("Save moments of the run as a figure, a part of it as a GIF or MP4 video, "
+                       "or its steps as slides."),
+                     {}, Dialog::kExport, Action::kExport, OpenExportDialog),
 #endif
     };
 }
@@ -309,25 +309,30 @@ std::vector<ActionSpec> PackageActions() {
     return {spec};
 }
 
+std::vector<ActionSpec> ScreenshotActions() {
+    const auto take = [](const View& view) {
+        for (const Dialog menu : {Dialog::kPalette, Dialog::kMainMenu, Dialog::kToolsMenu,
+                                  Dialog::kShareMenu, Dialog::kSpeedMenu})
+            view.ui.Close(menu);
+        view.ui.menu_target = {};
+        view.ui.captures_frame = true;
+    };
+    return {WithId(Action::kScreenshot,
+                   MakeAction(_("Take a screenshot"), _("Save the window as a PNG image."),
+                              {Global(ImGuiKey_F8)}, take))};
+}
+
 std::vector<ActionSpec> RecordingActions() {
-    const auto make_start_action = [](MsgId title, RecordVideo::Kind kind) {
-        return MakeAction(title, _("Record everything that the window shows."), {},
-                          PostsIntent(RecordVideo{kind}), [](const View& view) {
+    return {
+        WithId(Action::kRecord,
+               MakeAction(_("Record the window"),
+                          _("Record a video of everything that the window shows."), {},
+                          PostsIntent(RecordVideo{.starts = true}),
+                          [](const View& view) {
                               return view.ui.recording_state == Recording::kOff
                                          ? MsgId()
                                          : _("A recording is already in progress.");
-                          });
-    };
-    return {
-#ifdef __EMSCRIPTEN__
-        WithId(Action::kRecord,
-               make_start_action(_("Record a video"), RecordVideo::Kind::kStartMp4)),
-#else
-        WithId(Action::kRecord,
-               make_start_action(_("Record an MP4 video"), RecordVideo::Kind::kStartMp4)),
-        WithId(Action::kRecordGif,
-               make_start_action(_("Record a GIF"), RecordVideo::Kind::kStartGif)),
-#endif
+                          })),
         WithId(Action::kStopRecording,
                MakeAction(_("Stop recording"), _("End the recording and save the video."),
                           {Global(ImGuiKey_F9)}, PostsIntent(RecordVideo{}),
@@ -603,6 +608,7 @@ std::vector<ActionSpec> AllActions() {
     add(ActionGroup::kTools, ActionScope::kEverywhere, ToolActions());
     add(ActionGroup::kViews, ActionScope::kSandbox, ViewActions());
     add(ActionGroup::kAppearance, ActionScope::kEverywhere, AppearanceActions());
+    add(ActionGroup::kProgram, ActionScope::kEverywhere, ScreenshotActions());
     add(ActionGroup::kProgram, ActionScope::kEverywhere, PackageActions());
     add(ActionGroup::kProgram, ActionScope::kEverywhere, ProgramActions());
     return all_specs;

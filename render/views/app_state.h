@@ -94,6 +94,7 @@ struct AnalysisJobs {
 struct FigurePreview {
     std::shared_ptr<const DisplayList> display_list{};
     raft::LocalizedText error{};
+    std::string alt_text{};
 };
 
 // A student's progress in the `Package` that this program was exported with.
@@ -145,8 +146,8 @@ struct AppState {
     std::function<std::string(const std::string&)> default_save_path = [](const std::string&) {
         return std::string();
     };
-    // Renders a figure at the current position.
-    std::function<FigurePreview(const FigureRequest&)> render_figure = [](const FigureRequest&) {
+    // Renders a figure, or the first slides of a deck. REQUIRES: the request is not for a clip.
+    std::function<FigurePreview(const ExportRequest&)> render_figure = [](const ExportRequest&) {
         return FigurePreview();
     };
     // Returns the picture of the slide on screen, with the cluster as it is now; null if that does
@@ -167,7 +168,8 @@ struct AppState {
     // The script has questions, slide titles or steps added in the window, which saving must keep.
     bool has_authored_steps = false;
     bool can_write_pdf = true;
-    bool can_show_folders = false;    // Whether `ShowFigureFolder` is supported.
+    bool can_export_clips = true;
+    bool can_show_folders = false;    // Whether `ShowExportFolder` is supported.
     raft::LocalizedText title{};      // The title of the open script.
     std::string script_path_or_id{};  // Its file path or scenario id.
     // Its figure settings; may be null.

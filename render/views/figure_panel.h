@@ -38,6 +38,7 @@ struct LogColumns {
     bool has_commit_mark = false;
     bool has_progress_marks = false;
     bool has_outlines = false;
+    bool has_dashed_entries = false;
     bool has_skipped_entries = false;
     bool has_truncated_commands = false;  // A command is shortened or omitted for lack of space.
     // Space for annotations: right of the logs, and below each server's log (S1 first).
@@ -73,6 +74,7 @@ struct FigurePanel {
     bool shows_legend = true;  // Set for only one panel of a figure.
     LogColumns log_columns{};
     bool is_slide = false;                     // It will be projected.
+    bool hides_focus = false;                  // Draw the cluster as if no event were in focus.
     bool tally_shown_elsewhere = false;        // The figure also has the logs or the Members view.
     const FigureSettings* settings = nullptr;  // Never null while a view draws.
     // The annotations that may be added to the panel, so that the view can leave space for them.

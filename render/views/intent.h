@@ -16,6 +16,7 @@
 #include "raft/sim/cluster/given_state.h"
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/time.h"
+#include "render/views/export_options.h"
 #include "render/widgets/theme.h"
 
 namespace raft::verify {
@@ -326,38 +327,53 @@ struct HandIn {
     bool operator==(const HandIn&) const = default;
 };
 
-// Describes a figure to export: normally a single view.
-struct FigureRequest {
-    ViewKind view{};
-    double width_mm = 0;        // In millimetres.
-    std::int64_t start_us = 0;  // Time range in microseconds, for views with a time axis.
-    std::int64_t end_us = 0;
-    // Instead of `view`: an experiment's charts.
+// A point on the current branch that a figure shows as a panel.
+struct FigureMoment {
+    raft::sim::Position position{};
+    std::string name{};  // The heading of its panel, and the name of its bookmark.
+
+    bool operator==(const FigureMoment&) const = default;
+};
+
+// Describes a file to export: normally a figure or a clip of the run, which is drawn from a script
+// that replays the run (app/session/export_script.h).
+struct ExportRequest {
+    ExportOptions options{};
+    // The bookmarks of that script, in order, and with different positions and names.
+    std::vector<FigureMoment> moments{};
+    bool hides_commands = false;  // The script has `hide commands`.
+    // Instead of the run: an experiment's charts, as ".svg", ".pdf" or ".csv".
     std::shared_ptr<const raft::verify::ExperimentRunner> experiment{};
-    // Or a deck with one slide per step. Needs `AppState::can_write_pdf`.
+    // Or a deck with one slide per step, as ".pdf", ".pptx" or, without an extension, as a folder
+    // of SVG and Markdown files. Needs `AppState::can_write_pdf`.
     bool is_slide_deck = false;
 
-    bool operator==(const FigureRequest&) const = default;
+    bool operator==(const ExportRequest&) const = default;
 };
 
-// Writes the figure to `path` once for each of the file extensions.
-struct SaveFigure {
-    FigureRequest figure{};
+// Writes `ExportOptions::output_path`. A notice reports the result. A clip takes many frames; see
+// `UiState::clip_progress`.
+struct SaveExport {
+    ExportRequest request{};
+
+    bool operator==(const SaveExport&) const = default;
+};
+// Writes the script from which `request` is drawn.
+struct SaveExportScript {
+    ExportRequest request{};
     std::string path{};
-    // ".svg", ".pdf", ".png"; ".csv" for experiments. For slides: ".pdf", ".pptx", and "" for a
-    // folder of SVG and Markdown files.
-    std::vector<std::string> extensions{};
 
-    bool operator==(const SaveFigure&) const = default;
+    bool operator==(const SaveExportScript&) const = default;
 };
+// Stops exporting a clip. Nothing is written.
+struct CancelClip {};
 
-// Opens the folder that contains `UiState::last_figure_path`.
-struct ShowFigureFolder {};
+// Opens the folder that contains `UiState::last_export_path`.
+struct ShowExportFolder {};
 
-// Starts or stops recording the window. A browser chooses the format itself.
+// Starts or stops recording the window. The platform chooses the format.
 struct RecordVideo {
-    enum class Kind : std::uint8_t { kStartMp4, kStartGif, kStop };
-    Kind kind = Kind::kStop;
+    bool starts = false;
 
     bool operator==(const RecordVideo&) const = default;
 };
@@ -441,9 +457,9 @@ struct SteerWhatIf {
     bool operator==(const SteerWhatIf&) const = default;
 };
 
-using AppIntent =
-    std::variant<HandIn, SaveFigure, ShowFigureFolder, RecordVideo, CopyLink, ShowQrCode,
-                 ExportPackage, OpenState, EditStep, ShareScript, ToggleDemoServer, SteerWhatIf>;
+using AppIntent = std::variant<HandIn, SaveExport, SaveExportScript, CancelClip, ShowExportFolder,
+                               RecordVideo, CopyLink, ShowQrCode, ExportPackage, OpenState,
+                               EditStep, ShareScript, ToggleDemoServer, SteerWhatIf>;
 
 // ---- Any intent ----
 

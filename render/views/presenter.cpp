@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 
+#include "imgui_internal.h"
 #include "render/views/actions.h"
 #include "render/views/html/html_page.h"
 #include "render/views/screen.h"
@@ -31,16 +32,17 @@ void ExpireToast(const View& view) {
 }  // namespace
 
 std::string ToastText(const View& view) {
+    if (view.ui.captures_frame) return "";
     if (!view.ui.toast_text.empty()) return view.ui.toast_text;
     // The caption shows the results of requests, unless it is hidden or narration takes its place.
-    // It never shows a file path. The figure dialog shows its own result.
+    // It never shows a file path. The export dialog shows its own result.
     const Notice& notice = view.app_state.notice;
     const bool has_caption =
         !view.InLesson() && NarrationHeight(view) == 0 &&
         (view.ui.layout.caption.height() > 0 || view.ui.layout.has_caption_in_events);
-    const bool shows_notice =
-        notice.is_user_response && !notice.is_outdated &&
-        (!has_caption || (notice.may_contain_path && !view.ui.IsOpen(Dialog::kFigure)));
+    const bool shows_notice = notice.is_user_response && !notice.is_outdated &&
+                              !view.ui.IsOpen(Dialog::kExport) &&
+                              (!has_caption || notice.may_contain_path);
     return shows_notice ? view.translator.Say(notice.text) : "";
 }
 
@@ -82,13 +84,14 @@ void DrawBlankScreen(UiState& ui) {
     }
 }
 
-void DrawRecordingIndicator(const UiContext& context, const UiState& ui) {
-    if (ui.recording_state == Recording::kOff || ui.is_screen_blank) return;
+bool DrawRecordingIndicator(const UiContext& context, const UiState& ui) {
+    if (ui.recording_state == Recording::kOff || ui.is_screen_blank || ui.captures_frame)
+        return false;
     const Theme& theme = context.theme;
     const bool is_saving = ui.recording_state == Recording::kSaving;
     const std::string text =
         is_saving ? _("Saving the video…").In(ui.language)
-                  : raft::FormatText(_("Recording. Press {key} to stop."),
+                  : raft::FormatText(_("Recording. Click here or press {key} to stop."),
                                      {{"key", ShortcutLabel(Action::kStopRecording, ui.language)}})
                         .In(ui.language);
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), context.fonts);
@@ -100,6 +103,19 @@ void DrawRecordingIndicator(const UiContext& context, const UiState& ui) {
     canvas.Disc(corner + Vec2{height, height} * 0.5F, height / 4,
                 is_saving ? theme.tooltip_title_text : theme.alarm);
     canvas.Text(corner + Vec2{height, height / 2}, text, style);
+    // A window of its own keeps the click from the control below.
+    ImGui::SetNextWindowPos(ToImgui(corner));
+    ImGui::SetNextWindowSize(ToImgui(size));
+    ImGui::Begin(
+        "###recording", nullptr,
+        kBareWindowFlags | ImGuiWindowFlags_NoBackground | ImGuiWindowFlags_NoFocusOnAppearing);
+    ImGui::BringWindowToDisplayFront(ImGui::GetCurrentWindow());
+    ImGui::PushClipRect(ToImgui(corner), ToImgui(corner + size), false);
+    const bool clicked = PointerAreaAt("###stop", {corner, corner + size});
+    if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    ImGui::PopClipRect();
+    ImGui::End();
+    return clicked && !is_saving;
 }
 
 }  // namespace render::views

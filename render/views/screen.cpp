@@ -274,7 +274,7 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     if (IsShown(layout.logs)) RowOf(UpperSideView(view.ui)).draw(view, layout.logs);
     if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
     DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
-    DrawPhenomenonNote(view, layout.main_view);
+    if (!view.ui.captures_frame) DrawPhenomenonNote(view, layout.main_view);
     DrawWaitingChanges(view, layout.main_view);
     if (IsShown(layout.suggestion)) DrawSuggestion(view, layout.suggestion);
     if (IsShown(layout.caption)) {
@@ -363,8 +363,8 @@ auto DrawFunctionOf(Dialog dialog) -> void (*)(const View&, Vec2) {
         case Dialog::kSave:
         case Dialog::kHandIn:
             return DrawPrompt;
-        case Dialog::kFigure:
-            return DrawFigureDialog;
+        case Dialog::kExport:
+            return DrawExportDialog;
         case Dialog::kAuthoring:
             return DrawAuthoringDialog;
         case Dialog::kPackage:
@@ -468,7 +468,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
                  ui,
                  intents};
     UpdateTooltipTimer(ui);
-    const bool shows_tooltips = ui.tooltip_seconds_left > 0;
+    const bool shows_tooltips = ui.tooltip_seconds_left > 0 && !ui.captures_frame;
     // Panels below a dialog show no tooltips.
     context.shows_tooltips = shows_tooltips && !IsModalOpen(context);
     const Vec2 size = FromImgui(ImGui::GetIO().DisplaySize);

@@ -20,8 +20,8 @@ namespace render::views {
                                              UiState& ui);
 
 // Draws the indicator for `ui.recording_state` above everything else. It is not part of
-// `DrawScreen`, so that a recording can leave it out.
-void DrawRecordingIndicator(const UiContext& context, const UiState& ui);
+// `DrawScreen`, so that a recording can leave it out. Returns whether it was clicked to stop.
+[[nodiscard]] bool DrawRecordingIndicator(const UiContext& context, const UiState& ui);
 
 // Draws one view for a figure, in its own window. `draw` is a `ViewSpec::draw` or a similar
 // function. REQUIRES: `UiContext::export_canvas` is set.

@@ -74,7 +74,7 @@ enum class Dialog : std::uint8_t {
     kOpen,
     kSave,
     kHandIn,
-    kFigure,
+    kExport,
     kAuthoring,
     kPackage,
     kQrCode,
@@ -192,6 +192,12 @@ struct UiState {
     Arrangement server_arrangement = Arrangement::kRing;
     std::vector<Vec2> custom_server_positions{};
 
+    // The export dialog's choices that depend on the user's document, and not on the run.
+    float figure_width_mm = 180;
+    bool figure_uses_serif = false;
+    std::string figure_extension = ".pdf";
+    std::string clip_extension = ".gif";
+
     // ---- Not persisted ----
 
     Page page = Page::kSession;
@@ -275,7 +281,11 @@ struct UiState {
     std::string compare_left_branch{};  // The branch beside it; empty for the current one.
     raft::LocalizedText
         hand_in_confirmation{};      // Says where the lesson was saved; empty if it was not.
-    std::string last_figure_path{};  // The first file of the last saved figure, or empty.
+    std::string last_export_path{};  // The file that was exported last, or empty.
+    // While a clip is being exported, the fraction that is done. Set by the app.
+    std::optional<float> clip_progress{};
+    // The next frame has no menu, tooltip or toast. The app saves it, and then clears this.
+    bool captures_frame = false;
 };
 
 // Returns whether `ui` shows a link's bare view.

@@ -117,6 +117,9 @@ void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds);
 // Draws the whole run in one row, into the current window: each term's leader, the user's actions
 // and a draggable playhead.
 void DrawTimelineStrip(const View& view, const Rect& area);
+// The same with two handles instead of the playhead. Dragging moves the nearer one. `from` stays at
+// least a millisecond before `to`, unless the run is shorter.
+void DrawTimelineRange(const View& view, const Rect& area, Micros& from, Micros& to);
 // The "why?" card, which shows an event's causal chain. Its height is 0 if no event is asked about.
 [[nodiscard]] float WhyHeight(const View& view, float width);
 void DrawWhy(const View& view, const Rect& box);
@@ -200,11 +203,11 @@ void DrawStartPage(const View& view, Vec2 screen);
 void DrawPhenomenonNote(const View& view, const Rect& stage);
 // Draws measurements of real systems in the start page's window.
 void DrawRealSystemsPage(const View& view, Vec2 screen);
-void DrawFigureDialog(const View& view, Vec2 screen);
-// Opens the figure export dialog for the view on the stage, and pauses playback.
-void OpenFigureDialog(const View& view);
-// The same for the logs, at the width of a page if `is_page_width`, and otherwise of a column.
-void OpenLogsFigureDialog(const View& view, bool is_page_width);
+void DrawExportDialog(const View& view, Vec2 screen);
+// Opens the dialog that exports figures, clips and slides, and pauses playback.
+void OpenExportDialog(const View& view);
+// The same for a figure of the logs, as wide as a page if `is_page_width`, or else as a column.
+void OpenExportDialogForLogs(const View& view, bool is_page_width);
 // The dialog that exports lessons for students. Opening it adds the open script to its list.
 void OpenPackageDialog(const View& view);
 void DrawPackageDialog(const View& view, Vec2 screen);

@@ -82,7 +82,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         ui.Open(views::Dialog::kBranches);
     });
     add("save", "leader-crash", dialog(views::Dialog::kSave));
-    add("figure", "leader-crash", dialog(views::Dialog::kFigure));
+    add("figure", "leader-crash", dialog(views::Dialog::kExport));
     add("bookmark", "leader-crash", dialog(views::Dialog::kBookmark));
     add("compare", "leader-crash", [](session::Session& session, UiState& ui) {
         Do(session, "goto 100ms");

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests recording in the real window.
+# Tests screenshots and recording in the real window.
 #
 # The video must show what the window shows, without the indicator, and last as long as the recording.
 set -uo pipefail
@@ -10,20 +10,37 @@ mkdir "$folder/here"
 cd "$folder/here" || exit 1
 size=960x540
 printf '# title: Short\n# lesson: 99\ncluster 3\nsay "One."\nsay "Two."\nsay "Three."\nsay "Four."\n' >../short.raft
-open_window ../short.raft
-xdotool mousemove 1900 1000
+# Without ffmpeg, a recording is a GIF.
+printf '#!/bin/sh\nPATH=/nonexistent exec "%s" "$@"\n' "$program" >../without-ffmpeg
+chmod +x ../without-ffmpeg
 shot() { import -window "$(xdotool search --onlyvisible --name '^Raftarium$' | head -1)" "$1"; }
 # The number of pixels in which two pictures clearly differ.
 difference() { compare -metric AE -fuzz 35% "$1" "$2" null: 2>&1; }
-for format in "a GIF:gif" "an MP4:mp4"; do
-    video=raftarium-short-1.${format#*:}
+for format in gif mp4; do
+    if [ $format = gif ]; then
+        program=../without-ffmpeg open_window ../short.raft
+    else
+        kill_window
+        open_window --new ../short.raft
+    fi
+    xdotool mousemove 1900 1000
+    video=raftarium-short-1.$format
     began=$SECONDS
-    palette "Record ${format%:*}"
+    palette "Record the window"
     say Next
     sleep 3
     shot ../recording.png
-    picture "recording-${format#*:}"
-    say F9
+    picture "recording-$format"
+    if [ $format = gif ]; then
+        say F9
+    else
+        # The indicator is in the bottom right corner.
+        xdotool mousemove --window "$(xdotool search --onlyvisible --name '^Raftarium$' | head -1)" 930 530
+        sleep 0.5
+        xdotool click 1
+        sleep 0.5
+        xdotool mousemove 1900 1000
+    fi
     took=$((SECONDS - began))
     wait_for "$video" test -s "$video"
     sleep 1
@@ -36,8 +53,16 @@ for format in "a GIF:gif" "an MP4:mp4"; do
     length=$(ffprobe -v error -of csv=p=0 -show_entries format=duration "$video")
     [ "${length%.*}" -ge 3 ] && [ "${length%.*}" -le $took ] || fail "$video lasts $length s"
 done
+# A screenshot has neither the palette nor the toast of the previous one.
+palette "Take a screenshot"
+say F8
+for number in 1 2; do
+    wait_for "screenshot $number" test -s raftarium-short-$number.png
+    different=$(difference raftarium-short-$number.png ../after.png)
+    [ "$different" -lt 30 ] || fail "screenshot $number differs from the window in $different pixels"
+done
 # Quitting saves a running recording.
-palette "Record a GIF"
+palette "Record the window"
 sleep 1
 say ctrl+q
-wait_for "the recording of a closed window" test -s raftarium-short-2.gif
+wait_for "the recording of a closed window" test -s raftarium-short-2.mp4

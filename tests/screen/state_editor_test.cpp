@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "app/export/export_setup.h"
 #include "app/export/figure.h"
 #include "app/session/link.h"
 #include "raft/sim/script/state_table.h"
@@ -132,11 +133,17 @@ TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked
     CHECK(FindFrameText("On(a),term2atindex12followsterm3"));
     CHECK(FindFrameText("(b)hasaholeatindex11"));
     fixture.Click("Exportafigure");
-    CHECK(fixture.ui.IsOpen(views::Dialog::kFigure));
+    CHECK(fixture.ui.IsOpen(views::Dialog::kExport));
+    CHECK(FindFrameText("--figurelogs--atbookmarks--withoutcommit--width88.9mm"));
     fixture.Press(ImGuiKey_Escape);
-    CHECK_FALSE(fixture.ui.IsOpen(views::Dialog::kFigure));
-    const auto figure = exports::DrawFigure(fixture.session, fixture.ui,
-                                            views::FigureRequest{views::ViewById("logs"), 88.9});
+    CHECK_FALSE(fixture.ui.IsOpen(views::Dialog::kExport));
+    const views::FigureOptions options{.views = {views::ViewById("logs")},
+                                       .times = {{.kind = views::TimeSpec::Kind::kBookmark}},
+                                       .hidden_parts = {raft::sim::ScreenPart::kCommit},
+                                       .width_mm = 88.9};
+    const auto figure = exports::DrawRequestedFigure(
+        fixture.session, fixture.ui,
+        {{.figure = options}, {{fixture.session.history().position(), "now"}}});
     const std::string svg = exports::SvgOf(figure.value());
     for (const char* const text : {">(b)<", ">mov<", ">10<", ">12<"})
         CHECK_MESSAGE(svg.find(text) != std::string::npos, std::string(text));

@@ -126,15 +126,15 @@ palette "Export a figure"
 settle
 say Return
 has() { ls "$here"/*."$1" >/dev/null 2>&1; }
-wait_for "a figure" has svg
-has pdf || fail "the figure has no PDF"
+wait_for "a figure" has pdf
 say Escape
-palette "Record a GIF"
+palette "Record the window"
 say space
 sleep 3
 say space
 say F9
-wait_for "a video" has gif
+has_video() { has mp4 || has gif; }
+wait_for "a video" has_video
 
 # 10. Kill the program and reopen the session.
 before=$(grep -vc '^#' "$saved")

@@ -1098,10 +1098,23 @@ testExtended('a lost WebGL context is reported, and a restored 2D context is red
   assert.ok(await canvasImage() === before);
 });
 
+withEachRenderer(testExtended, 'a screenshot shows the canvas', async renderer => {
+  await visit(kMoment, renderer);
+  await run(() => { window.download = (_, blob) => { window.screenshot = blob; }; });
+  await palette('take a screenshot');
+  await waitInPage('the file', () => Boolean(window.screenshot));
+  const red = await run(async () => {
+    const copy = document.createElement('canvas').getContext('2d');
+    copy.drawImage(await createImageBitmap(screenshot), 0, 0);
+    return copy.getImageData(2, 2, 1, 1).data[0];
+  });
+  assert.ok(red > 100, 'the screenshot is black');
+});
+
 withEachRenderer(testExtended, 'a recording shows the canvas', async renderer => {
   await visit(kMoment, renderer);
   await run(() => { window.download = (_, blob) => { window.recording = blob; }; });
-  await palette('record a video');
+  await palette('record the window');
   await waitInPage('data', () => {
     recorder.addEventListener('dataavailable', ({data}) => { window.hasData ||= data.size > 1000; });
     wake();

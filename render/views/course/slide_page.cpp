@@ -191,8 +191,9 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         Perform(view, Action::kQrCode);
     if (link("###slides-copy", _("Save a copy"))) Perform(view, Action::kSave);
     if (view.app_state.can_write_pdf && link("###slides-pdf", _("Export PDF")))
-        view.PostIntent(SaveFigure{
-            {.is_slide_deck = true}, view.app_state.default_save_path(".pdf"), {".pdf"}});
+        view.PostIntent(
+            SaveExport{{.options = {.output_path = view.app_state.default_save_path(".pdf")},
+                        .is_slide_deck = true}});
     EndPanel();
 }
 

@@ -217,9 +217,9 @@ class ExperimentPage {
         const std::string name = experiment().plan().show_paper_curves
                                      ? "figure-16"
                                      : NameOf(experiment().plan().metric);
-        view_.PostIntent(SaveFigure{{.width_mm = 180, .experiment = state_.experiment},
-                                    name,
-                                    {std::exchange(state_.pending_save_extension, {})}});
+        const std::string path = name + std::exchange(state_.pending_save_extension, {});
+        view_.PostIntent(
+            SaveExport{{.options = {.output_path = path}, .experiment = state_.experiment}});
         state_.shows_save_notice = view_.ui.needs_another_frame = true;
     }
 

@@ -206,7 +206,7 @@ class StateEditorPage {
                     {{area.min.x, verdict_top}, {area.max.x, buttons_top - theme_.spacing.small}});
         DrawButtons({{area.min.x, buttons_top}, area.max});
         EndPanel();
-        if (!view_.ui.IsOpen(Dialog::kFigure)) DrawToast(view_, body);
+        if (!view_.ui.IsOpen(Dialog::kExport)) DrawToast(view_, body);
         if (draft_.last_parsed_table != table_ || is_searching())
             view_.ui.needs_another_frame = true;
     }
@@ -320,7 +320,7 @@ class StateEditorPage {
                        kLabeledEntriesInColumn * (parsed().has_only_terms ? 3 : 1);
             });
         view_.ui.toast_text.clear();
-        OpenLogsFigureDialog(view_, needs_page_width);
+        OpenExportDialogForLogs(view_, needs_page_width);
     }
 
     // ---- The keyboard ----

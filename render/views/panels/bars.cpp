@@ -177,14 +177,11 @@ ActionGroups ShareMenuGroups(const View& view) {
     using enum Action;
     const bool shows_run = !IsCoursePage(view.ui.page);
     ActionGroups groups;
-    if (shows_run) groups.push_back({kCopyLink, kFigure});
+    if (shows_run) groups = {{kCopyLink}, {kScreenshot, kExport}};
     if (view.ui.recording_state == Recording::kOn) {
         groups.push_back({kStopRecording});
     } else if (shows_run) {
-        groups.push_back({kRecord});
-#ifndef __EMSCRIPTEN__
-        groups.back().push_back(kRecordGif);
-#endif
+        groups.back().push_back(kRecord);
     }
     if (view.app_state.package == nullptr) groups.push_back({kExportPackage});
     return groups;

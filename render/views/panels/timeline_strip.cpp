@@ -121,25 +121,57 @@ class TimelineStrip {
             length_ = std::max(length_, static_cast<double>(fork.old_end));
     }
 
-    void Draw() {
+    void DrawWithPlayhead() {
         HandlePointer();
-        canvas_.FillRect({track_.min, {XAt(run_end_), track_.max.y}}, theme_.corner_radius_small,
-                         theme_.track_fill);
-        DrawLeaders();
-        DrawActions();
+        DrawRun();
         const float x = XAt(view_.app_state.history.now());
         // Dim the future.
         canvas_.FillRect(
             {{x, track_.min.y - theme_.thin_stroke}, area_.max + Vec2{theme_.normal_stroke, 0}}, 0,
             theme_.panel_fill.WithAlpha(0.55F));
         for (const StripFork& fork : forks_) DrawFork(fork);
+        DrawHandle(x);
+    }
+
+    void DrawWithRange(Micros& from, Micros& to) {
+        constexpr Micros kUnit = raft::sim::kMillisecond;
+        struct RangeDrag {
+            bool moves_start = false;
+        };
+        bool& moves_start = view_.ViewState<RangeDrag>().moves_start;
+        const Vec2 hit_margin{theme_.spacing.small, 0};
+        PointerAreaAt("###range", {area_.min - hit_margin, area_.max + hit_margin});
+        if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
+        if (ImGui::IsItemActive()) {
+            const Micros at = (TimeAt(ImGui::GetMousePos().x) + kUnit / 2) / kUnit * kUnit;
+            if (ImGui::IsItemActivated()) moves_start = at < (from + to) / 2;
+            if (moves_start) from = std::max<Micros>(std::min(at, to - kUnit), 0);
+            if (!moves_start) to = std::min(std::max(at, from + kUnit), run_end_);
+        }
+        DrawRun();
+        const Color veil = theme_.button_fill.WithAlpha(0.65F);
+        const float top = track_.min.y - theme_.thin_stroke;
+        canvas_.FillRect({{area_.min.x, top}, {XAt(from), area_.max.y}}, 0, veil);
+        canvas_.FillRect({{XAt(to), top}, area_.max}, 0, veil);
+        DrawHandle(XAt(from));
+        DrawHandle(XAt(to));
+    }
+
+  private:
+    void DrawRun() {
+        canvas_.FillRect({track_.min, {XAt(run_end_), track_.max.y}}, theme_.corner_radius_small,
+                         theme_.track_fill);
+        DrawLeaders();
+        DrawActions();
+    }
+
+    void DrawHandle(float x) {
         const float top = track_.min.y - 3 * theme_.scale;
         canvas_.Line({x, top}, {x, track_.max.y + 3 * theme_.scale},
                      {theme_.accent, 2 * theme_.scale});
         canvas_.Disc({x, top}, 4.5F * theme_.scale, theme_.accent);
     }
 
-  private:
     [[nodiscard]] float UnclampedXAt(Micros at) const {
         return area_.min.x + static_cast<float>(static_cast<double>(at) / length_) * area_.width();
     }
@@ -293,7 +325,11 @@ class TimelineStrip {
 }  // namespace
 
 void DrawTimelineStrip(const View& view, const Rect& area) {
-    if (area.width() >= view.theme.spacing.huge) TimelineStrip(view, area).Draw();
+    if (area.width() >= view.theme.spacing.huge) TimelineStrip(view, area).DrawWithPlayhead();
+}
+
+void DrawTimelineRange(const View& view, const Rect& area, Micros& from, Micros& to) {
+    TimelineStrip(view, area).DrawWithRange(from, to);
 }
 
 }  // namespace render::views

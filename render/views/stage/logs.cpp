@@ -547,8 +547,12 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     if (view.export_canvas == nullptr) write_progress_marks();
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
-    write(used_marks.has_outlines,
-          view.translator.Say(_("solid: this server knows it is committed")), 0);
+    // A printed figure does not change, so its key can leave out the outlines if all are solid.
+    const bool is_printed = view.figure_panel != nullptr && !view.figure_panel->is_slide;
+    write(used_marks.has_outlines && (!is_printed || used_marks.has_dashed_entries),
+          view.translator.Say(is_printed ? _("dashed: this server does not know it is committed")
+                                         : _("solid: this server knows it is committed")),
+          0);
     write(used_marks.has_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("number in entry: term")), 0);
     write(used_marks.has_truncated_commands,
@@ -611,6 +615,7 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
                 std::max(log_columns.label_width, canvas.MeasureText(cell.label, label_style).x);
             log_columns.has_entries = view.Shows(Part::kTerms);
             log_columns.has_outlines |= shows_commit;
+            log_columns.has_dashed_entries |= shows_commit && !cell.is_known_committed;
             log_columns.has_skipped_entries |= cell.was_skipped;
         }
     }

@@ -60,7 +60,8 @@ struct RingMotions {
 
 // Returns the layout for `spec`, leaving the servers where they are if only labels have changed.
 RingLayout NextLayout(const View& view, const RingMotion& motion, const RingSpec& spec) {
-    if (view.figure_panel != nullptr && view.figure_panel->is_slide) {
+    // The panels of a figure share their scale, like slides.
+    if (view.figure_panel != nullptr) {
         constexpr std::size_t kComparedMax = 24;
         auto& slide_specs = view.ViewState<std::vector<RingSpec>>();
         if (slide_specs.size() < kComparedMax && std::ranges::count(slide_specs, spec) == 0)

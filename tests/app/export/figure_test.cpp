@@ -147,6 +147,52 @@ TEST_CASE("figure: has the view's text and no controls") {
     CHECK_FALSE(Has(DrawnAs(kRun, {.views = {views::ViewById("members")}}), "Click a server"));
 }
 
+TEST_CASE("figure: transient marks appear only if the options or the script ask for them") {
+    using raft::sim::ScreenPart;
+    const std::string run = "cluster 3\ntimeout S1\nrun until commit 1\nput x 1\nrun until S2 holds 1:x=1\n";
+    const std::vector both{views::ViewById("ring"), views::ViewById("logs")};
+    const std::string plain = DrawnAs(run, {.views = both});
+    for (const ScreenPart part : {ScreenPart::kTimers, ScreenPart::kProgress, ScreenPart::kClients,
+                                  ScreenPart::kValues}) {
+        const std::string shown = run + "show " + NameOf(part) + "\n";
+        const std::string added = DrawnAs(run, {.views = both, .added_parts = {part}});
+        INFO(shown);
+        CHECK((added != plain));
+        CHECK((DrawnAs(shown, {.views = both}) == added));
+        CHECK((DrawnAs(shown, {.views = both, .hidden_parts = {part}}) == plain));
+    }
+    CHECK_FALSE(Has(plain, "prevLog"));
+    CHECK(Has(DrawnAs(run, {.views = both, .shows_focus = true}), "prevLog"));
+}
+
+TEST_CASE("figure: the legend explains dashed entries only if there are some") {
+    const exports::FigureOptions logs{.views = {views::ViewById("logs")}};
+    const std::string run = "cluster 3\ntimeout S1\nrun 200ms\n";
+    CHECK_FALSE(Has(DrawnAs(run, logs), "is committed"));
+    CHECK(Has(DrawnAs(run + "put x 1 no-session\nrun 12ms\n", logs), "dashed"));
+}
+
+TEST_CASE("figure: three panels fill a row of a page, and a shorter row is centered") {
+    const auto headings = [](ViewKind view, std::size_t count) {
+        exports::FigureOptions options{.views = {view}};
+        for (std::size_t i = 1; i <= count; ++i)
+            options.times.push_back(At(std::to_string(i) + "s"));
+        const std::string svg = DrawnAs("cluster 3\nrun 500ms\nput x 1\nput x 2\n", options);
+        std::vector<render::Vec2> corners;
+        for (const auto& [text, box] : TextBoxes(svg)) {
+            if (text.starts_with('(')) corners.push_back(box.min);
+        }
+        REQUIRE(corners.size() == count);
+        return corners;
+    };
+    for (const ViewKind view : {views::ViewById("logs"), views::ViewById("ring")}) {
+        const auto row = headings(view, 3);
+        CHECK(row[2].y == row[0].y);
+    }
+    const auto rows = headings(views::ViewById("terms"), 3);
+    CHECK(rows[2].x == doctest::Approx((rows[0].x + rows[1].x) / 2).epsilon(0.01));
+}
+
 TEST_CASE("figure: serif text is measured with the metrics of Times New Roman") {
     const auto width = [](const std::string& svg) {
         const std::size_t word = svg.find(">term 1</text>");

@@ -429,10 +429,10 @@ TEST_CASE("slides: an image does not depend on those that were encoded before it
 TEST_CASE("slides: the export dialog saves a scenario's steps, or the bookmarks of a run") {
     const exports::TemporaryFolder folder;
     const auto save = [&](session::Session& session, const std::string& name) {
-        views::UiState ui;
-        exports::SaveFigure(session, ui,
-                            {{.is_slide_deck = true}, folder.PathOf(name), {".pdf", ""}});
-        CHECK(ui.last_figure_path == folder.PathOf(name + ".pdf"));
+        for (const std::string& path : {folder.PathOf(name + ".pdf"), folder.PathOf(name)}) {
+            const views::ExportRequest request{.options = {.output_path = path}, .is_slide_deck = true};
+            CHECK(exports::DesktopPlatform().save_figure(session, {}, request).ok());
+        }
         CHECK(folder.Read(name + ".pdf").value().starts_with("%PDF"));
         return folder.Read(name + "/marp.md").value();
     };

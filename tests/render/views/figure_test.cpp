@@ -15,60 +15,67 @@
 
 namespace render::views::figure_test {
 
-namespace {
-
 using Intents = std::vector<Intent>;
-
-Intents Save(const FigureRequest& figure, std::vector<std::string> endings) {
-    return {SaveFigure{figure, "/tmp/a", std::move(endings)}};
-}
-
-}  // namespace
 
 TEST_CASE("figures: the selection is previewed, then saved") {
     HeadlessScreen screen;
-    std::vector<FigureRequest> shown;
+    std::vector<ExportRequest> shown;
     screen.app_state.default_save_path = [](const std::string& ending) {
         return "/tmp/a" + ending;
     };
-    screen.app_state.render_figure = [&](const FigureRequest& wish) {
-        shown.push_back(wish);
+    screen.app_state.render_figure = [&](const ExportRequest& request) {
+        shown.push_back(request);
         return FigurePreview();
     };
+    const auto save_of_preview = [&](const std::string& path) {
+        ExportRequest request = shown.back();
+        request.options.output_path = path;
+        return Intents{SaveExport{request}};
+    };
     screen.Frame();
-    screen.Run("Export a figure or slides");
-    const FigureRequest ring{.view = ViewById("ring"), .width_mm = 88.9};
+    screen.Run("Export a figure, clip or slides");
     REQUIRE_FALSE(shown.empty());
-    CHECK(shown.back() == ring);
-    CHECK(screen.Press(ImGuiKey_Enter) == Save(ring, {".svg", ".pdf", ".png"}));
+    CHECK(shown.back().options.figure->views == std::vector{ViewById("ring"), ViewById("logs")});
+    CHECK(screen.Press(ImGuiKey_Enter) == save_of_preview("/tmp/a.pdf"));
 
-    const Rect dialog = WindowRect("###figure-sheet");
+    const Rect dialog = WindowRect("###export-sheet");
     const auto click = [&](const char* id) { return ClickItem(screen, dialog, {id, "###offer"}); };
-    click("logs");
-    click("Page");
-    click(".png");
-    const FigureRequest logs{.view = ViewById("logs"), .width_mm = 180};
-    CHECK(shown.back() == logs);
-    CHECK(ClickItem(screen, dialog, {"###save"}) == Save(logs, {".svg", ".pdf"}));
-    click(".svg");
-    click(".pdf");
-    CHECK(ClickItem(screen, dialog, {"###save"}).empty());
-    click("slides");
-    click(".pptx");
-    FigureRequest slides = logs;
-    slides.is_slide_deck = true;
-    CHECK(shown.back() == slides);
-    CHECK(ClickItem(screen, dialog, {"###save"}) == Save(slides, {".pdf", ".pptx"}));
-    CHECK(screen.ui.IsOpen(Dialog::kFigure));
+    for (const char* const id : {"ring", "Column", "PNG"}) click(id);
+    CHECK(shown.back().options.figure->views == std::vector{ViewById("logs")});
+    CHECK(shown.back().options.figure->width_mm == 88.9);
+    CHECK(ClickItem(screen, dialog, {"###save"}) == save_of_preview("/tmp/a.png"));
+    click("Slides");
+    click("PPTX");
+    CHECK(shown.back().is_slide_deck);
+    CHECK(ClickItem(screen, dialog, {"###save"}) == save_of_preview("/tmp/a.pptx"));
+    CHECK(screen.ui.IsOpen(Dialog::kExport));
     screen.Press(ImGuiKey_Escape);
-    CHECK_FALSE(screen.ui.IsOpen(Dialog::kFigure));
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kExport));
+}
+
+TEST_CASE("figures: the web app offers only the formats that it can write") {
+    HeadlessScreen screen;
+    screen.app_state.can_write_pdf = screen.app_state.can_export_clips = false;
+    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    screen.Frame();
+    screen.Run("Export a figure, clip or slides");
+    const Intents intents = screen.Press(ImGuiKey_Enter);
+    CHECK(intents.at(0).As<SaveExport>()->request.options.output_path == "/a.svg");
+    for (const char* const id : {"PDF", "Clip", "Slides"})
+        CHECK_FALSE(FindItem(screen, WindowRect("###export-sheet"), {id, "###offer"}));
+}
+
+TEST_CASE("figures: file names are quoted in the command and in Markdown") {
+    CHECK(RenderCommandOf({.output_path = "/a/it's.png"}, "/a/-b.raft") ==
+          R"(raftarium render ./-b.raft -o 'it'\''s.png')");
+    CHECK(MarkdownIncluding("a b.svg", "log [1]") == R"(![log \[1\]](<a b.svg>))");
 }
 
 TEST_CASE("figures: opening the dialog pauses playback") {
     HeadlessScreen screen;
     screen.app_state.playing = true;
     screen.Frame();
-    CHECK(screen.Run("Export a figure or slides") == Intents{Pause{}});
+    CHECK(screen.Run("Export a figure, clip or slides") == Intents{Pause{}});
 }
 
 TEST_CASE("figures: a display list replays identically, also at twice the size") {

@@ -56,8 +56,8 @@ TEST_CASE("palette: an action's exact name comes before a command that it also s
     CHECK(palette.ui.IsOpen(Dialog::kOptions));
 }
 
-TEST_CASE("palette: the word screenshot finds the export of a figure") {
-    CHECK(OpenPalette("screenshot").ShowsText("Export a figure"));
+TEST_CASE("palette: the word screenshot finds the action") {
+    CHECK(OpenPalette("screenshot").ShowsText("Take a screenshot"));
 }
 
 TEST_CASE("palette: a glossary term is found and explained") {

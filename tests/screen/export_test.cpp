@@ -1,0 +1,207 @@
+// Tests the export dialog with the mouse: the command that it shows must reproduce its file.
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <iomanip>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "app/cli/subcommands.h"
+#include "app/export/export_setup.h"
+#include "app/export/output_files.h"
+#include "app/session/scenarios.h"
+#include "app/session/settings.h"
+#include "render/views/views.h"
+#include "tests/app/helpers.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
+
+namespace app::export_test {
+
+namespace {
+
+constexpr const char* kPartition =
+    "# title: Split\ncluster 3\nname S2 \"Bob\"\ntimeout S1\nrun until commit 1\nisolate S1\n"
+    "put x 1 to S1 no-session\nrun 20ms\nnote log S1 2 \"only here\"\nbookmark \"cut off\"\n"
+    "timeout S2\nrun until S2 commit 2\nheal\nrun until S1 commit 2\nrun 3ms\n";
+
+bool Has(const std::string& text, const std::string& part) {
+    return text.find(part) != std::string::npos;
+}
+
+// The window after `kPartition`, in an empty current directory, with the export dialog open.
+struct ExportFixture {
+    ExportFixture() {
+        std::filesystem::current_path(folder.path());
+        // Beyond the script, so that the export cannot be drawn from that alone.
+        for (const char* const line : {"crash S3", "run 7ms"})
+            session.Apply(views::RunCommandText{line});
+        Settle();
+        Open();
+    }
+    ~ExportFixture() { std::filesystem::current_path(previous_folder); }
+    ExportFixture(const ExportFixture&) = delete;
+    ExportFixture& operator=(const ExportFixture&) = delete;
+
+    void Settle() {
+        for (int i = 0; i < 3; ++i) driver.DrawFrame();
+    }
+    void Click(const std::string& text) {
+        const auto at = FindFrameText(text);
+        REQUIRE_MESSAGE(at.has_value(), text);
+        driver.Click(*at + render::Vec2{2, 0});
+        Settle();
+    }
+    void Open() {
+        Click("Share");
+        Click("Exportafigure");
+        REQUIRE(ui.IsOpen(views::Dialog::kExport));
+    }
+
+    // Saves `file`, and returns it after checking that the dialog's command makes the same.
+    std::string SaveAndReproduce(const std::string& file) {
+        Click("Copy");
+        command = ImGui::GetClipboardText();
+        Click("Save");
+        while (ui.clip_progress) driver.DrawFrame();
+        REQUIRE_MESSAGE(folder.Names() == Lines{file}, session.document().notice().text.english());
+        const std::string saved = folder.Read(file).value();
+        std::filesystem::remove(file);
+        Click("Savescript");
+        Lines words;
+        std::istringstream line(command);
+        for (std::string word; line >> std::quoted(word, '\'');) words.push_back(word);
+        REQUIRE(words.front() == "raftarium");
+        INFO(command);
+        REQUIRE(cli::RunProgram({words.begin() + 1, words.end()}, {}) == 0);
+        CHECK((folder.Read(file).value() == saved));
+        return saved;
+    }
+
+    const std::filesystem::path previous_folder = std::filesystem::current_path();
+    const exports::TemporaryFolder folder;
+    session::Session session = PlayedToEnd(kPartition);
+    views::UiState ui;
+    InputDriver driver{session, ui, {1600, 900}};
+    std::string command;
+};
+
+}  // namespace
+
+TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces the default figure") {
+    Click("SVG");
+    CHECK(FindFrameText("![ARaftcluster"));
+    const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
+    CHECK(Has(svg, raft::sim::TimeText(session.cluster().now())));
+    CHECK(Has(svg, ">Bob<"));
+    CHECK_FALSE(Has(svg, "nextIndex"));
+}
+
+TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces each choice for a figure") {
+    ui.server_arrangement = views::Arrangement::kCustom;
+    ui.custom_server_positions = {{0.123F, 0.2F}, {0.9F, 0.31F}, {0.5F, 0.877F}};
+    ui.selected_target = {raft::course::TargetKind::kServer, 1, 0};
+    ui.uses_classroom_names = true;
+    Settle();
+    for (const char* const choice : {"Timers", "Votes", "nextIndex", "Latestevent", "Commands",
+                                     "Column", "Diagram", "Internals"})
+        Click(choice);
+    CHECK(FindFrameText("\\includegraphics[width=88.9mm]{raftarium-split-1.pdf}"));
+    Click("PNG");
+    (void)SaveAndReproduce("raftarium-split-1.png");
+    for (const char* const flag : {"--with timers,progress", "--without votes", "--focus", "--from",
+                                   "--width 88.9mm", "--select S2", "--positions 0.12:0.2,"})
+        CHECK_MESSAGE(Has(command, flag), command);
+    CHECK(Has(folder.Read("raftarium-split-1.raft").value(), "hide commands"));
+}
+
+TEST_CASE_FIXTURE(ExportFixture, "export: milestones and bookmarks become panels, in order") {
+    const raft::sim::Position position = session.history().position();
+    for (const char* const choice :
+         {"SVG", "Cluster", "Themomentonscreen", "Bookmark:cutoff", "waselected"})
+        Click(choice);
+    const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
+    CHECK(Has(svg, ">(a) cut off<"));
+    CHECK(Has(svg, ">only here<"));
+    CHECK(Has(svg, "S1 is also a leader"));
+    CHECK(Has(svg, ">(c) " + raft::sim::TimeText(position.at) + "<"));
+    CHECK(session.history().position() == position);
+}
+
+TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces a clip") {
+    ui.theme = render::ThemeKind::kDark;
+    for (const char* const choice : {"Clip", "Captions", "Bookmark:cutoff"}) Click(choice);
+    // The label of the range also ends with a length.
+    const render::Vec2 label = FindFrameText("Length").value();
+    driver.Click(label + render::Vec2{8, 26});
+    Settle();
+    CHECK(FindFrameText("playedin5s"));
+    CHECK(SaveAndReproduce("raftarium-split-1.gif").starts_with("GIF89a"));
+    CHECK_FALSE(Has(command, "--from 0"));
+    CHECK(Has(command, "--panel caption=off --theme dark"));
+}
+
+TEST_CASE_FIXTURE(ExportFixture, "export: a clip shows its progress, and Cancel writes nothing") {
+    for (const char* const choice : {"Clip", "60s", "Save"}) Click(choice);
+    CHECK(FindFrameText("Drawingtheclip"));
+    Click("Cancel");
+    CHECK_FALSE(ui.clip_progress);
+    CHECK(FindFrameText("Theexportwascancelled"));
+    CHECK(folder.Names().empty());
+}
+
+TEST_CASE_FIXTURE(ExportFixture, "export: choices are remembered, and no file is lost") {
+    for (const char* const choice : {"SVG", "Terms", "Save", "Column", "Save"}) Click(choice);
+    driver.Press(ImGuiKey_Escape);
+    Settle();
+    Open();
+    Click("Save");
+    CHECK(folder.Names().size() == 3);
+    CHECK(folder.Read("raftarium-split-2.svg").value() ==
+          folder.Read("raftarium-split-3.svg").value());
+    CHECK(FindFrameText("--figurering,logs,terms"));
+    Click("Save");
+    CHECK(FindFrameText("alreadyexists"));
+    views::UiState next_launch;
+    CHECK(session::ApplySettings(session::SettingsText(ui), next_launch).empty());
+    CHECK(next_launch.figure_extension == ".svg");
+    CHECK(next_launch.figure_width_mm == ui.figure_width_mm);
+}
+
+TEST_CASE("export: a figure shows the state on screen, on the pages of every built-in script") {
+    const views::UiState ui;
+    for (const session::Scenario& scenario : session::Scenarios()) {
+        session::Session session(session::LoadBuiltin(scenario.id).value());
+        (void)session.GoToPage(5);
+        const views::ExportRequest request{
+            .options = {.figure = {{.times = {{.kind = views::TimeSpec::Kind::kBookmark}}}}},
+            .moments = {{session.history().position(), "here"}}};
+        auto replay = exports::SessionFor(session, ui, request);
+        REQUIRE_MESSAGE(replay.ok(), scenario.id, ": ", replay.ok() ? "" : replay.error().english());
+        const session::TimeSpec here = session::ParseTimeSpec("bookmark:here").value();
+        REQUIRE_MESSAGE(session::GoToTime(replay.value(), here).ok(), scenario.id);
+        CHECK_MESSAGE((StateOf(replay.value().cluster()) == StateOf(session.cluster())),
+                      scenario.id);
+    }
+}
+
+TEST_CASE("screenshot: the captured frame has no menu and no toast") {
+    session::Session session = PlayedToEnd(kPartition);
+    views::UiState ui;
+    InputDriver driver{session, ui};
+    driver.DrawFrame();
+    ui.Open(views::Dialog::kShareMenu);
+    ui.recording_state = views::Recording::kOn;
+    driver.DrawFrame();
+    driver.DrawFrame();
+    REQUIRE(FindFrameText("Takeascreenshot"));
+    driver.Press(ImGuiKey_F8);
+    ui.toast_text = "Earlier toast";
+    driver.DrawFrame();
+    CHECK(ui.captures_frame);
+    for (const char* const text : {"Takeascreenshot", "Earliertoast", "Recording."})
+        CHECK_FALSE_MESSAGE(FindFrameText(text), std::string(text));
+}
+
+}  // namespace app::export_test
