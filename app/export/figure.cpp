@@ -44,11 +44,17 @@ using session::WithoutThoseOfPages;
 struct Shot {
     // REQUIRES: `at` is positioned at that time.
     Shot(session::Session& at, raft::Language language)
-        : session(&at), settings(session::FigureSettingsHere(at, language)) {}
+        : session(&at), settings(session::FigureSettingsHere(at, language)) {
+        for (std::size_t type = 0; type < raft::kMessageTypeCount; ++type) {
+            settings_without_messages.hidden_messages.push_back(
+                {.type = static_cast<raft::MessageType>(type)});
+        }
+    }
 
     session::Session* session;
     // A lesson or lecture can hide other servers or fields from one page to the next.
     views::FigureSettings settings;
+    views::FigureSettings settings_without_messages = settings;
     std::string heading{};  // "(b) 245 ms"; empty if the figure has only one.
     AnnotationLines annotations{};
 };
@@ -202,6 +208,14 @@ std::vector<views::HitArea> HitAreasOf(const views::FigurePanel& panel) {
     });
     areas.insert(areas.end(), panel.hit_areas.begin(), panel.hit_areas.end());
     return areas;
+}
+
+// Returns whether the log entries of `panel` are wide enough for a command such as "x=1".
+bool HasRoomForShortCommands(const views::FigurePanel& panel) {
+    constexpr float kEntryWidthMin = 21;
+    return std::ranges::all_of(panel.anchors, [](const views::Anchor& anchor) {
+        return anchor.target.entries.empty() || anchor.box.width() >= kEntryWidthMin;
+    });
 }
 
 // Arranges the panels in a grid with as many columns as stay legible.
@@ -363,11 +377,11 @@ class FigureLayout {
             only_logs ? count : std::min<std::size_t>(count, has_rows_of_three ? 3 : 2));
         for (; HasLogs(); --columns) {
             views::FigurePanel panel{.omitted_parts = options_.hidden_parts};
-            // Full rows are worth narrow entries, as long as nothing is left out.
-            bool may_be_crowded = only_logs && count % columns == 0;
+            // Full rows are worth shortening the longer commands, but not crowding annotations.
+            bool may_be_crowded = count % columns == 0;
             for (const Shot& shot : shots_) {
                 RunView(shot, panel, &views::DrawLogs, {ColumnWidth(columns), kHeightMax});
-                may_be_crowded &= panel.omitted_label_count == 0 && shot.annotations.empty();
+                may_be_crowded &= HasRoomForShortCommands(panel) && shot.annotations.empty();
             }
             log_columns_ = panel.log_columns;
             if (columns == 1 || ((may_be_crowded || !panel.is_crowded) && panel.fit_error.empty()))
@@ -393,7 +407,8 @@ class FigureLayout {
 
     Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         if (!follows_motion_) ui_.session_view_state = {};
-        panel.settings = &shot.settings;
+        const bool hides_messages = options_.hides_messages && draw == &views::DrawRing;
+        panel.settings = hides_messages ? &shot.settings_without_messages : &shot.settings;
         panel.tally_shown_elsewhere =
             HasLogs() || std::ranges::count(options_.views, views::ViewById("members")) > 0;
         panel.is_slide = drawing_slides_;

@@ -425,6 +425,9 @@ void ReportExport(Session& session, views::UiState& ui, const std::string& path,
     ui.last_export_path = path;
     session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}}),
                     raft::sim::Tone::kGood});
+    // The dialog shows the result, which then needs no toast.
+    if (ui.IsOpen(views::Dialog::kExport))
+        session.visible_session().document().MarkNoticeOutdated();
 }
 
 void AdvanceClip(Session& session, views::UiState& ui) {

@@ -56,6 +56,7 @@ std::string FigureFlags(const FigureOptions& figure) {
     text += " --at bookmarks" + TimeFlag("--from", figure.range_start);
     text += ListFlag("--with", figure.added_parts, part_name);
     text += ListFlag("--without", figure.hidden_parts, part_name);
+    if (figure.hides_messages) text += " --no-messages";
     if (figure.shows_focus) text += " --focus";
     text += " --width " + ShortDecimal(figure.width_mm) + "mm";
     if (figure.use_serif_font) text += " --font serif";

@@ -88,9 +88,10 @@ struct FigureOptions {
     // Marks to leave out, and marks to add to the default ones. The first list takes precedence.
     std::vector<raft::sim::ScreenPart> hidden_parts{};
     std::vector<raft::sim::ScreenPart> added_parts{};
-    // Mark the event in focus: its message and that message's card, or the check of a log.
+    // Mark the event in focus: its message's card or its check of a log, and the leader's tally.
     bool shows_focus = false;
-    double width_mm = 180;  // In millimetres.
+    bool hides_messages = false;  // Leave the messages in flight out of the cluster view.
+    double width_mm = 180;        // In millimetres.
     bool use_serif_font = false;
 
     bool operator==(const FigureOptions&) const = default;

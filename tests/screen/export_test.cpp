@@ -65,6 +65,7 @@ struct ExportFixture {
         command = ImGui::GetClipboardText();
         Click("Save");
         while (ui.clip_progress) driver.DrawFrame();
+        Settle();
         REQUIRE_MESSAGE(folder.Names() == Lines{file}, session.document().notice().text.english());
         const std::string saved = folder.Read(file).value();
         std::filesystem::remove(file);
@@ -118,11 +119,11 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces each choice for
 
 TEST_CASE_FIXTURE(ExportFixture, "export: milestones and bookmarks become panels, in order") {
     const raft::sim::Position position = session.history().position();
-    for (const char* const choice :
-         {"SVG", "Cluster", "Themomentonscreen", "Bookmark:cutoff", "waselected"})
+    for (const char* const choice : {"SVG", "Themomentonscreen", "Bookmark:cutoff", "waselected"})
         Click(choice);
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
     CHECK(Has(svg, ">(a) cut off<"));
+    CHECK(Has(command, "--no-messages"));
     CHECK(Has(svg, ">only here<"));
     CHECK(Has(svg, "S1 is also a leader"));
     CHECK(Has(svg, ">(c) " + raft::sim::TimeText(position.at) + "<"));
@@ -161,7 +162,8 @@ TEST_CASE_FIXTURE(ExportFixture, "export: choices are remembered, and no file is
     CHECK(folder.Read("raftarium-split-2.svg").value() ==
           folder.Read("raftarium-split-3.svg").value());
     CHECK(FindFrameText("--figurering,logs,terms"));
-    Click("Save");
+    driver.Press(ImGuiKey_Enter);
+    Settle();
     CHECK(FindFrameText("alreadyexists"));
     views::UiState next_launch;
     CHECK(session::ApplySettings(session::SettingsText(ui), next_launch).empty());
@@ -178,7 +180,8 @@ TEST_CASE("export: a figure shows the state on screen, on the pages of every bui
             .options = {.figure = {{.times = {{.kind = views::TimeSpec::Kind::kBookmark}}}}},
             .moments = {{session.history().position(), "here"}}};
         auto replay = exports::SessionFor(session, ui, request);
-        REQUIRE_MESSAGE(replay.ok(), scenario.id, ": ", replay.ok() ? "" : replay.error().english());
+        REQUIRE_MESSAGE(replay.ok(), scenario.id, ": ",
+                        replay.ok() ? "" : replay.error().english());
         const session::TimeSpec here = session::ParseTimeSpec("bookmark:here").value();
         REQUIRE_MESSAGE(session::GoToTime(replay.value(), here).ok(), scenario.id);
         CHECK_MESSAGE((StateOf(replay.value().cluster()) == StateOf(session.cluster())),

@@ -4,7 +4,6 @@
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <span>
@@ -40,9 +39,12 @@ constexpr ExportFormat kSlideFormats[] = {{".pdf", "PDF"}, {".pptx", "PPTX"}, {"
 // The choices that last from one run to the next. `UiState` has those that outlast the program.
 struct ExportDialog {
     ExportContent content = ExportContent::kFigure;
-    std::vector<ViewKind> views{};  // In the order in which they were chosen.
+    // In the order in which they were chosen. A clip has at most two.
+    std::vector<ViewKind> figure_views{};
+    std::vector<ViewKind> clip_views{};
     // The marks that the user has switched. The others follow the window.
     std::map<raft::sim::ScreenPart, bool> marks{};
+    std::optional<bool> shows_messages{};
     bool shows_focus = false;
     bool hides_commands = false;
     int clip_seconds = 15;
@@ -212,7 +214,7 @@ class OptionButtons {
 class ExportSheet {
   public:
     explicit ExportSheet(const View& view) : view_(view) {
-        if (dialog_.views.empty()) dialog_.views = {ui_.stage_view, UpperSideView(ui_)};
+        if (chosen_views().empty()) chosen_views() = {ui_.stage_view, UpperSideView(ui_)};
     }
 
     void Draw(Rect area) {
@@ -233,7 +235,6 @@ class ExportSheet {
             preview.min.x = options.max.x + gap;
             if (!is_slides()) preview.max.x = area.max.x - side_width - 2 * gap;
         }
-        // Choosing the content changes the layout, so that choice counts from the next frame on.
         BeginPanel("###export-options", options, theme_.button_fill, true);
         const float bottom = DrawOptions();
         if (is_narrow && !is_slides()) DrawMoments(bottom, false);
@@ -278,15 +279,22 @@ class ExportSheet {
         if (stem.ends_with(extension())) stem.resize(stem.size() - extension().size());
         return stem;
     }
-    // A clip has room for two views, and takes the latest.
-    [[nodiscard]] std::vector<ViewKind> chosen_views() const {
-        const bool has_too_many = is_clip() && dialog_.views.size() > 2;
-        return {has_too_many ? dialog_.views.end() - 2 : dialog_.views.begin(),
-                dialog_.views.end()};
+    [[nodiscard]] std::vector<ViewKind>& chosen_views() const {
+        return is_clip() ? dialog_.clip_views : dialog_.figure_views;
     }
     [[nodiscard]] bool HasMark(const FigureMark& mark) const {
         const auto found = dialog_.marks.find(mark.part);
         return found != dialog_.marks.end() ? found->second : WindowAsksFor(view_, mark);
+    }
+
+    // At a milestone, the messages have just been sent, and cover their sender.
+    [[nodiscard]] bool HasMessages() const {
+        const auto is_chosen_milestone = [this](const OfferedMoment& moment) {
+            return moment.is_chosen && moment.bookmark.empty() &&
+                   &moment != &range_.moments[range_.current_index];
+        };
+        return dialog_.shows_messages.value_or(
+            dialog_.shows_focus || std::ranges::none_of(range_.moments, is_chosen_milestone));
     }
 
     // Appends a panel, which is named after its time unless it has `name`.
@@ -312,6 +320,8 @@ class ExportSheet {
             .views = chosen_views(),
             .times = {{.kind = TimeSpec::Kind::kBookmark}},
             .shows_focus = dialog_.shows_focus,
+            .hides_messages =
+                !HasMessages() && std::ranges::count(chosen_views(), ViewById("ring")) > 0,
             // Rounded, so that the command has exactly this value.
             .width_mm = std::round(static_cast<double>(ui_.figure_width_mm) * 10) / 10,
             .use_serif_font = ui_.figure_uses_serif && view_.app_state.can_write_pdf});
@@ -334,7 +344,7 @@ class ExportSheet {
                          .fps = DefaultFps(format)};
         options.size = dialog_.clip_size;
         options.theme = ui_.theme;
-        const std::vector<ViewKind> views = chosen_views();
+        const std::vector<ViewKind>& views = chosen_views();
         options.main_view = views.front();
         options.main_view_only = views.size() == 1;
         if (views.size() > 1) options.dock_view = views.back();
@@ -415,9 +425,10 @@ class ExportSheet {
             const auto kind = static_cast<ViewKind>(&spec - kViewSpecs);
             const bool is_chosen = std::ranges::count(chosen_views(), kind) > 0;
             if (!buttons.Button(spec.id, view_.Say(spec.name), is_chosen)) continue;
-            dialog_.views = chosen_views();
-            if (!is_chosen) dialog_.views.push_back(kind);
-            if (is_chosen && dialog_.views.size() > 1) std::erase(dialog_.views, kind);
+            std::vector<ViewKind>& views = chosen_views();
+            if (!is_chosen) views.push_back(kind);
+            if (is_chosen && views.size() > 1) std::erase(views, kind);
+            if (is_clip() && views.size() > 2) views.erase(views.begin() + 1);
         }
     }
 
@@ -427,6 +438,8 @@ class ExportSheet {
             if (buttons.Button(NameOf(mark.part), view_.Say(mark.name), HasMark(mark)))
                 dialog_.marks[mark.part] = !HasMark(mark);
         }
+        if (buttons.Button("messages", view_.Say(_("Messages", "a mark")), HasMessages()))
+            dialog_.shows_messages = !HasMessages();
         if (buttons.Button("focus", view_.Say(_("Latest event")), dialog_.shows_focus))
             dialog_.shows_focus = !dialog_.shows_focus;
         if (!SettingsOf(view_).hides_commands &&
@@ -524,9 +537,15 @@ class ExportSheet {
     void DrawMomentRow(const Rect& row, const std::string& heading, std::string_view text,
                        bool is_used) const {
         ImguiCanvas canvas = WindowCanvas(view_);
-        if (is_used || ImGui::IsItemHovered())
-            DrawRowHighlight(canvas, theme_, row, theme_.corner_radius_small, is_used);
-        const TextStyle style{theme_.text, theme_.font_size.tiny};
+        // A clip uses many rows, which share a bar instead.
+        const bool is_selected = is_used && !is_clip();
+        if (is_selected || ImGui::IsItemHovered())
+            DrawRowHighlight(canvas, theme_, row, theme_.corner_radius_small, is_selected);
+        if (is_used && is_clip())
+            canvas.FillRect({row.min, {row.min.x + theme_.thick_stroke, row.max.y}}, 0,
+                            theme_.accent);
+        const TextStyle style{is_used || !is_clip() ? theme_.text : theme_.text_muted,
+                              theme_.font_size.tiny};
         const float width = row.width() - 2 * theme_.spacing.small;
         const Vec2 middle{row.min.x + theme_.spacing.small, row.center().y};
         canvas.Text(middle - Vec2{0, style.size}, heading,
@@ -637,7 +656,8 @@ class ExportSheet {
                                             const ExportOptions& options) const {
         if (file.ends_with(".pdf")) return LatexIncluding(file, options.figure.value().width_mm);
         if (file.ends_with(".mp4")) return "<video src=\"" + file + "\" controls loop></video>";
-        return MarkdownIncluding(file, range_.preview.alt_text);
+        return MarkdownIncluding(file, is_clip() ? view_.translator.Say(view_.app_state.title)
+                                                 : range_.preview.alt_text);
     }
 
     // Draws a link at the right end of `row`, and removes it from `row`. Returns true when clicked.
@@ -714,6 +734,7 @@ class ExportSheet {
     UiState& ui_ = view_.ui;
     ExportDialog& dialog_ = view_.ViewState<ExportDialog>();
     ExportRange& range_ = CurrentExportRange(view_);
+    // A copy, because a new choice changes the layout, and so counts from the next frame on.
     const ExportContent content_ = dialog_.content;
     const float row_height_ = 24 * theme_.scale;
 };
@@ -736,7 +757,7 @@ void OpenExportDialogForLogs(const View& view, bool is_page_width) {
     OpenExportDialog(view);
     ExportDialog& dialog = view.ViewState<ExportDialog>();
     dialog.content = ExportContent::kFigure;
-    dialog.views = {ViewById("logs")};
+    dialog.figure_views = {ViewById("logs")};
     view.ui.figure_width_mm = is_page_width ? kPageWidth : kColumnWidth;
 }
 

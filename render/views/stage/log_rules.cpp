@@ -282,6 +282,8 @@ void DrawDeleted(const View& view, Canvas& canvas, const LogComparison& comparis
 bool CountsAcknowledgements(const View& view, const Server& server) {
     const raft::Node& node = server.node();
     const raft::Log& log = node.log();
+    // The tally changes with each reply, so a figure has it only together with the latest event.
+    if (view.figure_panel != nullptr && view.figure_panel->hides_focus) return false;
     return node.leading() != nullptr && view.Shows(raft::sim::ScreenPart::kCommit) &&
            !AsksQuestion(view) && log.last_index() > node.commit_index() &&
            !view.cluster.IsCommitted(log, log.last_index());

@@ -149,11 +149,12 @@ TEST_CASE("figure: has the view's text and no controls") {
 
 TEST_CASE("figure: transient marks appear only if the options or the script ask for them") {
     using raft::sim::ScreenPart;
-    const std::string run = "cluster 3\ntimeout S1\nrun until commit 1\nput x 1\nrun until S2 holds 1:x=1\n";
+    const std::string run =
+        "cluster 3\ntimeout S1\nrun until commit 1\nput x 1\nrun until S2 holds 1:x=1\n";
     const std::vector both{views::ViewById("ring"), views::ViewById("logs")};
     const std::string plain = DrawnAs(run, {.views = both});
-    for (const ScreenPart part : {ScreenPart::kTimers, ScreenPart::kProgress, ScreenPart::kClients,
-                                  ScreenPart::kValues}) {
+    for (const ScreenPart part :
+         {ScreenPart::kTimers, ScreenPart::kProgress, ScreenPart::kClients, ScreenPart::kValues}) {
         const std::string shown = run + "show " + NameOf(part) + "\n";
         const std::string added = DrawnAs(run, {.views = both, .added_parts = {part}});
         INFO(shown);
@@ -165,11 +166,20 @@ TEST_CASE("figure: transient marks appear only if the options or the script ask 
     CHECK(Has(DrawnAs(run, {.views = both, .shows_focus = true}), "prevLog"));
 }
 
+TEST_CASE("figure: messages can be left out of the cluster, but stay in the sequence diagram") {
+    const std::string run = "cluster 3\ntimeout S1\nrun until leader\nrun 2ms\n";
+    CHECK(Has(DrawnAs(run, {}), ">no-op<"));
+    CHECK_FALSE(Has(DrawnAs(run, {.hides_messages = true}), ">no-op<"));
+    const std::vector diagram{views::ViewById("diagram")};
+    CHECK((DrawnAs(run, {.views = diagram, .hides_messages = true}) ==
+           DrawnAs(run, {.views = diagram})));
+}
+
 TEST_CASE("figure: the legend explains dashed entries only if there are some") {
     const exports::FigureOptions logs{.views = {views::ViewById("logs")}};
-    const std::string run = "cluster 3\ntimeout S1\nrun 200ms\n";
+    const std::string run = "cluster 3\ntimeout S1\nrun 120ms\n";
     CHECK_FALSE(Has(DrawnAs(run, logs), "is committed"));
-    CHECK(Has(DrawnAs(run + "put x 1 no-session\nrun 12ms\n", logs), "dashed"));
+    CHECK(Has(DrawnAs(run + "put x 1 no-session\nrun until S2 holds 1:x=1\n", logs), "dashed"));
 }
 
 TEST_CASE("figure: three panels fill a row of a page, and a shorter row is centered") {

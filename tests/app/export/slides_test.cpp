@@ -430,7 +430,8 @@ TEST_CASE("slides: the export dialog saves a scenario's steps, or the bookmarks 
     const exports::TemporaryFolder folder;
     const auto save = [&](session::Session& session, const std::string& name) {
         for (const std::string& path : {folder.PathOf(name + ".pdf"), folder.PathOf(name)}) {
-            const views::ExportRequest request{.options = {.output_path = path}, .is_slide_deck = true};
+            const views::ExportRequest request{.options = {.output_path = path},
+                                               .is_slide_deck = true};
             CHECK(exports::DesktopPlatform().save_figure(session, {}, request).ok());
         }
         CHECK(folder.Read(name + ".pdf").value().starts_with("%PDF"));
