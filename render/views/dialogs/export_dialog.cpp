@@ -69,10 +69,19 @@ struct OfferedMoment {
     bool is_chosen = false;
 };
 
+// Changes with the cursor, the contents of its branch, and the language.
+auto RunVersionOf(const View& view) {
+    const raft::sim::History& history = view.app_state.history;
+    const raft::sim::Branch& branch = history.branches()[history.branch()];
+    return std::tuple(history.branch(), history.position(), branch.end_position,
+                      branch.overwrite_count, history.change_count(), history.restart_count(),
+                      view.ui.language);
+}
+using RunVersion = decltype(RunVersionOf(std::declval<View>()));
+
 // The choices that are valid only while the run and its position stay the same.
 struct ExportRange {
-    std::tuple<raft::sim::BranchId, raft::sim::Position, std::uint64_t, std::uint64_t, Language>
-        version{};
+    RunVersion version{};
     std::vector<OfferedMoment> moments{};  // In order. If none is chosen, the current one is used.
     std::size_t current_index = 0;
     bool scrolls_to_current = true;
@@ -129,20 +138,19 @@ Micros ClipEndFor(const View& view, Micros at) {
 }
 
 ExportRange& CurrentExportRange(const View& view) {
-    const raft::sim::History& history = view.app_state.history;
-    const auto version = std::tuple(history.branch(), history.position(), history.change_count(),
-                                    history.restart_count(), view.ui.language);
+    const RunVersion version = RunVersionOf(view);
     ExportRange& range = view.SessionViewState<ExportRange>();
     if (!range.moments.empty() && range.version == version) return range;
     range = {.version = version, .clip_end = static_cast<Micros>(EndOfRun(view))};
     ListMoments(view, range);
-    // Nothing worth watching happens before the first milestone or after the last.
+    // Little happens before the first milestone, or more than two round trips after the last.
     const auto milestones = MilestonesOf(view).all();
     if (milestones.empty() ||
         milestones.front().at >= std::min(milestones.back().at, range.clip_end))
         return range;
     range.clip_start = ClipStartFor(milestones.front().at);
-    range.clip_end = ClipEndFor(view, milestones.back().at);
+    range.clip_end =
+        ClipEndFor(view, milestones.back().at + 4 * view.cluster.options().latency.high);
     return range;
 }
 
@@ -255,6 +263,10 @@ class ExportSheet {
   private:
     [[nodiscard]] bool is_clip() const { return content_ == ExportContent::kClip; }
     [[nodiscard]] bool is_slides() const { return content_ == ExportContent::kSlides; }
+
+    [[nodiscard]] bool is_empty_clip() const {
+        return is_clip() && range_.clip_end <= range_.clip_start;
+    }
 
     // ---- The request ----
 
@@ -644,7 +656,8 @@ class ExportSheet {
             next_row();
         }
         row.max.y += theme_.spacing.medium;
-        if (DrawPathRow({row.min + Vec2{0, theme_.spacing.tight}, row.max}, has_name)) {
+        if (DrawPathRow({row.min + Vec2{0, theme_.spacing.tight}, row.max},
+                        has_name && !is_empty_clip())) {
             view_.PostIntent(SaveExport{std::move(request)});
             dialog_.saved_request = without_path;
         }
@@ -714,6 +727,8 @@ class ExportSheet {
             text =
                 view_.translator.Say(_("Drawing the clip: {percent}%"),
                                      {{"percent", std::to_string(std::lround(*progress * 100))}});
+        } else if (is_empty_clip()) {
+            text = view_.Say(_("No time has passed in this run. Play it first."));
         } else if (dialog_.saved_request) {
             text = view_.translator.Say(notice.text);
             if (notice.tone == Tone::kBad) style.color = theme_.alarm;

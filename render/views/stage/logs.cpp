@@ -79,6 +79,13 @@ bool HidesCommands(const View& view) {
     return SettingsOf(view).hides_commands;
 }
 
+// Returns what the leader knows about `follower`; null if there is no leader, or it knows nothing.
+const raft::Progress* LeaderProgressOf(const View& view, raft::NodeId follower) {
+    const auto leader = view.cluster.leader();
+    const auto* leader_state = leader ? view.cluster.server(*leader).node().leading() : nullptr;
+    return leader_state != nullptr ? leader_state->ProgressOf(follower) : nullptr;
+}
+
 // Returns whether the script's page asks for matchIndex and nextIndex.
 bool AsksForProgress(const View& view) {
     const auto& parts = view.app_state.narration.visible_parts;
@@ -338,10 +345,7 @@ void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, co
                   std::optional<Index> crossed_index) {
     const Theme& theme = view.theme;
     const LogRowLayout& row = log.row_layout;
-    const auto leader = view.cluster.leader();
-    const auto* leader_state = leader ? view.cluster.server(*leader).node().leading() : nullptr;
-    const raft::Progress* const progress =
-        leader_state != nullptr ? leader_state->ProgressOf(log.server->id()) : nullptr;
+    const raft::Progress* const progress = LeaderProgressOf(view, log.server->id());
     // The slides of one cluster share their layout, but not their marks.
     if (progress == nullptr || !view.Shows(Part::kProgress)) return;
     if (layout.labels_progress()) return DrawLabeledProgress(view, canvas, layout, row, *progress);
@@ -535,10 +539,13 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
         canvas.Text(at + Vec2{label_offset, 0}, text, style);
         return std::exchange(at, at + Vec2{label_offset + width + theme.spacing.large, 0});
     };
+    // The key of a printed figure explains only the marks that occur in it.
+    const bool is_printed = view.figure_panel != nullptr && !view.figure_panel->is_slide;
+    const bool has_match_marks = used_marks.has_progress_marks &&
+                                 (used_marks.has_match_marks || !is_printed || view.InLesson());
     // What does not fit on screen is omitted, and these marks are the hardest to guess.
     const auto write_progress_marks = [&] {
-        if (const auto mark =
-                write(used_marks.has_progress_marks, "matchIndex", theme.spacing.small))
+        if (const auto mark = write(has_match_marks, "matchIndex", theme.spacing.small))
             DrawMatch(canvas, theme, *mark, 8 * theme.scale);
         if (const auto mark =
                 write(used_marks.has_progress_marks, "nextIndex", theme.spacing.small))
@@ -547,8 +554,6 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     if (view.export_canvas == nullptr) write_progress_marks();
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
-    // A printed figure does not change, so its key can leave out the outlines if all are solid.
-    const bool is_printed = view.figure_panel != nullptr && !view.figure_panel->is_slide;
     write(used_marks.has_outlines && (!is_printed || used_marks.has_dashed_entries),
           view.translator.Say(is_printed ? _("dashed: this server does not know it is committed")
                                          : _("solid: this server knows it is committed")),
@@ -599,6 +604,8 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
             log_columns.last_index = std::max(log_columns.last_index, log.last_index() + 1);
         log_columns.has_progress_marks |= is_leader;
         if (IsHidden(view, server.id())) continue;
+        const raft::Progress* const progress = LeaderProgressOf(view, server.id());
+        log_columns.has_match_marks |= progress != nullptr && progress->match_index > 0;
         if (log.last_index() > 0)
             log_columns.first_index = std::min(log_columns.first_index, FirstColumnOf(view, log));
         log_columns.last_index = std::max(log_columns.last_index, log.last_index());

@@ -175,11 +175,15 @@ TEST_CASE("figure: messages can be left out of the cluster, but stay in the sequ
            DrawnAs(run, {.views = diagram})));
 }
 
-TEST_CASE("figure: the legend explains dashed entries only if there are some") {
+TEST_CASE("figure: the legend explains only the marks that occur") {
     const exports::FigureOptions logs{.views = {views::ViewById("logs")}};
     const std::string run = "cluster 3\ntimeout S1\nrun 120ms\n";
     CHECK_FALSE(Has(DrawnAs(run, logs), "is committed"));
     CHECK(Has(DrawnAs(run + "put x 1 no-session\nrun until S2 holds 1:x=1\n", logs), "dashed"));
+    CHECK(Has(DrawnAs(run + "show progress\n", logs), "matchIndex"));
+    const std::string elected = "cluster 3\ntimeout S1\nrun until leader\nshow progress\n";
+    CHECK(Has(DrawnAs(elected, logs), "nextIndex"));
+    CHECK_FALSE(Has(DrawnAs(elected, logs), "matchIndex"));
 }
 
 TEST_CASE("figure: three panels fill a row of a page, and a shorter row is centered") {
