@@ -62,7 +62,7 @@ TEST_CASE("options: the window takes a file, a time, a speed, a size, a theme an
     CHECK(options.start.speed.value_or(0) == doctest::Approx(0.02));
     CHECK(options.start.seed == 42);
     CHECK(options.start.new_session);
-    CHECK(options.size == exports::PixelSize{1280, 720});
+    CHECK(options.size == views::PixelSize{1280, 720});
     CHECK(options.theme == render::ThemeKind::kDark);
 }
 
@@ -90,13 +90,13 @@ TEST_CASE("options: operands are kept as they are, and -- ends the flags") {
 TEST_CASE("options: a video has a time range, a speed and a frame rate") {
     const auto video =
         RenderOptionsOf({"x", "-o", "x.mp4", "--from", "100ms", "--to", "600ms", "--speed", "0.1"})
-            .video.value_or(exports::VideoOptions());
-    CHECK(video.format == exports::VideoFormat::kMp4);
-    CHECK(video.range_start == session::TimeSpec{100 * raft::sim::kMillisecond});
-    CHECK(video.range_end == session::TimeSpec{600 * raft::sim::kMillisecond});
+            .video.value_or(views::VideoOptions());
+    CHECK(video.format == views::VideoFormat::kMp4);
+    CHECK(video.range_start == views::TimeSpec{100 * raft::sim::kMillisecond});
+    CHECK(video.range_end == views::TimeSpec{600 * raft::sim::kMillisecond});
     CHECK(video.speed == 100);
     CHECK(video.fps == 30);
-    CHECK(RenderOptionsOf({"x", "-o", "x.gif"}).video.value_or(exports::VideoOptions()).fps == 20);
+    CHECK(RenderOptionsOf({"x", "-o", "x.gif"}).video.value_or(views::VideoOptions()).fps == 20);
     CHECK_FALSE(RenderOptionsOf({"x", "-o", "x.png"}).video.has_value());
 }
 
@@ -104,7 +104,7 @@ TEST_CASE("options: a screenshot has views, panels and a selection") {
     const auto options =
         RenderOptionsOf({"x", "-o", "x.png", "--view", "members", "--main-view", "terms", "--panel",
                          "story=off", "--panel", "caption=on", "--lang", "zh", "--select", "S3"});
-    CHECK(options.size == exports::PixelSize{1600, 900});
+    CHECK(options.size == views::PixelSize{1600, 900});
     CHECK(options.dock_view == views::ViewById("members"));
     CHECK(options.main_view == views::ViewById("terms"));
     CHECK(RenderOptionsOf({"x", "-o", "x.png", "--alone"}).main_view_only);
