@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/cli/render_command.h"
+#include "app/export/export_setup.h"
 #include "app/session/frame.h"
 #include "render/views/screen.h"
 #include "tests/null_backend.h"
@@ -22,7 +23,7 @@ std::vector<DrawnWord> WordsOf(session::Session& session, std::vector<const char
     cli::CommandLine args("render", {call.begin(), call.end()});
     cli::RenderOptions options;
     REQUIRE_FALSE(cli::ParseRenderOptions(args, options).has_value());
-    views::UiState ui = cli::UiStateFor(options, session.script());
+    views::UiState ui = exports::UiStateFor(options, session.script());
     ui.scale = ui.user_ui_scale;
     const NullBackend screen(1280, 720);
     const render::UiFonts fonts = session::LoadFonts(1);

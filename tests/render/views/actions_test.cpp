@@ -70,7 +70,8 @@ struct ActionFixture : HeadlessScreen {
         for (const bool on :
              {ui.uses_classroom_names, ui.reduced_motion, ui.in_present_mode, ui.fullscreen,
               ui.show_state_machines, ui.show_disks, !ui.toast_text.empty(), ui.menu_popup_opened,
-              ui.logs_show_progress, ui.is_screen_blank, ui.uses_single_key_shortcuts}) {
+              ui.logs_show_progress, ui.is_screen_blank, ui.uses_single_key_shortcuts,
+              ui.captures_frame}) {
             looks.push_back(on ? 1 : 0);
         }
         for (const Dialog dialog : ui.dialogs) looks.push_back(static_cast<double>(dialog));
