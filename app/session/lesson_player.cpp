@@ -300,7 +300,11 @@ void LessonPlayer::PlayScene(raft::sim::Script scene) {
         BeginScene(std::move(script), std::make_shared<raft::sim::Cluster>(document_.cluster()))
             .lesson();
     player.example_ = example;
+    // The right answer is revealed when the student returns, after the wrong one has played out.
     player.judged_answer_ = narrator_.judged_answer();
+    player.judged_answer_.correct_answer = {};
+    for (auto& choice : player.judged_answer_.choices)
+        choice.is_correct = choice.is_correct && choice.was_chosen;
 }
 
 // ---- Commands ----

@@ -19,6 +19,7 @@ MsgId UnmetNegationText(const sim::Fact& fact, const sim::Cluster& cluster) {
                    : _("“{command}” completed too early. Reset the task to try again.");
     }
     if (fact.kind == kLeader) return _("There is still a leader.");
+    if (fact.kind == kLeaderIs) return _("{server} is still the leader.");
     if (fact.kind == kHolds && cluster.Has(fact.server)) return _("{server} still has {entry}.");
     return {};
 }
@@ -30,7 +31,7 @@ MsgId UnmetCountText(const sim::Fact& fact, const sim::Cluster& cluster) {
     const bool too_many = !cluster.Holds(upper_bound);
     if (fact.kind == sim::Fact::Kind::kLeaders) {
         return too_many ? _("Too many servers consider themselves leader.")
-                        : _("There are not yet {n} leaders at the same time.");
+                        : _("Fewer than {n} servers consider themselves leader.");
     }
     return fact.count_bound == sim::Fact::Bound::kAtLeast ? _("Too many servers are down.")
            : too_many                                     ? _("Too many servers are running.")

@@ -608,7 +608,7 @@ void Narrator::JudgeSelection(Run run) {
                    : page.chosen_index[reported_choice] ? Narration::Verdict::kWrong
                                                         : Narration::Verdict::kPartlyRight;
     const std::string scene_name = mistakes.empty() ? "" : page.choices[reported_choice].scene_name;
-    page.is_finished = scene_name.empty();
+    page.is_finished = true;
     feedback_ = page.choices[reported_choice].feedback;
     FollowVerdict(run, scene_name);
 }
@@ -618,11 +618,12 @@ void Narrator::FollowVerdict(Run run, const std::string& scene_name) {
     returns_to_question_ = !page.is_finished;
     const auto named_scene =
         std::ranges::find(script_.scenes, scene_name, &sim::Script::NamedScene::name);
-    if (named_scene != script_.scenes.end())
-        pending_scene_ = sim::Script{.lines = named_scene->lines};
+    const bool has_scene = named_scene != script_.scenes.end();
+    if (has_scene) pending_scene_ = sim::Script{.lines = named_scene->lines};
     if (!page.is_finished || !feedback_.empty()) return;
-    if (ExplainedNext(script_, page.end_line)) return Continue(run);
-    // The next page is about something else, so the verdict is displayed with the question.
+    if (!has_scene && ExplainedNext(script_, page.end_line)) return Continue(run);
+    // The verdict is displayed with the question: the next page is about something else, or the
+    // student comes back from a scene and has to see where the lesson goes on.
     feedback_ = page.prompt;
 }
 
@@ -710,15 +711,13 @@ void Narrator::Answer(Run run, std::size_t which) {
         return is_revising ? MoveTo(run, pages_.size() - 1) : Continue(run);
     }
     page.tried_choices[which] = true;
-    const bool has_scene = !choice.scene_name.empty();
-    // A wrong answer without a scene is refuted by the rest of the lesson, unless it is a stray
-    // click whose feedback says what to click instead. A "be the server" question allows only one
-    // attempt.
-    const bool is_stray_click =
-        choice.text.empty() && choice.targets.empty() && !choice.feedback.empty();
-    page.is_finished =
-        choice.verdict == sim::Choice::Verdict::kRight || page.played_server ||
-        (choice.verdict == sim::Choice::Verdict::kWrong && !has_scene && !is_stray_click);
+    // A scene or the feedback on a button gives the answer away. Only a stray click and an
+    // incomplete selection in the picture get another try: their feedback says where to look.
+    const bool is_stray_click = choice.targets.empty() && !choice.feedback.empty() &&
+                                choice.verdict == sim::Choice::Verdict::kWrong;
+    const bool allows_retry = choice.text.empty() && choice.scene_name.empty() &&
+                              (is_stray_click || choice.verdict == sim::Choice::Verdict::kHalf);
+    page.is_finished = !allows_retry;
     feedback_ = page.played_server ? page.explanation : choice.feedback;
     page.chosen_index.assign(page.choices.size(), false);
     page.chosen_index[which] = true;
@@ -862,6 +861,12 @@ std::optional<sim::Command> PageLinkAt(const sim::Script& script, std::size_t li
     return std::nullopt;
 }
 
+// Returns what the `done` before `line` says to the student who has solved its task.
+LocalizedText FeedbackOnTask(const sim::Script& script, std::size_t line) {
+    const auto* const done = script.lines[line - 1].command.As<sim::EndOfTask>();
+    return done != nullptr ? done->feedback : LocalizedText();
+}
+
 // Returns the objects highlighted by the text that ends before `line`.
 sim::ScreenTargets FocusAt(const sim::Script& script, std::size_t line) {
     while (line > 0) {
@@ -893,8 +898,8 @@ std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line) {
 void Narrator::NumberExamples(const sim::History& history, std::size_t first,
                               const sim::HistoryCursor& seen) {
     using View = sim::SlideTitle::View;
-    Example example =
-        first > 0 ? pages_[first - 1].example : Example{.is_numbered = HasSeveralExamples(script_)};
+    const bool is_numbered = ClusterCountAt(script_, script_.lines.size()) > 1;
+    Example example = first > 0 ? pages_[first - 1].example : Example{.is_numbered = is_numbered};
     // A task has gone on beyond its page.
     if (first > 0 && pages_[first - 1].kind == Page::Kind::kTask) example.cursor = seen;
     for (Page& page : std::span(pages_).subspan(first)) {
@@ -1052,7 +1057,8 @@ Narration Narrator::CurrentNarration() const {
         pages_[page_index_ - 1].cluster_index == page.cluster_index)
         narration.previous_page_time = pages_[page_index_ - 1].cursor.position.at;
     // The text above a task describes the state before it.
-    if (page.kind != Page::Kind::kTask || !page.is_finished) narration.text = page.text;
+    const bool is_solved = page.kind == Page::Kind::kTask && page.is_finished;
+    narration.text = is_solved ? FeedbackOnTask(script_, page.line_after_task) : page.text;
     narration.subjects = page.subjects;
     using State = Narration::State;
     if (!solution_steps_.empty()) {
@@ -1070,11 +1076,11 @@ Narration Narrator::CurrentNarration() const {
         page.verdict == Narration::Verdict::kNone) {
         const Page& question_page = pages_[page_index_ - 1];
         narration.judged_answer = JudgedAt(question_page);
-        // A reply has already marked it wrong. Repeating that would seem to refer to this text.
+        // A reply or a scene has marked it wrong. Repeating that would seem to refer to this text.
         for (std::size_t i = 0; i < question_page.chosen_index.size(); ++i) {
-            if (question_page.chosen_index[i] &&
-                question_page.choices[i].verdict == sim::Choice::Verdict::kWrong &&
-                !question_page.choices[i].feedback.empty())
+            const sim::Choice& choice = question_page.choices[i];
+            if (question_page.chosen_index[i] && choice.verdict != sim::Choice::Verdict::kRight &&
+                (!choice.feedback.empty() || !choice.scene_name.empty()))
                 narration.judged_answer.verdict = Narration::Verdict::kShown;
         }
         if (page.kind != Page::Kind::kText || page.requested_action)
@@ -1087,8 +1093,7 @@ Narration Narrator::CurrentNarration() const {
     }
     narration.played_server = page.played_server;
     narration.message_id = page.message_id;
-    if (page.kind != Page::Kind::kTask || !page.is_finished)
-        narration.highlighted_targets = FocusAt(script_, line);
+    if (!is_solved) narration.highlighted_targets = FocusAt(script_, line);
     narration.lesson_link = PageLinkAt(script_, page.end_line);
     narration.why_not_goal = GoalAt(script_, page.end_line);
     narration.state = ended_                               ? State::kEnded

@@ -255,8 +255,8 @@ class Narrator {
     void AnswerClicked(Run run);
     // Judges `selected_choices_` as the answer to a multiple-selection question.
     void JudgeSelection(Run run);
-    // After a verdict: plays `scene_name`, if it names one, and moves on if the next page explains
-    // the answer.
+    // After a verdict: plays `scene_name`, if it names one, or else moves on if the next page
+    // explains the answer.
     void FollowVerdict(Run run, const std::string& scene_name);
     // Reveals the answer to the current question.
     void ShowAnswer(Run run);

@@ -102,7 +102,7 @@ TEST_CASE("HTML: texts and attributes are escaped, and consecutive items share a
 TEST_CASE("HTML: the text form shows what lesson 1 has introduced, and no more") {
     Reader reader("lesson-01-leader-election");
     CHECK(reader.page().parts[HtmlPage::kTitle] == "1. Leader election – Raftarium");
-    CHECK(Has(reader.Heard(), "Here is a cluster of five"));
+    CHECK(Has(reader.Heard(), "This cluster of five"));
     CHECK(Has(reader.TextView(), "Server|Role|\nS1|Follower|\n"));
     reader.Press("Continue");
     CHECK(Has(reader.TextView(), "Server|Role|Election timer|\n"));
@@ -124,23 +124,23 @@ TEST_CASE("HTML: the text form has the logs and the leader's progress, unless a 
     CHECK_FALSE(Has(repair.TextView(), "nextIndex"));
     repair.SkipTo("Can the wrong nextIndex");
     CHECK(Has(repair.TextView(), "S1: nextIndex|S1: matchIndex|"));
-    CHECK(Has(repair.TextView(), "S2|Follower|2|1|5|0|"));
-    CHECK(Has(repair.TextView(), "S2|a=1, term 1, committed|no entry|"));
+    CHECK(Has(repair.TextView(), "S2|Follower|2|1|4|0|"));
+    CHECK(Has(repair.TextView(), "S2|a=7, term 1, committed|no entry|"));
 }
 
 TEST_CASE("HTML: the text form does not say what is committed while that is the question") {
     Reader reader("lesson-10-figure-8");
-    CHECK(Has(reader.TextView(), "x=2, term 2, not known to be committed"));
+    CHECK(Has(reader.TextView(), "x=7, term 2, not known to be committed"));
     CHECK(Has(reader.TextView(), "One side of the partition: S2 S3"));
     reader.SkipTo("Has a committed entry been lost?");
-    CHECK(Has(reader.TextView(), "S2|x=1, term 1|y=3, term 3|"));
+    CHECK(Has(reader.TextView(), "S2|x=6, term 1|y=8, term 3|"));
     CHECK_FALSE(Has(reader.TextView(), "commit"));
 }
 
 TEST_CASE("HTML: a button performs a task, and a lesson's text is not drawn as well") {
     Reader reader("lesson-01-leader-election");
-    reader.SkipTo("Make S5 the leader");
-    for (const DrawnWord& word : ReadFrameText().words) CHECK(word.text != "Make");
+    reader.SkipTo("Replace S2 with another leader");
+    for (const DrawnWord& word : ReadFrameText().words) CHECK(word.text != "Replace");
     reader.Press("S5: Force an election timeout");
     for (int i = 0; i < 100 && reader.session.narration().state == State::kTask; ++i)
         reader.driver.DrawFrame(raft::sim::kSecond / 2);
@@ -199,9 +199,9 @@ TEST_CASE("HTML: a task announces the events that complete it, but not those bef
     Reader reader("lesson-01-leader-election");
     reader.SkipTo("Who tells the other servers?");
     reader.Press("Nobody</button>");
-    reader.Press("Continue");
+    for (int i = 0; i < 2; ++i) reader.Press("Continue");
     const std::string heard = reader.Heard();
-    CHECK(Has(heard, "Make S5 the leader"));
+    CHECK(Has(heard, "Replace S2 with another leader"));
     CHECK_FALSE(Has(heard, "required votes"));
     CHECK_FALSE(Has(reader.TextView(), "torn write"));  // A lesson offers only the plain crash.
     reader.Press("S5: Force");

@@ -325,10 +325,7 @@ TEST_CASE("keyboard: Tab passes through the start page's search field, and then 
 
 TEST_CASE("keyboard: the arrow keys move a focused slider and do not turn the page") {
     Student student(Device::kKeys, "lesson-02-split-votes");
-    for (int i = 0; !student.Find("###wait") || student.now().state != State::kWaiting; ++i) {
-        REQUIRE(i < 100);
-        student.Press(ImGuiKey_PageDown);
-    }
+    student.SkipTo(State::kTask);
     CHECK_FALSE(student.Find("###network"));
     const std::size_t page = student.now().page;
     student.TabTo(student.Find("###wait")->id);
@@ -336,6 +333,24 @@ TEST_CASE("keyboard: the arrow keys move a focused slider and do not turn the pa
     student.Press(ImGuiKey_RightArrow);
     CHECK(Student::Sees("300 to 600 ms"));
     CHECK(student.now().page == page);
+}
+
+TEST_CASE("keyboard: the timeout slider changes the elections of the cluster beside it") {
+    Student student(Device::kKeys, "lesson-02-split-votes");
+    student.SkipTo(State::kTask);
+    CHECK(Student::Sees("Candidate"));
+    student.TabTo(student.Find("###wait")->id);
+    // Every timeout from 1 s up suits this network, and each is tried from the same state.
+    for (int i = 0; i < 2; ++i) student.Press(ImGuiKey_RightArrow);
+    for (const raft::Micros seconds : {1, 2, 5}) {
+        student.Press(ImGuiKey_RightArrow);
+        CHECK(student.session.cluster().options().node.election_timeout_min ==
+              seconds * raft::kSecond);
+        CHECK_FALSE(student.session.cluster().leader());
+        PlayFor(student.session, 8 * raft::kSecond);
+        CHECK(student.now().state == State::kTaskDone);
+        student.Look();
+    }
 }
 
 TEST_CASE("keyboard: a digit answers a question only with single-key shortcuts") {

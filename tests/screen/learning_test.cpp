@@ -109,24 +109,40 @@ TEST_CASE("learning: a wrong answer is marked beside its choices") {
     REQUIRE(student.now().is_scene);
     CHECK(Student::Sees("Incorrect."));
     CHECK(student.now().judged_answer.choices.at(0).was_chosen);
-    CHECK_FALSE(student.now().judged_answer.choices.at(1).is_correct);  // The question comes back.
+    CHECK_FALSE(student.now().judged_answer.choices.at(1).is_correct);  // Not during the scene.
     student.ReadUpTo("How many of the five");
-    student.driver.Type("3");
-    student.ReadUpTo("S3 needs three");
-    CHECK(Student::Sees("to become the leader? Correct."));
+    CHECK(student.now().state == State::kWaiting);
+    CHECK(student.now().judged_answer.choices.at(1).is_correct);
+    student.Click("Continue");
+    student.Wait(30);
+    CHECK(Student::Sees("to become the leader? Answer: 3"));
 }
 
-TEST_CASE("learning: after one miss the answer is offered, and the question stays beside it") {
+TEST_CASE("learning: a task can be skipped at once") {
+    for (const render::Vec2 size : {render::Vec2{1280, 720}, kSmallPhone}) {
+        Student student("lesson-10-figure-8", size);
+        student.ReadUpTo("Crash S1 and get");
+        CHECK(ClippedWords(ReadFrameText()).empty());
+        student.Click("Skip");
+        student.Wait(40);
+        CHECK(Student::Sees("In the first run"));
+    }
+}
+
+TEST_CASE("learning: only a lesson with several clusters numbers its examples") {
+    CHECK(Student("lesson-10-figure-8").now().example.Label().empty());
+    CHECK(Student("lesson-07-log-repair").now().example.Label().english() == "Example 1");
+}
+
+TEST_CASE("learning: after a stray click the answer is offered, and the question stays beside it") {
     const std::string question = "Who leads this cluster?";
     for (const char* mistake :
-         {"choice S2 wrong shows \"scene\"", "choice S2 half says \"Nearly.\"",
-          "choice other wrong says \"Look again.\""}) {
+         {"choice S2 half says \"Nearly.\"", "choice other wrong says \"Look again.\""}) {
         for (const render::Vec2 size : {render::Vec2{1280, 720}, kSmallPhone}) {
             CAPTURE(std::string(mistake));
-            Student student(
-                LessonOf("cluster 3\nask \"" + question + "\"\nchoice S1 right\n" + mistake +
-                         "\nsay \"It has the votes.\"\nscene \"scene\"\nsay \"Not so.\"\n"),
-                size);
+            Student student(LessonOf("cluster 3\nask \"" + question + "\"\nchoice S1 right\n" +
+                                     mistake + "\nsay \"It has the votes.\"\n"),
+                            size);
             CHECK_FALSE(Student::Sees("Show answer"));
             student.session.lesson().AnswerByClick({raft::course::TargetKind::kServer, 1, 0});
             student.Wait(1);
@@ -257,10 +273,10 @@ TEST_CASE("learning: wrong results, warning signs and runs that are not Raft are
         CHECK(Student::Sees("safety violation"));
     }
     Student student("lesson-07-log-repair");
-    student.ReadUpTo("May S1 commit the entry now?");
+    student.ReadUpTo("S1 has sent d = 6");
     CHECK_FALSE(Student::Sees("not correct Raft"));
     student.session.Apply(views::GiveAnswer{0});
-    student.ReadUpTo("In fact, both messages");
+    student.ReadUpTo("S2 is elected without d");
     CHECK(Student::Sees("not correct Raft"));
 }
 
@@ -289,9 +305,9 @@ TEST_CASE("learning: a lesson's text keeps its proportion in a large window") {
     const auto relative_width = [](render::Vec2 size) {
         Student student("lesson-07-log-repair", size);
         student.ui.scale = views::SuggestedScale(size);
-        student.ReadUpTo("Can the wrong nextIndex");
+        student.ReadUpTo("S3 votes for S1");
         student.Wait(3);
-        return (Student::PlaceOf("Foreach").x - Student::PlaceOf("Thepartitionheals").x) / size.x;
+        return (Student::PlaceOf("Foreach").x - Student::PlaceOf("S3votesforS1").x) / size.x;
     };
     CHECK(relative_width({1920, 1080}) ==
           doctest::Approx(relative_width({1280, 720})).scale(0).epsilon(0.06));
@@ -318,7 +334,7 @@ TEST_CASE("learning: a task says what is missing, after a while") {
     CHECK(student.now().unmet_goal_text.empty());
     student.Wait(50);
     CHECK(Student::Sees(", the leader of term"));
-    CHECK(student.now().unmet_goal_text.english().ends_with("does not have x=2."));
+    CHECK(student.now().unmet_goal_text.english().ends_with("does not have x=7."));
 }
 
 TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then restores the task") {

@@ -198,17 +198,19 @@ const kStartCourse = 'Start the course';
 // Positions on the picture, which has 360 by 280 pixels and begins below the title.
 const kS3 = [243, 232], kS5 = [58, 160];
 const kSteps = [
-  {text: 'Here is a cluster of five'},
+  {text: 'This cluster of five'},
   {text: 'Which server will time out first?', clicks: [kS3], keys: ['3']},
   {text: 'S3 has the least time left', clicks: ['Trigger S3'], keys: ['3', 't']},
-  {text: 'S3 times out first'},
+  {text: 'S3 starts an election'},
   {text: 'How many of the five', clicks: ['3'], keys: ['3']},
   {text: 'S3 needs three'},
   {text: 'Three votes are a majority'},
+  {text: 'called a heartbeat'},
   {text: 'Now crash the leader', clicks: [kS3], keys: ['3', 'c']},
   {text: 'Who tells the other servers?', clicks: ['Nobody'], keys: ['3']},
   {text: 'The heartbeats simply stop'},
-  {text: 'Make S5 the leader', reminder: 'S5 is not the leader yet',
+  {text: 'S2 times out'},
+  {text: 'Replace S2 with another leader', reminder: 'S2 is still the leader',
    clicks: [kS5, [150, 246]], keys: ['5', 't']},
   {text: 'Task complete.'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
@@ -269,7 +271,7 @@ testAll('a glossary link opens a dialog, and Escape returns the focus to the lin
   await waitInPage('the definition', () => dialog.open && dialog.contains(document.activeElement));
   await press('Escape');
   await waitInPage('the link', () => !dialog.open && document.activeElement.matches('.texts a'));
-  await waitForText('Here is a cluster of five');
+  await waitForText('This cluster of five');
 });
 
 testAll("the sandbox's text view appears with the focus, acts, and announces errors", async () => {
@@ -306,7 +308,7 @@ if (name === 'chromium') {
       assert.equal(await fontSize(), size);
       await resize(320, 256, 1);
       await click('mouse', 'Text view');
-      for (const link of [`${kElectionLesson}&page=5`, `${kElectionLesson}&page=11&lang=zh`]) {
+      for (const link of [`${kElectionLesson}&page=5`, `${kElectionLesson}&page=13&lang=zh`]) {
         await run(one => { call('open_link', one); wake(); }, link);
         await waitForIdle();
         assert.deepEqual(await faultsOfLayout(), []);
@@ -330,7 +332,7 @@ testAll('the first page is visible before the program, and a lesson runs before 
   let response;
   const there = await site({files: {'program.bin'(one) { response = one; }}});
   await browser.go(`${there.url}${kElectionLesson}`);
-  await waitForText('Here is a cluster of five');
+  await waitForText('This cluster of five');
   assert.ok(await run(() => splash.hidden && !progressBar.hidden));
   response.write(bytes.subarray(0, -kLastBytes));
   await click('mouse', 'Continue');
@@ -492,11 +494,11 @@ testAll('an unresponsive database neither blocks startup nor is overwritten', as
 testAll('a lesson resumes after a reload', async () => {
   await visit(kLesson, {also: speedUpClock});
   await press('PageDown');
-  await waitForAnnouncement('S1 has forwarded');
+  await waitForAnnouncement('S1 passes client');
   await run(() => { program._save_now(); draw(); });
   await waitUntilStored('lesson-00');
   await reload();
-  await waitForAnnouncement('S1 has forwarded');
+  await waitForAnnouncement('S1 passes client');
 });
 
 testAll('Back closes a dialog, then opens the start page, then leaves', async () => {
@@ -506,7 +508,7 @@ testAll('Back closes a dialog, then opens the start page, then leaves', async ()
   await browser.go(url);
   await waitForStart();
   await click('mouse', kStartCourse);
-  await waitForAnnouncement('A key-value store is kept');
+  await waitForAnnouncement('Three servers keep copies');
   await press('Control+k');
   await waitInPage('the palette', () => program._wants_text());
   await run(() => { heard.length = 0; history.back(); });
@@ -599,7 +601,7 @@ const waitForRunning = (...wanted) => waitInPage(`views ${wanted} to run`,
 const waitForSlide = number => waitInPage(`slide ${number}`, one => slide === one, number);
 
 testExtended('in a deck, only the visible view runs, and the clicker passes through', async () => {
-  const links = [`${kLesson}&page=14&bare`, '#leader-crash&page=3&until=4&bare', '#figure-8'];
+  const links = [`${kLesson}&page=18&bare`, '#leader-crash&page=3&until=4&bare', '#figure-8'];
   const {url} = await site({also: speedUpClock, files: {'deck.html': deckOf(links)}});
   await browser.go(url + 'deck.html');
   await waitForRunning(1, 0, 0);
@@ -944,7 +946,7 @@ testExtended('a sandboxed frame runs the app or names the missing permission', a
       'onmessage = ({data}) => heard.push(data.raftarium.announcement ?? "")</script>';
   const {url} = await site({files: {'a.html': frame('allow-scripts'), 'b.html': frame('')}});
   await browser.go(url + 'a.html');
-  await waitForAnnouncement('A key-value store is kept');
+  await waitForAnnouncement('Three servers keep copies');
   await browser.go(url + 'b.html');
   await browser.send('/frame', {id: 0});
   await waitForText('add allow-scripts').finally(() => browser.send('/frame', {id: null}));
@@ -977,7 +979,7 @@ testAll('the app runs without WebGL', async () => {
       return kind === '2d' ? getContext.call(this, kind, options) : null;
     };
   }});
-  await waitForAnnouncement('A key-value store is kept');
+  await waitForAnnouncement('Three servers keep copies');
   assert.ok(new Set(await pixels(0, 0, 360, 560)).size > 100, 'the canvas is blank');
 });
 
@@ -996,7 +998,7 @@ testExtended('the splash screen covers the canvas during the download', async ()
 
 withEachRenderer(testExtended, 'the first frame needs under 0.7 MB, and a click on it is queued', async renderer => {
   const kFirstMost = 500_000;
-  for (const [language, button, text] of [['en-US', kStartCourse, 'A key-value store is kept'],
+  for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
                                           ['zh-CN', '开始课程', '键值存储']]) {
     const bytes = readFileSync(`${folder}/program.bin`);
     let sendRest;

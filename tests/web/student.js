@@ -14,7 +14,7 @@ function solutionsOf(path) {
     [/^transfer (S\d)$/, '$1: Transfer leadership'], [/^promote (S\d)$/, '$1: Promote'],
     [/^remove (S\d)$/, '$1: Remove'], [/^disk (S\d) ok$/, '$1: Let disk writes succeed'],
   ];
-  return [...readFileSync(path, 'utf8').matchAll(/^task .*\n([^]*?)^done$/gm)].map(([, body]) => {
+  return [...readFileSync(path, 'utf8').matchAll(/^task .*\n([^]*?)^done\b/gm)].map(([, body]) => {
     const lines = body.split('\n');
     return lines.filter(line => !/^(hint|offer|expect|#|$)/.test(line)).map(line => {
       if (line.startsWith('run ')) return {command: line};

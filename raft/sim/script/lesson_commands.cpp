@@ -91,7 +91,8 @@ constexpr CommandSpec kShowCommand{
           "progress, leases;\nvalues (the state machines), disks (disk against memory) and "
           "sessions (serial numbers),\nwhich also "
           "work outside lessons;\nfutures (the logs at the end of the first branch, beside the "
-          "current logs);\nwaiting (the trade-off of election timeouts, with a slider)."),
+          "current logs);\nwaiting (the trade-off of election timeouts; in a task, its slider sets "
+          "the timeout)."),
     .forms = {Form<ShowArguments>()},
 };
 
@@ -276,8 +277,8 @@ constexpr CommandSpec kChoiceCommand{
     .summary = _("Adds a choice to the preceding question: text, or something to click."),
     .example = "choice \"Yes\" wrong shows \"say yes\"",
     .details =
-        _("The lesson continues after a right choice, or after a wrong one without a scene. "
-          "Otherwise the\nquestion is asked again after the scene or text. \"other\" matches "
+        _("A choice ends the question, after its scene or text. Only a click that is half, or "
+          "\"other\" with a\ntext, allows another try, unless it has a scene. \"other\" matches "
           "any other click. A choice with\n\"breaks\" is not marked: it injects that bug into "
           "the student's own Raft, which is fuzzed at the end."),
     .forms = {Form<ChoiceArguments>()},
@@ -372,13 +373,18 @@ constexpr CommandSpec kBeCommand{
 
 // ---- done ----
 
+static Arguments DoneArguments(EndOfTask& done) {
+    return {Optional("says", done.feedback, kLocalizedArg)};
+}
+
 constexpr CommandSpec kDoneCommand{
     .keyword = "done",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kNarration,
     .summary = _("Ends a task or be block. The task's condition must hold here."),
     .example = "done",
-    .forms = {Form<NoArguments<EndOfTask>>()},
+    .details = _("The text after \"says\" is shown to the student who has solved the task."),
+    .forms = {Form<DoneArguments>()},
 };
 
 // ---- render ----
@@ -414,7 +420,7 @@ constexpr CommandSpec kSceneCommand{
                  "of a script."),
     .example = "scene \"say yes\"",
     .details = _("A scene continues from the question's state, unless it starts with cluster. "
-                 "Afterwards, the\nquestion is asked again."),
+                 "Afterwards, the\nquestion shows its answer."),
     .forms = {Form<SceneArguments>()},
 };
 

@@ -180,8 +180,10 @@ struct PlayAsServer {
     bool operator==(const PlayAsServer&) const = default;
 };
 
-// `done`: ends a `task` or `be` block.
+// `done [says "TEXT"]`: ends a `task` or `be` block.
 struct EndOfTask {
+    LocalizedText feedback{};  // For the student who has solved the task; may be empty.
+
     static constexpr CommandKind kKind = CommandKind::kLesson;
     bool operator==(const EndOfTask&) const = default;
 };

@@ -282,9 +282,15 @@ class NarrationStrip {
             Add(texts, view_.ui.hand_in_confirmation, theme_.success, kMinorFontScale);
         } else {
             AddVerdict(texts);
-            AddPageTexts(texts);
+            narration_.state == State::kTaskDone ? AddSolvedTaskTexts(texts) : AddPageTexts(texts);
         }
         return texts;
+    }
+
+    void AddSolvedTaskTexts(std::vector<Text>& texts) const {
+        Add(texts, narration_.prompt, theme_.text_muted, kMinorFontScale);
+        Add(texts, _("Task complete."), theme_.success);
+        Add(texts, narration_.text, theme_.text, 1, FontKind::kRegular);
     }
 
     void AddPageTexts(std::vector<Text>& texts) const {
@@ -306,10 +312,8 @@ class NarrationStrip {
         if (StacksFooter() && view_.AsksForTarget())
             Add(texts, _("Select your answer in the picture."), theme_.text_muted, kMinorFontScale,
                 FontKind::kRegular);
-        if (narration_.state == State::kTaskDone) Add(texts, _("Task complete."), theme_.success);
         if (view_.shows_controls && TimersHeld()) {
-            Add(texts,
-                _("Election timers are held in this task. Use a server's menu to time it out."),
+            Add(texts, _("Here a server times out only when you trigger it, from its menu."),
                 theme_.text_muted, kMinorFontScale, FontKind::kRegular);
             texts.back().eviction_priority = 2;
         }
@@ -874,9 +878,9 @@ class NarrationStrip {
             if (narration_.state == State::kWaiting || !narration_.voting_closed)
                 link("###tell-way", _("Show answer"), NarratorRequest{Navigation::kShowSolution});
         } else if (narration_.state == State::kTask) {
-            if (narration_.solution_was_shown)
-                link("###tell-skip", _("Skip"), NarratorRequest{Navigation::kNext});
-            if (!narration_.solution_was_shown || !narrow)
+            link("###tell-skip", _("Skip"), NarratorRequest{Navigation::kNext});
+            // On a phone, the solution takes the place of the hints when they are used up.
+            if (!narrow || !narration_.has_more_hints)
                 link("###tell-way", _("Show solution"), NarratorRequest{Navigation::kShowSolution});
             link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
             if (narration_.has_more_hints)
@@ -902,8 +906,9 @@ class NarrationStrip {
             links.push_back({"###tell-optional", _("Optional lesson"), OpenScenario{skipped->id}});
             if (narrow) return;
         }
-        if (!is_in_course || !narrow)
-            links.push_back({"###tell-hand-in", _("Hand in"), {}, OpenHandIn});
+        // Most readers of the built-in course have no teacher.
+        const MsgId label = is_in_course ? _("In a class? Hand in") : _("Hand in");
+        if (!is_in_course || !narrow) links.push_back({"###tell-hand-in", label, {}, OpenHandIn});
     }
 
     const View& view_;
@@ -1169,12 +1174,11 @@ void DrawPicture(const View& view, Rect area, float usual_bottom) {
     const bool plays_server = view.app_state.narration.played_server.has_value();
     // On a phone, the cards of the played server need the whole picture to be legible.
     const bool shows_ring = plays_server ? !IsNarrow(area, view.theme) : view.Shows(Part::kRing);
-    const bool shows_logs = view.Shows(Part::kLogs) || plays_server;
+    const bool shows_slider = view.app_state.narration.visible_parts && view.Shows(Part::kWaiting);
+    const bool shows_logs = view.Shows(Part::kLogs) || plays_server || shows_slider;
     BeginPanel("###lesson-stage", area, view.theme.stage_fill);
     EndPanel();
     if (DrawSlideContent(view, area)) return;
-    if (view.app_state.narration.visible_parts && view.Shows(Part::kWaiting))
-        return DrawTimeoutTradeoff(view, area);
     // The ring draws the clients itself.
     if (!shows_ring && !plays_server && view.Shows(Part::kClients) &&
         view.app_state.narration.visible_parts) {
@@ -1213,6 +1217,8 @@ void DrawPicture(const View& view, Rect area, float usual_bottom) {
     if (shows_ring) DrawRing(view, ring_area);
     if (plays_server) {
         DrawPlayedServer(view, side_area);
+    } else if (shows_slider) {
+        DrawTimeoutTradeoff(view, side_area);
     } else if (shows_logs) {
         DrawLogs(view, side_area);
     }

@@ -1,4 +1,5 @@
 // An interactive chart of the election timeout trade-off: unnecessary elections against downtime.
+// In a task, its slider also sets the election timeout of the cluster beside it.
 
 #include <algorithm>
 #include <array>
@@ -7,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "raft/sim/script/setup_commands.h"
 #include "raft/verify/experiment/timeout_costs.h"
 #include "render/views/course/lesson.h"
 #include "render/views/html/html_page.h"
@@ -32,10 +34,23 @@ void FollowCluster(TradeoffState& state, const raft::sim::ClusterOptions& option
     const raft::Micros timeout = options.node.election_timeout_min;
     const raft::Micros round_trip = options.latency.low + options.latency.high;
     if (timeout == state.cluster_timeout && round_trip == state.round_trip) return;
-    state = {timeout, round_trip};
+    if (round_trip != state.round_trip) state.costs = {};
+    state.cluster_timeout = timeout;
+    state.round_trip = round_trip;
+    state.timeout_index = 0;
     while (state.timeout_index + 1 < kTimeoutsMs.size() &&
            kTimeoutsMs[state.timeout_index] * raft::kMillisecond < timeout)
         state.timeout_index += 1;
+}
+
+// Restarts the task with the chosen timeout, so that each one is tried from the same state.
+void TryTimeout(const View& view, std::size_t step) {
+    const Narration::State state = view.app_state.narration.state;
+    if (state != Narration::State::kTask && state != Narration::State::kTaskDone) return;
+    const raft::Micros timeout = kTimeoutsMs[step] * raft::kMillisecond;
+    view.PostIntent(NarratorRequest{NarratorRequest::Kind::kRetry});
+    view.Do(raft::sim::SetOption{.name = raft::sim::OptionName::kElectionTimeout,
+                                 .range = {timeout, 2 * timeout}});
 }
 
 // Simulates one frame's share of the runs. Returns false once all are done.
@@ -112,7 +127,7 @@ void DrawCostBar(const View& view, const Rect& area, const TradeoffState& state,
     Rect bar{{area.min.x, y + font_size * 0.8F}, {area.max.x, y + font_size * 2}};
     canvas.FillRect(bar, 0, theme.text_muted.WithAlpha(0.15F));
     bar.max.x = bar.min.x + bar.width() * mean(chosen) / mean_max;
-    canvas.FillRect(bar, 0, theme.text_muted);
+    canvas.FillRect(bar, 0, theme.accent);
 }
 
 // Draws the chosen election timeout above a slider that has a position for each of `kTimeoutsMs`.
@@ -121,7 +136,8 @@ void DrawTimeoutSlider(const View& view, const Rect& area, std::size_t& step, fl
     const Rect track{{area.min.x, area.min.y + font_size * 1.4F}, area.max};
     if (const auto fraction =
             Slider(view, "###wait", track, static_cast<float>(step) / last_step, 1 / last_step)) {
-        step = static_cast<std::size_t>(std::lround(*fraction * last_step));
+        const auto chosen = static_cast<std::size_t>(std::lround(*fraction * last_step));
+        if (std::exchange(step, chosen) != chosen) TryTimeout(view, chosen);
     }
     WindowCanvas(view).Text(
         {area.center().x, area.min.y + font_size * 0.7F}, TimeoutRangeText(view, step),
@@ -136,14 +152,16 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
     FollowCluster(state, view.cluster.options());
     if (SimulateSlice(state)) view.ui.needs_another_frame = true;
     BeginPanel("###waiting", area, theme.stage_fill);
-    constexpr float kHeight = 14.5F;  // Of all rows, as a multiple of the font size.
+    // On a phone, the slider and the bars need all the room that the cluster leaves.
+    const bool has_conditions = area.height() > 14.5F * theme.font_size.body;
+    const float height = has_conditions ? 14.5F : 10.2F;  // As a multiple of the font size.
     const float magnification = LessonMagnification(view);
     const float half_width =
         std::min(area.width() / 2 - theme.spacing.large, 400 * theme.scale * magnification);
     const float font_size = std::max(std::min({theme.font_size.title * 1.3F * magnification,
-                                               area.height() / kHeight, half_width / 10}),
+                                               area.height() / height, half_width / 12}),
                                      1.0F);
-    float y = area.center().y - font_size * kHeight / 2 + font_size / 2;
+    float y = area.center().y - font_size * height / 2 + font_size / 2;
     const auto next_row = [&](float line_count) {
         const float top = std::exchange(y, y + line_count * font_size);
         return Rect{{area.center().x - half_width, top}, {area.center().x + half_width, y}};
@@ -152,8 +170,10 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
     next_row(0.4F);
     DrawCostBar(view, next_row(3.6F), state, kElectionsTitle, TotalElections, font_size);
     DrawCostBar(view, next_row(3.4F), state, kDowntimeTitle, TotalDowntime, font_size);
-    DrawWrappedText(view, next_row(3).min, TradeoffConditions(view, state), FontKind::kRegular,
-                    font_size * 0.85F, theme.text_muted, 2 * half_width);
+    if (has_conditions) {
+        DrawWrappedText(view, next_row(3).min, TradeoffConditions(view, state), FontKind::kRegular,
+                        font_size * 0.85F, theme.text_muted, 2 * half_width);
+    }
     EndPanel();
 }
 

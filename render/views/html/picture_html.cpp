@@ -506,7 +506,6 @@ void WritePicture(const View& view, HtmlWriter& html) {
     for (const raft::LocalizedText& point : narration.slide.bullet_points)
         html.AddItem(view.translator.Say(point));
     if (!narration.slide.bullet_points.empty()) return;
-    if (IsRequestedPart(view, ScreenPart::kWaiting)) return WriteTimeoutTradeoff(view, html);
     if (!view.InLesson() || view.StudentHasControl())
         html.Add("p",
                  view.translator.Say(_("Time: {time}"), {{"time", TimeText(view.cluster.now())}}));
@@ -527,6 +526,7 @@ void WritePicture(const View& view, HtmlWriter& html) {
                (view.Shows(ScreenPart::kLogs) || narration.played_server)) {
         WriteLogTable(view, html, _("Logs"));
     }
+    if (IsRequestedPart(view, ScreenPart::kWaiting)) WriteTimeoutTradeoff(view, html);
     WriteTitledList(view, html, _("Network"), NetworkItems(view, labels));
     if (has_ring || narration.played_server)
         WriteTitledList(view, html, _("Messages"), MessageItems(view));

@@ -12,6 +12,7 @@
 
 #include "raft/base/random.h"
 #include "raft/base/text.h"
+#include "raft/course/grading.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
@@ -169,7 +170,7 @@ TEST_CASE("lessons: a skipped question reveals its own answer, on its own cluste
     }
 }
 
-TEST_CASE("lessons: each wrong answer is refuted by its own run, and the question is repeated") {
+TEST_CASE("lessons: each wrong answer is refuted by its own run, and then the answer is shown") {
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
         session::Session session = Told(lesson.id);
@@ -190,14 +191,20 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and the questio
                 scenes.insert(answer.choice.scene_name);
                 Give(session, answer);
                 REQUIRE(&session.visible_session() != &session);
+                CHECK(session.visible_session().narration().judged_answer.correct_answer.empty());
                 std::string left;
                 while (&session.visible_session() != &session) {
                     left = StateOf(session.visible_session().cluster());
                     Want(session, Navigation::kNext);
                 }
                 runs.insert(left);
-                if (session.narration().state == State::kWaiting) Want(session, Navigation::kNext);
-                CHECK(session.narration().prompt.english() == question);
+                CHECK(session.narration().state == State::kWaiting);
+                CHECK_FALSE(session.narration().judged_answer.correct_answer.empty());
+                Want(session, Navigation::kNext);
+                CHECK(session.narration().prompt.english() != question);
+                // Back reopens the question, so that the other answers can be tried.
+                Want(session, Navigation::kBack);
+                REQUIRE(session.narration().prompt.english() == question);
             }
             CHECK(runs.size() == scenes.size());
             asked += 1;
@@ -206,6 +213,18 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and the questio
                 Want(session, Navigation::kNext);
             }
         }
+    }
+}
+
+TEST_CASE("lessons: each core lesson has a task, which says more than that it is complete") {
+    for (const raft::course::Scenario& lesson : Lessons()) {
+        if (!lesson.is_core) continue;
+        CAPTURE(lesson.id);
+        const session::Session session = Told(lesson.id);
+        CHECK(std::ranges::any_of(session.script().script.lines, [](const auto& line) {
+            const auto* const done = line.command.template As<raft::sim::EndOfTask>();
+            return done != nullptr && !done->feedback.empty();
+        }));
     }
 }
 
@@ -397,6 +416,20 @@ TEST_CASE("lessons: first answers and shown solutions are recorded") {
     PlayFor(session, 5 * kSecond);
     CHECK(session.narration().state == State::kTaskDone);
     CHECK(answered.back().is_correct);
+    CHECK(session.narration().text.english().ends_with("all lead to an election."));
+}
+
+TEST_CASE("lessons: a skipped task earns nothing, even if it is solved afterwards") {
+    session::Session session = Told("lesson-08-election-restriction");
+    while (session.narration().state != State::kTask) Want(session, Navigation::kNext);
+    Want(session, Navigation::kNext);
+    Want(session, Navigation::kBack);
+    for (const char* command : {"restart S2", "timeout S1"})
+        session.Apply(views::RunCommandText{command});
+    PlayFor(session, 10 * kSecond);
+    REQUIRE(session.narration().state == State::kTaskDone);
+    const auto& answers = session.lesson().narrator().answers();
+    CHECK(raft::course::LessonScore(answers, answers) == 0);
 }
 
 TEST_CASE("lessons: a task restarts if its opportunity has passed") {
@@ -415,8 +448,7 @@ TEST_CASE("lessons: a task restarts if its opportunity has passed") {
     CHECK(StateOf(session.cluster()) == before);
 }
 
-TEST_CASE(
-    "lessons: exactly one of a task's offered settings solves it, and the others are explained") {
+TEST_CASE("lessons: each of a task's offered settings solves it, or is explained") {
     std::size_t offers = 0;
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
@@ -444,7 +476,7 @@ TEST_CASE(
                 Want(session, Navigation::kRetry);
                 REQUIRE(session.narration().state == State::kTask);
             }
-            CHECK(ended == (can_choose ? 1 : 0));
+            CHECK((ended > 0) == can_choose);
             offers += can_choose ? task.choices.size() : 0;
             Want(session, Navigation::kNext);
         }

@@ -231,7 +231,7 @@ Command AnyOfLesson(ValueGenerator& draw) {
         case 6:
             return PlayAsServer{draw.Server()};
         case 7:
-            return EndOfTask{};
+            return EndOfTask{draw.Maybe() ? AnyPhrase(draw) : LocalizedText()};
         case 8:
             return OptionButton{AnyPhrase(draw), draw.Option()};
         case 9:
