@@ -347,7 +347,7 @@ TEST_CASE("keyboard: the timeout slider changes the elections of the cluster bes
         CHECK(student.session.cluster().options().node.election_timeout_min ==
               seconds * raft::kSecond);
         CHECK_FALSE(student.session.cluster().leader());
-        PlayFor(student.session, 8 * raft::kSecond);
+        for (int i = 0; i < 80; ++i) student.session.Advance(raft::kSecond / 10);
         CHECK(student.now().state == State::kTaskDone);
         student.Look();
     }

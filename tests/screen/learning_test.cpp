@@ -210,7 +210,7 @@ TEST_CASE(
 TEST_CASE("learning: terms, fields and checks are drawn only once a lesson has introduced them") {
     {
         Student student("lesson-01-leader-election");
-        student.ReadUpTo("Now crash the leader");
+        student.ReadUpTo("Deliver the heartbeat");
         CHECK(Student::Sees("Heartbeat: S3 to S4"));
         CHECK_FALSE(Student::Sees("term 1"));
         CHECK_FALSE(Student::Sees("prevLogIndex"));

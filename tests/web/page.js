@@ -494,11 +494,11 @@ testAll('an unresponsive database neither blocks startup nor is overwritten', as
 testAll('a lesson resumes after a reload', async () => {
   await visit(kLesson, {also: speedUpClock});
   await press('PageDown');
-  await waitForAnnouncement('S1 passes client');
+  await waitForAnnouncement('S1 passes the write');
   await run(() => { program._save_now(); draw(); });
   await waitUntilStored('lesson-00');
   await reload();
-  await waitForAnnouncement('S1 passes client');
+  await waitForAnnouncement('S1 passes the write');
 });
 
 testAll('Back closes a dialog, then opens the start page, then leaves', async () => {

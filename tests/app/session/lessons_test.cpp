@@ -416,7 +416,7 @@ TEST_CASE("lessons: first answers and shown solutions are recorded") {
     PlayFor(session, 5 * kSecond);
     CHECK(session.narration().state == State::kTaskDone);
     CHECK(answered.back().is_correct);
-    CHECK(session.narration().text.english().ends_with("all lead to an election."));
+    CHECK(session.narration().text.english().ends_with("leads to an election."));
 }
 
 TEST_CASE("lessons: a skipped task earns nothing, even if it is solved afterwards") {

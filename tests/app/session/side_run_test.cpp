@@ -231,8 +231,8 @@ TEST_CASE("side run: it has running timers and nothing of the page, which return
 
 TEST_CASE("side run: neither a refused command nor an open question begins one") {
     Session session = LessonOf(
-        "say \"One.\"\nrun 1ms\nask \"Who?\"\nchoice \"A\" right says \"Yes.\"\n"
-        "choice \"B\" half says \"Almost.\"\n");
+        "say \"One.\"\nrun 1ms\nask \"Who?\"\nchoice S1 right says \"Yes.\"\n"
+        "choice S2 half says \"Almost.\"\n");
     const auto is_refused = [&](const std::string& line) {
         const std::string page = PageOf(session);
         Type(session, line);
