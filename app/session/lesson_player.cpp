@@ -179,6 +179,10 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.paper_section = script.paper_section;
     narration.next_lesson_teaser = script.next_lesson_teaser;
     narration.is_scene = is_scene_;
+    // Elsewhere, the number also keeps the label's row in place between two jumps.
+    if (HasLessonLayout(script.kind) &&
+        raft::course::ClusterCountAt(script.script, script.script.lines.size()) <= 1)
+        narration.example.is_numbered = false;
     if (example_) {
         const auto own_change = narration.example.change;
         narration.example = *example_;

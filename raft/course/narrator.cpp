@@ -898,8 +898,8 @@ std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line) {
 void Narrator::NumberExamples(const sim::History& history, std::size_t first,
                               const sim::HistoryCursor& seen) {
     using View = sim::SlideTitle::View;
-    const bool is_numbered = ClusterCountAt(script_, script_.lines.size()) > 1;
-    Example example = first > 0 ? pages_[first - 1].example : Example{.is_numbered = is_numbered};
+    Example example =
+        first > 0 ? pages_[first - 1].example : Example{.is_numbered = HasSeveralExamples(script_)};
     // A task has gone on beyond its page.
     if (first > 0 && pages_[first - 1].kind == Page::Kind::kTask) example.cursor = seen;
     for (Page& page : std::span(pages_).subspan(first)) {

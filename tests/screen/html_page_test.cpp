@@ -124,7 +124,7 @@ TEST_CASE("HTML: the text form has the logs and the leader's progress, unless a 
     CHECK_FALSE(Has(repair.TextView(), "nextIndex"));
     repair.SkipTo("Can the wrong nextIndex");
     CHECK(Has(repair.TextView(), "S1: nextIndex|S1: matchIndex|"));
-    CHECK(Has(repair.TextView(), "S2|Follower|2|1|4|0|"));
+    CHECK(Has(repair.TextView(), "S2|Follower|1|1|4|0|"));
     CHECK(Has(repair.TextView(), "S2|a=7, term 1, committed|no entry|"));
 }
 
