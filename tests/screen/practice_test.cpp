@@ -48,7 +48,12 @@ TEST_CASE("practice: the first answer counts, once, and the next exercise follow
 
     driver.Type(std::string(1, KeyOf(session, false)));
     driver.DrawFrame();
-    go_on_until(State::kQuestion);
+    go_on_until(State::kEnded);
+    for (int i = 0; session.narration().state != State::kQuestion; ++i) {
+        REQUIRE(i < 10);
+        session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBack});
+    }
+    driver.DrawFrame();
     driver.Type(std::string(1, KeyOf(session, true)));
     driver.DrawFrame();
     go_on_until(State::kEnded);
