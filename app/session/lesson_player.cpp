@@ -177,6 +177,10 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.paper_section = script.paper_section;
     narration.next_lesson_teaser = script.next_lesson_teaser;
     narration.is_scene = is_scene_;
+    // Elsewhere, the number also keeps the label's row in place between two jumps.
+    if (HasLessonLayout(script.kind) &&
+        raft::course::ClusterCountAt(script.script, script.script.lines.size()) <= 1)
+        narration.example.is_numbered = false;
     if (example_) {
         const auto own_change = narration.example.change;
         narration.example = *example_;
@@ -298,7 +302,11 @@ void LessonPlayer::PlayScene(raft::sim::Script scene) {
         BeginScene(std::move(script), std::make_shared<raft::sim::Cluster>(document_.cluster()))
             .lesson();
     player.example_ = example;
+    // The right answer is revealed when the student returns, after the wrong one has played out.
     player.judged_answer_ = narrator_.judged_answer();
+    player.judged_answer_.correct_answer = {};
+    for (auto& choice : player.judged_answer_.choices)
+        choice.is_correct = choice.is_correct && choice.was_chosen;
 }
 
 // ---- Commands ----
