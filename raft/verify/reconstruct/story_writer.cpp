@@ -223,6 +223,10 @@ class StoryWriter {
             header.append(title.In(static_cast<Language>(i))).append("\n");
         }
         header += "# view: logs\n";
+        BeginCluster();
+    }
+
+    void BeginCluster() {
         Do("cluster " + std::to_string(goal_.size()));
         for (std::size_t server = 0; server < std::min(names_.size(), goal_.size()); ++server) {
             if (!names_[server].empty() && names_[server] != SlotName(server))
@@ -238,7 +242,7 @@ class StoryWriter {
         if (!std::ranges::all_of(goal_, &GivenServer::has_term))
             Tell(_("A currentTerm that was not given may turn out differently."));
         Say();
-        Do("cluster " + std::to_string(goal_.size()));
+        BeginCluster();
     }
 
     void SetUp() {
