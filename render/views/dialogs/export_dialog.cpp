@@ -222,7 +222,14 @@ class OptionButtons {
 class ExportSheet {
   public:
     explicit ExportSheet(const View& view) : view_(view) {
-        if (chosen_views().empty()) chosen_views() = {ui_.stage_view, UpperSideView(ui_)};
+        std::vector<ViewKind>& views = chosen_views();
+        if (!views.empty()) return;
+        // The dialog begins with the views on screen.
+        if (!view.InLesson()) views = {ui_.stage_view, UpperSideView(ui_)};
+        const bool shows_logs = view.Shows(raft::sim::ScreenPart::kLogs);
+        if (view.InLesson() && (view.Shows(raft::sim::ScreenPart::kRing) || !shows_logs))
+            views.push_back(ViewById("ring"));
+        if (view.InLesson() && shows_logs) views.push_back(ViewById("logs"));
     }
 
     void Draw(Rect area) {
@@ -632,7 +639,7 @@ class ExportSheet {
         }
         const ExportRequest without_path = request;
         request.options.output_path = stem() + extension();
-        const bool has_name = !WithoutFolder(stem()).empty() && !ui_.clip_progress;
+        const bool has_name = !WithoutFolder(stem()).empty();
         Rect row{area.min, {area.max.x, area.min.y + row_height_}};
         const auto next_row = [&] {
             row = {{area.min.x, row.max.y}, {area.max.x, row.max.y + row_height_}};
