@@ -24,6 +24,7 @@ raftarium_library(app
     other_runs.cpp
     package_player.cpp
     packed_text.cpp
+    page_scrubber.cpp
     parse_values.cpp
     projector.cpp
     saved_session.cpp

@@ -7,7 +7,6 @@
 
 #include "app/session/scenarios.h"
 #include "raft/sim/cluster/print.h"
-#include "raft/sim/script/fault_commands.h"
 
 namespace app::session {
 
@@ -45,10 +44,8 @@ raft::LocalizedText DemoCluster::Caption() const {
     return _("There is no leader. The first server whose timer runs out will start an election.");
 }
 
-void DemoCluster::Toggle(raft::NodeId server) {
-    using raft::sim::Command;
-    const bool up = session_.cluster().server(server).up();
-    session_.Apply(up ? Command(raft::sim::Crash{server}) : Command(raft::sim::Restart{server}));
+void DemoCluster::Act(const raft::sim::Command& command) {
+    session_.Apply(command);
     changed_ = true;
 }
 

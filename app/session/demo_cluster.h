@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/session/session.h"
-#include "raft/protocol/configuration.h"
+#include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/time.h"
 
 namespace app::session {
@@ -20,8 +20,8 @@ class DemoCluster {
     // active in that time. With `reduced_motion` it stays paused, and jumps to the outcome of each
     // change.
     void Advance(raft::sim::Micros elapsed, bool had_input, bool reduced_motion);
-    // Crashes the server if it is running, and otherwise restarts it. REQUIRES: it exists.
-    void Toggle(raft::NodeId server);
+    // Executes a user's command.
+    void Act(const raft::sim::Command& command);
 
     // Says what the cluster is doing, in the words of the first lesson.
     [[nodiscard]] raft::LocalizedText Caption() const;
@@ -31,7 +31,7 @@ class DemoCluster {
   private:
     Session session_;
     raft::sim::Micros idle_time_ = 0;  // Wall-clock time since the last input.
-    bool changed_ = true;              // Created or toggled since the last `Advance`.
+    bool changed_ = true;              // Created or acted on since the last `Advance`.
 };
 
 }  // namespace app::session

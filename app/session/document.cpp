@@ -8,6 +8,7 @@
 
 #include "app/os/files.h"
 #include "app/session/session_file.h"
+#include "raft/course/narrator.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -88,10 +89,10 @@ void Document::Advance(Micros elapsed) {
         notice_.is_outdated = notice_.shown_duration > raft::sim::ReadingTime(notice_.text);
     }
     if (stops_at_pauses_) {
-        playback_.SetSpeed(speed());
+        playback_.SetSpeed(has_lesson_pace_ && auto_speed_ ? LessonSpeed() : speed());
         default_speed_when_set_ = default_speed();
     }
-    if (uses_auto_pacing()) return AdvancePaced(elapsed);
+    if (uses_auto_pacing() && !has_lesson_pace_) return AdvancePaced(elapsed);
     Micros time_left = playback_.Take(elapsed);
     // Video frames are not drawn in real time, so they need no limit.
     if (!stops_at_pauses_ && time_left > 0) return static_cast<void>(Run(time_left));
@@ -123,6 +124,17 @@ void Document::AdvancePaced(Micros elapsed) {
         OnStop(stop);
         Sync();
     }
+}
+
+raft::sim::Speed Document::LessonSpeed() const {
+    const raft::sim::Network& network = cluster().network();
+    const bool has_news = std::ranges::any_of(network.Matching({}), [&](auto slot) {
+        return network.at(slot).arrival_time() && !raft::sim::IsRoutine(network.at(slot).message);
+    });
+    // In simulated microseconds per real millisecond, on the default network.
+    const raft::sim::Speed speed = raft::course::Narrator::kAnimationMicrosPerRealMs;
+    const raft::sim::Speed factor = has_news ? 1 : network.empty() ? 10 : 3;
+    return factor * speed * default_speed() / raft::sim::kSpeedDefault;
 }
 
 void Document::PlayThrough() {

@@ -56,6 +56,8 @@ class Document {
     [[nodiscard]] bool uses_auto_pacing() const {
         return auto_speed_ && cluster().Knows(raft::sim::Knowledge::kAllMessages);
     }
+    // Makes automatic speed as quick as a lesson's pages, which do not linger on single events.
+    void SetLessonPace(bool is_on) { has_lesson_pace_ = is_on; }
     void CopySpeedFrom(const Document& other);
     // The fixed speed last set. It is `default_speed()` with automatic speed, or if that has
     // changed since and not `ignores_script_pauses()`.
@@ -186,6 +188,8 @@ class Document {
         return [this](raft::sim::EventId id) { return Find(id); };
     }
     void AdvancePaced(raft::sim::Micros elapsed);
+    // The speed for `SetLessonPace`, which is lower while there is a message to follow.
+    [[nodiscard]] raft::sim::Speed LessonSpeed() const;
     // Pauses and shows the error of a scheduled command or a memory limit, if there is one.
     void ReportHistoryFailure();
     // Runs the cluster and the script for `duration` of simulated time, or up to a pause. Returns
@@ -208,6 +212,7 @@ class Document {
 
     raft::sim::Playback playback_{};
     bool auto_speed_ = true;
+    bool has_lesson_pace_ = false;
     raft::sim::Pacer pacer_{};
     std::vector<Step> forward_steps_{};  // The latest consecutive ones, oldest first.
     // The default when the speed was set.

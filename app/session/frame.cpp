@@ -34,6 +34,7 @@
 #include "app/session/time_spec.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
+#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/views/actions.h"
 #include "render/views/annotations.h"
@@ -264,9 +265,11 @@ views::AppState AppStateOf(Session& outermost, const views::UiState& ui, const P
     const bool paced = document.uses_auto_pacing() && !session.lesson().narrator().active();
     const views::PackageSummary* const package =
         platform.package_player != nullptr ? &platform.package_player->summary() : nullptr;
+    PageScrubber& scrubber = session.lesson().UpdatedScrubber();
+    const bool is_rewound = scrubber.is_rewound();
     return {
-        .history = session.history(),
-        .story = document.story(),
+        .history = is_rewound ? scrubber.history() : session.history(),
+        .story = is_rewound ? scrubber.story() : document.story(),
         .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
         .choose_file = platform.choose_file,
         .open_documentation = platform.open_documentation,
@@ -300,9 +303,10 @@ views::AppState AppStateOf(Session& outermost, const views::UiState& ui, const P
         .auto_speed = document.auto_speed(),
         .speed = paced ? TypicalAutoSpeed(session.cluster()) : session.speed(),
         .at_end = document.at_end(),
-        .focused_event = document.FocusedEvent(!session.playing()),
+        .focused_event = is_rewound ? nullptr : document.FocusedEvent(!session.playing()),
         .notice = document.notice(),
         .narration = NarrationOf(session, package),
+        .scrubber = scrubber.StateAt(session.history().position()),
         .phenomenon = document.modified() ? document.feed().phenomena().latest() : std::nullopt,
         .undo_command = session.undo_text(),
         .redo_command = session.redo_text(),
@@ -347,7 +351,8 @@ void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& ap
                   })};
     }
     app_state.figure_settings = &figure.settings;
-    if (!figure.has_annotations) return;
+    // The notes are about the page, and may be false earlier.
+    if (!figure.has_annotations || app_state.scrubber.is_rewound) return;
     for (const raft::sim::Script::Line* line : AnnotationsHere(session))
         app_state.annotations.push_back(line->command.As<raft::sim::Annotation>());
 }
@@ -388,8 +393,11 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
     demo->Advance(elapsed, had_input, ui.reduced_motion);
     views::AppState state = AppStateOf(demo->session(), ui, platform);
-    // The views then draw it as for a lesson's question: large, and a click only selects.
-    state.narration = {.state = raft::course::Narration::State::kQuestion, .kind = RunKind::kInset};
+    // The views then draw it as for a lesson's task: large, and with short menus. Those offer the
+    // commands of a solution besides the basic ones.
+    state.narration = {.state = raft::course::Narration::State::kTask,
+                       .solution = {raft::sim::Isolate{}},
+                       .kind = RunKind::kInset};
     // The sentences and cards for events use terms that a newcomer has not met yet.
     state.focused_event = nullptr;
     state.notice = {demo->Caption()};
@@ -486,9 +494,7 @@ struct Dispatcher {
     void Handle(const views::SteerWhatIf& request) const {
         session.visible_session().side_runs().SteerComparison(request);
     }
-    void Handle(const views::ToggleDemoServer& toggle) const {
-        DemoOf(ui)->Toggle(views::NodeAt(toggle.server_slot));
-    }
+    void Handle(const views::ActOnDemo& act) const { DemoOf(ui)->Act(act.command); }
 };
 
 }  // namespace
@@ -568,6 +574,9 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     const bool opens_table = ui.preferences_session_id != session.document().id() &&
                              !lines.empty() && lines.back().command.Is<raft::sim::AskReconstruct>();
     const bool is_covered = ui.page != views::Page::kSession || ui.is_screen_blank;
+    Session& visible = session.visible_session();
+    visible.document().SetLessonPace(visible.lesson().has_left_page() && !ui.shows_all_panels &&
+                                     HasLessonLayout(visible.script().kind));
     session.Advance(is_covered || opens_table ? 0 : elapsed);
     if (platform.package_player != nullptr) platform.package_player->Update(session);
     FollowSession(session, ui);

@@ -142,6 +142,7 @@ void LessonPlayer::StepBack(bool coarse) {
 
 bool LessonPlayer::AnswerByClick(const raft::course::Target& target) {
     bool is_answer = false;
+    EndScrubbing();
     if (narrator_.active()) {
         WithNarrator([&] { is_answer = narrator_.AnswerByClick(narrator_context(), target); });
     }
@@ -230,6 +231,19 @@ Homework LessonPlayer::homework() const {
     progress.answers = narrator_.answers();
     progress.pending_commands = narrator_.TaskCommandsSoFar(document_.history());
     return progress;
+}
+
+// ---- The scrubber ----
+
+PageScrubber& LessonPlayer::UpdatedScrubber() {
+    scrubber_.Update(document_,
+                     InLesson() ? narrator_.WayToPage(document_.history()) : std::nullopt);
+    return scrubber_;
+}
+
+void LessonPlayer::Scrub(float fraction) {
+    if (narrator_.animation_end_position()) NextPage();
+    UpdatedScrubber().Seek(fraction, document_.story());
 }
 
 // ---- Side runs ----

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "app/session/document.h"
+#include "app/session/page_scrubber.h"
 #include "app/session/side_runs.h"
 #include "raft/course/narrator.h"
 #include "render/views/intent.h"
@@ -65,6 +66,15 @@ class LessonPlayer {
         return {document_.history(), document_.runner()};
     }
 
+    // ---- The scrubber ----
+
+    // Returns the scrubber, up to date with the current page. Only lessons have a track.
+    [[nodiscard]] PageScrubber& UpdatedScrubber();
+    // See `PageScrubber::Seek`. If the way to a page is being played, it first goes to that page.
+    void Scrub(float fraction);
+    // Shows the page itself again.
+    void EndScrubbing() { scrubber_.Release(); }
+
     // ---- Side runs; see `SideRuns` ----
 
     // Whether an action on the cluster would begin a side run.
@@ -112,6 +122,7 @@ class LessonPlayer {
     Document& document_;
     SideRuns& side_runs_;
     raft::course::Narrator narrator_{};
+    PageScrubber scrubber_{};
     std::optional<raft::course::Example> example_{};
     bool narrates_ = false;
     bool is_side_run_ = false;

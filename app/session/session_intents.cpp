@@ -27,6 +27,7 @@ static std::optional<raft::sim::Command> CommandOfIntent(const views::SessionInt
 
 void Session::Apply(const views::SessionIntent& intent) {
     KeepWhatIfRun();
+    if (!IsOneOf<views::ScrubPage>(intent)) visible_session().lesson().EndScrubbing();
     // These concern the outermost session, even during a side run or while a job is pending.
     if (IsOneOf<views::NarratorRequest, views::GoToSlide, views::ReturnToSandbox,
                 views::ReturnToRun, views::OpenScenario, views::Restart, views::Quit,
@@ -157,6 +158,7 @@ struct Session::IntentHandler {
         session.GoToPage(std::max<std::size_t>(jump.number, 1));
     }
     void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice_index); }
+    void operator()(const views::ScrubPage& scrub) const { lesson.Scrub(scrub.fraction); }
     void operator()(const views::WatchRun& watch) const { lesson.BeginScene(watch); }
 
     // ---- Jobs ----

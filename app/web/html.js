@@ -9,6 +9,8 @@ const hasLayout = name => root.classList.contains(name);
 
 // ---- Updating the document ----
 
+let heldSlider = null;
+
 // Identifies an element among its siblings, or is undefined if only its position does.
 const keyOf = element => element.dataset.key ?? (element.matches('div') ? element.className : undefined);
 
@@ -24,6 +26,8 @@ function patch(element, model) {
   for (const {name, value} of model.attributes) {
     if (element.getAttribute(name) !== value) element.setAttribute(name, value);
   }
+  // A slider that has been moved ignores its attribute. One that is held is ahead of the program.
+  if (element.type === 'range' && element !== heldSlider) element.value = model.value;
   if (model.children.length === model.childNodes.length) return patchChildren(element, model);
   if (element.innerHTML !== model.innerHTML) element.replaceChildren(...model.childNodes);
 }
@@ -48,9 +52,9 @@ function setHtml(element, html) {
 }
 
 function setClasses(classes) {
-  // The picture keeps its size on the way to the next page.
+  // The picture keeps its size on the way to the next page, and while that way is replayed.
   const height = content.querySelector('.narration')?.offsetHeight;
-  root.style.setProperty('--kept', classes.includes('busy') && height ? `${height}px` : null);
+  root.style.setProperty('--kept', /busy|rewound/.test(classes) && height ? `${height}px` : null);
   root.className = classes;
   // Only the drawn screen has controls of its own.
   canvas.tabIndex = hasLayout('drawn') ? 0 : -1;
@@ -85,15 +89,52 @@ function focusPage(selector = '.narration h2, h1') {
   start?.focus({preventScroll: true});
 }
 
+// Returns where each ancestor of `element` has it: the ancestor, and the index among its buttons.
+function placesOf(element) {
+  const places = [];
+  for (let box = element?.parentElement; box && textView.contains(box); box = box.parentElement)
+    places.push([box, [...box.querySelectorAll('button')].indexOf(element)]);
+  return places;
+}
+
+// Returns the control for the next action after `gone` has disappeared from `places`, if any.
+function successorOf(gone, places) {
+  const twin = [...document.querySelectorAll('[data-key]')].find(one => one.dataset.key === gone?.dataset.key);
+  if (twin) return twin;
+  // An action changes its own menu, as when Restart replaces Crash.
+  for (const [box, index] of places) {
+    const buttons = box.isConnected && index >= 0 ? box.querySelectorAll('button') : [];
+    if (buttons.length > 0) return buttons[Math.min(index, buttons.length - 1)];
+  }
+  const isAction = gone?.matches('.act, .scrubber input') || places.length > 0;
+  return isAction ? content.querySelector('.narration .primary') : null;
+}
+
+// Makes a phone's text a little smaller if the page's answers or buttons would be below the screen.
+// A user who has enlarged the text prefers to scroll.
+function fitNarration() {
+  const narration = content.querySelector('.narration');
+  if (!hasLayout('lesson') || !narration) return;
+  for (const factor of root.style.getPropertyValue('--size') > 1 ? [1] : [1, 0.94, 0.88, 0.82]) {
+    root.style.setProperty('--fit', factor);
+    if (narration.getBoundingClientRect().bottom + scrollY <= root.clientHeight + 1) break;
+  }
+}
+addEventListener('resize', fitNarration);
+
 const pageText = () => content.querySelector('.texts p')?.source;
 
 function updateHtml(module) {
   const focused = document.activeElement;
+  const places = placesOf(focused);
   const [layout, title, text] = [root.classList[0], document.title, pageText()];
+  const wording = () => content.querySelector('.narration')?.textContent;
+  const oldWording = wording();
   kPartSetters.forEach((set, part) => {
     const address = module._take_html(part);
     if (address) set(module.UTF8ToString(address));
   });
+  if (wording() !== oldWording) fitNarration();
   // A visible table may have to be scrolled with the keyboard.
   for (const table of textView.querySelectorAll('.table')) table.tabIndex = hasLayout('shows-text') ? 0 : -1;
   const isNewScreen = layout !== root.classList[0] || title !== document.title;
@@ -105,9 +146,8 @@ function updateHtml(module) {
   } else if (isNewScreen && !hasLayout('drawn')) {
     focusPage('h1');
   } else if (!focused?.isConnected && document.activeElement === document.body) {
-    const twin = [...document.querySelectorAll('[data-key]')]
-        .find(one => one.dataset.key === focused?.dataset.key);
-    twin ? twin.focus({preventScroll: true}) : focusPage();
+    const successor = successorOf(focused, places);
+    successor ? successor.focus({preventScroll: true}) : focusPage();
   }
   if (text !== pageText() && hasLayout('lesson') && !isNewScreen) {
     const {top} = content.querySelector('.narration').getBoundingClientRect();
@@ -162,6 +202,14 @@ document.addEventListener('submit', event => {
 document.addEventListener('input', ({target}) => {
   if (target.dataset.key) operate(target.dataset.key, target.value);
 });
+document.addEventListener('pointerdown', ({target}) => { heldSlider = target.type === 'range' ? target : null; });
+for (const type of ['pointerup', 'pointercancel']) document.addEventListener(type, () => { heldSlider = null; });
+// The program chooses the scrubber's steps, so that they stop at its marks.
+document.addEventListener('keydown', event => {
+  if (!event.target.matches('.scrubber input') || !/^Arrow/.test(event.key) || event.altKey) return;
+  event.preventDefault();
+  operate(event.target.dataset.key, /Left|Down/.test(event.key) ? 'back' : 'forward');
+});
 dialog.addEventListener('cancel', event => {
   event.preventDefault();
   operate('close');
@@ -189,7 +237,8 @@ const isTab = ({key, code}) => key === 'Tab' || code === 'Tab';
 // Whether a key that was pressed on HTML is left to the browser, and not passed to the program.
 function isForHtml(event) {
   const {target, key, ctrlKey, metaKey} = event;
-  if (isTab(event) || dialog.open || target.matches('input')) return true;
+  if (isTab(event) || dialog.open || target.matches('input:not([type=range])')) return true;
+  if (target.matches('input') && /^(Arrow.*|Home|End)$/.test(key)) return true;
   if (ctrlKey || metaKey) return /^[-=+0]$/.test(key);  // The browser's own zoom.
   if (/^(Enter| )$/.test(key) && target.closest('button')) return true;
   if (key === 'Enter' && target.closest('a')) return true;

@@ -10,6 +10,7 @@ raftarium_library(raft_course
     grading.cpp
     homework.cpp
     narrator.cpp
+    page_track.cpp
     phenomena.cpp
     practice.cpp
     quiz.cpp

@@ -829,6 +829,24 @@ std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, s
     return std::nullopt;
 }
 
+// Returns whether any page of the cluster that is current at `line` shows the logs beside it.
+bool ExampleShowsLogs(const sim::Script& script, std::size_t line) {
+    while (line > 0 && !StartsNewCluster(script, line - 1)) line -= 1;
+    for (; line < script.lines.size() && !StartsNewCluster(script, line); ++line) {
+        const auto* const show = script.lines[line].command.As<sim::Show>();
+        if (show != nullptr && std::ranges::count(show->parts, sim::ScreenPart::kLogs) > 0 &&
+            std::ranges::count(show->parts, sim::ScreenPart::kRing) > 0)
+            return true;
+    }
+    return false;
+}
+
+// Adds what the page that ends before `line` shows, and what it leaves room for.
+void AddPartsTo(Narration& narration, const sim::Script& script, std::size_t line) {
+    narration.visible_parts = PartsAt(script, line);
+    narration.example_shows_logs = ExampleShowsLogs(script, line);
+}
+
 // Removes the parts that belong to the script, and adds those that the student acts on or waits
 // for.
 void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
@@ -888,6 +906,27 @@ std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line) {
             break;
     }
     return std::nullopt;
+}
+
+std::optional<Narrator::Way> Narrator::WayToPage(const sim::History& history) const {
+    if (!active() || pages_.empty() || look_ahead_ != nullptr || !solution_steps_.empty())
+        return std::nullopt;
+    const std::size_t index = animation_ ? animation_->target_page : page_index_;
+    const Page& page = pages_[index];
+    const auto parts = PartsAt(script_, page.end_line);
+    if (!page.shows_cluster || (parts && std::ranges::count(*parts, sim::ScreenPart::kWaiting) > 0))
+        return std::nullopt;
+    const sim::HistoryCursor to = animation_ ? page.cursor : history.cursor();
+    const bool has_moved_on = to.position != page.cursor.position;
+    if (has_moved_on && page.kind == Page::Kind::kTask && page.is_finished)
+        return Way{to.branch, page.cursor.position, to.position};
+    if (has_moved_on || task_running_ || index == 0 || page.kind == Page::Kind::kEnd)
+        return std::nullopt;
+    const Page& previous = pages_[index - 1];
+    if (previous.cluster_index != page.cluster_index || !GoesThrough(history, to, previous.cursor))
+        return std::nullopt;
+    return Way{to.branch, previous.cursor.position, to.position,
+               page.text_is_question || (page.kind == Page::Kind::kQuestion && !page.is_finished)};
 }
 
 void Narrator::NumberExamples(const sim::History& history, std::size_t first,
@@ -1036,7 +1075,7 @@ Narration Narrator::CurrentNarration() const {
     if (!has_pages_ || pages_.empty()) return narration;
     const Page& page = current_page();
     const auto line = pages_[animation_ ? animation_->target_page : DisplayedPageIndex()].end_line;
-    narration.visible_parts = PartsAt(script_, line);
+    AddPartsTo(narration, script_, line);
     narration.departs_from_raft = DepartsFromRaft();
     narration.example = CurrentExample();
     if (!ended_) narration.slide = SlideAt(script_, line);

@@ -78,6 +78,21 @@ class Narrator {
                           : std::nullopt;
     }
 
+    // The part of the run between the previous page and a page.
+    struct Way {
+        sim::BranchId branch = 0;
+        sim::Position from{};
+        sim::Position to{};
+        // The page asks a question, which an account of the way could answer.
+        bool ends_at_question = false;
+
+        bool operator==(const Way&) const = default;
+    };
+    // Returns the way to the current page, or to the one that is being approached. For a completed
+    // task, that is the student's solution. Returns nullopt if the page does not show the run, if
+    // it is reached by a jump, or if `history` has moved on from it.
+    [[nodiscard]] std::optional<Way> WayToPage(const sim::History& history) const;
+
     // The caller's history and script runner, on which the methods below operate.
     struct Run {
         sim::History& history;

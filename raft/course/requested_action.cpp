@@ -27,6 +27,8 @@ std::optional<NodeId> ServerActedOn(const sim::Command& command) {
     if (const auto* const transfer = command.As<sim::TransferLeadershipCommand>())
         return transfer->target;
     if (const auto* const members = command.As<sim::ChangeMembers>()) return members->change.server;
+    if (const auto* const write = command.As<sim::ClientCommand>()) return write->to;
+    if (const auto* const read = command.As<sim::GetValue>()) return read->from;
     return ServerFieldOf<sim::Crash, sim::Restart, sim::StopServer, sim::Pause, sim::Resume,
                          sim::Isolate, sim::Wipe, sim::SetClockRate, sim::SetServerFsync,
                          sim::SetDiskFault, sim::FireTimeout, sim::SendHeartbeats,
@@ -59,9 +61,12 @@ std::vector<Target> MessageTargets(const sim::MessageSelector& selector, bool sk
     return {selector.match_choice == Which::kFirst ? targets.front() : targets.back()};
 }
 
-// Returns the links that are cut after `command`, or nullopt if it is refused.
-std::optional<std::vector<bool>> CutLinksAfter(const sim::Command& command, sim::Cluster cluster) {
-    if (!cluster.Do(command).ok()) return std::nullopt;
+// Returns the links that are cut after `commands`, or nullopt if one is refused.
+std::optional<std::vector<bool>> CutLinksAfter(std::span<const sim::Command> commands,
+                                               sim::Cluster cluster) {
+    for (const sim::Command& command : commands) {
+        if (!cluster.Do(command).ok()) return std::nullopt;
+    }
     std::vector<bool> is_cut;
     for (const sim::Server& from : cluster.servers()) {
         for (const sim::Server& to : cluster.servers())
@@ -112,15 +117,18 @@ std::vector<Target> TargetsOfAction(const sim::Command& command, const sim::Clus
              Number(std::max(link->from, link->to)) - 1}};
 }
 
-bool IsSameAction(const sim::Command& command, const sim::Command& requested,
-                  const sim::Cluster& cluster) {
-    if (command == requested) return true;
+bool ChangeSameLinks(std::span<const sim::Command> commands, const sim::Command& requested,
+                     const sim::Cluster& cluster) {
     const auto changes_links = [](const sim::Command& one) {
         return one.Is<sim::Cut, sim::Heal, sim::Partition, sim::Isolate>();
     };
-    if (changes_links(command) && changes_links(requested) &&
-        CutLinksAfter(command, cluster) == CutLinksAfter(requested, cluster))
-        return true;
+    return changes_links(requested) && std::ranges::all_of(commands, changes_links) &&
+           CutLinksAfter(commands, cluster) == CutLinksAfter({&requested, 1}, cluster);
+}
+
+bool IsSameAction(const sim::Command& command, const sim::Command& requested,
+                  const sim::Cluster& cluster) {
+    if (command == requested || ChangeSameLinks({&command, 1}, requested, cluster)) return true;
     const bool delivers_held = command.Is<sim::Deliver>() && requested.Is<sim::Release>();
     if (&command.type() != &requested.type() && !delivers_held) return false;
     if (const auto* const write = command.As<sim::ClientCommand>())

@@ -1,6 +1,7 @@
 // The step of a lesson that the student performs (`act`): its targets, and the commands that count.
 #pragma once
 
+#include <span>
 #include <vector>
 
 #include "raft/course/narration.h"
@@ -9,7 +10,8 @@
 namespace raft::course {
 
 // Returns the server, the link or the messages in flight that `command` would act on. Empty if it
-// has no such object, as with a client request, a partition or a server that does not exist yet.
+// has no such object, as with a request to any server, a partition or a server that does not exist
+// yet.
 [[nodiscard]] std::vector<Target> TargetsOfAction(const sim::Command& command,
                                                   const sim::Cluster& cluster);
 
@@ -18,5 +20,10 @@ namespace raft::course {
 // server.
 [[nodiscard]] bool IsSameAction(const sim::Command& command, const sim::Command& requested,
                                 const sim::Cluster& cluster);
+
+// Returns whether `commands`, such as those of a drag across links, cut and heal the same links as
+// `requested`.
+[[nodiscard]] bool ChangeSameLinks(std::span<const sim::Command> commands,
+                                   const sim::Command& requested, const sim::Cluster& cluster);
 
 }  // namespace raft::course

@@ -26,6 +26,7 @@ raftarium_library(render_views
     course/slide.cpp
     course/slide_diagrams.cpp
     course/slide_page.cpp
+    course/scrubber.cpp
     course/search.cpp
     course/start_page.cpp
     course/timeout_tradeoff.cpp

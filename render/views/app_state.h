@@ -18,6 +18,10 @@
 #include "render/views/intent.h"
 #include "render/widgets/display_list.h"
 
+namespace raft::course {
+class PageTrack;
+}  // namespace raft::course
+
 namespace raft::sim {
 class WhatIfRun;
 struct Annotation;
@@ -123,6 +127,15 @@ struct PackageSummary {
     }
 };
 
+// The scrubber of a lesson's page.
+struct ScrubberState {
+    const raft::course::PageTrack* track = nullptr;  // Null if the page has none.
+    float fraction = 1;                              // Of the track, in [0, 1].
+    // The user has moved it back. `AppState::history` then is a copy, at that position.
+    bool is_rewound = false;
+    bool hides_milestones = false;  // They could answer the page's question.
+};
+
 // The input of all views for one frame. Built in app/session/frame.cpp.
 struct AppState {
     // Not const because queries about the past may re-simulate it. Views never change what
@@ -190,6 +203,7 @@ struct AppState {
     const raft::sim::Event* focused_event = nullptr;
     Notice notice{};
     Narration narration{};
+    ScrubberState scrubber{};
     std::optional<raft::course::Phenomenon> phenomenon{};  // The latest that the user has produced.
     // The commands that undo and redo would affect; empty if there is none.
     std::string undo_command{};

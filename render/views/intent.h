@@ -102,6 +102,14 @@ struct GoToTime {
     bool operator==(const GoToTime&) const = default;
 };
 
+// Shows the run at `fraction` of the way to a lesson's page, from 0 to 1. Any other intent for the
+// session returns to the page, as 1 does.
+struct ScrubPage {
+    float fraction = 1;
+
+    bool operator==(const ScrubPage&) const = default;
+};
+
 // Seeks to an event of the current branch.
 struct GoToEvent {
     std::uint64_t event_id = 0;
@@ -223,7 +231,7 @@ using SessionIntent =
                  StepToNext, GoToTime, GoToEvent, SaveScript, ResolveDamagedFile, SetAutoSpeed,
                  SetSpeed, OpenScenario, Restart, ReturnToSandbox, ReturnToRun, CancelJob,
                  StartFuzzing, NarratorRequest, GoToSlide, GiveAnswer, WatchRun, OpenFailingRun,
-                 ChangeAnswer, Quit>;
+                 ChangeAnswer, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/analyses.cpp) ----
 
@@ -423,11 +431,11 @@ struct ShareScript {
     bool operator==(const ShareScript&) const = default;
 };
 
-// Crashes or restarts a server of `AppState::start_page_demo`.
-struct ToggleDemoServer {
-    Slot server_slot = 0;
+// Executes a command on `AppState::start_page_demo`.
+struct ActOnDemo {
+    raft::sim::Command command{};
 
-    bool operator==(const ToggleDemoServer&) const = default;
+    bool operator==(const ActOnDemo&) const = default;
 };
 
 // Controls `AppState::what_if`; see the methods of `WhatIfRun`.
@@ -443,7 +451,7 @@ struct SteerWhatIf {
 
 using AppIntent =
     std::variant<HandIn, SaveFigure, ShowFigureFolder, RecordVideo, CopyLink, ShowQrCode,
-                 ExportPackage, OpenState, EditStep, ShareScript, ToggleDemoServer, SteerWhatIf>;
+                 ExportPackage, OpenState, EditStep, ShareScript, ActOnDemo, SteerWhatIf>;
 
 // ---- Any intent ----
 

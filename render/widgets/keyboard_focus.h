@@ -44,6 +44,8 @@ class KeyboardFocus {
     [[nodiscard]] bool TakesTab(bool backward) const;
     // The ImGui id of the focused stop, or 0.
     [[nodiscard]] ImGuiID current() const { return focused_id_; }
+    // Moves the focus to the stop with this ImGui id, which must be added in this frame.
+    void MoveTo(ImGuiID id) { focused_id_ = id; }
     // The stops of the last frame, in drawing order.
     [[nodiscard]] const std::vector<Stop>& stops() const { return stops_; }
 

@@ -54,6 +54,22 @@ struct Window {
         REQUIRE_MESSAGE(at.has_value(), text);
         Click(*at);
     }
+    void Drag(Vec2 from, Vec2 to) {
+        driver.MoveTo(from);
+        Look();
+        driver.Button(0, true);
+        Look();
+        driver.MoveTo(to);
+        Look();
+        driver.Button(0, false);
+        Look();
+    }
+    void TabTo(const char* id) {
+        for (int i = 0; ui.keyboard_focus.current() != Find(id).value().id; ++i) {
+            REQUIRE(i < 30);
+            Press(ImGuiKey_Tab);
+        }
+    }
     static bool Sees(const std::string& text) { return FindFrameText(text).has_value(); }
     [[nodiscard]] Vec2 ServerCenter(std::size_t number) {
         return ui.view_state.Of<views::LessonLayout>().server_centers.at(number - 1);
@@ -75,21 +91,23 @@ std::string LessonWith(const std::string& parts, const std::string& action) {
 
 }  // namespace
 
-TEST_CASE("acting: a click, a tap or Enter on each kind of target performs the step") {
+TEST_CASE("acting: a click, a tap or Enter on a target opens its menu, which leads with the step") {
     struct Case {
         const char* parts;
         const char* action;
         const char* control;
+        const char* row;  // Without spaces. Empty if the control is a button for the step.
     };
-    for (const Case& one : {Case{"ring logs", "crash S2", "###action-mark-1"},
-                            Case{"logs", "crash S2", "###action-mark-1"},
-                            Case{"ring timers", "timeout S3", "###action-mark-1"},
-                            Case{"ring", "drop -> S3", "###action-mark-1"},
-                            Case{"ring", "deliver all", "###action-mark-2"},
-                            Case{"ring", "cut S1 S2", "###action-mark-1"},
-                            Case{"logs", "drop -> S3", "###action-button"},
-                            Case{"ring", "put y 1", "###action-button"},
-                            Case{"ring", "partition {S1} {S2 S3}", "###action-button"}}) {
+    for (const Case& one : {Case{"ring logs", "crash S2", "###action-mark-1", "Crash"},
+                            Case{"logs", "crash S2", "###action-mark-1", "Crash"},
+                            Case{"ring timers", "timeout S3", "###action-mark-1", "Forcean"},
+                            Case{"ring", "drop -> S3", "###action-mark-1", "Drop"},
+                            Case{"ring", "deliver all", "###action-mark-2", "Delivernow"},
+                            Case{"ring", "cut S1 S2", "###action-mark-1", "Cutthelink"},
+                            Case{"ring", "put y 7 to S1", "###action-mark-1", "Proposey=7"},
+                            Case{"logs", "drop -> S3", "###action-button", ""},
+                            Case{"ring", "put y 1", "###action-button", ""},
+                            Case{"ring", "partition {S1} {S2 S3}", "###action-button", ""}}) {
         for (const std::string device : {"mouse", "touch", "keys"}) {
             INFO(std::string(one.action), " with ", std::string(one.parts), " by ", device);
             Window window(LessonWith(one.parts, one.action),
@@ -97,13 +115,14 @@ TEST_CASE("acting: a click, a tap or Enter on each kind of target performs the s
             const auto control = window.Find(one.control);
             REQUIRE(control.has_value());
             if (device == "touch") ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
-            for (int i = 0; device == "keys" && window.ui.keyboard_focus.current() != control->id;
-                 ++i) {
-                REQUIRE(i < 30);
-                window.driver.Press(ImGuiKey_Tab);
-            }
+            if (device == "keys") window.TabTo(one.control);
             device == "keys" ? window.Press(ImGuiKey_Enter)
                              : window.Click(control->bounds.center());
+            if (*one.row != '\0') {
+                CHECK(window.page().text.english() == "Quiet.");
+                CHECK(Window::Sees(one.row));
+                device == "keys" ? window.Press(ImGuiKey_Enter) : window.Click(one.row);
+            }
             CHECK(window.page().text.english() == "Done.");
             CHECK_FALSE(window.Find(one.control).has_value());
         }
@@ -113,12 +132,123 @@ TEST_CASE("acting: a click, a tap or Enter on each kind of target performs the s
 TEST_CASE("acting: the marks are on the server and on the link that the step names") {
     {
         Window window(LessonWith("ring", "crash S2"));
-        window.Click(window.ServerCenter(2));
-        CHECK(window.page().text.english() == "Done.");
+        CHECK(window.Find("###action-mark-1")->bounds.Contains(window.ServerCenter(2)));
     }
     Window window(LessonWith("ring", "cut S2 S3"));
     window.Click(Lerp(window.ServerCenter(2), window.ServerCenter(3), 0.5F));
+    window.Click("Cutthelink");
     CHECK(window.page().text.english() == "Done.");
+}
+
+TEST_CASE("acting: no menu offers another value than the one that the step would write") {
+    for (const char* const action : {"put x 5 to S1", "put x 5"}) {
+        Window window(LessonWith("ring", action));
+        window.Click(window.ServerCenter(1));
+        CHECK(Window::Sees("Proposex=5"));
+        CHECK_FALSE(Window::Sees("Proposex=1"));
+    }
+}
+
+TEST_CASE("acting: a drag cuts links, and performs the step if it cuts the requested ones") {
+    for (const std::string action : {"isolate S1", "partition {S1} {S2 S3}", "isolate S2"}) {
+        CAPTURE(action);
+        Window window(LessonWith("ring", action));
+        const Vec2 a = Lerp(window.ServerCenter(1), window.ServerCenter(2), 0.4F);
+        const Vec2 b = Lerp(window.ServerCenter(1), window.ServerCenter(3), 0.4F);
+        window.Drag(Lerp(a, b, -0.8F), Lerp(a, b, 1.8F));
+        const session::Session& visible = window.session.visible_session();
+        CHECK(visible.cluster().network().cut_links().size() == 4);
+        CHECK(visible.narration().in_side_run() == (action == "isolate S2"));
+        CHECK((window.page().text.english() == "Done.") == (action != "isolate S2"));
+    }
+}
+
+TEST_CASE("acting: dragging a server neither moves it nor opens its menu") {
+    Window window(LessonWith("ring", "crash S2"));
+    const Vec2 server = window.ServerCenter(1);
+    window.Drag(server, server + Vec2{200, 0});
+    CHECK(window.ServerCenter(1) == server);
+    CHECK_FALSE(window.ui.menu_popup_opened);
+}
+
+TEST_CASE("acting: a marked message can be dragged off its path") {
+    Window window(LessonWith("ring", "drop -> S3"));
+    const Vec2 message = window.Find("###action-mark-1")->bounds.center();
+    window.Drag(message, message + Vec2{-200, -100});
+    CHECK(window.page().text.english() == "Done.");
+}
+
+TEST_CASE("acting: after a step by keyboard, the focus is on the next one") {
+    Window window(LessonWith("ring", "crash S2\nrun 20ms\nact \"Again.\"\nrestart S2"));
+    window.TabTo("###action-mark-1");
+    for (int i = 0; i < 2; ++i) window.Press(ImGuiKey_Enter);
+    REQUIRE(window.page().page == 2);
+    CHECK(window.ui.keyboard_focus.current() == window.Find("###action-mark-1").value().id);
+}
+
+TEST_CASE("acting: the student's own run elects within two seconds, in the lesson's words") {
+    for (const bool shows_terms : {false, true}) {
+        Window window(LessonWith(shows_terms ? "ring terms" : "ring", "crash S2"));
+        window.Click(window.ServerCenter(3));
+        window.Click("Forcean");
+        const raft::sim::Cluster& cluster = window.session.visible_session().cluster();
+        for (int frame = 0; cluster.leader() != raft::NodeId{3}; ++frame) {
+            REQUIRE(frame < 2 * 20);
+            window.driver.DrawFrame(raft::kSecond / 20);
+        }
+        for (int frame = 0; frame < 40; ++frame) window.driver.DrawFrame(raft::kSecond / 20);
+        window.Press(ImGuiKey_Space);  // The sandbox's caption now names fields.
+        CHECK(Window::Sees("becametheleader") == !shows_terms);
+        CHECK(Window::Sees("electedleaderofterm") == shows_terms);
+        CHECK_FALSE(Window::Sees("Index"));
+    }
+}
+
+TEST_CASE("scrubber: the mouse, a finger and the keys move the picture and its narration") {
+    for (const std::string device : {"mouse", "touch", "keys"}) {
+        CAPTURE(device);
+        Window window(LessonWith("ring terms", "crash S1\ntimeout S2\nrun until leader"),
+                      device == "touch" ? Vec2{390, 664} : Vec2{1280, 720});
+        CHECK_FALSE(window.Find("###scrubber").has_value());
+        window.Press(ImGuiKey_Space);
+        const render::Rect box = window.Find("###scrubber").value().bounds;
+        const Vec2 server = window.ServerCenter(1);
+        if (device == "touch") ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
+        if (device == "keys") window.TabTo("###scrubber");
+        std::string told;
+        for (int step = 19; step >= 0; --step) {
+            const float x = box.min.x + box.width() * static_cast<float>(step) / 20;
+            device == "keys" ? window.Press(ImGuiKey_LeftArrow)
+                             : window.Drag(box.center(), {x, box.center().y});
+            CHECK_FALSE(Window::Sees("Done."));
+            CHECK(window.ServerCenter(1) == server);
+            const char latest = Window::Sees("S2waselected")        ? 'e'
+                                : Window::Sees("startedanelection") ? 't'
+                                : Window::Sees("S1crashed")         ? 'c'
+                                                                    : '-';
+            if (!told.ends_with(latest)) told += latest;
+        }
+        CHECK(told == "etc-");
+        // A gesture is meant for the page's own state.
+        window.Click(window.ServerCenter(1));
+        CHECK(Window::Sees("Restart"));
+        CHECK(Window::Sees("Done."));
+    }
+}
+
+TEST_CASE("scrubber: it tells no milestone until the page's question is answered") {
+    Window window(
+        std::string("# lesson: 1\n") + kCluster +
+        "show ring logs commit\nsay \"Quiet.\"\nput x 1\nrun until answered\nrun 20ms\n"
+        "ask \"Is it safe?\"\nchoice \"Yes\" right says \"Indeed.\"\nchoice \"No\" wrong\n");
+    window.Press(ImGuiKey_Space);
+    const render::Rect box = window.Find("###scrubber").value().bounds;
+    for (const bool is_answered : {false, true}) {
+        window.Drag(box.center(), {box.max.x - 10, box.center().y});
+        CHECK(Window::Sees("S1committed") == is_answered);
+        CHECK(Window::Sees("Isitsafe?") != is_answered);
+        window.Press(ImGuiKey_1);
+    }
 }
 
 TEST_CASE("acting: the action's key and its menu entry perform the step") {

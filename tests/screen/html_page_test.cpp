@@ -99,6 +99,28 @@ TEST_CASE("HTML: texts and attributes are escaped, and consecutive items share a
           "<p title=\"&quot;x&quot;\">&lt;b&gt; &amp; more</p><ul><li>a</li><li>b</li></ul>");
 }
 
+TEST_CASE("HTML: the scrubber is a slider that tells the milestones, and steps to its marks") {
+    Reader reader = Sandbox(
+        "# lesson: 1\ncluster 3\nhold timers\nsay \"Quiet.\"\ntimeout S2\nrun until leader\n"
+        "say \"Then x = 2.\"\n");
+    CHECK_FALSE(Has(reader.content(), "type=\"range\""));
+    reader.Press("Continue");
+    CHECK(Has(reader.content(), "x\u00a0=\u00a02"));
+    reader.Heard();
+    reader.Press("Replay from", "0");
+    CHECK(Has(reader.content(), "value=\"0\""));
+    CHECK_FALSE(Has(reader.content(), "Then x"));
+    CHECK(Has(reader.TextView(), "S2|Follower|"));
+    for (int i = 0; !Has(reader.content(), "Then x"); ++i) {
+        REQUIRE(i < 15);
+        reader.Press("Replay from", "forward");
+    }
+    const std::string heard = reader.Heard();
+    CHECK(Has(heard, "started an election"));
+    CHECK(Has(heard, "S2 was elected"));
+    CHECK(Has(reader.TextView(), "S2|Leader|"));
+}
+
 TEST_CASE("HTML: the text form shows what lesson 1 has introduced, and no more") {
     Reader reader("lesson-01-leader-election");
     CHECK(reader.page().parts[HtmlPage::kTitle] == "1. Leader election – Raftarium");

@@ -15,6 +15,7 @@
 #include "raft/base/text.h"
 #include "raft/course/glossary.h"
 #include "raft/course/practice.h"
+#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/views/cluster_display.h"
@@ -244,7 +245,10 @@ struct Student {
             } else if (page.state == State::kQuestion) {
                 Answer();
             } else if (page.requested_action) {
-                Use(Find("###action-mark-1") ? "###action-mark-1" : "###action-button");
+                const bool has_mark = Find("###action-mark-1").has_value();
+                Use(has_mark ? "###action-mark-1" : "###action-button");
+                if (has_mark) ChooseFromMenu("");
+                REQUIRE_FALSE(now().in_sandbox);
             } else {
                 GoOn();
             }
@@ -448,7 +452,7 @@ TEST_CASE("start page: the live cluster's captions use only the terms of the fir
     std::set<std::string> captions;
     for (int frame = 0; frame < 600; ++frame) {
         if (frame >= 500 && frame < 503)
-            demo.Toggle(views::NodeAt(static_cast<std::size_t>(frame - 500)));
+            demo.Act(sim::Crash{views::NodeAt(static_cast<std::size_t>(frame - 500))});
         demo.Advance(raft::kSecond / 10, true, false);
         captions.insert(demo.Caption().english());
     }

@@ -180,13 +180,19 @@ TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     CHECK(student.now().lesson_number == "1");
 }
 
-TEST_CASE(
-    "learning: a click on the start page's cluster crashes a server there, not in the lesson") {
+TEST_CASE("learning: the start page's cluster has menus, which act on it and not on the lesson") {
     Student student("lesson-01-leader-election");
     student.ui.Open(views::Page::kStart);
     student.Wait(0);
     student.Click("S1");
     const auto& demo = student.ui.view_state.Of<std::shared_ptr<session::DemoCluster>>();
+    CHECK(demo->session().cluster().server(raft::NodeId{1}).up());
+    student.driver.Press(ImGuiKey_Escape);
+    student.Wait(0);
+    CHECK(student.ui.page == views::Page::kStart);
+    CHECK_FALSE(Student::Sees("Isolate"));
+    student.Click("S1");
+    student.Click("Crash");
     CHECK_FALSE(demo->session().cluster().server(raft::NodeId{1}).up());
     CHECK(student.session.cluster().server(raft::NodeId{1}).up());
 }

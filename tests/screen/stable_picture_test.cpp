@@ -184,6 +184,24 @@ TEST_CASE("stable picture: rows and servers keep their places, and a new example
     }
 }
 
+TEST_CASE("stable picture: a lesson's cluster keeps its size when the logs appear") {
+    for (const render::Vec2 size : {render::Vec2{1280, 720}, render::Vec2{390, 664}}) {
+        session::Session session(ScriptOf(
+            "# lesson: 1\ncluster 3\nshow ring\nsay \"One.\"\nshow ring logs\nsay \"Two.\"\n"));
+        views::UiState ui{.reduced_motion = true};
+        InputDriver driver(session, ui, size);
+        const auto area_on = [&](std::size_t page) {
+            session.GoToPage(page);
+            for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
+            return views::LastRingLayout(ui).area;
+        };
+        const render::Rect before = area_on(1);
+        const render::Rect after = area_on(2);
+        CHECK(before.width() == doctest::Approx(after.width()).epsilon(0.01));
+        CHECK(before.height() == doctest::Approx(after.height()).epsilon(0.01));
+    }
+}
+
 TEST_CASE("stable picture: the return from a wrong answer's scene is a jump back in time") {
     session::LoadedScript script = ScriptOf(
         "cluster 3\nask \"Well?\"\nchoice \"Yes\" right\nchoice \"No\" wrong shows \"later\"\n"

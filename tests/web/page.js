@@ -197,6 +197,8 @@ function withEachRenderer(register, title, body) {
 const kStartCourse = 'Start the course';
 // Positions on the picture, which has 360 by 280 pixels and begins below the title.
 const kS3 = [243, 232], kS5 = [58, 160];
+// The first row of S3's menu. Rows are taller for a finger.
+const kFirstRow = {mouse: [230, 238], touch: [230, 203]};
 const kSteps = [
   {text: 'Here is a cluster of five'},
   {text: 'Which server will time out first?', clicks: [kS3], keys: ['3']},
@@ -205,7 +207,7 @@ const kSteps = [
   {text: 'How many of the five', clicks: ['3'], keys: ['3']},
   {text: 'S3 needs three'},
   {text: 'Three votes are a majority'},
-  {text: 'Now crash the leader', clicks: [kS3], keys: ['3', 'c']},
+  {text: 'Now crash the leader', clicks: [kS3, kFirstRow], keys: ['3', 'c']},
   {text: 'Who tells the other servers?', clicks: ['Nobody'], keys: ['3']},
   {text: 'The heartbeats simply stop'},
   {text: 'Make S5 the leader', reminder: 'S5 is not the leader yet',
@@ -233,7 +235,7 @@ for (const device of ['mouse', 'keys', 'touch']) {
       const lines = await run(() => heard.splice(0));
       assert.equal(lines.filter(line => line.includes(text)).length, 1, lines.join('\n'));
       if (device === 'keys') await press(...keys);
-      for (const at of device === 'keys' ? [] : clicks) await click(device, at);
+      for (const at of device === 'keys' ? [] : clicks) await click(device, at[device] ?? at);
     }
   });
 }

@@ -45,7 +45,7 @@ function finishLesson(solutions) {
       if (button) find(button).click();
       if (command) {
         const field = [...document.querySelectorAll('input')]
-            .find(one => one.labels[0].textContent.startsWith('Command'));
+            .find(one => one.labels[0]?.textContent.startsWith('Command'));
         field.value = command;
         find('Run the command').click();
       }

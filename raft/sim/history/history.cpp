@@ -644,6 +644,13 @@ void History::Go(const HistoryCursor& cursor) {
     JumpToReplay(std::move(replay));
 }
 
+void History::PinCheckpoint() {
+    std::vector<Checkpoint>& checkpoints = branches_[OwnerOf(cursor())].checkpoints;
+    if (!position().is_quiescent) return;
+    checkpoints.insert(std::ranges::upper_bound(checkpoints, position(), {}, &Checkpoint::position),
+                       {position(), std::make_shared<const Cluster>(current_.cluster.SaveState())});
+}
+
 void History::SeekToTime(Micros at) {
     JumpToReplay(At(current_.branch, at));
 }

@@ -212,6 +212,9 @@ class History {
     // Makes the cursor the end of a branch, so that advancing replays nothing: deletes the future
     // if `IsFutureUndone()`, and otherwise forks.
     void LeaveRecordedFuture();
+    // Adds a checkpoint at the cursor, which makes seeks to just after it fast. It does not count
+    // against the limits, so this is only for a short-lived copy that is not extended.
+    void PinCheckpoint();
     // Seeks past everything on this branch up to and including time `at`, at most to its end.
     void SeekToTime(Micros at);
 

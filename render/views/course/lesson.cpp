@@ -26,6 +26,7 @@
 #include "render/views/course/definitions.h"
 #include "render/views/course/large_text.h"
 #include "render/views/course/lesson.h"
+#include "render/views/course/scrubber.h"
 #include "render/views/html/html_page.h"
 #include "render/views/log_row.h"
 #include "render/views/stage/ring_layout.h"
@@ -40,6 +41,11 @@ using State = Narration::State;
 using Navigation = NarratorRequest::Kind;
 
 // ---- The narration strip ----
+
+// Returns whether the scrubber's milestones replace the page's text, which describes a later state.
+bool IsReplaying(const View& view) {
+    return view.app_state.scrubber.is_rewound && !view.app_state.scrubber.hides_milestones;
+}
 
 // Returns whether the strip shows answer buttons.
 bool OffersChoices(const Narration& narration) {
@@ -235,11 +241,30 @@ class NarrationStrip {
         if (texts.size() > count) texts.back().continues_line = adds_question;
     }
 
+    void AddMilestones(std::vector<Text>& texts) const {
+        const std::vector<std::string> sentences = LatestMilestones(view_);
+        for (const std::string& sentence : sentences) {
+            const bool is_latest = &sentence == &sentences.back();
+            texts.push_back(
+                {sentence, is_latest ? theme_.text : theme_.text_muted, 1, FontKind::kRegular});
+        }
+    }
+
     [[nodiscard]] std::vector<Text> Texts() const {
         std::vector<Text> texts;
         if (narration_.in_sandbox) {
             Add(texts, _("This is your own run."), theme_.accent);
-            Add(texts, raft::LocalizedText(CaptionText(view_)), theme_.text, 1, FontKind::kRegular);
+            // The caption names fields that the course may not have introduced.
+            if (IsOwnRun(view_) && !CaptionIsError(view_)) {
+                AddMilestones(texts);
+            } else {
+                Add(texts, raft::LocalizedText(CaptionText(view_)), theme_.text, 1,
+                    FontKind::kRegular);
+            }
+        } else if (IsReplaying(view_)) {
+            Add(texts, _("Replay. Move the slider to its end to return to the text."),
+                theme_.text_muted, kMinorFontScale, FontKind::kRegular);
+            AddMilestones(texts);
         } else if (narration_.solution_step) {
             const bool runs_time =
                 KindOf(narration_.solution_step->command) == raft::sim::CommandKind::kTime;
@@ -1187,7 +1212,8 @@ void DrawPicture(const View& view, Rect area, float usual_bottom) {
     Rect ring_area = area;
     Rect side_area = area;
     const float default_height = usual_bottom - area.min.y;
-    if (shows_ring && shows_logs && default_height > area.width() * 0.7F) {
+    const bool has_room_for_logs = shows_logs || view.app_state.narration.example_shows_logs;
+    if (shows_ring && has_room_for_logs && default_height > area.width() * 0.7F) {
         // Stack vertically on a phone or tablet in portrait orientation. A long text takes its room
         // from the logs for as long as all of them fit, so that the servers stay in place.
         const auto rows = static_cast<float>(view.cluster.servers().size());
@@ -1205,10 +1231,15 @@ void DrawPicture(const View& view, Rect area, float usual_bottom) {
         ring_area.max.y = side_area.min.y =
             area.min.y + Clamp(area.height() - logs_height_min, area.height() * 0.35F,
                                std::max(default_height * 0.54F, area.height() * 0.35F));
-    } else if (shows_ring && shows_logs) {
+    } else if (shows_ring && has_room_for_logs) {
         ring_area.max.x = side_area.min.x =
             area.max.x -
             area.width() * (HasLongLogs(view) && !plays_server ? kLongLogsFraction : 0.48F);
+    }
+    // Until the logs appear, the cluster has its later size, in the middle.
+    if (!shows_logs) {
+        const Vec2 shift = area.center() - ring_area.center();
+        ring_area = {ring_area.min + shift, ring_area.max + shift};
     }
     if (shows_ring) DrawRing(view, ring_area);
     if (plays_server) {
@@ -1230,6 +1261,8 @@ void DrawLargeTextLesson(const View& view, const LargeTextLayout& layout) {
     DrawIllustration(WithTheme(view, PictureTheme(view)), layout.picture, layout.picture.max.y);
     DrawToast(view, layout.picture, /*has_cluster=*/true);
     NarrationStrip(view, layout.text, layout.text.height()).Draw();
+    DrawScrubber(view, {{layout.picture.min.x, layout.picture.max.y - ScrubberHalfHeight(view)},
+                        layout.picture.max});
     DrawLessonBar(view, layout.title_bar);
     if (view.app_state.narration.solution_step) DrawShownStep(view);
 }
@@ -1436,21 +1469,30 @@ void DrawLesson(const View& view, Vec2 screen) {
     // The illustration also stays in place while it plays, and when a task has been completed.
     const State state = view.app_state.narration.state;
     const float previous_picture_bottom = view.ViewState<LessonLayout>().illustration_area.max.y;
-    const bool keeps_height = (state == State::kAnimating || state == State::kTaskDone) &&
+    const bool keeps_height = (state == State::kAnimating || state == State::kTaskDone ||
+                               view.app_state.scrubber.is_rewound) &&
                               view.shows_controls && previous_picture_bottom > 0;
-    const float height = keeps_height
-                             ? Clamp(screen.y - previous_picture_bottom, usual_height, max_height)
-                             : usual_height;
+    // Keeps the picture clear of the scrubber.
+    const float gap = std::round(ScrubberHalfHeight(view) / 2);
+    const float height =
+        keeps_height ? Clamp(screen.y - previous_picture_bottom - gap, usual_height, max_height)
+                     : usual_height;
     NarrationStrip strip(view, {{0, screen.y - height}, screen}, max_height);
-    Rect illustration_area{{0, bar_height}, {screen.x, strip.bounds().min.y}};
+    Rect illustration_area{{0, bar_height}, {screen.x, strip.bounds().min.y - gap}};
     if (view.ui.slide) {
         // A video player's controls would cover text at the bottom.
         strip.MoveTo(bar_height);
         illustration_area = {{0, strip.bounds().max.y}, screen};
     }
-    DrawIllustration(view, illustration_area, view.ui.slide ? screen.y : screen.y - usual_height);
+    ImguiCanvas canvas = WindowCanvas(view);
+    if (gap > 0)
+        canvas.FillRect({{0, illustration_area.max.y}, strip.bounds().max}, 0,
+                        view.theme.stage_fill);
+    DrawIllustration(view, illustration_area,
+                     view.ui.slide ? screen.y : screen.y - usual_height - gap);
     DrawToast(view, view.ViewState<LessonLayout>().illustration_area, /*has_cluster=*/true);
     strip.Draw();
+    DrawScrubber(view, strip.bounds());
     // Last, so that Tab reaches the page before the title bar.
     if (bar_height > 0) DrawLessonBar(view, {{0, 0}, {screen.x, bar_height}});
     if (view.app_state.narration.solution_step) DrawShownStep(view);

@@ -81,13 +81,16 @@ struct StatusNote {
 
 // ---- Drawing ----
 
-// Returns the action that the page asks for; null if there is none, and in a figure or a video.
+// Returns the action that the page asks for; null if there is none, in a figure or a video, and
+// while the scrubber shows an earlier state.
 [[nodiscard]] const Narration::RequestedAction* RequestedActionOf(const View& view);
 [[nodiscard]] bool IsActionTarget(const View& view, const Target& target);
 // Has `box` marked if `target` is one of that action's, unless another view has already drawn it.
 void MarkIfActionTarget(const View& view, const Target& target, const Rect& box);
-// Draws those marks, each a button that performs the action, and the way back from a side run on a
-// slide. Call it after the views, so that it gets the pointer first.
+// Posts the commands of one drag, or else the page's action if they amount to it.
+void DoLinkChanges(const View& view, const std::vector<raft::sim::Command>& commands);
+// Draws those marks, each of which opens its target's menu, and the way back from a side run on a
+// slide. Call it after the views.
 void DrawPageControls(const View& view);
 // Draws a mouse pointer.
 void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color);

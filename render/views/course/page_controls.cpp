@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "raft/course/requested_action.h"
 #include "render/views/course/large_text.h"
 #include "render/views/course/lesson.h"
 #include "render/views/views.h"
@@ -14,20 +15,43 @@ namespace render::views {
 
 namespace {
 
+struct ActionFocus {
+    // The last action was chosen with the keyboard, so the next one's mark takes the focus.
+    bool follows_marks = false;
+};
+
+// The mark takes no input from the view below it, where a drag may begin.
 void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::string& id) {
     const Theme& theme = view.theme;
+    UiState& ui = view.ui;
     // Large enough for a finger.
     const Vec2 half_min = Vec2{20, 20} * theme.scale;
     const Rect box = Union(mark.box, {mark.box.center() - half_min, mark.box.center() + half_min});
     const float radius = std::min(box.width(), box.height()) / 2;
-    BeginPanel(id.c_str(), box, Color{0, 0, 0, 0});
-    if (InvisibleButtonAt(id.c_str(), box)) AdvanceNarration(view);
-    const bool is_hovered = ImGui::IsItemHovered();
+    const Vec2 pointer = FromImgui(ImGui::GetMousePos());
+    const Vec2 press = FromImgui(ImGui::GetIO().MouseClickedPos[ImGuiMouseButton_Left]);
+    const bool is_hovered =
+        box.Contains(pointer) &&
+        ImGui::IsWindowHovered(ImGuiHoveredFlags_ChildWindows | ImGuiHoveredFlags_NoPopupHierarchy |
+                               ImGuiHoveredFlags_AllowWhenBlockedByActiveItem);
+    const bool is_clicked = is_hovered && ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
+                            Distance(press, pointer) < ImGui::GetIO().MouseDragThreshold &&
+                            !ui.menu_popup_opened;
+    ImGui::SetCursorScreenPos(ToImgui(box.min));
+    ImGui::BeginChild(id.c_str(), ToImgui(box.max - box.min), 0,
+                      ImGuiWindowFlags_NoInputs | ImGuiWindowFlags_NoBackground);
+    const bool is_activated = AddTabStop(id.c_str(), box).activated;
+    bool& follows_marks = view.ViewState<ActionFocus>().follows_marks;
+    if (follows_marks && ui.keyboard_focus.current() == 0) {
+        ui.keyboard_focus.MoveTo(ImGui::GetID(id.c_str()));
+        follows_marks = false;
+    }
     if (is_hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
-        view.ui.menu_target = mark.target;
-        view.ui.menu_position = FromImgui(ImGui::GetMousePos());
-        view.ui.menu_popup_opened = false;
+    if (is_clicked || is_activated) {
+        follows_marks = is_activated;
+        ui.menu_target = mark.target;
+        ui.menu_position = is_clicked ? pointer : box.center();
+        ui.menu_popup_opened = false;
     }
     ImGui::GetWindowDrawList()->PushClipRectFullScreen();
     ImguiCanvas canvas = WindowCanvas(view);
@@ -37,7 +61,7 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
     canvas.StrokeRect(box, radius, {theme.accent, theme.thick_stroke});
     DrawPointerArrow(canvas, theme, box.max - Vec2{radius, radius} * 0.36F, theme.accent);
     ImGui::GetWindowDrawList()->PopClipRect();
-    EndPanel();
+    ImGui::EndChild();
 }
 
 // Draws the button in the lower right corner of the screen, which a short caption leaves free.
@@ -62,7 +86,7 @@ const Narration::RequestedAction* RequestedActionOf(const View& view) {
     const auto& action = view.app_state.narration.requested_action;
     const bool is_export =
         view.figure_panel != nullptr || (view.ui.slide && !view.ui.slide->is_interactive);
-    return action && !is_export ? &*action : nullptr;
+    return action && !is_export && !view.app_state.scrubber.is_rewound ? &*action : nullptr;
 }
 
 bool IsActionTarget(const View& view, const Target& target) {
@@ -75,6 +99,14 @@ void MarkIfActionTarget(const View& view, const Target& target, const Rect& box)
     if (IsActionTarget(view, target) &&
         std::ranges::count(marks, target, &ActionMarks::Mark::target) == 0)
         marks.push_back({target, box});
+}
+
+void DoLinkChanges(const View& view, const std::vector<raft::sim::Command>& commands) {
+    const Narration::RequestedAction* const action = RequestedActionOf(view);
+    if (action != nullptr && !commands.empty() &&
+        raft::course::ChangeSameLinks(commands, action->command, view.cluster))
+        return view.Do(action->command);
+    for (const raft::sim::Command& command : commands) view.Do(command);
 }
 
 void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color) {
@@ -96,6 +128,8 @@ void LeaveSideRun(const View& view) {
 }
 
 void DrawPageControls(const View& view) {
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) || EscapePressed())
+        view.ViewState<ActionFocus>() = {};
     std::size_t number = 0;
     for (const ActionMarks::Mark& mark : std::exchange(view.ViewState<ActionMarks>().marks, {}))
         DrawActionMark(WithTheme(view, PictureTheme(view)), mark,

@@ -16,7 +16,9 @@
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/course/scenario.h"
+#include "raft/sim/script/fault_commands.h"
 #include "render/views/actions.h"
+#include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
 #include "render/views/course/search.h"
 #include "render/views/html/html_page.h"
@@ -723,7 +725,7 @@ void DrawPackage(const View& view, RowList& list, const PackageSummary& package)
 void DrawCoursePanel(const View& view, StartPage& page, const Rect& area) {
     BeginPanel("###start-list", area, view.theme.panel_fill, true);
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
-    page.list.BeginFrame(view.ui.dialogs.empty());
+    page.list.BeginFrame(view.ui.dialogs.empty() && !page.demo_ui.menu_popup_opened);
     if (view.app_state.package != nullptr) {
         DrawPackage(view, page.list, *view.app_state.package);
     } else {
@@ -739,8 +741,8 @@ void DrawCoursePanel(const View& view, StartPage& page, const Rect& area) {
 
 // ---- The live cluster ----
 
-// Draws `AppState::start_page_demo` with its caption. A click or a digit key crashes or restarts a
-// server.
+// Draws `AppState::start_page_demo` with its caption. It takes the sandbox's gestures, and a digit
+// key crashes or restarts a server.
 void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     const Theme& theme = view.theme;
     const AppState* const demo = view.app_state.start_page_demo;
@@ -750,9 +752,10 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     const float caption_height = std::min(64 * theme.scale, area.height() * 0.17F);
     const float ring_bottom = area.max.y - hint_height - caption_height;
     const std::string text = ForPointingDevice(
-        view, view.Say(demo->playing || view.ui.reduced_motion
-                           ? _("This cluster is live. Click a server to crash or restart it.")
-                           : _("Paused. Click a server to crash or restart it.")));
+        view,
+        view.Say(demo->playing || view.ui.reduced_motion
+                     ? _("This cluster is live. Click a server, or drag across a link to cut it.")
+                     : _("Paused. Click a server, or drag across a link to cut it.")));
     ImguiCanvas canvas = WindowCanvas(view);
     TextStyle style{theme.text_muted, theme.font_size.body, FontKind::kRegular, Align::kCenter};
     const float available_width = area.width() - 2 * theme.spacing.small;
@@ -778,15 +781,18 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     DrawRing(demo_view, {area.min + Vec2{margin, margin}, {area.max.x - margin, ring_bottom}});
     DrawCaption(demo_view, {{area.min.x, ring_bottom}, {area.max.x, ring_bottom + caption_height}});
     EndPanel();
+    demo_view.ViewState<LessonLayout>().illustration_area = area;
+    DrawMenu(demo_view);
     for (const Intent& intent : intents) {
-        const auto* const select = intent.As<Select>();
-        if (select != nullptr && select->target.kind == TargetKind::kServer)
-            view.PostIntent(ToggleDemoServer{static_cast<Slot>(select->target.id)});
+        if (const auto* const command = intent.As<raft::sim::Command>())
+            view.PostIntent(ActOnDemo{*command});
     }
     const bool has_keyboard_focus = view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput;
     for (Slot slot = 0; has_keyboard_focus && slot < demo_view.cluster.servers().size(); ++slot) {
-        if (IsDigitPressed(view.ui, static_cast<int>(slot) + 1))
-            view.PostIntent(ToggleDemoServer{slot});
+        if (!IsDigitPressed(view.ui, static_cast<int>(slot) + 1)) continue;
+        view.PostIntent(demo_view.cluster.servers()[slot].up()
+                            ? ActOnDemo{raft::sim::Crash{NodeAt(slot)}}
+                            : ActOnDemo{raft::sim::Restart{NodeAt(slot)}});
     }
     if (demo->playing) view.ui.needs_another_frame = true;
 }
@@ -822,7 +828,9 @@ void DrawStartPage(const View& view, Vec2 screen) {
     ImGui::SetNextWindowSize(ToImgui(screen));
     ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
     ImGui::PushStyleColor(ImGuiCol_WindowBg, ToImguiVec4(theme.panel_fill));
-    if (!ImGui::IsAnyItemActive()) ImGui::SetNextWindowFocus();
+    // Taking the focus would close the live cluster's menu.
+    if (!ImGui::IsAnyItemActive() && !view.ViewState<StartPage>().demo_ui.menu_popup_opened)
+        ImGui::SetNextWindowFocus();
     ImGui::Begin("###start-page", nullptr, kBareWindowFlags);
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "imgui_internal.h"
+#include "raft/course/requested_action.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
@@ -42,7 +43,8 @@ struct MenuState {
 
 TextStyle MenuLabelStyle(const Theme& theme, const MenuRow& row) {
     if (!row.disabled_reason.empty()) return {theme.text_muted, theme.font_size.body};
-    return {theme.text, theme.font_size.body, FontKind::kSemiBold};
+    return {row.is_requested ? theme.accent : theme.text, theme.font_size.body,
+            FontKind::kSemiBold};
 }
 
 // The distance from the row's left edge to its text.
@@ -328,6 +330,39 @@ void AddSingleLinkRows(const View& view, NodeId id, Menu& menu) {
     }
 }
 
+// Returns whether the label of a row for `command` describes `requested`, which it would perform.
+bool HasSameValues(const sim::Command& command, const sim::Command& requested) {
+    if (const auto* const read = requested.As<sim::GetValue>()) {
+        const sim::GetValue& own = *command.As<sim::GetValue>();
+        return own.key == read->key && own.mode == read->mode;
+    }
+    return command == requested ||
+           requested.Is<sim::Deliver, sim::Drop, sim::Duplicate, sim::Release, sim::Cut, sim::Heal,
+                        sim::Partition, sim::Isolate, sim::ChangeMembers>();
+}
+
+// Replaces the rows that would perform the page's action by one, at the top, with its own values.
+void PutRequestedRowFirst(const View& view, const Target& target, Menu& menu) {
+    const Narration::RequestedAction* const action = RequestedActionOf(view);
+    if (action == nullptr) return;
+    const sim::Command& requested = action->command;
+    // The prompt has the values that no row has.
+    MenuRow first{
+        .label = view.translator.Say(action->prompt), .intent = requested, .is_requested = true};
+    const std::size_t match_count = std::erase_if(menu.rows, [&](const MenuRow& row) {
+        const auto* const command = row.intent.As<sim::Command>();
+        if (command == nullptr || !raft::course::IsSameAction(*command, requested, view.cluster))
+            return false;
+        if (HasSameValues(*command, requested)) first.label = row.label;
+        return true;
+    });
+    const auto* const write = requested.As<sim::ClientCommand>();
+    if (write != nullptr && write->operation.kind == raft::Operation::Kind::kPut)
+        first.label = ProposeLabel(view, *write);
+    if (match_count > 0 || IsActionTarget(view, target))
+        menu.rows.insert(menu.rows.begin(), std::move(first));
+}
+
 // Returns the server that a client request is addressed to; nullopt for other commands.
 std::optional<NodeId> RecipientOf(const sim::Command& command) {
     if (const auto* const put = command.As<sim::ClientCommand>()) return put->to;
@@ -393,6 +428,10 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float w
     if ((ImGui::IsItemHovered() && row.disabled_reason.empty()) || is_selected) {
         DrawRowHighlight(canvas, theme, box, theme.corner_radius_small, is_selected);
     }
+    if (row.is_requested) {
+        canvas.StrokeRect(box.Inset(theme.thin_stroke), theme.corner_radius_small,
+                          {theme.accent, theme.normal_stroke});
+    }
     const Vec2 at =
         corner + Vec2{MenuIndent(theme, row),
                       row.note.empty() ? box.height() / 2 : kMenuRowHeight * theme.scale / 2};
@@ -422,6 +461,7 @@ Menu LessonMenuOf(const View& view, const Target& target) {
     for (MenuRow& row : menu.rows) row.has_separator = false;
     if (const sim::Server* const server = ServerAt(view.cluster, target))
         AddSingleLinkRows(view, server->id(), menu);
+    PutRequestedRowFirst(view, target, menu);
     return menu;
 }
 

@@ -25,6 +25,7 @@ struct MenuRow {
         prerequisite_command{};              // Executed before `intent`, which depends on it.
     std::optional<MenuPage> submenu_page{};  // Set if the row leads to another page.
     bool on_main_page = false;               // Also listed on `MenuPage::kMain`.
+    bool is_requested = false;               // It is the action that a lesson's page asks for.
     bool has_separator = false;              // Has a line above it.
     bool is_rare_fault = false;  // Listed on `MenuPage::kFaults`, unless it is on the main page.
     MsgId heading{};             // Of the group that begins with this row, in the Options dialog.
@@ -60,7 +61,7 @@ inline constexpr std::array<std::pair<MenuPage, MsgId>, 4> kOptionsTabs{{
 
 // Returns a menu without rows if `target` no longer exists.
 [[nodiscard]] Menu MenuOf(const View& view, const Target& target, const MenuPlace& place);
-// Returns the few rows of that menu that a lesson offers.
+// Returns the few rows of that menu that a lesson offers, beginning with the requested action.
 [[nodiscard]] Menu LessonMenuOf(const View& view, const Target& target);
 // Posts the intents of `row`. REQUIRES: it is enabled, and leads to no other page.
 void PerformMenuRow(const View& view, const MenuRow& row);

@@ -7,6 +7,7 @@
 #include "raft/base/text.h"
 #include "render/views/actions.h"
 #include "render/views/course/lesson.h"
+#include "render/views/course/scrubber.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -17,6 +18,7 @@ struct HtmlPageState {
     bool shows_text_view = false;  // To the eye. A screen reader always has it.
     float seconds_since_text_view = 0;
     float seconds_since_events = 0;
+    float scrubber_fraction = 1;  // In the last frame in which it was rewound.
     // The texts that were passed to `AnnounceIfNew` in this frame, and in the one before.
     std::vector<std::string> texts{};
     std::vector<std::string> previous_texts{};
@@ -37,7 +39,8 @@ bool IsAdvancing(const View& view) {
 
 // Returns whether events happen that no page describes.
 bool ReportsEvents(const View& view) {
-    return view.ui.page == Page::kSession && (!view.InLesson() || view.StudentHasControl());
+    return view.ui.page == Page::kSession && !IsOwnRun(view) &&
+           (!view.InLesson() || view.StudentHasControl());
 }
 
 // ---- Announcements ----
@@ -157,9 +160,14 @@ void UpdateTextView(const View& view, HtmlWriter& html, bool has_input) {
     state.seconds_since_text_view += ImGui::GetIO().DeltaTime;
     const bool is_session = view.ui.page == Page::kSession;
     // Nobody can read a table that changes in every frame.
-    if (is_session && (view.app_state.playing || IsAdvancing(view)) && !has_input &&
-        state.seconds_since_text_view < kIntervalSeconds)
+    const float fraction = view.app_state.scrubber.fraction;
+    const bool is_scrubbed = view.app_state.scrubber.is_rewound &&
+                             std::exchange(state.scrubber_fraction, fraction) != fraction;
+    if (is_session && (view.app_state.playing || IsAdvancing(view) || is_scrubbed) && !has_input &&
+        state.seconds_since_text_view < kIntervalSeconds) {
+        view.ui.needs_another_frame = true;
         return;
+    }
     state.seconds_since_text_view = 0;
     if (is_session) {
         WritePicture(view, html);
@@ -204,6 +212,7 @@ std::string RootClasses(const View& view) {
     return std::string(kLayouts.at(static_cast<std::size_t>(HtmlLayoutOf(view)))) +
            kThemes.at(static_cast<std::size_t>(view.ui.theme)) +
            (IsAdvancing(view) ? " busy" : "") +
+           (view.app_state.scrubber.is_rewound ? " rewound" : "") +
            (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
 }
 
@@ -246,7 +255,7 @@ void WriteHtmlPage(const View& view) {
     auto& page = view.ViewState<HtmlPage>();
     if (!page.is_enabled || !view.shows_controls) return;
     auto& state = view.ViewState<HtmlPageState>();
-    const bool has_input = !page.input.key.empty();
+    const bool has_input = !page.input.key.empty() && page.input.key != kScrubberKey;
     // The answer to the previous input must be announced again if this one gets it too.
     if (has_input) std::erase(state.texts, std::exchange(view.ui.toast_text, {}));
     state.previous_texts = std::exchange(state.texts, {});

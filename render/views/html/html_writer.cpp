@@ -116,6 +116,14 @@ std::optional<std::string> HtmlWriter::SearchField(std::string_view key, std::st
     return edited ? std::optional(input_.value) : std::nullopt;
 }
 
+std::optional<std::string> HtmlWriter::Range(std::string_view key, std::string_view label,
+                                             std::string_view value, std::string_view max) {
+    const bool operated = OpenControl(
+        "input", key, {{"type", "range"}, {"aria-label", label}, {"max", max}, {"value", value}});
+    Close();
+    return operated ? std::optional(input_.value) : std::nullopt;
+}
+
 std::string HtmlWriter::Take() {
     RAFT_CHECK(open_tags_.empty());
     return std::exchange(html_, {});

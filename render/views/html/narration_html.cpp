@@ -10,6 +10,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
+#include "render/views/course/scrubber.h"
 #include "render/views/html/html_page.h"
 #include "render/views/views.h"
 
@@ -22,6 +23,13 @@ std::string_view ColorClass(const Theme& theme, Color color) {
     if (color == theme.text_muted) return "muted";
     if (color == theme.accent) return "accent";
     return color == theme.success ? "good" : "bad";
+}
+
+// Returns `text` with no-break spaces around each equals sign, so that "x = 2" stays on one line.
+std::string WithWholeEquations(std::string text) {
+    for (std::size_t at = text.find(" = "); at != text.npos; at = text.find(" = ", at))
+        text.replace(at, 3, "\u00a0=\u00a0");
+    return text;
 }
 
 void WritePageText(const View& view, HtmlWriter& html, const PageText& text,
@@ -38,11 +46,12 @@ void WritePageText(const View& view, HtmlWriter& html, const PageText& text,
         if (html.Button("link", text.content, {{"class", "quiet"}}))
             RunTypedLine(view, text.command);
     } else {
-        WriteWithTerms(view, html, text.content, linked_terms);
+        WriteWithTerms(view, html, WithWholeEquations(text.content), linked_terms);
     }
     html.Close();
-    // A side run's caption repeats its events, and a page that is being left was announced before.
-    const bool is_caption = narration.in_sandbox && text.font == FontKind::kRegular;
+    // A caption repeats the announced events, and a page that is being left was announced before.
+    const bool is_caption =
+        narration.in_sandbox && !IsOwnRun(view) && text.font == FontKind::kRegular;
     if (!is_caption && narration.state != Narration::State::kAnimating)
         AnnounceIfNew(view, text.content);
 }
@@ -70,7 +79,7 @@ void WriteLogChoice(const View& view, HtmlWriter& html, std::string_view text) {
 
 void WriteChoiceLabel(const View& view, HtmlWriter& html, const Narration::Choice& choice) {
     const std::string text = view.translator.Say(choice.text);
-    IsLogChoice(text) ? WriteLogChoice(view, html, text) : html.Text(text);
+    IsLogChoice(text) ? WriteLogChoice(view, html, text) : html.Text(WithWholeEquations(text));
     if (!choice.detail.empty()) html.Add("small", " " + view.translator.Say(choice.detail));
 }
 
@@ -202,6 +211,7 @@ void WriteNarration(const View& view, HtmlWriter& html) {
         "h2",
         narration.is_scene && view.InLesson() ? view.Say(_("Explanation")) : PageNumberText(view),
         {{"class", "spoken"}, {"tabindex", "-1"}});
+    if (HtmlLayoutOf(view) == HtmlLayout::kLesson) WriteScrubber(view, html);
     html.Open("div", {{"class", "texts"}});
     std::vector<const raft::course::GlossaryEntry*> linked_terms;
     for (const PageText& text : content.texts) WritePageText(view, html, text, linked_terms);

@@ -314,11 +314,18 @@ class Ring {
     // it, dragging a message pulls it off its path, and any other drag cuts links.
     void HandlePointer() {
         const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
-        if (view_.InLesson()) return HandleLessonPointer(pointer);
+        const bool in_lesson = view_.InLesson();
+        if (in_lesson && !view_.AcceptsActions()) return HandleAnswerPointer(pointer);
         const bool dragging = ui_.cut_drag || drag_.server_slot || drag_.message_id;
-        if (ImGui::IsItemHovered() && !dragging) ui_.hovered_target = TargetAt(pointer);
+        if (ImGui::IsItemHovered() && !dragging) {
+            const Target target = TargetAt(pointer);
+            if (!in_lesson || target.kind != TargetKind::kRing) ui_.hovered_target = target;
+            if (in_lesson && target.kind != TargetKind::kRing)
+                ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+        }
         if (ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
-            ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
+            ImGui::IsMouseClicked(ImGuiMouseButton_Right) &&
+            (!in_lesson || TargetAt(pointer).kind != TargetKind::kRing)) {
             ui_.menu_target = TargetAt(pointer);
             ui_.menu_position = pointer;
             ui_.menu_popup_opened = false;
@@ -326,18 +333,20 @@ class Ring {
         const Vec2 press_position = FromImgui(ImGui::GetIO().MouseClickedPos[0]);
         if (ImGui::IsItemActivated()) {
             drag_.pressed_target = TargetAt(press_position);
-            if (drag_.pressed_target.kind != TargetKind::kRing)
+            if (drag_.pressed_target.kind != TargetKind::kRing && !in_lesson)
                 view_.PostIntent(Select{drag_.pressed_target});
         }
         const bool active = ImGui::IsItemActive();
-        // Without controls, as on the start page, nothing could reverse a drag.
-        if (active && view_.shows_controls &&
+        // Without controls, only a lesson's menus could reverse a drag.
+        if (active && (view_.shows_controls || in_lesson) &&
             ImGui::IsMouseDragging(ImGuiMouseButton_Left, kDragStart)) {
             drag_.pointer = pointer;
             if (drag_.pressed_target.kind == TargetKind::kMessage) {
                 drag_.message_id = drag_.pressed_target.id;
             } else if (drag_.pressed_target.kind == TargetKind::kServer) {
-                drag_.server_slot = drag_.pressed_target.id;
+                // A lesson's servers keep their places, except to change sides.
+                if (!in_lesson || !partition_sides_.empty())
+                    drag_.server_slot = drag_.pressed_target.id;
             } else {
                 ui_.cut_drag = {press_position, pointer};
             }
@@ -458,30 +467,32 @@ class Ring {
         }
     }
 
-    // In a lesson, a click answers a question or opens the context menu.
-    void HandleLessonPointer(Vec2 pointer) {
-        const Narration::State state = view_.app_state.narration.state;
-        const bool has_menus = view_.AcceptsActions();
+    // On a lesson's page that accepts no action, a click can only answer a question.
+    void HandleAnswerPointer(Vec2 pointer) {
+        if (ImGui::IsItemActive()) {  // A task may have ended during a drag.
+            ui_.cut_drag.reset();
+            drag_ = {};
+        }
         if (!ImGui::IsItemHovered()) return;
         const Target target = TargetAt(pointer);
         // On any page, pointing at a message names it.
         if (target.kind == TargetKind::kMessage) ui_.hovered_target = target;
-        if (!has_menus && state != Narration::State::kQuestion) return;
-        if (target.kind == TargetKind::kLink && has_menus && !view_.StudentHasControl() &&
-            std::ranges::none_of(ShownLinks(), [&](const ShownLink& link) {
-                return link.a == target.id && link.b == target.secondary_id;
-            }))
-            return;
-        if (target.kind == TargetKind::kRing ||
+        if (view_.app_state.narration.state != Narration::State::kQuestion ||
+            target.kind == TargetKind::kRing ||
             (view_.AsksForTarget() && !view_.AsksFor(target.kind)))
             return;
         ui_.hovered_target = target;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-        if (!ImGui::IsItemClicked() && !ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return;
-        if (!has_menus) return view_.PostIntent(Select{target});
-        ui_.menu_target = target;
-        ui_.menu_position = pointer;
-        ui_.menu_popup_opened = false;
+        if (ImGui::IsItemClicked() || ImGui::IsMouseClicked(ImGuiMouseButton_Right))
+            view_.PostIntent(Select{target});
+    }
+
+    // Returns whether a click can reach the link. On a lesson's page, only one that is drawn.
+    [[nodiscard]] bool IsLinkClickable(Slot a, Slot b) const {
+        if (!view_.InLesson() || view_.StudentHasControl()) return HasLink(a, b);
+        return IsActionTarget(view_, {TargetKind::kLink, a, b}) ||
+               std::ranges::any_of(
+                   ShownLinks(), [&](const ShownLink& link) { return link.a == a && link.b == b; });
     }
 
     // Hit-tests in order of priority: message, server, link, background.
@@ -517,7 +528,7 @@ class Ring {
         for (Slot a = 0; a < servers_.size(); ++a) {
             for (Slot b = a + 1; b < servers_.size(); ++b) {
                 const float distance = DistanceTo(LinkOf(base_layout_, a, b), p);
-                if (distance >= nearest_distance || !HasLink(a, b)) continue;
+                if (distance >= nearest_distance || !IsLinkClickable(a, b)) continue;
                 nearest_distance = distance;
                 nearest = {TargetKind::kLink, a, b};
             }
@@ -526,11 +537,19 @@ class Ring {
     }
 
     void HandleRelease(Vec2 pointer) {
-        const bool dragged = ui_.cut_drag || drag_.server_slot || drag_.message_id;
+        // A lesson's server does not follow the pointer, but leaving it is no click either.
+        const bool has_left_server = view_.InLesson() &&
+                                     drag_.pressed_target.kind == TargetKind::kServer &&
+                                     TargetAt(pointer) != drag_.pressed_target;
+        const bool dragged =
+            ui_.cut_drag || drag_.server_slot || drag_.message_id || has_left_server;
         if (ui_.cut_drag) {
+            std::vector<raft::sim::Command> cuts;
             for (const auto& [a, b] : LinksAcross({ui_.cut_drag->from, pointer})) {
-                if (!IsCut(a, b) || !IsCut(b, a)) view_.Do(raft::sim::Cut{NodeAt(a), NodeAt(b)});
+                if (!IsCut(a, b) || !IsCut(b, a))
+                    cuts.emplace_back(raft::sim::Cut{NodeAt(a), NodeAt(b)});
             }
+            DoLinkChanges(view_, cuts);
         }
         if (drag_.server_slot && *drag_.server_slot < servers_.size())
             DropServer(*drag_.server_slot);
@@ -572,6 +591,7 @@ class Ring {
 
     // Moves a server to partition `partition_side` by cutting and healing only its own links.
     void ChangeSides(Slot moved_slot, std::size_t partition_side) const {
+        std::vector<raft::sim::Command> changes;
         for (Slot other = 0; other < servers_.size(); ++other) {
             if (other == moved_slot) continue;
             const auto [a, b] = std::minmax(moved_slot, other);
@@ -579,10 +599,11 @@ class Ring {
             const bool cut_forward = IsCut(a, b);
             const bool cut_backward = IsCut(b, a);
             if (partition_sides_[other] == partition_side && (cut_forward || cut_backward))
-                view_.Do(raft::sim::Heal{link});
+                changes.emplace_back(raft::sim::Heal{link});
             if (partition_sides_[other] != partition_side && !(cut_forward && cut_backward))
-                view_.Do(link);
+                changes.emplace_back(link);
         }
+        DoLinkChanges(view_, changes);
     }
 
     // Returns the dragged message, or null if there is none or it is no longer in flight.

@@ -9,6 +9,7 @@
 
 #include "app/session/demo_cluster.h"
 #include "app/session/session_file.h"
+#include "raft/sim/script/fault_commands.h"
 #include "tests/app/helpers.h"
 
 namespace app::session_test {
@@ -217,10 +218,10 @@ TEST_CASE("demo cluster: it pauses without input, and only jumps with reduced mo
     demo.Advance(kFrame, false, true);
     CHECK_FALSE(live.playing());
     const raft::NodeId leader = live.cluster().leader().value();
-    demo.Toggle(leader);
+    demo.Act(raft::sim::Crash{leader});
     demo.Advance(kFrame, false, true);
     CHECK(live.cluster().leader().value() != leader);
-    demo.Toggle(leader);
+    demo.Act(raft::sim::Restart{leader});
     CHECK(live.cluster().server(leader).up());
 
     demo.Advance(kFrame, false, false);

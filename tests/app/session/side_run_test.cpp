@@ -89,14 +89,42 @@ struct Walk {
     Lines pages{};
     std::size_t step_count = 0;  // Of steps performed by acting.
     std::size_t side_run_count = 0;
+    std::size_t scrubbed_count = 0;  // Of pages with a scrubber.
 };
-enum class Way { kContinue, kAct, kStray };
+enum class Way { kContinue, kAct, kStray, kScrub };
+
+// Drags the scrubber to its start, to its end and back to the middle. `previous` is the position of
+// the previous page. Returns false if the page has no scrubber.
+bool ScrubBothWays(Session& session, const raft::sim::Position& previous) {
+    session::PageScrubber& scrubber = session.lesson().UpdatedScrubber();
+    if (scrubber.StateAt({}).track == nullptr) return false;
+    const session::Revision revision = session.revision();
+    const auto seek = [&](int percent) {
+        session.Apply(views::ScrubPage{static_cast<float>(percent) / 100});
+        return scrubber.history().position();
+    };
+    std::vector<raft::sim::Position> positions;
+    for (int percent = 99; percent >= 0; percent -= 3) positions.push_back(seek(percent));
+    REQUIRE(positions.front() == session.history().position());
+    REQUIRE(positions.back() == previous);
+    REQUIRE(std::is_sorted(positions.rbegin(), positions.rend()));
+    for (int percent = 0; percent <= 99; percent += 3, positions.pop_back())
+        REQUIRE(seek(percent) == positions.back());
+    session.Apply(views::ScrubPage{1});
+    REQUIRE_FALSE(scrubber.is_rewound());
+    seek(50);
+    REQUIRE(session.revision() == revision);
+    return true;
+}
 
 // Goes through all pages of `id`, and returns them with the answers that were recorded.
 Walk WalkThrough(const std::string& id, Way way) {
     Session session = Narrated(session::LoadScript(id).value());
     raft::Rng random(raft::Fnv1a(id));
     Walk walk;
+    std::size_t page_number = 0;  // A question takes several turns.
+    raft::sim::Position previous;
+    raft::sim::Position current;
     for (bool is_last = false; !is_last;) {
         REQUIRE(walk.pages.size() < 400);
         const Narration page = session.narration();
@@ -104,6 +132,19 @@ Walk WalkThrough(const std::string& id, Way way) {
             ActAtRandom(session, random);
             walk.side_run_count += session.visible_session().narration().in_side_run() ? 1U : 0U;
             Request(session, Navigation::kReturn);
+        }
+        if (way == Way::kScrub) {
+            if (std::exchange(page_number, page.page) != page.page) previous = current;
+            current = session.history().position();
+            INFO("page ", page.page);
+            const bool has_scrubber = ScrubBothWays(session, previous);
+            // Time has passed in the same run.
+            const bool shows_tradeoff =
+                page.visible_parts &&
+                std::ranges::count(*page.visible_parts, raft::sim::ScreenPart::kWaiting) > 0;
+            if (page.previous_page_time && page.previous_page_time < current.at && !shows_tradeoff)
+                CHECK(has_scrubber);
+            walk.scrubbed_count += has_scrubber ? 1U : 0U;
         }
         walk.pages.push_back(PageOf(session));
         is_last = page.state == State::kEnded || page.state == State::kInactive;
@@ -357,6 +398,18 @@ TEST_CASE("side run: every lesson has the same pages by Continue, by acting, and
         step_count += acting_walk.step_count;
     }
     CHECK(step_count > 0);
+}
+
+TEST_CASE("scrubber: after every page is scrubbed, a lesson continues as if it had not been") {
+    std::size_t scrubbed_count = 0;
+    for (const raft::course::Scenario& lesson : session::Scenarios()) {
+        if (lesson.lesson_number.empty()) continue;
+        INFO(lesson.id);
+        const Walk scrubbing_walk = WalkThrough(lesson.id, Way::kScrub);
+        CheckSamePages(scrubbing_walk, WalkThrough(lesson.id, Way::kContinue));
+        scrubbed_count += scrubbing_walk.scrubbed_count;
+    }
+    CHECK(scrubbed_count > 200);
 }
 
 TEST_CASE("side run: random actions on every slide of the lectures alter no slide") {

@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "raft/base/i18n.h"
+#include "raft/sim/script/fault_commands.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::start_page_test {
@@ -162,7 +163,7 @@ TEST_CASE("start page: keys act on the live cluster, not on the session's") {
     start.Play("cluster 3");
     const AppState demo = start.app_state;
     start.app_state.start_page_demo = &demo;
-    CHECK(start.Press(ImGuiKey_2) == Intents{ToggleDemoServer{1}});
+    CHECK(start.Press(ImGuiKey_2) == Intents{ActOnDemo{raft::sim::Crash{raft::NodeId{2}}}});
     CHECK(start.Press(ImGuiKey_4).empty());
 }
 
