@@ -275,8 +275,14 @@ std::optional<Error> CheckFlagsApply(const CommandLine& args, bool is_figure, bo
 
 // Returns an error if a flag has no effect on this figure.
 std::optional<Error> CheckFigureFlags(const CommandLine& args, const RenderOptions& options) {
+    const bool chooses_only_events =
+        std::ranges::all_of(options.panel_switches, [](const views::PanelSwitch& panel) {
+            return panel.visibility_field == &views::UiState::lists_events ||
+                   panel.visibility_field == &views::UiState::shows_minor_events;
+        });
     for (const char* const flag : {"--size", "--main-view", "--view", "--alone", "--panel"}) {
-        if (!args.HasFlag(flag)) continue;
+        if (!args.HasFlag(flag) || (flag == std::string_view("--panel") && chooses_only_events))
+            continue;
         return Error{raft::FormatText(
             _("{flag} does not apply to a figure; choose its views with --figure and its size with "
               "--width"),

@@ -167,7 +167,7 @@ std::size_t SettingsLineCount(Session& session) {
     std::size_t end = line > 0 ? line
                                : std::max<std::size_t>(
                                      session.document().runner().next_line_index(session.history()),
-                                     first_cluster - lines.begin() + 1);
+                                     static_cast<std::size_t>(first_cluster - lines.begin()) + 1);
     while (end < lines.size() && !BeginsCluster(lines[end])) end += 1;
     return std::min(end, lines.size());
 }

@@ -104,7 +104,7 @@ TEST_CASE("acting: a click, a tap or Enter on a target opens its menu, which lea
                             Case{"ring", "drop -> S3", "###action-mark-1", "Drop"},
                             Case{"ring", "deliver all", "###action-mark-2", "Delivernow"},
                             Case{"ring", "cut S1 S2", "###action-mark-1", "Cutthelink"},
-                            Case{"ring", "put y 7 to S1", "###action-mark-1", "Proposey=7"},
+                            Case{"ring", "put y 7 to S1", "###action-mark-1", "Writey=7"},
                             Case{"logs", "drop -> S3", "###action-button", ""},
                             Case{"ring", "put y 1", "###action-button", ""},
                             Case{"ring", "partition {S1} {S2 S3}", "###action-button", ""}}) {
@@ -144,8 +144,8 @@ TEST_CASE("acting: no menu offers another value than the one that the step would
     for (const char* const action : {"put x 5 to S1", "put x 5"}) {
         Window window(LessonWith("ring", action));
         window.Click(window.ServerCenter(1));
-        CHECK(Window::Sees("Proposex=5"));
-        CHECK_FALSE(Window::Sees("Proposex=1"));
+        CHECK(Window::Sees("Writex=5"));
+        CHECK_FALSE(Window::Sees("Writex=1"));
     }
 }
 
@@ -317,7 +317,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     REQUIRE(Window::Sees("boss"));
     window.Click(window.ServerCenter(1));
     window.Click("Crash");
-    CHECK(Window::Sees("Whatif:crashS1"));
+    CHECK(Window::Sees("WhatifS1crashes?"));
     window.Press(ImGuiKey_PageDown);
     window.Press(ImGuiKey_PageUp);  // Back to the moment at which the slide's text was current.
     for (int i = 0; !window.session.visible_session().cluster().leader(); ++i) {

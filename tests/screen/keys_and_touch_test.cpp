@@ -88,6 +88,8 @@ struct Student {
         Look();
     }
     void Tap(render::Vec2 at) {
+        // A tap where a menu's row has just been would otherwise count as half of a double tap.
+        ImGui::GetIO().MouseDoubleClickTime = 0;
         ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
         driver.Click(at);
         Look();
@@ -159,7 +161,7 @@ struct Student {
         static const std::map<std::string, std::string> kRows{
             {"crash", "Crash"},         {"restart", "Restart"},
             {"timeout", "Force an"},    {"isolate", "Isolate"},
-            {"put", "Propose"},         {"get", "Read"},
+            {"put", "Write"},           {"get", "Read"},
             {"heartbeat", "Send"},      {"snapshot", "Take a snap"},
             {"clock", "Run the clock"}, {"add", "Add to"},
             {"remove", "Remove"},       {"promote", "Promote"},

@@ -56,7 +56,8 @@ bool IsName(const std::string& word) {
             "ClientRequest ClientReply "
             "CheckQuorum currentTerm votedFor commitIndex lastApplied nextIndex matchIndex "
             "next match prev prevLogIndex prevLogTerm lastIncludedIndex lastIncludedTerm C_old "
-            "C_new C_old_new leaderId voteGranted leaderCommit ms us key value ID log entries "
+            "C_new C_old_new Cold Cnew "  // The last two are drawn with subscripts.
+            "leaderId voteGranted leaderCommit ms us key value ID log entries "
             "lastLogIndex lastLogTerm conflictIndex conflictTerm readIndex round index "
             "null true false "
             "success done offset data noop no-op config test "

@@ -821,7 +821,8 @@ static bool HasEnoughCopies(const Server& server, const Request& request) {
         return pending.request_id == request.id &&
                pending.entry_id.term == server.node().current_term();
     };
-    return std::ranges::count_if(server.pending_requests(), is_copy) >= kCopiesMax;
+    return std::cmp_greater_equal(std::ranges::count_if(server.pending_requests(), is_copy),
+                                  kCopiesMax);
 }
 
 ProposeResult Clients::Propose(const Simulation& sim, Server& server, RequestId id) {

@@ -117,6 +117,8 @@ LocalizedText DescribeCommand(const Command& command) {
                                          : _("The link between {from} and {to} was cut."),
                             *cut);
     }
+    if (command.type().is_setting)
+        return FormatText(_("An option was changed: {text}."), {{"text", Print(command)}});
     if (command.Is<ChangeMembers>()) return _("A membership change was requested.");
     if (const auto* const transfer = command.As<TransferLeadershipCommand>()) {
         return FormatText(_("A transfer of leadership to {server} was requested."),

@@ -17,20 +17,33 @@ namespace render::views {
 namespace {
 
 // Returns how far to turn the arrow at `tip` around `center`, so that it covers no server or label.
+// Messages travel inside the ring, so the arrow keeps as far from its middle as it can.
 float PointerTurns(const View& view, Vec2 center, Vec2 tip) {
     const RingLayout& ring = LastRingLayout(view.ui);
     if (!view.Shows(raft::sim::ScreenPart::kRing) || !ring.area.Contains(center)) return 0;
+    Vec2 ring_center;
+    for (const Vec2 server : ring.node_centers)
+        ring_center = ring_center + server * (1 / static_cast<float>(ring.node_centers.size()));
     const Vec2 middle = tip + Vec2{7, 16} * view.theme.scale;
-    for (const float eighths : {0.0F, 1.0F, -1.0F, 2.0F, -2.0F, 3.0F, -3.0F, 4.0F}) {
-        const Vec2 at = Rotated(middle, center, eighths / 8);
-        if (IsFree(ring, Rect{at, at}.Inset(-9 * view.theme.scale))) return eighths / 8;
+    float best_turns = 0;
+    float best_distance = 0;
+    for (int eighths = 0; eighths < 8; ++eighths) {
+        const float turns = static_cast<float>(eighths) / 8;
+        const Vec2 at = Rotated(middle, center, turns);
+        if (Distance(at, ring_center) <= best_distance ||
+            !IsFree(ring, Rect{at, at}.Inset(-9 * view.theme.scale)))
+            continue;
+        best_turns = turns;
+        best_distance = Distance(at, ring_center);
     }
-    return 0;
+    return best_turns;
 }
 
 struct ActionFocus {
     // The last action was chosen with the keyboard, so the next one's mark takes the focus.
     bool follows_marks = false;
+    // When the button was last pressed on a mark. A press may have begun on the page before.
+    double press_time = -1;
 };
 
 // The mark takes no input from the view below it, where a drag may begin.
@@ -48,7 +61,11 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
         box.Contains(pointer) &&
         ImGui::IsWindowHovered(ImGuiHoveredFlags_ChildWindows | ImGuiHoveredFlags_NoPopupHierarchy |
                                ImGuiHoveredFlags_AllowWhenBlockedByActiveItem);
+    double& press_time = view.ViewState<ActionFocus>().press_time;
+    if (box.Contains(press) && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
+        press_time = ImGui::GetTime();
     const bool is_clicked = is_hovered && ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
+                            press_time == ImGui::GetIO().MouseClickedTime[ImGuiMouseButton_Left] &&
                             Distance(press, pointer) < ImGui::GetIO().MouseDragThreshold &&
                             !ui.menu_popup_opened;
     ImGui::SetCursorScreenPos(ToImgui(box.min));

@@ -715,7 +715,9 @@ std::vector<NodeId> InitialPicks(const sim::Cluster& cluster, MenuPage page) {
 }
 
 std::string ProposeLabel(const View& view, const sim::ClientCommand& put) {
-    return view.translator.Say(_("Propose {key} = {value}"),
+    // Lessons speak of writes, and never of proposals.
+    return view.translator.Say(view.InLesson() && !view.OnSlide() ? _("Write {key} = {value}")
+                                                                  : _("Propose {key} = {value}"),
                                {{"key", put.operation.key}, {"value", put.operation.value}});
 }
 

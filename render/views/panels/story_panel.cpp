@@ -56,6 +56,7 @@ void DrawStoryHead(const View& view, const Rect& rect, const std::string& note) 
     ImguiCanvas canvas = WindowCanvas(view);
     Vec2 at{rect.max.x, rect.min.y + kStoryHeaderHeight * theme.scale / 2};
     const auto link = [&](const char* id, const MsgId& label) {
+        if (!view.shows_controls) return false;
         const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
         at.x -= canvas.MeasureText(view.Say(label), style).x + theme.spacing.large;
         return TextLink(view, id, view.Say(label), at, style).clicked;
@@ -111,9 +112,7 @@ class StoryRows {
         if (ImGui::InvisibleButton("###line", ToImgui(size))) view_.PostIntent(intent);
         ImGui::PopID();
         if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
-            view_.ui.menu_target = {TargetKind::kEvent, event, 0};
-            view_.ui.menu_position = FromImgui(ImGui::GetMousePos());
-            view_.ui.menu_popup_opened = false;
+            view_.ui.OpenMenu({TargetKind::kEvent, event, 0}, FromImgui(ImGui::GetMousePos()));
         }
         return box;
     }

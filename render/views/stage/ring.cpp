@@ -49,8 +49,9 @@ struct RingDrag {
 
 // The card that was last placed, and what its shape and place depend on.
 struct PlacedCard {
-    using Key = std::tuple<Vec2, Vec2, std::vector<Vec2>, std::vector<std::optional<Rect>>,
-                           std::vector<std::size_t>>;
+    using Key =
+        std::tuple<raft::sim::MessageId, raft::sim::MessageFate, Vec2, Vec2, Rect,
+                   std::vector<Vec2>, std::vector<std::optional<Rect>>, std::vector<std::size_t>>;
 
     Key key{};
     Vec2 max_size{};
@@ -324,7 +325,11 @@ class Ring {
     void HandlePointer() {
         const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
         const bool in_lesson = view_.InLesson();
-        if (in_lesson && !view_.AcceptsActions()) return HandleAnswerPointer(pointer);
+        if (in_lesson && !view_.AcceptsActions()) {
+            // A press that answers the question must not open a menu on the next page.
+            drag_.pressed_target = {TargetKind::kRing, 0, 0};
+            return HandleAnswerPointer(pointer);
+        }
         const bool dragging = ui_.cut_drag || drag_.server_slot || drag_.message_id;
         if (ImGui::IsItemHovered() && !dragging) {
             const Target target = TargetAt(pointer);
@@ -719,8 +724,14 @@ class Ring {
         const Vec2 anchor = fate == kDelivered ? PlaceOf(one).center : PointOn(LaneOf(one), 0.5F);
         const Vec2 reserved_size = reserved.max - reserved.min;
         const MessageCard card = lay_out(reserved_size);
-        const PlacedCard::Key key{card.size, anchor, ring_layout_.node_centers,
-                                  ring_layout_.label_boxes, partition_sides_};
+        const PlacedCard::Key key{one.id,
+                                  fate,
+                                  card.size,
+                                  anchor,
+                                  reserved,
+                                  ring_layout_.node_centers,
+                                  ring_layout_.label_boxes,
+                                  partition_sides_};
         PlacedCard& placed = view_.ViewState<PlacedCard>();
         if (placed.key != key) {
             const Vec2 half = card.size * 0.5F;

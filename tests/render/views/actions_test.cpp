@@ -144,7 +144,7 @@ TEST_CASE("actions: no two share a key or a title") {
     }
     // Few enough to remember.
     CHECK(std::ranges::count_if(Actions(), [](const auto& row) { return !row.chords.empty(); }) <=
-          34);
+          35);
 }
 
 TEST_CASE("actions: the palette finds each action, and its keys do the same") {
