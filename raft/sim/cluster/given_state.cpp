@@ -326,16 +326,16 @@ MaybeBroken FindUnelectableLeader(const GivenServer& leader, GivenServers server
         if (!refusers.at(i).empty())
             AddToList(refusals, FormatText(kRefusals.at(i), {{"servers", refusers.at(i)}}));
     }
-    return BrokenRule{
-        kRestrictionRule,
-        FormatText(_("In term {term}, {leader} can have had no vote from {refusals}. That leaves "
-                     "{n} of the {needed} votes needed."),
-                   {ServerArg("leader", leader),
-                    {"term", leader.term},
-                    {"refusals", refusals},
-                    {"n", possible_votes},
-                    {"needed", servers.size() / 2 + 1}}),
-        {{leader.server, GivenField::kRole}}};
+    return BrokenRule{kRestrictionRule,
+                      FormatText(_("These servers cannot have voted for {leader} in term {term}: "
+                                   "{refusals}. That leaves "
+                                   "{n} of the {needed} votes needed."),
+                                 {ServerArg("leader", leader),
+                                  {"term", leader.term},
+                                  {"refusals", refusals},
+                                  {"n", possible_votes},
+                                  {"needed", servers.size() / 2 + 1}}),
+                      {{leader.server, GivenField::kRole}}};
 }
 
 // Returns one place for each branch that is older than `term` and more up-to-date than `base`.

@@ -504,7 +504,7 @@ Status SetInitialState::Do(Simulation& sim) const {
         const GivenServer alone = CompleteTable({*this}).front();
         if (const auto broken = BrokenRulesOfServer(alone); !broken.empty()) {
             why_invalid =
-                FormatText(_("{why} To draw this state without running it, add draw-only"),
+                FormatText(_("{why} To draw this state or get its answer key, add draw-only"),
                            {{"why", broken.front().explanation}});
         }
     }

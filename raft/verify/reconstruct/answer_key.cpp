@@ -7,7 +7,6 @@
 #include <optional>
 #include <utility>
 
-#include "raft/sim/cluster/table_completion.h"
 #include "raft/sim/events/translator.h"
 #include "raft/verify/reconstruct/entry_safety.h"
 
@@ -68,38 +67,76 @@ LocalizedText ListOfEntries(const std::vector<EntryId>& entries) {
     return sim::JoinWithAnd(ranges);
 }
 
-// States the invariant of entry_safety.cpp for this table.
+// Returns `table` with the omitted values of `history_end`. Raft can reach the result: a server
+// that the table shows as a follower can have restarted, which keeps its term and its vote.
+std::vector<sim::GivenServer> StartOfRuns(KeyTable table, KeyTable history_end) {
+    std::vector<sim::GivenServer> start(table.begin(), table.end());
+    for (std::size_t server = 0; server < start.size(); ++server) {
+        sim::GivenServer& given = start[server];
+        given.term = history_end[server].term;
+        given.vote = history_end[server].vote;
+        if (given.role != Role::kFollower) given.commit = history_end[server].commit;
+        given.stated = {.term = true, .vote = true, .commit = true};
+    }
+    return start;
+}
+
+// Of the omitted values, only a leader's term affects what is safe, and the highest allows the
+// most.
+SafePrefix SafeInAnyHistory(KeyTable table) {
+    std::vector<sim::GivenServer> worst(table.begin(), table.end());
+    for (sim::GivenServer& given : worst) {
+        if (given.role == Role::kLeader && !given.has_term()) given.term = kNumberMax;
+    }
+    return FindSafePrefix(worst);
+}
+
+// States the invariant of entry_safety.cpp for this table. Unless a log that lacks the last safe
+// entry is more up-to-date than it, that entry can serve as the floor, which is easier to follow.
 LocalizedText WhySafe(KeyTable table, const SafePrefix& prefix) {
-    const auto has_prefix = [&](const sim::GivenServer& given) {
-        const Term term = table[prefix.guards.front()].At(prefix.length)->term;
-        return HoldsEntry(given, {term, prefix.length});
-    };
-    if (std::ranges::all_of(table, has_prefix)) {
-        return FormatText(_("All logs agree up to index {index}, so every leader has that part."),
-                          {{"index", prefix.length}});
-    }
+    const EntryId last_safe{table[prefix.guards.front()].At(prefix.length)->term, prefix.length};
+    const bool has_rival = std::ranges::any_of(table, [&](const sim::GivenServer& given) {
+        const EntryId next{given.term, given.last_index() + 1};
+        return !HoldsEntry(given, last_safe) &&
+               (given.role == Role::kLeader ? next : given.last()) > last_safe;
+    });
+    const EntryId floor = has_rival ? prefix.floor : last_safe;
     std::vector<NodeId> guards;
-    for (const std::size_t server : prefix.guards) guards.push_back(table[server].server);
-    LocalizedText reason = FormatText(
-        _("{guards} agree up to index {index}, and every majority includes one of them. No leader "
-          "can cut their logs back further than to entry {floor} (term {term}), which is more "
-          "up-to-date than any other log. So no server can ever win without that part."),
-        {{"guards", sim::ListOfServers(guards)},
-         {"index", prefix.length},
-         {"floor", prefix.floor.index},
-         {"term", prefix.floor.term}});
-    if (guards.size() == 1) {
-        reason = FormatText(_("Every majority includes {server}, which votes only for a log that "
-                              "contains its own."),
-                            {{"server", PrintServer(guards.front())}});
-    }
+    std::vector<NodeId> others;
+    for (const sim::GivenServer& given : table)
+        (given.last() >= floor ? guards : others).push_back(given.server);
+    const MsgId sentences =
+        others.empty() ? _("All logs agree up to index {index}, so every leader has that part.")
+        : guards.size() == 1 ? _("Every majority includes {guards}, which votes only for a log "
+                                 "that contains its own.")
+        : has_rival
+            ? _("{guards} agree up to index {index}, and each has an entry of term {term} or later "
+                "at index {next}. Every majority includes one of them, and any such log is more "
+                "up-to-date than the remaining ones ({others}). So only a server with such a log "
+                "can "
+                "win. As leader, it can replace entry {next} only with its own, which also has "
+                "term {term} or later. The same argument therefore holds for every later election.")
+            : _("{guards} have entry {index} (term {term}) and all entries before it. Every "
+                "majority "
+                "includes one of them, and any log with that entry is more up-to-date than those "
+                "without it ({others}). So only a server that has it can win. A leader never "
+                "overwrites an entry that is in its own log, so the same argument holds for every "
+                "later election.");
+    LocalizedText reason = FormatText(sentences, {{"guards", sim::ListOfServers(guards)},
+                                                  {"others", sim::ListOfServers(others)},
+                                                  {"index", prefix.length},
+                                                  {"next", prefix.length + 1},
+                                                  {"term", floor.term}});
     for (const sim::GivenServer& given : table) {
-        if (given.role != Role::kLeader || has_prefix(given)) continue;
-        reason = FollowedBy(
-            reason, FormatText(_("{server} still leads term {term}, but is rejected by {guards}."),
-                               {{"server", PrintServer(given.server)},
-                                {"term", given.term},
-                                {"guards", sim::ListOfServers(guards)}}));
+        if (given.role != Role::kLeader || given.last() >= floor) continue;
+        const MsgId sentence =
+            given.term < floor.term
+                ? _("{server} still leads term {term}, but is rejected by {guards}.")
+                : _("{server} still leads term {term}, and has such a log once it appends an "
+                    "entry.");
+        reason = FollowedBy(reason, FormatText(sentence, {{"server", PrintServer(given.server)},
+                                                          {"term", given.term},
+                                                          {"guards", sim::ListOfServers(guards)}}));
     }
     return reason;
 }
@@ -173,14 +210,10 @@ ElectionKey AnswerElections(KeyTable table) {
     return key;
 }
 
-EntryKey AnswerEntries(const std::vector<sim::GivenServer>& table,
-                       std::span<const std::string> names, Index first_index) {
-    const std::vector<sim::GivenServer> complete = sim::CompleteTable(table);
-    if (!sim::BrokenRules(complete).empty()) {
-        return {.paragraphs = {_("Unknown: the terms and votes that were filled in do not fit "
-                                 "these logs. Enter the term of each server.")}};
-    }
-    const SafePrefix prefix = FindSafePrefix(complete);
+EntryKey AnswerEntries(KeyTable table, KeyTable history_end, std::span<const std::string> names,
+                       Index first_index) {
+    const std::vector<sim::GivenServer> complete = StartOfRuns(table, history_end);
+    const SafePrefix prefix = SafeInAnyHistory(table);
     EntryKey key;
     for (const sim::GivenServer& given : complete) {
         for (Index index = first_index; index <= given.last_index(); ++index) {
@@ -199,7 +232,10 @@ EntryKey AnswerEntries(const std::vector<sim::GivenServer>& table,
     }
     if (const auto unknown = EntriesWith(key, EntryFate::kUnknown); !unknown.empty()) {
         key.paragraphs.push_back(
-            FormatText(_("Unknown: {entries}. Neither a proof nor a run was found."),
+            FormatText(FindSafePrefix(complete).length > prefix.length
+                           ? _("Unknown: {entries}. The answer may depend on the term of a deposed "
+                               "leader. Enter the term of each leader.")
+                           : _("Unknown: {entries}. Neither a proof nor a run was found."),
                        {{"entries", ListOfEntries(unknown)}}));
     }
     key.assumptions =
@@ -207,7 +243,8 @@ EntryKey AnswerEntries(const std::vector<sim::GivenServer>& table,
           "be committed: a server may apply it only once its commitIndex covers it. The runs "
           "follow Figure 2, with a fixed membership and disks that keep what was written. They "
           "start with no message in flight and no vote received by a candidate. A leader that the "
-          "table names can still act, and omitted terms are filled in as in the state editor.");
+          "table names can still act. The runs take omitted terms and votes from the end of the "
+          "history.");
     return key;
 }
 

@@ -51,10 +51,12 @@ struct EntryKey {
     LocalizedText assumptions{};
 };
 
-// Omitted terms and votes are those of `sim::CompleteTable`. Entries before `first_index` are not
-// reported. `names` are for the runs, and may be empty. REQUIRES: Raft can reach `table`, and its
-// logs begin at index 1.
-[[nodiscard]] EntryKey AnswerEntries(const std::vector<sim::GivenServer>& table,
+// The runs take the values that `table` omits from `history_end`, a reachable state that agrees
+// with it (`Story::end`); if it omits no term or vote, that may be `table` itself. What is safe
+// does not depend on those values. Entries before `first_index` are not reported. `names` are for
+// the runs, and may be empty. REQUIRES: the logs begin at index 1.
+[[nodiscard]] EntryKey AnswerEntries(std::span<const sim::GivenServer> table,
+                                     std::span<const sim::GivenServer> history_end,
                                      std::span<const std::string> names, Index first_index);
 
 }  // namespace raft::verify

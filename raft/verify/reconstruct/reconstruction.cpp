@@ -112,31 +112,42 @@ std::vector<sim::GivenServer> LogsAlone(std::vector<sim::GivenServer> goal) {
 // Explains why the election of `term`, whose winner had the log `base`, lacks voters, if it does.
 std::optional<sim::BrokenRule> ShortOfVoters(const std::vector<sim::GivenServer>& goal, Term term,
                                              EntryId base) {
+    constexpr std::array kRefusals{
+        _("{servers} (in an earlier term)"),
+        _("{servers} (a candidate in that term, or without a vote in it)"),
+        _("{servers} (more up-to-date log)")};
+    std::array<std::vector<NodeId>, kRefusals.size()> refusers;
     std::vector<GoalPlace> places;
-    std::vector<NodeId> refusers;
     for (const sim::GivenServer& voter : goal) {
         const EntryId last = voter.LastBefore(term);
         const bool abstains = voter.role == Role::kCandidate || (voter.has_vote() && !voter.vote);
         if (voter.has_term() && (voter.term < term || (voter.term == term && abstains))) {
             places.push_back({voter.server, GoalField::kTerm});
+            refusers.at(voter.term < term ? 0 : 1).push_back(voter.server);
         } else if (last > base) {
             places.push_back({voter.server, GoalField::kEntry, last.index});
+            refusers.back().push_back(voter.server);
         }
     }
     if (goal.size() - places.size() > goal.size() / 2) return std::nullopt;
-    refusers.reserve(places.size());
-    for (const GoalPlace& place : places) refusers.push_back(place.server);
+    std::vector<LocalizedText> refusals;
+    for (std::size_t i = 0; i < kRefusals.size(); ++i) {
+        if (refusers.at(i).empty()) continue;
+        refusals.push_back(
+            FormatText(kRefusals.at(i), {{"servers", sim::ListOfServers(refusers.at(i))}}));
+    }
     return sim::BrokenRule{
         kElectionRules,
         FormatText(
-            _("The leader of term {term} was elected with {log}. The marked values rule out a vote "
-              "from {refusers}, which leaves {n} of the {needed} votes needed. A voter could get a "
+            _("The leader of term {term} was elected with {log}. In their present state, these "
+              "servers cannot have voted for it: {refusals}. That leaves {n} of the {needed} votes "
+              "needed. A voter could get a "
               "more up-to-date entry afterwards, from a leader of a term after {term}, but no such "
               "history ends in this state."),
             {{"term", term},
              {"log", sim::DescribeLogEnd(base)},
-             {"refusers", sim::ListOfServers(refusers)},
-             {"n", goal.size() - refusers.size()},
+             {"refusals", sim::JoinWithAnd(refusals)},
+             {"n", goal.size() - places.size()},
              {"needed", goal.size() / 2 + 1}}),
         places};
 }
@@ -306,9 +317,14 @@ void Reconstruction::Conclude(Answer answer) {
     answer_ = answer;
     search_.reset();
     if (origin_ > TableOrigin::kRunningCluster) return;
-    if (answer == Answer::kReachable || searches_only_logs_) {
-        entries_ = AnswerEntries(goal_, names_, first_index_);
-        if (!searches_only_logs_) return;
+    // Without a history, nothing tells which omitted terms and votes can occur.
+    const auto is_complete = [](const sim::GivenServer& given) {
+        return given.has_term() && given.has_vote();
+    };
+    if (answer == Answer::kReachable) {
+        entries_ = AnswerEntries(goal_, history_.end, names_, first_index_);
+    } else if (searches_only_logs_ && std::ranges::all_of(goal_, is_complete)) {
+        entries_ = AnswerEntries(goal_, goal_, names_, first_index_);
         entries_.paragraphs.emplace(entries_.paragraphs.begin(),
                                     _("The logs alone can occur. What follows assumes that the "
                                       "table's other values can occur with them."));
@@ -382,6 +398,7 @@ LocalizedText Reconstruction::caveat() const {
         case TableOrigin::kEntered:
             break;
         case TableOrigin::kRunningCluster:
+            if (elections_.paragraphs.empty()) break;
             return _(
                 "These answers are for the table alone. They ignore the cluster's messages in "
                 "flight, its settings, and which of its servers are down or cut off.");

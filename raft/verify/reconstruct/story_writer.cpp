@@ -18,6 +18,7 @@
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/state_table.h"
 
 namespace raft::verify {
 
@@ -116,6 +117,7 @@ class StoryWriter {
         ResetVolatileState();
         Tell(_("The cluster is now in the given state."));
         if (!ShowsGoal(cluster_, goal_)) return std::nullopt;
+        story_.end = sim::StatesOf(cluster_);
         return End();
     }
 
@@ -130,7 +132,7 @@ class StoryWriter {
         Slide(_("How entries can be lost"));
         Tell(_("This run starts from the table, and loses {entries}."), {{"entries", entries}});
         Play(terms);
-        Tell(_("No log has {entries} any more."), {{"entries", entries}});
+        Tell(_("Every copy of {entries} is now gone."), {{"entries", entries}});
         return End();
     }
 
@@ -428,11 +430,16 @@ class StoryWriter {
     // Says which servers have refused their votes because of their logs, and why.
     void TellRefusals(const Slots& later_term, const Slots& longer_log) {
         if (!later_term.empty()) {
-            Tell(_("It is refused by {servers}, whose last entry has a later term."),
+            Tell(later_term.size() == 1
+                     ? _("It is refused by {servers}, whose last entry has a later term.")
+                     : _("It is refused by {servers}, whose last entries have later terms."),
                  {{"servers", SlotList(later_term)}});
         }
         if (!longer_log.empty()) {
-            Tell(_("It is refused by {servers}, whose log ends in the same term but is longer."),
+            Tell(longer_log.size() == 1 ? _("It is refused by {servers}, whose log ends in the "
+                                            "same term but is longer.")
+                                        : _("It is refused by {servers}, whose logs end in the "
+                                            "same term but are longer."),
                  {{"servers", SlotList(longer_log)}});
         }
     }

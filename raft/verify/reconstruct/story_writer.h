@@ -14,9 +14,10 @@ namespace raft::verify {
 
 // A run whose script has been parsed and replayed, and has ended as planned.
 struct Story {
-    std::string header{};                // The comments that give the script its title and view.
-    std::string commands{};              // They begin with `cluster`, so they can follow others.
-    std::vector<LocalizedText> steps{};  // The captions after the opening ones.
+    std::string header{};                 // The comments that give the script its title and view.
+    std::string commands{};               // They begin with `cluster`, so they can follow others.
+    std::vector<LocalizedText> steps{};   // The captions after the opening ones.
+    std::vector<sim::GivenServer> end{};  // For a history: the state in which it ends.
 
     [[nodiscard]] std::string script() const { return header + commands; }
 };

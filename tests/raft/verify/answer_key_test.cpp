@@ -15,7 +15,6 @@
 #include <vector>
 
 #include "raft/base/random.h"
-#include "raft/sim/cluster/table_completion.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/state_table.h"
 #include "raft/verify/reconstruct/reconstruction.h"
@@ -79,22 +78,38 @@ bool IsInSomeLog(const Cluster& cluster, EntryId entry) {
     });
 }
 
+// The `given` lines of a run.
+Table StartOf(const verify::Story& run) {
+    Table start;
+    const Script script = std::get<Script>(ParseScript(run.script()));
+    for (const Script::Line& line : script.lines) {
+        if (const auto* const given = line.command.As<SetInitialState>()) start.push_back(*given);
+    }
+    return start;
+}
+
 // Runs each loss from its text: it starts from `table`, breaks no rule, and loses its entries.
 void CheckLosses(const Table& table, const verify::EntryKey& key) {
     EntrySet shown;
     for (const verify::EntryLoss& loss : key.losses) {
         Cluster cluster;
         cluster.SetRecording(false);
-        Table start;
         const Script script = std::get<Script>(ParseScript(loss.run.script()));
         for (const Script::Line& line : script.lines) {
             for (const char* const forbidden : {"edit", "inject", "wipe", "break"})
                 CHECK_FALSE(line.text.starts_with(forbidden));
-            if (const auto* const given = line.command.As<SetInitialState>())
-                start.push_back(*given);
             REQUIRE(cluster.Do(line.command).ok());
         }
-        CHECK(TextOf(start) == TextOf(CompleteTable(table)));
+        Table start = StartOf(loss.run);
+        REQUIRE(start.size() == table.size());
+        for (std::size_t i = 0; i < table.size(); ++i) {
+            CHECK((start[i].has_term() && start[i].has_vote()));
+            if (!table[i].has_term()) start[i].term = 0;
+            if (!table[i].has_vote()) start[i].vote.reset();
+            if (!table[i].has_commit() && table[i].role != Role::kFollower) start[i].commit = 0;
+            start[i].stated = table[i].stated;
+        }
+        CHECK(TextOf(start) == TextOf(table));
         CHECK(cluster.violations().empty());
         for (const EntryId entry : loss.entries) CHECK_FALSE(IsInSomeLog(cluster, entry));
         shown.insert(loss.entries.begin(), loss.entries.end());
@@ -341,6 +356,39 @@ void CheckRandomRunKeeps(const Table& table, const EntrySet& safe, std::uint64_t
     for (const EntryId entry : safe) CHECK(IsInSomeLog(cluster, entry));
 }
 
+// REQUIRES: Raft can reach `table`, which has either all terms and votes, or none.
+verify::EntryKey KeyOf(const Table& table) {
+    if (table.front().has_term()) return verify::AnswerEntries(table, table, {}, 1);
+    Reconstruction job(table);
+    job.Finish();
+    return job.entries();
+}
+
+// Checks that the losses go on from where the script of the history ends, and that a new search
+// finds a history of their start. Returns false if that search is undecided.
+bool CheckStartIsReachable(const Reconstruction& job) {
+    Cluster cluster;
+    cluster.SetRecording(false);
+    const std::string& commands = job.history().commands;
+    const Script history =
+        std::get<Script>(ParseScript(commands.substr(commands.rfind("\ncluster "))));
+    for (const Script::Line& line : history.lines) REQUIRE(cluster.Do(line.command).ok());
+    Table start;
+    for (const verify::EntryLoss& loss : job.entries().losses) {
+        start = StartOf(loss.run);
+        for (GivenServer& given : start) {
+            CHECK(given.term == cluster.server(given.server).node().current_term());
+            CHECK(given.vote == cluster.server(given.server).node().voted_for());
+            given.stated.role = true;
+        }
+    }
+    Reconstruction again(start);
+    again.Finish();
+    INFO(TextOf(start));
+    CHECK(again.answer() != Reconstruction::Answer::kUnreachable);
+    return again.answer() == Reconstruction::Answer::kReachable;
+}
+
 const std::vector<std::string> kQuizTable{
     "term 4 vote S1 role leader log [1 1 2 2 2 2 4]", "term 4 log [1 1 1 3]",
     "term 4 vote S1 log [1 1 2 2 2]", "term 4 vote S1 log [1]", "term 4 vote S1 log [1 1 2 2 2 2]"};
@@ -393,6 +441,87 @@ TEST_CASE(
     }
 }
 
+TEST_CASE("answer key: a loss starts from the end of the history") {
+    for (const Table& table :
+         {Given({"log [2]", "log [2]", "log [3] role leader"}),
+          Given({"log [2]", "log [2]", "log [3]"}),
+          Given({"log [1 2 4]", "log [1 3]", "log [1 3]", "log [1 3]", "log [1 3]"}),
+          Given({"log [1 1] role leader", "log [1] commit 1", "log [1]"})}) {
+        Reconstruction job(table);
+        job.Finish();
+        INFO(job.Report(Language::kEnglish));
+        CHECK(With(job.entries(), EntryFate::kUnknown).empty());
+        CHECK(CheckStartIsReachable(job));
+        CheckLosses(table, job.entries());
+    }
+}
+
+TEST_CASE("answer key: without terms and votes, losses are reachable and safe entries stay safe") {
+    const std::uint64_t count = std::max<std::uint64_t>(Scaled(60), 60);
+    std::uint64_t with_losses = 0;
+    std::uint64_t confirmed = 0;
+    for (std::uint64_t seed = 1; seed <= count; ++seed) {
+        Rng rng(seed);
+        const Table whole = RandomHistory(3 + rng.Below(3), rng);
+        Table table = OnlyLogs(whole);
+        Table hidden = whole;  // One state that `table` stands for.
+        for (std::size_t i = 0; i < table.size(); ++i) {
+            if (seed % 2 == 0) table[i].role = whole[i].role;
+            hidden[i].role = table[i].role;
+        }
+        INFO("seed ", seed, "\n", TextOf(table));
+        Reconstruction job(table);
+        job.Finish();
+        const Futures futures(hidden);
+        for (const EntryId entry : With(job.entries(), EntryFate::kSafe))
+            CHECK_FALSE(futures.Loses(entry));
+        if (job.entries().losses.empty()) continue;
+        CheckLosses(table, job.entries());
+        with_losses += 1;
+        confirmed += CheckStartIsReachable(job) ? 1 : 0;
+    }
+    MESSAGE(count, " tables: ", with_losses, " with losses, ", confirmed, " starts confirmed");
+    CHECK(with_losses * 2 >= count);
+    CHECK(confirmed * 100 >= with_losses * 95);
+}
+
+TEST_CASE("answer key: the reasons cite what the table shows") {
+    const std::pair<std::vector<std::string>, const char*> cases[] = {
+        {kQuizTable, "S1, S2, S3 and S5 have entry 2 (term 1) and all entries before it."},
+        {{"log [1 2]", "log [1 2 3]", "log [1]"}, "more up-to-date than those without it (S3)."},
+        {{"log [1 5]", "log [1 5]", "log [1 6]", "log [3]", "log []"},
+         "S1, S2 and S3 agree up to index 1, and each has an entry of term 5 or later at index 2."},
+        {{"log [2]", "log [2]", "term 1 log [] role leader"},
+         "S3 still leads term 1, but is rejected"},
+        // S3 may lead term 1, or term 3.
+        {{"log [2]", "log [2]", "log [] role leader"}, "Enter the term of each leader."},
+        {{"term 4 log [1 2 4]", "term 4 log [1 3]", "term 4 log [1 3]", "term 4 log [1 3]",
+          "term 4 log [1 3]"},
+         "cannot have voted for it: S2 to S5 (more up-to-date log)."},
+        {{"term 2 role leader log [1]", "term 2 vote S2 log [1]", "term 2 vote S2 log [1]"},
+         "These servers cannot have voted for S1 in term 2: S2, S3 (voted for another server)."},
+        {{"log [1 1]", "log [1]", "log [1]", "log [1 1]", "log [1 2]"},
+         "S1 and S4, whose logs end in"},
+        {kQuizTable, "Every copy of entries 3 to 6 (term 2) and entry 7 (term 4) is now gone."}};
+    for (const auto& [servers, text] : cases) {
+        Reconstruction job(Given(servers));
+        job.Finish();
+        const std::string report = job.Report(Language::kEnglish);
+        INFO(report.substr(0, report.find("# title")));
+        CHECK(Contains(report, text));
+        for (const LocalizedText& paragraph : job.entries().paragraphs) CheckChinese(paragraph);
+        for (const BrokenRule& reason : job.reasons()) CheckChinese(reason.explanation);
+    }
+}
+
+TEST_CASE("answer key: the error for an impossible log says how to get an answer") {
+    Cluster cluster;
+    DoAll(cluster, "cluster 3");
+    CHECK(ErrorFrom(cluster, "given S1 log [1 3 2]").ends_with("answer key, add draw-only"));
+    DoAll(cluster, "given S1 log [1 3 2] draw-only");
+    CHECK(ReportOf(Reconstruction(cluster)).starts_with("# Unreachable"));
+}
+
 TEST_CASE("answer key: a table that may be impossible gets no marks") {
     for (const Table& table :
          {Given({"log [1]", "log [2]", "log [3]"}), Given({"log [1 3]", "log [1 3]", "log [2 3]"}),
@@ -423,6 +552,9 @@ TEST_CASE("answer key: it says what it leaves out about a running cluster") {
         CHECK(Contains(report, "can win") == applies);
     }
     CHECK_FALSE(Contains(ReportOf(Reconstruction(Given(kQuizTable))), "table alone"));
+    Cluster unsupported;
+    DoAll(unsupported, "cluster 3; timeout S1; run 100ms; remove S3; run 100ms");
+    CHECK_FALSE(Contains(ReportOf(Reconstruction(unsupported)), "These answers"));
 }
 
 // RAFTARIUM_SEEDS=50000 checks 10,000 tables.
@@ -434,7 +566,7 @@ TEST_CASE("answer key: neither an exhaustive search nor a random run loses a saf
     for (std::uint64_t seed = 1; seed <= count; ++seed) {
         const Table table = RandomTable(seed);
         INFO("seed ", seed, "\n", TextOf(table));
-        const verify::EntryKey key = verify::AnswerEntries(table, {}, 1);
+        const verify::EntryKey key = KeyOf(table);
         const Futures futures(table);
         bool has_late_loss = false;
         for (const auto& [id, fate] : key.fates) {
