@@ -343,11 +343,17 @@ EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     const raft::sim::Server& server = view.cluster.server(node.id());
     EntryCell cell = CellOf(view, node.log().At(index));
     cell.is_known_committed = index <= node.commit_index();
-    cell.is_durable = index <= node.saved_index();
+    const bool is_saved = index <= node.saved_index();
+    cell.is_durable = is_saved || !ShowsDiskWrites(view);
     cell.was_skipped = server.WhySkipped(index).has_value();
     cell.is_damaged =
-        cell.is_durable && std::ranges::binary_search(server.disk().damaged_indexes(), index);
+        is_saved && std::ranges::binary_search(server.disk().damaged_indexes(), index);
     return cell;
+}
+
+bool ShowsDiskWrites(const View& view) {
+    return view.figure_panel == nullptr || !view.figure_panel->hides_focus ||
+           view.Shows(raft::sim::ScreenPart::kDisks);
 }
 
 std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk, const Translator& translator) {

@@ -67,6 +67,8 @@ struct EntryCell {
 [[nodiscard]] std::string SerialSuffix(const View& view, std::uint64_t serial);
 // Formats the first values of a state machine, such as "x=1 y=2 …".
 [[nodiscard]] std::string StateMachineText(const raft::StateMachine& machine);
+// Returns whether a write in progress is marked. A figure needs the disks or the focus for that.
+[[nodiscard]] bool ShowsDiskWrites(const View& view);
 // Names each fault of `disk` in a few words, such as "Disk full". Empty if it has none.
 [[nodiscard]] std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk,
                                                       const Translator& translator);

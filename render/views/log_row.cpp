@@ -153,16 +153,16 @@ void MarkArrival(Canvas& canvas, const Theme& theme, const Rect& box, float prog
 // Draws the entries that a snapshot replaced as one block. One that arrives grows from its last
 // column to its full width.
 void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
-                       const LogRowLayout& layout) {
+                       const LogRowLayout& layout, float left) {
     const Theme& theme = view.theme;
     const SnapshotBlock block{node.log().base(), view.Say(_("snapshot")),
                               SnapshotValues(view, node)};
     const Index last_shown_index =
         std::min(block.last_included.index, layout.first_index + layout.column_count - 1);
     const Rect last_cell = CellRect(theme, layout, last_shown_index);
-    Rect box = Union(CellRect(theme, layout, layout.first_index), last_cell);
+    Rect box = last_cell;
     const float arrival = SnapshotArrival(view, node);
-    box.min.x = std::lerp(last_cell.min.x, box.min.x, std::min(3 * arrival, 1.0F));
+    box.min.x = std::lerp(last_cell.min.x, left, std::min(3 * arrival, 1.0F));
     const float cell_width = last_shown_index == block.last_included.index ? last_cell.width() : 0;
     TextStyle style{
         {}, std::min(std::max(layout.fonts.command, theme.font_size.tiny), layout.cell_height)};
@@ -248,18 +248,21 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
     if (is_compacted && log.base().index > 0)
         MarkArrival(canvas, theme, box, SnapshotArrival(view, node));
     const std::string terms = (has_one_term ? "" : "≤") + std::to_string(last_term);
-    const std::string count = "×" + std::to_string(last - first + 1);
+    // A count would read as a number of snapshots.
+    const bool is_snapshot = last <= log.base().index;
+    const std::string count =
+        is_snapshot ? "≤" + std::to_string(last) : "×" + std::to_string(last - first + 1);
     TextStyle style{theme.text_on_term, std::min(font_size, box.height()), FontKind::kRegular,
                     Align::kCenter};
     if (box.height() < 2 * font_size) {
-        const std::string line = "t" + terms + " " + count;
+        const std::string line = is_snapshot ? view.Say(_("snapshot")) : "t" + terms + " " + count;
         const bool fits = canvas.MeasureText(line, style).x <= box.width();
         return DrawEllipsized(canvas, box.center(), fits ? line : count, style, box.width());
     }
     const Vec2 half_line{0, font_size / 2};
     DrawEllipsized(canvas, box.center() + half_line, count, style, box.width());
     style.font = FontKind::kSemiBold;
-    const std::string title = last <= log.base().index
+    const std::string title = is_snapshot
                                   ? view.Say(_("snapshot"))
                                   : view.translator.Say(_("term {term}"), {{"term", terms}});
     const bool fits = canvas.MeasureText(title, style).x <= box.width() - theme.spacing.hairline;
@@ -376,11 +379,18 @@ Rect CellRect(const Theme& theme, const LogRowLayout& layout, Index index) {
 
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout) {
+    const float left = CellRect(view.theme, layout, layout.first_index).min.x;
+    return DrawLog(view, canvas, node, layout, left);
+}
+
+std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+                    const LogRowLayout& layout, float snapshot_left) {
     const Theme& theme = view.theme;
     const raft::Log& log = node.log();
     const Index end = layout.first_index + layout.column_count;
     if (layout.column_count == 0) return 0;
-    if (log.base().index >= layout.first_index) DrawSnapshotInLog(view, canvas, node, layout);
+    if (log.base().index >= layout.first_index)
+        DrawSnapshotInLog(view, canvas, node, layout, snapshot_left);
     // Otherwise a log that has scrolled out of view would look empty.
     if (log.last_index() > 0 && log.last_index() < layout.first_index) {
         const Vec2 at = layout.top_left + Vec2{theme.spacing.small, layout.cell_height / 2};

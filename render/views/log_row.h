@@ -66,6 +66,9 @@ struct PlacedLog {
 // crossed out. Returns how many commands were shortened or omitted for lack of space.
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout);
+// The same, but the block of a snapshot begins at x = `snapshot_left`, to cover folded entries too.
+std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+                    const LogRowLayout& layout, float snapshot_left);
 
 // Summarizes the entries of `node` before index `end` in `box`, as at most `max_blocks` blocks such
 // as "term 2 ×6". The first block combines the terms for which there is no room.

@@ -46,7 +46,7 @@ std::string ToastText(const View& view) {
     return shows_notice ? view.translator.Say(notice.text) : "";
 }
 
-void DrawToast(const View& view, const Rect& area, bool has_cluster) {
+void DrawToast(const View& view, const Rect& area, bool at_top) {
     if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) view.ui.toast_text.clear();
     ExpireToast(view);
@@ -63,7 +63,7 @@ void DrawToast(const View& view, const Rect& area, bool has_cluster) {
         half_size.x =
             std::max(half_size.x, canvas.MeasureText(line, style).x / 2 + theme.spacing.medium);
     const float inset = theme.spacing.small + half_size.y;
-    Vec2 at{area.center().x, has_cluster ? area.min.y + inset : area.max.y - inset};
+    Vec2 at{area.center().x, at_top ? area.min.y + inset : area.max.y - inset};
     canvas.FillRect({at - half_size, at + half_size}, theme.corner_radius, theme.tooltip_fill);
     at.y -= half_size.y - style.size;
     for (const std::string_view line : lines) {

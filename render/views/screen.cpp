@@ -386,7 +386,10 @@ void DrawScreenToast(const View& view, const ScreenLayout& layout, Vec2 screen) 
     if (ui.page != Page::kSession || view.InLesson()) return;
     const bool in_dock =
         IsShown(layout.tabbed_panel) && !ui.slide && DockView(ui) != ViewById("ring");
-    DrawToast(view, in_dock ? layout.tabbed_panel : layout.main_view, !in_dock);
+    Rect area = in_dock ? layout.tabbed_panel : layout.main_view;
+    // The Events view ends with its explanation, so the toast goes right below the tabs.
+    if (in_dock) area.min.y += 2 * view.theme.spacing.large;
+    DrawToast(view, area, !in_dock || layout.has_caption_in_events);
 }
 
 void DrawDialogs(const View& view, Vec2 screen) {

@@ -158,7 +158,7 @@ void DrawBadges(const View& view, Canvas& canvas, const Server& server,
     }
     if (IsViolating(view.cluster, server.id()) && !view.OnSlide())
         DrawIcon(canvas, Icon::kWarning, badge({-1, -1}), size * 1.4F, theme.alarm);
-    if (server.disk().has_pending_writes() && !view.InLesson() &&
+    if (server.disk().has_pending_writes() && !view.InLesson() && ShowsDiskWrites(view) &&
         placement.detail_level == DetailLevel::kFull)
         DrawIcon(canvas, Icon::kDisk, badge({1, 1}), size * 0.85F, theme.text_muted);
 }

@@ -241,9 +241,10 @@ struct TextColumn {
     }
 };
 
-// Draws `UiState::toast_text` at the bottom of `area` until the next click or action. If `area`
-// `has_cluster`, it goes to the top instead, away from the card of the message in focus.
-void DrawToast(const View& view, const Rect& area, bool has_cluster = false);
+// Draws `UiState::toast_text` at the bottom of `area` until the next click or action. With
+// `at_top`, it goes to the top instead, away from the card of the message in focus or an
+// explanation.
+void DrawToast(const View& view, const Rect& area, bool at_top = false);
 // Returns the text that `DrawToast` shows, or "".
 [[nodiscard]] std::string ToastText(const View& view);
 // Lists the waiting membership changes in a corner of `stage`, each with a button that cancels it.

@@ -604,8 +604,9 @@ class ExportSheet {
             range_.previewed_request = request;
         }
         if (is_clip()) {
-            area.min.y =
-                DrawHint(_("The first and the last moment of the clip:"), area.min, area.width());
+            area.min.y = DrawHint(
+                _("The first and the last moment as a figure. The clip has its own layout."),
+                area.min, area.width());
         }
         ImguiCanvas canvas = WindowCanvas(view_);
         canvas.FillRect(area, theme_.corner_radius, theme_.track_fill);

@@ -102,7 +102,6 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     const MsgId disabled_reason = DisabledReason(view, spec);
     const bool enabled = disabled_reason.empty();
     const bool primary = enabled && button.action == Action::kPropose;
-    const bool is_borderless = button.action == Action::kOptions;
     // A disabled button still takes clicks, so that a tap shows the reason.
     const bool clicked = InvisibleButtonAt(button.id, box);
     const bool hovered = ImGui::IsItemHovered();
@@ -115,16 +114,14 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
             view.Say(spec.description) + (shortcut.empty() ? "" : " (" + shortcut + ")");
         TooltipForLastItem(view, enabled ? tooltip.c_str() : view.Say(disabled_reason));
     }
-    if (enabled && (hovered || !is_borderless)) {
+    if (enabled) {
         canvas.FillRect(box, theme.corner_radius,
                         primary   ? theme.accent
                         : hovered ? theme.hover_fill
                                   : theme.button_fill);
     }
-    if (!is_borderless) {
-        canvas.StrokeRect(box, theme.corner_radius,
-                          {primary ? theme.accent : theme.border, theme.thin_stroke});
-    }
+    canvas.StrokeRect(box, theme.corner_radius,
+                      {primary ? theme.accent : theme.border, theme.thin_stroke});
 
     const auto target = TargetOf(view, button.action);
     const std::string target_text = TargetText(view, button.action, target);
@@ -133,8 +130,8 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     const float width = box.width() - theme.spacing.small;
     const Vec2 half_line{0, target_text.empty() ? 0 : 8 * theme.scale};
     DrawFitted(canvas, box.center() - half_line, view.Say(button.label),
-               {enabled && !primary && !is_borderless ? theme.text : secondary_color,
-                theme.font_size.large, FontKind::kSemiBold, Align::kCenter},
+               {enabled && !primary ? theme.text : secondary_color, theme.font_size.large,
+                FontKind::kSemiBold, Align::kCenter},
                width);
     DrawFitted(canvas, box.center() + half_line * 1.2F, target_text,
                {secondary_color, theme.font_size.small, FontKind::kRegular, Align::kCenter}, width);

@@ -194,6 +194,14 @@ float RowHeadWidth(const View& view, Canvas& canvas, const LogsLayout& layout) {
            2 * style.padding;
 }
 
+// Returns the extra gap after the heads for the letters of a partition's sides. The sandbox always
+// has it, so that a partition moves nothing.
+float SideBadgeRoom(const View& view, const LogsLayout& layout) {
+    const bool has_room = (view.figure_panel == nullptr && !view.InLesson()) ||
+                          SidesInterleave(PartitionSidesOf(view.cluster));
+    return has_room && !layout.is_paper_style ? layout.font_size * kNameGap / 2 : 0;
+}
+
 // Marks `box` if the user has selected `target` or the lesson points at it.
 void MarkTarget(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
     const Theme& theme = view.theme;
@@ -224,10 +232,12 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
     const float half = std::min(log.row_layout.cell_height,
                                 style.name.size + style.term.size + 2 * style.padding) /
                        2;
-    const Rect box{
-        {layout.left, y - half},
-        {layout.entries_left() - layout.font_size * (layout.is_paper_style ? 0 : kNameGap),
-         y + half}};
+    // On screen, that room comes from the left margin, not from the entries.
+    const float badge_room = SideBadgeRoom(view, layout);
+    const Rect box{{layout.left - (view.figure_panel == nullptr ? badge_room : 0), y - half},
+                   {layout.entries_left() - badge_room -
+                        layout.font_size * (layout.is_paper_style ? 0 : kNameGap),
+                    y + half}};
     Color icon_color = theme.Term(HueOf(ColorTermOf(view, current_term))).outline;
     if (!layout.is_paper_style && RoleOf(server) == DisplayRole::kLeader) {
         canvas.FillRect(box, style.padding * 1.4F, icon_color);
@@ -420,7 +430,9 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
         view.figure_panel->background_rects.push_back(
             {line.min, {layout.right, line.max.y + layout.progress_strip_height}});
     }
-    if (layout.fold_width > 0) {
+    // A snapshot that reaches into the columns is one block, which also covers the folded entries.
+    const bool spans_fold = layout.fold_width > 0 && node.log().base().index >= row.first_index;
+    if (layout.fold_width > 0 && !spans_fold) {
         DrawFoldedEntries(view, canvas, node, layout.row.first_index, layout.fold_block_count,
                           {{layout.entries_left(), line.min.y},
                            {layout.row.top_left.x - theme.spacing.tight, line.max.y}},
@@ -431,10 +443,14 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
     // While the columns scroll, the first one is partly hidden.
     const bool scrolling = row.top_left.x < layout.row.top_left.x;
     if (scrolling) {
-        canvas.PushClip({{layout.row.top_left.x, row.top_left.y - row.row_pitch},
+        const float left = spans_fold ? layout.entries_left() : layout.row.top_left.x;
+        canvas.PushClip({{left, row.top_left.y - row.row_pitch},
                          {layout.right, row.top_left.y + row.row_pitch}});
     }
-    const std::size_t truncated_count = DrawLog(view, canvas, node, row);
+    const std::size_t truncated_count =
+        spans_fold
+            ? DrawLog(view, canvas, node, row, layout.entries_left() + theme.spacing.hairline)
+            : DrawLog(view, canvas, node, row);
     if (layout.shows_progress) DrawProgress(view, canvas, layout, placed_log, crossed_index);
     for (Index index = std::max(row.first_index, node.log().first_index()); index < after_log;
          ++index) {
@@ -494,7 +510,7 @@ void DrawSidesOfRows(const View& view, Canvas& canvas, const LogsLayout& layout)
             DrawPartitionLine(canvas, view.theme, {layout.left, y}, {layout.right, y},
                               Clamp(layout.gap(), layout.font_size / 2, layout.font_size * 1.1F));
         if (!SidesInterleave(sides)) continue;
-        const Vec2 center{layout.entries_left() - layout.font_size * kNameGap * 0.6F,
+        const Vec2 center{layout.entries_left() - layout.font_size * kNameGap * 0.75F,
                           top + layout.row.cell_height / 2};
         DrawSideBadge(canvas, view.theme, SideLetter(sides, slot(i)), center, layout.font_size);
     }
@@ -721,7 +737,8 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
     }
     log_columns.full_size_column_pitch =
         std::max(log_columns.full_size_column_pitch, PitchForTerms(view, canvas, row));
-    log_columns.name_width = std::max(log_columns.name_width, RowHeadWidth(view, canvas, layout));
+    log_columns.name_width = std::max(
+        log_columns.name_width, RowHeadWidth(view, canvas, layout) + SideBadgeRoom(view, layout));
     row.top_left = {
         layout.left + log_columns.name_width + (layout.is_paper_style ? 0 : font_size * kNameGap),
         area.min.y + font_size * (layout.is_paper_style ? 1.3F : kIndexRowHeight)};
@@ -937,6 +954,9 @@ class LogsWindow {
     // Returns whether the columns have a fixed width. A lesson's few columns fill the page instead.
     [[nodiscard]] bool HasGrid() const { return !view_.InLesson(); }
 
+    // Returns how much a cell may exceed its legible size. A video has no use for spare columns.
+    [[nodiscard]] float Roominess() const { return HasGrid() && !view_.shows_controls ? 1.12F : 1; }
+
     [[nodiscard]] bool IsProjected() const { return view_.ui.in_present_mode || view_.ui.slide; }
 
     // Returns the font size at which `line_count` lines fill the height of a projected screen.
@@ -958,15 +978,15 @@ class LogsWindow {
         const float font_size = layout_.font_size = EntryFontSize();
         const auto rows = static_cast<float>(std::max<std::size_t>(ShownLogCount(view_), 1));
         const float header_height = layout_.font_size * (kIndexRowHeight + 0.25F);
-        // Give up the foot if that saves the rows from scrolling.
+        // Give up the foot if that saves the rows from scrolling, or if the panel is very low.
         const float footer_height =
             std::max(layout_.font_size * 1.5F, view_.shows_controls ? 26 * theme_.scale : 0);
         const float spare_height =
             area_.height() - header_height - rows * (1 + kRowGapMin) * font_size * kCellHeightMin;
-        footer_height_ =
-            spare_height >= 0 && spare_height < footer_height && !view_.ui.logs_show_progress
-                ? 0
-                : footer_height;
+        const bool needs_room = spare_height >= 0 || area_.height() < 5 * footer_height;
+        footer_height_ = needs_room && spare_height < footer_height && !view_.ui.logs_show_progress
+                             ? 0
+                             : footer_height;
         // Elsewhere, a tab or a heading names the logs.
         const float title_height = theme_.font_size.body * 1.4F;
         const bool has_title = HasGrid() && !is_projected && area_ == view_.ui.layout.logs &&
@@ -975,8 +995,9 @@ class LogsWindow {
         const float height = area_.height() - title_height_ - header_height - footer_height_;
         // A video cannot scroll.
         const float min_height = font_size * kCellHeightMin * (view_.shows_controls ? 1 : 0.7F);
-        const float max_height = Clamp(area_.width() / (HasGrid() ? 10 : 6.5F),
-                                       font_size * kProjectedCellHeight, font_size * 7);
+        const float max_height =
+            Clamp(area_.width() / (HasGrid() ? 10 : 6.5F),
+                  font_size * kProjectedCellHeight * Roominess(), font_size * 7);
         FitRows(layout_, height, rows, min_height,
                 font_size * (is_projected ? kProjectedCellHeight : kNormalCellHeight), max_height);
         LogRowLayout& row = layout_.row;
@@ -1066,7 +1087,8 @@ class LogsWindow {
             row.top_left.x += layout_.fold_width;
             available = std::max(available - layout_.fold_width, 1.0F);
         }
-        const float slots = std::max(std::floor(available / legible_pitch + 0.01F), 1.0F);
+        const float grid_pitch = legible_pitch * (shows_all ? Roominess() : 1);
+        const float slots = std::max(std::floor(available / grid_pitch + 0.01F), 1.0F);
         const float columns = shows_all ? count : std::min(slots, count);
         layout_.slot_count = HasGrid() ? static_cast<Index>(std::max(slots, columns)) : 0;
         const float max_aspect_ratio =
@@ -1075,7 +1097,7 @@ class LogsWindow {
                                                                                   : 1.5F;
         const float max_pitch =
             HasGrid()
-                ? legible_pitch
+                ? grid_pitch
                 : std::max({row.cell_height * max_aspect_ratio, font_size * 6, legible_pitch});
         row.column_pitch =
             EaseToward(state_.column_pitch, std::min(available / columns, max_pitch), 0.1F);
@@ -1085,6 +1107,7 @@ class LogsWindow {
             row.cell_height, std::max(row.column_pitch * 1.6F, font_size * kProjectedCellHeight));
         if (HidesCommands(view_)) return;
         FitCommands(row, font_size);
+        if (Roominess() > 1) row.fonts.command = font_size;  // The extra room is for margins.
         // A lesson's text names the commands, so on a phone they shrink before they are omitted.
         const bool is_cramped = row.cell_height < font_size * kNormalCellHeight &&
                                 row.column_pitch < row.cell_height + font_size * kCommandPitchMin;

@@ -210,8 +210,12 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     const auto* const focused_event =
         focus != nullptr ? &std::get<raft::sim::MessageEvent>(focus->body) : nullptr;
     const auto& losses = view.app_state.story.lost_messages();
-    for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= fade_duration;
-         ++loss) {
+    // A default figure omits them, unless it has annotations, which may point at them.
+    const FigurePanel* const panel = view.figure_panel;
+    const bool shows_losses =
+        panel == nullptr || !panel->hides_focus || !panel->annotations.empty();
+    for (auto loss = losses.rbegin();
+         shows_losses && loss != losses.rend() && now - loss->at <= fade_duration; ++loss) {
         const auto& event = loss->message;
         const float loss_fraction =
             event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldFractionMax;

@@ -167,6 +167,25 @@ TEST_CASE("figure: transient marks appear only if the options or the script ask 
     CHECK(Has(DrawnAs(run, {.views = both, .shows_focus = true}), "prevLog"));
 }
 
+TEST_CASE("figure: lost messages and disk writes are left out by default") {
+    const std::string led = "cluster 3\nset latency 10ms\ntimeout S1\nrun until commit 1\n";
+    const std::string lost = led + "run 30ms\nisolate S1\nput x 1 to S1\nrun 25ms\n";
+    CHECK_FALSE(Has(DrawnAs(lost, {}), ">x=1<"));
+    CHECK(Has(DrawnAs(lost, {.shows_focus = true}), ">x=1<"));
+
+    const std::string writing = led + "put x 1\nrun until S2 holds 1:x=1\n";
+    const std::vector logs{views::ViewById("logs")};
+    const std::string pale = "fill-opacity=\"0.45\"";
+    CHECK_FALSE(Has(DrawnAs(writing, {.views = logs}), pale));
+    CHECK(Has(DrawnAs(writing + "show disks\n", {.views = logs}), pale));
+    const auto discs = [](const std::string& script) {
+        return Times(DrawnAs(script, {.hidden_parts = {raft::sim::ScreenPart::kCommit},
+                                      .hides_messages = true}),
+                     "<circle");
+    };
+    CHECK(discs(writing) == discs(writing + "run 50ms\n"));
+}
+
 TEST_CASE("figure: messages can be left out of the cluster, but stay in the sequence diagram") {
     const std::string run = "cluster 3\ntimeout S1\nrun until leader\nrun 2ms\n";
     CHECK(Has(DrawnAs(run, {}), ">no-op<"));

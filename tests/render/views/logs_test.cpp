@@ -150,6 +150,40 @@ TEST_CASE("logs: a long log folds its oldest entries by term, and a click unfold
     CHECK_FALSE(screen.ShowsTextOnStage("k=60"));
 }
 
+TEST_CASE("logs: a snapshot is one block, whether or not it ends among the folded entries") {
+    for (const char* const rest : {"", "crash S2\nload 100/s for 300ms\nrun 1s\n"}) {
+        HeadlessScreen screen;
+        screen.Play(std::string("timeout S1\nrun until commit 1\nload 100/s for 300ms\nrun 1s\n") +
+                    "snapshot S2\nrun 1s\n" + rest);
+        const DrawnLogs logs(screen);
+        const auto index = screen.history.cluster().servers()[1].node().log().base().index;
+        CHECK(std::ranges::count(logs.canvas.shapes(), "snapshot", &Shape::text) == 1);
+        CHECK(logs.canvas.HasText("≤" + std::to_string(index)));
+    }
+}
+
+TEST_CASE("logs: the letter of a side stays clear of the leader's name, and moves no entry") {
+    HeadlessScreen screen;
+    screen.ui.reduced_motion = true;
+    screen.Play(kLeader);
+    const Rect entry = DrawnLogs(screen).BoxOf("x=1");
+    screen.Play("isolate S2\n");
+    const DrawnLogs logs(screen);
+    const Rect head = logs.canvas.First(ShapeKind::kFill, kTheme.Term(HueOf(4)).outline).bounds;
+    CHECK(logs.BoxOf("A").min.x - head.max.x > 3);
+    CHECK(logs.BoxOf("x=1") == entry);
+}
+
+TEST_CASE("logs: a panel as low as a phone's has five rows instead of the key") {
+    HeadlessScreen screen;
+    screen.Play("cluster 5\ntimeout S1\nrun until commit 1\n");
+    for (const float height : {130.0F, 116.0F, 106.0F}) {
+        const DrawnLogs logs(screen, {{0, 0}, {390, height}});
+        CHECK(logs.BoxOf("S5").center().y < height);
+        CHECK_FALSE(logs.canvas.HasText("Show nextIndex"));
+    }
+}
+
 TEST_CASE("logs: an entry keeps its place and its look while the run goes on") {
     HeadlessScreen screen;
     screen.ui.reduced_motion = true;
