@@ -9,7 +9,7 @@ function solutionsOf(path) {
     [/^crash (S\d)$/, '$1: Crash$'], [/^restart (S\d)$/, '$1: Restart$'],
     [/^timeout (S\d)$/, '$1: Force'], [/^isolate (S\d)$/, '$1: Isolate'],
     [/^heal$/, 'S.: Heal the network'], [/^heal (S\d) (S\d)$/, '$1: Heal the link to $2'],
-    [/^put .* to (S\d).*/, '$1: Propose'], [/^get x from (S\d).*/, '$1: Read x$'],
+    [/^put .* to (S\d).*/, '$1: Write'], [/^get x from (S\d).*/, '$1: Read x$'],
     [/^snapshot (S\d)$/, '$1: Take a snapshot'], [/^clock (S\d) 1.5$/, '$1: Run the clock at 1.5'],
     [/^transfer (S\d)$/, '$1: Transfer leadership'], [/^promote (S\d)$/, '$1: Promote'],
     [/^remove (S\d)$/, '$1: Remove'], [/^disk (S\d) ok$/, '$1: Let disk writes succeed'],
