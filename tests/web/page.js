@@ -196,7 +196,7 @@ function withEachRenderer(register, title, body) {
 
 const kStartCourse = 'Start the course';
 // Positions on the picture, which has 360 by 280 pixels and begins below the title.
-const kS3 = [243, 232], kS5 = [58, 160];
+const kS3 = [226, 255], kS5 = [106, 168];
 // The first row of S3's menu. Rows are taller for a finger.
 const kFirstRow = {mouse: [230, 238], touch: [230, 203]};
 const kSteps = [
@@ -213,7 +213,7 @@ const kSteps = [
   {text: 'The heartbeats simply stop'},
   {text: 'S2 times out'},
   {text: 'Replace S2 with another leader', reminder: 'S2 is still the leader',
-   clicks: [kS5, [150, 246]], keys: ['5', 't']},
+   clicks: [kS5, [170, 250]], keys: ['5', 't']},
   {text: 'Task complete.'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
