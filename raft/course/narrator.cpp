@@ -1151,6 +1151,15 @@ Narration::Result Narrator::ResultSoFar() const {
     return has_attempted ? result : Narration::Result{};
 }
 
+static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
+    auto& parts = narration.visible_parts;
+    if (!parts) return;
+    if (!narration.slide.title.empty() &&
+        std::ranges::count(*parts, sim::ScreenPart::kClients) == 0)
+        narration.first_shown_request_time = start_time;
+    AdaptToSideRun(*parts);
+}
+
 Narration Narrator::CurrentNarration() const {
     Narration narration{.page_count = page_count_, .in_sandbox = side_run_start_.has_value()};
     if (look_ahead_ != nullptr) narration.state = Narration::State::kAnimating;
@@ -1165,11 +1174,7 @@ Narration Narrator::CurrentNarration() const {
     narration.can_go_back =
         page_index_ > 0 || animation_ || !feedback_.empty() || page.is_answer_marked;
     if (side_run_start_) {
-        auto& parts = narration.visible_parts;
-        if (!narration.slide.title.empty() && parts &&
-            std::ranges::count(*parts, sim::ScreenPart::kClients) == 0)
-            narration.first_shown_request_time = side_run_start_->at;
-        if (parts) AdaptToSideRun(*parts);
+        AdaptNarrationToSideRun(narration, side_run_start_->at);
         return narration;
     }
     narration.allows_side_run = AllowsSideRun();

@@ -36,8 +36,8 @@ bool Works(const SuggestedStep& step, sim::Cluster cluster) {
     return true;
 }
 
-Suggestion SuggestionFor(const MsgId& label, NodeId server, sim::Command command) {
-    return {FormatText(label, {{"server", PrintServer(server)}}), std::move(command)};
+Suggestion SuggestionFor(const MsgId& label, NodeId server, const sim::Command& command) {
+    return {FormatText(label, {{"server", PrintServer(server)}}), command};
 }
 
 // Whether the cluster has a leader that has committed all entries of its own term.
@@ -126,7 +126,7 @@ SuggestedStep SnapshotStep(const sim::Cluster& cluster, const Node& leader,
 // Leaves the leader in the largest minority, with the servers that follow it on the ring.
 SuggestedStep PartitionStep(const Node& leader) {
     std::vector<NodeId> majority = leader.configuration().voters;
-    std::ranges::rotate(majority, std::ranges::find(majority, leader.id()));
+    std::rotate(majority.begin(), std::ranges::find(majority, leader.id()), majority.end());
     const auto split = majority.end() - static_cast<std::ptrdiff_t>(MajorityOf(majority.size()));
     std::vector<NodeId> minority(majority.begin(), split);
     majority.erase(majority.begin(), split);

@@ -67,7 +67,7 @@ struct ExportFixture {
         while (ui.clip_progress) driver.DrawFrame();
         Settle();
         REQUIRE_MESSAGE(folder.Names() == Lines{file}, session.document().notice().text.english());
-        const std::string saved = folder.Read(file).value();
+        std::string saved = folder.Read(file).value();
         std::filesystem::remove(file);
         Click("Savescript");
         Lines words;

@@ -369,7 +369,7 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     if (slide.number > 0 && slide.bullet_points.empty() && !slide.picture.drawing)
         DrawViewsOnSlide(view, picture_box);
     if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
-    DrawToast(view, overlay_area, /*has_cluster=*/true);
+    DrawToast(view, overlay_area, /*at_top=*/true);
     DrawSlideControls(view, screen);
 }
 

@@ -473,7 +473,7 @@ bool DrawWhatIf(const View& view, Vec2 screen) {
     if (!runs.diverged())
         SayLarge(view, view.Say(_("Choose a moment, then take an action to see what it changes.")),
                  hint_area, theme.accent);
-    DrawToast(second_view, stage, /*has_cluster=*/true);
+    DrawToast(second_view, stage, /*at_top=*/true);
     if (ui.top_dialog() == Dialog::kOptions) DrawOptionsDialog(second_view, screen);
     HandleWhatIfKeys(second_view);
     for (const Intent& intent : intents) RedirectToWhatIf(view, intent);

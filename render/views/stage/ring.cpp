@@ -171,6 +171,35 @@ void LineUp(const Network& network, std::vector<ShownMessage>& messages) {
     }
 }
 
+void AddLostMessages(const View& view, std::vector<ShownMessage>& messages) {
+    // How long a lost message stays visible, in real milliseconds of playback.
+    constexpr Micros kFadeMs = 900;
+    constexpr float kHeldFraction = 0.4F;  // Where a held message is dropped.
+    const Micros now = view.cluster.now();
+    const Micros fade_duration = std::max<Micros>(kFadeMs * view.app_state.speed, 1);
+    const auto& losses = view.app_state.story.lost_messages();
+    // A default figure omits them, unless it has annotations, which may point at them.
+    const FigurePanel* const panel = view.figure_panel;
+    const bool shows_losses =
+        panel == nullptr || !panel->hides_focus || !panel->annotations.empty();
+    for (auto loss = losses.rbegin();
+         shows_losses && loss != losses.rend() && now - loss->at <= fade_duration; ++loss) {
+        const auto& event = loss->message;
+        const float loss_fraction =
+            event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldFraction;
+        const bool link_is_cut = event.loss_reason == raft::sim::LossReason::kCut;
+        // Stop short of the receiver, where the cross could be mistaken for the server's own.
+        messages.push_back(
+            {.message = &event.message,
+             .id = event.id,
+             .progress = link_is_cut ? 1 : Clamp(loss_fraction, 0.1F, 0.8F),
+             .loss_fade_progress = ProgressOf(loss->at, loss->at + fade_duration, now),
+             .link_is_cut = link_is_cut,
+             .has_ended = true,
+             .raw_fields = event.raw_fields.get()});
+    }
+}
+
 // Returns the messages to draw, from back to front. `focus` is the result of `FocusedMessageEvent`.
 std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Event* focus) {
     // Held messages queue up in the sender's half of the link, the oldest in front, so that none
@@ -178,8 +207,6 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     constexpr float kHeldFractionMin = 0.1F;
     constexpr float kHeldFractionStep = 0.12F;
     constexpr float kHeldFractionMax = 0.4F;
-    // How long a lost message stays visible, in real milliseconds of playback.
-    constexpr Micros kFadeMs = 900;
     // More would be unreadable and too slow to draw, so only a sample is shown.
     constexpr std::size_t kShownMax = 400;
 
@@ -207,30 +234,9 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
         messages.push_back(shown_message);
     }
     LineUp(view.cluster.network(), messages);
-    const Micros fade_duration = std::max<Micros>(kFadeMs * view.app_state.speed, 1);
     const auto* const focused_event =
         focus != nullptr ? &std::get<raft::sim::MessageEvent>(focus->body) : nullptr;
-    const auto& losses = view.app_state.story.lost_messages();
-    // A default figure omits them, unless it has annotations, which may point at them.
-    const FigurePanel* const panel = view.figure_panel;
-    const bool shows_losses =
-        panel == nullptr || !panel->hides_focus || !panel->annotations.empty();
-    for (auto loss = losses.rbegin();
-         shows_losses && loss != losses.rend() && now - loss->at <= fade_duration; ++loss) {
-        const auto& event = loss->message;
-        const float loss_fraction =
-            event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldFractionMax;
-        const bool link_is_cut = event.loss_reason == raft::sim::LossReason::kCut;
-        // Stop short of the receiver, where the cross could be mistaken for the server's own.
-        messages.push_back(
-            {.message = &event.message,
-             .id = event.id,
-             .progress = link_is_cut ? 1 : Clamp(loss_fraction, 0.1F, 0.8F),
-             .loss_fade_progress = ProgressOf(loss->at, loss->at + fade_duration, now),
-             .link_is_cut = link_is_cut,
-             .has_ended = true,
-             .raw_fields = event.raw_fields.get()});
-    }
+    AddLostMessages(view, messages);
     if (focused_event != nullptr && focused_event->fate == raft::sim::MessageFate::kDelivered)
         messages.push_back({.message = &focused_event->message,
                             .id = focused_event->id,
