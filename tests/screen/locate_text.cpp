@@ -40,6 +40,8 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     auto script = session::LoadScript(start ? session::kDefaultScenario : file);
     if (!script.ok()) return 2;
     session::Session session(std::move(script.value()));
+    // The window does not say that it has resumed a session, and its caption has another height.
+    session.document().MarkNoticeOutdated();
     views::UiState ui;
     if (start) ui.Open(views::Page::kStart);
     if (const auto tab = views::FindViewById(panel)) ui.dock_view = *tab;

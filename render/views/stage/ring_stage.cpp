@@ -157,10 +157,15 @@ RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
             ring.node_centers[server] - motion.target_layout.node_centers[server];
         const Rect to = *ring.label_boxes[i];
         const Vec2 half = (to.max - to.min) * 0.5F;
-        const Vec2 center = NearestIn(
-            {ring.area.min + half, ring.area.max - half},
-            from.label_boxes[i] ? Lerp(from.label_boxes[i]->center(), to.center(), fraction)
-                                : to.center() + remaining_offset);
+        // A label that changes sides jumps, because it would otherwise pass through its server.
+        const bool slides =
+            from.label_boxes[i] &&
+            DistanceToSegment(ring.node_centers[server], from.label_boxes[i]->center(),
+                              to.center()) > ring.node_radius + half.y;
+        const Vec2 center =
+            NearestIn({ring.area.min + half, ring.area.max - half},
+                      slides ? Lerp(from.label_boxes[i]->center(), to.center(), fraction)
+                             : to.center() + remaining_offset);
         ring.label_boxes[i] = Rect{center - half, center + half};
     }
     return ring;

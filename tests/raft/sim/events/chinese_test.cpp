@@ -60,17 +60,17 @@ constexpr Row kByHand[] = {
     {"tick S1", "given S1 term 4", "“given”必须在第一个事件之前使用；请先用“cluster”创建新集群"},
     {"", "given S1 term 0 role leader",
      "S1 的状态无效：S1 处于任期 0，而该任期没有领导者或候选人。"
-     "若只想绘制而不运行这个状态，请加上 draw-only"},
+     "要画出这个状态或查看它的参考答案，请加上 draw-only"},
     {"", "given S1 term 4 log [2:x=1 1:x=2]",
      "S1 的状态无效：在 S1 上，索引 2 处的任期 1 跟在任期 2 之后。日志中的任期不能递减。"
-     "若只想绘制而不运行这个状态，请加上 draw-only"},
+     "要画出这个状态或查看它的参考答案，请加上 draw-only"},
     {"", "given S1 term 4 commit 3",
      "S1 的状态无效：在 S1 上，commitIndex 3 超出了最后的日志索引 0。"
-     "若只想绘制而不运行这个状态，请加上 draw-only"},
+     "要画出这个状态或查看它的参考答案，请加上 draw-only"},
     {"", "given S1 term 4 snapshot 3", "S1 的状态无效：snapshot 3 超出了最后的日志索引 0"},
     {"", "given S1 term 1 log [2:x=1]",
      "S1 的状态无效：S1 的日志含有任期 2，因此 currentTerm 不能小于它。"
-     "若只想绘制而不运行这个状态，请加上 draw-only"},
+     "要画出这个状态或查看它的参考答案，请加上 draw-only"},
     {"", "expect leader", "应为“leader”，但是当前没有领导者"},
     {"", "expect S1 leader", "应为“S1 leader”，但是 S1 是跟随者"},
     {"crash S1", "expect S1 follower", "应为“S1 follower”，但是 S1 已宕机"},
