@@ -96,6 +96,10 @@ struct Traffic {
 };
 
 Traffic TrafficOf(const Cluster& cluster) {
+    // This runs for every event. Nobody follows one message among so many.
+    constexpr std::size_t kExaminedMax = 200;
+    if (cluster.network().size() > kExaminedMax && IsUnderLoad(cluster))
+        return {MeanLatency(cluster), true};
     Traffic traffic;
     for (const InFlightMessage* in_flight : cluster.network().InFlight()) {
         if (!in_flight->arrival_time()) continue;
