@@ -142,9 +142,13 @@ bool PlaceServers(RingLayout& ring, const RingSpec& spec, RingShape shape, Vec2 
     const float r = ring.node_radius;
     const float spacing = SpacingOf(ring, spec, shape);
     const Rect bounds{ring.area.min, ring.area.max - Vec2{spec.card_column_width, 0}};
-    const float margin = r * kTimerRadiusFactor + (ring.detail_level == DetailLevel::kSmall
-                                                       ? kOuterNameMargin * spec.scale
-                                                       : std::max(0.32F * r, 5 * spec.scale));
+    // A slide is so low that any more than the room for its areas would cost roles and labels.
+    const float padding = spec.is_projected && spec.voter_sets.empty()
+                              ? std::max(0.12F * r, 6 * spec.scale)
+                              : std::max(0.32F * r, 5 * spec.scale);
+    const float margin =
+        r * kTimerRadiusFactor +
+        (ring.detail_level == DetailLevel::kSmall ? kOuterNameMargin * spec.scale : padding);
     const Vec2 max_half_size{bounds.width() / 2 - margin, bounds.height() / 2 - margin};
     const Vec2 half{std::max(max_half_size.x * (1 - squeeze.x), 0.1F),
                     std::max(max_half_size.y * (1 - squeeze.y), 0.1F)};

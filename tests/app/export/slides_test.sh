@@ -33,6 +33,9 @@ grep -q '^lang: zh' zh/marp.md || fail "the deck does not follow the system loca
 
 "$program" export lecture-1 --lang en | grep ' zh "' >/dev/null && fail "export --lang keeps other languages"
 "$program" export lecture-1 | grep ' zh "' >/dev/null || fail "export drops the translations"
+# The ring of a slide is low, and still has room for roles and votes.
+"$program" slides lecture-1:14 --out-dir low >/dev/null
+grep -q ">Candidate<" low/*.svg && grep -q ">voted for S2<" low/*.svg || fail "a slide has lost its labels"
 mkdir 1  # A folder does not hide the lesson of that number.
 "$program" slides 1:2 --out-dir 1 >/dev/null || fail "slides rejects a lesson's number"
 "$program" link 1 >/dev/null || fail "link rejects a lesson's number"
