@@ -1341,10 +1341,10 @@ testExtended('the state matches drive; a right click or long press crashes S3', 
     await visit(kMoment);
     assert.equal(await ask('state'), state);
     await run(() => { longer[500] = 0; });
-    await browser.click(device, [228, 219], button);
+    await browser.click(device, [180, 270], button);
     await run(() => { longer[500] = 1e6; });
     await waitForFrames();
-    await click(device, [240, 177]);  // Crash.
+    await click(device, [240, 207]);  // Crash.
     await until('S3 to be down', async () => !JSON.parse(await ask('state S3')).servers[0].up);
   }
 });

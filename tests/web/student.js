@@ -17,7 +17,8 @@ function solutionsOf(path) {
   return [...readFileSync(path, 'utf8').matchAll(/^task .*\n([^]*?)^done\b/gm)].map(([, body]) => {
     const lines = body.split('\n');
     return lines.filter(line => !/^(hint|offer|expect|#|$)/.test(line)).map(line => {
-      if (line.startsWith('run ')) return {command: line};
+      // The button may write another value than the solution does.
+      if (line.startsWith('run ')) return {command: line.replace(/(answered) "put .*"/, '$1')};
       const offer = lines.find(one => one.startsWith('offer ') && one.includes(` ${line}`));
       if (offer) return {button: offer.split('"')[1]};
       const [pattern, name] = kButtons.find(([one]) => one.test(line)) ?? [];
