@@ -18,7 +18,7 @@ struct Suggestion {
 };
 
 // Returns a step towards something that `milestones`, those of `cluster` so far, do not include.
-// The step has had its intended effect on a copy of the cluster, which takes about a millisecond.
+// The step has had its intended effect on a copy of the cluster.
 // Returns nullopt while an election or a request is under way, and if nothing is left that works.
 [[nodiscard]] std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
                                                 std::span<const sim::Milestone> milestones);
