@@ -31,10 +31,9 @@ static LocalizedText WhatIfClause(const sim::Command& action) {
     if (const auto* isolate = action.As<sim::Isolate>())
         return about(_("{server} is cut off", "what if"), isolate->server);
     if (const auto* write = action.As<sim::ClientCommand>()) {
-        const Entry entry{.payload = std::make_shared<Payload>(LogCommand{write->operation})};
         return FormatText(write->to ? _("a client sends {entry} to {server}", "what if")
                                     : _("a client sends {entry}", "what if"),
-                          {{"entry", sim::PrintEntryContent(entry)},
+                          {{"entry", sim::PrintEntryContent(write->operation)},
                            {"server", PrintServer(write->to.value_or(NodeId{}))}});
     }
     if (const auto* read = action.As<sim::GetValue>()) {

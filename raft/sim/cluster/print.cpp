@@ -144,8 +144,10 @@ std::string PrintEntryContent(const Entry& entry) {
     }
     if (const EntryLabel* label = entry.label()) return PrintLabel(label->text);
     const raft::LogCommand* command = entry.command();
-    if (command == nullptr) return "noop";
-    const Operation& operation = command->operation;
+    return command != nullptr ? PrintEntryContent(command->operation) : "noop";
+}
+
+std::string PrintEntryContent(const Operation& operation) {
     switch (operation.kind) {
         case Operation::Kind::kPut:
             return PrintKey(operation.key) + "=" + PrintValue(operation.value);

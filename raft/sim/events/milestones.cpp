@@ -51,10 +51,6 @@ LocalizedText EntriesByIndex(Index first, Index last) {
 }
 
 // Returns the write as a log cell shows it: "x=1".
-std::string LabelOfWrite(const Operation& operation) {
-    return PrintEntryContent({.payload = std::make_shared<Payload>(LogCommand{operation})});
-}
-
 LocalizedText DescribeLink(const MsgId& text, const Cut& cut) {
     return FormatText(
         text, {{"from", PrintEnd(cut.from, cut.client)}, {"to", PrintEnd(cut.to, cut.client)}});
@@ -65,7 +61,7 @@ LocalizedText DescribeRequest(const Command& command) {
         return FormatText(write->to ? _("{client} proposed {entry} to {server}.")
                                     : _("{client} proposed {entry}."),
                           {{"client", PrintClient(write->client.value_or(ClientId{1}))},
-                           {"entry", LabelOfWrite(write->operation)},
+                           {"entry", PrintEntryContent(write->operation)},
                            {"server", PrintServer(write->to.value_or(NodeId{}))}});
     }
     const GetValue& read = *command.As<GetValue>();
@@ -259,7 +255,8 @@ void MilestoneWriter::AddCommand(const Event& event, const CommandEvent& body) {
     if (cut != nullptr && !cut->one_way && cut->client == ClientId{})
         return AddCut(event, cut->from, cut->to);
     if (const auto* const write = command->As<ClientCommand>())
-        Remember(requests_, {PrintOperation(write->operation), LabelOfWrite(write->operation)});
+        Remember(requests_,
+                 {PrintOperation(write->operation), PrintEntryContent(write->operation)});
     if (const auto* const read = command->As<GetValue>())
         Remember(requests_, {"get " + PrintName(read->key)});
     const bool is_fault = command->Is<Cut, Partition, Isolate, SetBug>();

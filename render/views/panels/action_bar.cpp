@@ -206,13 +206,17 @@ void Follow(const View& view, const raft::course::Suggestion& suggestion) {
 
 }  // namespace
 
+std::string TryNextText(const View& view, const raft::course::Suggestion& suggestion) {
+    return view.translator.Say(_("Try next: {step}"),
+                               {{"step", view.translator.Say(suggestion.label)}});
+}
+
 void DrawSuggestion(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
     BeginPanel("###suggestion", rect, theme.stage_fill);
     if (const auto& suggestion = CurrentSuggestion(view)) {
         ImguiCanvas canvas = WindowCanvas(view);
-        const std::string label = view.translator.Say(
-            _("Try next: {step}"), {{"step", view.translator.Say(suggestion->label)}});
+        const std::string label = TryNextText(view, *suggestion);
         const TextStyle style{theme.accent, theme.font_size.body, FontKind::kSemiBold,
                               Align::kCenter};
         const float height = rect.height() - theme.spacing.tight;
@@ -288,10 +292,7 @@ void WriteActionBar(const View& view, HtmlWriter& html) {
     }
     if (view.ui.layout.suggestion.height() > 0 && CurrentSuggestion(view)) {
         const raft::course::Suggestion& suggestion = *CurrentSuggestion(view);
-        if (html.Button("try-next",
-                        view.translator.Say(_("Try next: {step}"),
-                                            {{"step", view.translator.Say(suggestion.label)}})))
-            Follow(view, suggestion);
+        if (html.Button("try-next", TryNextText(view, suggestion))) Follow(view, suggestion);
     }
     for (const auto& waiting : view.cluster.waiting_changes()) {
         html.Add("p", WaitingText(view, *waiting.waiting_change));
