@@ -142,8 +142,8 @@ struct Narration {
     std::vector<sim::Command> solution{};
     // The visible parts of the screen; nullopt for all.
     std::optional<std::vector<sim::ScreenPart>> visible_parts{};
-    // Some page of this example shows the logs beside the cluster, so the others leave room.
-    bool example_shows_logs = false;
+    // The parts that any page of this example shows with the cluster. The others leave room.
+    std::vector<sim::ScreenPart> example_parts{};
     sim::ScreenTargets highlighted_targets{};   // The objects to highlight.
     std::optional<sim::Command> lesson_link{};  // The LessonLink below the text.
     std::optional<sim::Goal> why_not_goal{};    // The "why not" goal explained beside the text.

@@ -914,22 +914,22 @@ std::optional<sim::Script> Narrator::TakeScene() {
 
 namespace {
 
-// Returns whether any page of the cluster that is current at `line` shows the logs beside it.
-bool ExampleShowsLogs(const sim::Script& script, std::size_t line) {
+// Returns the parts that any page of the cluster that is current at `line` shows with its ring.
+std::vector<sim::ScreenPart> ExampleParts(const sim::Script& script, std::size_t line) {
+    std::vector<sim::ScreenPart> parts;
     while (line > 0 && !StartsNewCluster(script, line - 1)) line -= 1;
     for (; line < script.lines.size() && !StartsNewCluster(script, line); ++line) {
         const auto* const show = script.lines[line].command.As<sim::Show>();
-        if (show != nullptr && std::ranges::count(show->parts, sim::ScreenPart::kLogs) > 0 &&
-            std::ranges::count(show->parts, sim::ScreenPart::kRing) > 0)
-            return true;
+        if (show != nullptr && std::ranges::count(show->parts, sim::ScreenPart::kRing) > 0)
+            parts.insert(parts.end(), show->parts.begin(), show->parts.end());
     }
-    return false;
+    return parts;
 }
 
 // Adds what the page that ends before `line` shows, and what it leaves room for.
 void AddPartsTo(Narration& narration, const sim::Script& script, std::size_t line) {
     narration.visible_parts = PartsAt(script, line);
-    narration.example_shows_logs = ExampleShowsLogs(script, line);
+    narration.example_parts = ExampleParts(script, line);
 }
 
 // Removes the parts that belong to the script, and adds those that the student acts on or waits

@@ -425,13 +425,14 @@ Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes
 class Annotator {
   public:
     Annotator(const UiContext& ui_context, DisplayList& display_list, float width,
-              const FigurePanel& panel, raft::Language language)
+              const FigurePanel& panel, raft::Language language, std::span<const Rect> labels = {})
         : ui_context_(ui_context),
           theme_(ui_context.theme),
           display_list_(display_list),
           width_(width),
           panel_(panel),
-          language_(language) {}
+          language_(language),
+          labels_(labels) {}
 
     // Returns false and draws nothing if the panel does not show a target.
     bool DrawShapes(const Annotation& annotation, const raft::sim::Cluster& cluster) {
@@ -515,6 +516,7 @@ class Annotator {
             // The window searches in every frame, so it tries fewer places.
             const float step = panel_.bounds ? std::max(panel_.bounds->width() / 100, 4.0F) : 4;
             const Rect note_box = PlaceForNote(corner_range, boxes, step, text.size, note.targets);
+            note_boxes_.push_back(note_box);
             if (panel_.bounds)
                 display_list_.FillRect(note_box.Inset(-2), theme_.corner_radius_small,
                                        theme_.panel_fill);
@@ -528,6 +530,9 @@ class Annotator {
             }
         }
     }
+
+    // Where `DrawNotes` has put the texts that have a leader line.
+    [[nodiscard]] const std::vector<Rect>& note_boxes() const { return note_boxes_; }
 
   private:
     struct Note {
@@ -666,7 +671,13 @@ class Annotator {
         const auto distance_from_others = [&](Vec2 at) {
             float sum = 0;
             for (const Obstacle& other : others) sum += Distance(at, other.center);
-            return sum;
+            // A line that leads outward from there must not run through a card or a tally.
+            const Vec2 middle = BoundsOf(outlines.front()).center();
+            const Vec2 end = at + (at - middle) * (2 * outline_radius / Distance(at, middle));
+            const auto is_crossed = [&](const Rect& label) {
+                return ClipSegment(at, end, label.Inset(-theme_.spacing.small)).has_value();
+            };
+            return std::ranges::any_of(labels_, is_crossed) ? 0 : sum;
         };
         const Vec2 edge = *std::ranges::max_element(outlines.front(), {}, distance_from_others);
         return {{edge, edge}};
@@ -798,7 +809,9 @@ class Annotator {
     const float width_;
     const FigurePanel& panel_;
     const raft::Language language_;
+    const std::span<const Rect> labels_;  // Those of the ring in the window.
     std::vector<Note> notes_{};
+    std::vector<Rect> note_boxes_{};
     std::size_t group_count_ = 0;
     // The bounds of the groups of discs, whose corners are free.
     std::vector<Rect> shaded_group_bounds_{};
@@ -843,6 +856,7 @@ std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList
 }
 
 void DrawAnnotated(const View& view, const std::function<void(const View&)>& draw) {
+    view.ViewState<PictureBoxes>().notes.clear();
     if (view.app_state.annotations.empty()) return draw(view);
     ImguiCanvas measuring_canvas(*ImGui::GetWindowDrawList(), view.fonts);
     DisplayList display_list(measuring_canvas);
@@ -853,13 +867,18 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
     draw(recording_view);
     if (!panel.bounds) return;
     display_list.ForgetShapes();
-    // Whatever is much larger than a server or an entry is a background.
+    // Whatever is much larger than a server or an entry is a background, unless it is a label.
+    const std::vector<Rect>& labels = view.ViewState<PictureBoxes>().labels;
     float largest_anchor_area = 0;
     for (const Anchor& anchor : panel.anchors)
         largest_anchor_area =
             std::max(largest_anchor_area, anchor.box.width() * anchor.box.height());
     for (const Rect& box : display_list.bounding_boxes()) {
-        if (box.width() * box.height() > 2 * largest_anchor_area)
+        const auto is_around = [&](const Rect& label) {
+            return label.Inset(-3).Contains(box.min) && label.Inset(-3).Contains(box.max);
+        };
+        if (box.width() * box.height() > 2 * largest_anchor_area &&
+            std::ranges::none_of(labels, is_around))
             panel.background_rects.push_back(box);
     }
     // The window's rows leave no room for braces.
@@ -881,8 +900,12 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
     // In a lesson, red would be read as a failed check or a violation.
     if (view.InLesson() && !view.OnSlide()) theme.alarm = theme.text;
     // A target that is scrolled out of view or in a closed panel is no error here.
-    static_cast<void>(Annotate({theme, view.fonts}, display_list, panel.bounds->max.x, panel,
-                               view.cluster, view.ui.language));
+    const UiContext ui_context{theme, view.fonts};
+    Annotator annotator(ui_context, display_list, panel.bounds->max.x, panel, view.ui.language,
+                        labels);
+    for (const Annotation& annotation : annotations) annotator.DrawShapes(annotation, view.cluster);
+    annotator.DrawNotes();
+    view.ViewState<PictureBoxes>().notes = annotator.note_boxes();
     ImGui::SetCursorScreenPos({0, 0});
     ImGui::BeginChild("###notes", ImGui::GetIO().DisplaySize, 0,
                       ImGuiWindowFlags_NoInputs | ImGuiWindowFlags_NoBackground);

@@ -8,6 +8,7 @@
 
 #include "raft/protocol/configuration.h"
 #include "raft/sim/cluster/goal.h"
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/script/script.h"
 #include "render/views/annotations.h"
 #include "render/views/log_row.h"
@@ -320,6 +321,23 @@ std::string StateMachineText(const raft::StateMachine& machine) {
         text += (text.empty() ? "" : " ") + item;
     }
     return text;
+}
+
+std::string StateMachineText(const View& view, const raft::sim::Server& server) {
+    if (!server.up()) return view.translator.Say(_("lost", "a crashed server's state machine"));
+    const std::string values = StateMachineText(server.state_machine());
+    return values.empty() ? view.translator.Say(_("empty")) : values;
+}
+
+std::string RequestText(const View& view, const raft::sim::Request& request) {
+    if (!view.InLesson() || view.OnSlide()) return request.command();
+    if (request.read_mode)
+        return view.translator.Say(_("read {key}"), {{"key", raft::sim::PrintValue(request.key)}});
+    const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
+    if (command == nullptr || command->operation.kind != raft::Operation::Kind::kPut)
+        return request.command();
+    return view.translator.Say(_("write {entry}"),
+                               {{"entry", raft::sim::PrintEntryContent(command->operation)}});
 }
 
 std::string SerialSuffix(const View& view, std::uint64_t serial) {

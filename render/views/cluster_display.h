@@ -67,6 +67,10 @@ struct EntryCell {
 [[nodiscard]] std::string SerialSuffix(const View& view, std::uint64_t serial);
 // Formats the first values of a state machine, such as "x=1 y=2 …".
 [[nodiscard]] std::string StateMachineText(const raft::StateMachine& machine);
+// The same for that of `server`, with words for an empty one and for one that a crash has erased.
+[[nodiscard]] std::string StateMachineText(const View& view, const raft::sim::Server& server);
+// Returns the command of `request`: "put x 1", or in a lesson, which says "write", "write x=1".
+[[nodiscard]] std::string RequestText(const View& view, const raft::sim::Request& request);
 // Returns whether a write in progress is marked. A figure needs the disks or the focus for that.
 [[nodiscard]] bool ShowsDiskWrites(const View& view);
 // Names each fault of `disk` in a few words, such as "Disk full". Empty if it has none.

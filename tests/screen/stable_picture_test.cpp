@@ -7,10 +7,12 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/session/scenarios.h"
 #include "imgui.h"
+#include "raft/sim/cluster/print.h"
 #include "render/views/course/lesson.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
@@ -180,7 +182,92 @@ class Reader {
     std::optional<Picture> last_picture_{};
 };
 
+// Returns what the frame that was last drawn leaves out of a page about `cluster`.
+std::vector<std::string> OmissionsOf(const raft::sim::Cluster& cluster) {
+    const FrameText frame = ReadFrameText();
+    std::vector<std::string> faults;
+    const auto shows = [&](std::string_view panel_id, std::string_view part) {
+        std::string text;
+        for (const DrawnWord& word : WordsIn(frame, panel_id)) text += word.text;
+        return text.find(part) != std::string::npos;
+    };
+    if (shows("###stage", "omitted") || shows("###stage", "省略"))
+        faults.emplace_back("a label is omitted");
+    if (shows("###lesson-bar", "…")) faults.emplace_back("the title is cut off");
+    for (const raft::sim::Server& server : cluster.servers()) {
+        const raft::Log& log = server.node().log();
+        for (raft::Index index = log.first_index(); index <= log.last_index(); ++index) {
+            const std::string command = raft::sim::PrintEntryContent(log.At(index));
+            if (log.At(index).command() != nullptr && shows("###log-rows", "S1") &&
+                !shows("###log-rows", command))
+                faults.push_back(command + " is not in the logs");
+        }
+    }
+    return faults;
+}
+
+bool ShowsRing(views::UiState& ui) {
+    return !ui.view_state.Of<views::LessonLayout>().server_centers.empty();
+}
+
+// Returns what covers what in the frame that was last drawn.
+std::vector<std::string> OverlapsOf(views::UiState& ui) {
+    std::vector<std::string> faults = OverlappingWords(ReadFrameText());
+    if (!ShowsRing(ui)) return faults;
+    const views::RingLayout& ring = views::LastRingLayout(ui);
+    const auto& drawn = ui.view_state.Of<views::PictureBoxes>();
+    std::vector<std::pair<std::string, render::Rect>> boxes;
+    for (const render::Rect& box : drawn.labels) boxes.emplace_back("a label", box);
+    for (const render::Rect& box : drawn.notes) boxes.emplace_back("a note", box);
+    for (const render::Rect& box : drawn.messages) boxes.emplace_back("a message", box);
+    for (std::size_t i = 0; i < boxes.size(); ++i) {
+        const auto& [name, box] = boxes[i];
+        for (const render::Vec2 center : ring.node_centers) {
+            if (Distance(center, NearestIn(box, center)) < ring.node_radius - 1)
+                faults.push_back(name + " covers a server");
+        }
+        for (std::size_t other = 0; other < i; ++other) {
+            if (box.Inset(2).Overlaps(boxes[other].second))
+                faults.push_back(name + " covers " + boxes[other].first);
+        }
+    }
+    return faults;
+}
+
 }  // namespace
+
+TEST_CASE("stable picture: on a phone, a core lesson hides nothing, at rest or on its way") {
+    const auto read = [](const std::string& id, raft::Language language) {
+        session::Session session(session::LoadScript(id).value());
+        views::UiState ui{.language = language, .reduced_motion = true};
+        InputDriver driver(session, ui, {390, 664});
+        const auto draw = [&] {
+            for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
+        };
+        for (std::size_t page = 1; page == 1 || page <= session.narration().page_count; ++page) {
+            const auto report = [&](const std::vector<std::string>& faults,
+                                    const std::string& when) {
+                for (const auto& fault : faults) FAIL_CHECK(id, when, page, ": ", fault);
+            };
+            session.GoToPage(page);
+            draw();
+            report(OmissionsOf(session.cluster()), ", page ");
+            report(OverlapsOf(ui), ", page ");
+            const Narration narration = session.narration();
+            if (std::ranges::count(*narration.visible_parts, ScreenPart::kRing) > 0 &&
+                !narration.played_server && !ShowsRing(ui))
+                report({"the cluster is missing"}, ", page ");
+            session.Apply(views::ScrubPage{0.5F});
+            draw();
+            report(OverlapsOf(ui), ", halfway to page ");
+        }
+    };
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        if (!scenario.is_core) continue;
+        read(scenario.id, raft::Language::kEnglish);
+        read(scenario.id, raft::sim::NextLanguage(raft::Language::kEnglish));
+    }
+}
 
 TEST_CASE("stable picture: rows and servers keep their places, and a new example is marked") {
     for (const raft::course::Scenario& scenario : session::Scenarios()) {

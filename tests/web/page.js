@@ -289,6 +289,43 @@ testAll("the sandbox's text view appears with the focus, acts, and announces err
 });
 
 if (name === 'chromium') {
+  testAll('on a phone, the picture has one size, and all answers are on the screen', async () => {
+    // Returns the pages on which an answer or the main button is cut off, and the picture's heights.
+    const read = (id, language) => run((link) => {
+      const cutOff = [], heights = new Set();
+      for (let page = 1, last = 1; page <= last; ++page) {
+        call('open_link', `${link}&page=${page}`);
+        for (let i = 0; i < 3; ++i) draw();
+        last = Number(header.querySelector('.progress').textContent.split('/')[1]);
+        heights.add(canvas.clientHeight);
+        const isBelow = one => one.getBoundingClientRect().bottom + scrollY > 665;
+        // Below several choices, the main button appears with the first selection.
+        const controls = content.querySelectorAll('.choices > *, .act, .primary, .several ~ *');
+        if ([...controls].some(isBelow))
+          cutOff.push(`${link}, page ${page}`);
+      }
+      return {cutOff, heights: [...heights]};
+    }, `#${id}&lang=${language}`);
+    try {
+      await browser.devtools('Emulation.setDeviceMetricsOverride',
+                             {width: 390, height: 664, deviceScaleFactor: 1, mobile: true});
+      await browser.devtools('Emulation.setTouchEmulationEnabled', {enabled: true});
+      await visit(kLesson, {size: null, still: true});
+      const files = readdirSync('assets/scenarios').filter(file =>
+          readFileSync(`assets/scenarios/${file}`, 'utf8').includes('\n# core: yes'));
+      const results = [];
+      for (const language of runsExtended ? ['en', 'zh'] : ['en']) {
+        for (const file of files) results.push(await read(file.slice(0, -5), language));
+      }
+      assert.ok(results.length >= 12);
+      assert.deepEqual(results.flatMap(one => one.cutOff), []);
+      assert.equal(new Set(results.flatMap(one => one.heights)).size, 1);
+    } finally {
+      await browser.devtools('Emulation.setTouchEmulationEnabled', {enabled: false});
+      await browser.devtools('Emulation.clearDeviceMetricsOverride');
+    }
+  });
+
   testAll('zooming does not shrink the text, and at 320 pixels nothing overlaps or is cut off', async () => {
     const resize = (width, height, deviceScaleFactor) => browser.devtools(
         'Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor, mobile: false});

@@ -1005,8 +1005,16 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     const std::string title = LessonTitle(view);
     const float left = at.x + logo_size + theme.spacing.medium;
     const float right = view.shows_controls ? DrawLessonBarControls(view, bar) : bar.max.x;
-    const float size = IsNarrow(bar, theme) ? theme.font_size.body : theme.font_size.large;
-    DrawEllipsized(canvas, {left, y}, title, {theme.text, size, FontKind::kSemiBold}, right - left);
+    TextStyle style{theme.text, IsNarrow(bar, theme) ? theme.font_size.body : theme.font_size.large,
+                    FontKind::kSemiBold};
+    if (canvas.MeasureText(title, style).x > right - left) style.size = theme.font_size.small;
+    const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, title, right - left);
+    if (lines.size() == 2 && 2.4F * style.size < bar.height()) {
+        canvas.Text({left, y - 0.55F * style.size}, lines[0], style);
+        canvas.Text({left, y + 0.55F * style.size}, lines[1], style);
+    } else {
+        DrawEllipsized(canvas, {left, y}, title, style, right - left);
+    }
     if (!view.shows_controls) return EndPanel();
     canvas.Line({bar.min.x, bar.max.y - 1}, {bar.max.x, bar.max.y - 1},
                 {theme.border, theme.thin_stroke});
@@ -1035,7 +1043,7 @@ void DrawRequests(const View& view, const Rect& area) {
                                                : _("{client}: {command} – acknowledged");
         const std::string label = view.translator.Say(
             text, {{"client", raft::PrintClient(request.client)},
-                   {"command", request.command()},
+                   {"command", RequestText(view, request)},
                    {"value", request.result_value.value_or(view.Say(_("none")))}});
         remaining_width -= canvas.MeasureText(label, style).x + 3 * theme.spacing.medium;
         if (remaining_width < 0 && !labels.empty()) break;
@@ -1194,6 +1202,34 @@ void DrawStatusRow(const View& view, Rect& area) {
     EndPanel();
 }
 
+bool ExampleShows(const View& view, Part part) {
+    return std::ranges::count(view.app_state.narration.example_parts, part) > 0;
+}
+
+// Returns the part of `height` that the ring gets above the logs, on a phone or tablet in portrait
+// orientation; nullopt if the logs need it all. A text that leaves less than `usual_height` takes
+// its room from the logs for as long as all of them fit, so that the servers stay in place.
+std::optional<float> StackedRingHeight(const View& view, float height, float usual_height) {
+    const Narration& narration = view.app_state.narration;
+    const auto rows = static_cast<float>(view.cluster.servers().size());
+    const float line_height = view.theme.font_size.small;
+    float logs_height = narration.played_server ? height / 2 : (rows * 1.4F + 2.4F) * line_height;
+    // The marks for nextIndex and matchIndex need two lines below each log, and the key.
+    const float progress_height = (rows * 3.55F + 3.6F) * line_height;
+    const bool shows_progress = narration.visible_parts && view.Shows(Part::kProgress);
+    // In less room the servers would overlap.
+    if (usual_height - progress_height >= 96 * view.theme.scale && !narration.played_server) {
+        if (shows_progress || ExampleShows(view, Part::kProgress)) logs_height = progress_height;
+    } else if (shows_progress && !narration.played_server) {
+        if (!view.StudentHasControl() && !view.AsksForTarget()) return std::nullopt;
+        logs_height = progress_height;
+    }
+    // A few logs keep room for two lines in a cell. More servers need a larger ring.
+    const float share = rows <= 3 ? 0.55F : 0.59F;
+    return Clamp(height - logs_height, height * 0.3F,
+                 std::max(usual_height * share, height * 0.3F));
+}
+
 // `usual_bottom` is where `area` ends on most pages.
 void DrawPicture(const View& view, Rect area, float usual_bottom) {
     const bool plays_server = view.app_state.narration.played_server.has_value();
@@ -1215,26 +1251,16 @@ void DrawPicture(const View& view, Rect area, float usual_bottom) {
         return DrawFutures(view, area);
     Rect ring_area = area;
     Rect side_area = area;
-    const float default_height = usual_bottom - area.min.y;
-    const bool has_room_for_logs = shows_logs || view.app_state.narration.example_shows_logs;
-    if (shows_ring && has_room_for_logs && default_height > area.width() * 0.7F) {
-        // Stack vertically on a phone or tablet in portrait orientation. A long text takes its room
-        // from the logs for as long as all of them fit, so that the servers stay in place.
-        const auto rows = static_cast<float>(view.cluster.servers().size());
-        // The marks for nextIndex and matchIndex need a line below each log, and the key.
-        const bool shows_progress =
-            view.app_state.narration.visible_parts && view.Shows(Part::kProgress);
-        const float line_count = shows_progress ? rows * 4.5F + 3.8F : rows * 1.4F + 2.4F;
-        const float logs_height_min =
-            plays_server ? area.height() / 2 : line_count * view.theme.font_size.small;
-        // In less room the servers would overlap, and these logs are the subject.
-        const bool leaves_no_room = default_height - logs_height_min < 110 * view.theme.scale;
-        if (shows_progress && leaves_no_room && !plays_server && !view.StudentHasControl() &&
-            !view.AsksForTarget())
-            return DrawLogs(view, area);
-        ring_area.max.y = side_area.min.y =
-            area.min.y + Clamp(area.height() - logs_height_min, area.height() * 0.35F,
-                               std::max(default_height * 0.54F, area.height() * 0.35F));
+    const float usual_height = usual_bottom - area.min.y;
+    const bool has_room_for_logs =
+        shows_logs || ExampleShows(view, Part::kLogs) || ExampleShows(view, Part::kWaiting);
+    if (shows_ring && has_room_for_logs && usual_height > area.width() * 0.7F) {
+        const std::optional<float> ring_height =
+            StackedRingHeight(view, area.height(), usual_height);
+        if (!ring_height) return DrawLogs(view, area);
+        // Until the logs appear, the cards of the disks can use their room.
+        if (shows_logs || !view.Shows(Part::kDisks))
+            ring_area.max.y = side_area.min.y = area.min.y + *ring_height;
     } else if (shows_ring && has_room_for_logs) {
         ring_area.max.x = side_area.min.x =
             area.max.x -
@@ -1344,6 +1370,17 @@ bool IsLogChoice(std::string_view text) {
     return open_bracket != text.npos &&
            (open_bracket == 0 ||
             std::isalpha(static_cast<unsigned char>(text[open_bracket - 1])) == 0);
+}
+
+bool HasPhoneWidth(const View& view) {
+    return IsNarrow({{}, FromImgui(ImGui::GetIO().DisplaySize)}, view.theme);
+}
+
+bool LogsShowStateMachines(const View& view) {
+    return HasPhoneWidth(view) && view.InLesson() && !view.OnSlide() &&
+           view.figure_panel == nullptr && view.Shows(Part::kValues) && view.Shows(Part::kLogs) &&
+           view.Shows(Part::kRing) && !view.Shows(Part::kSessions) &&
+           view.cluster.Knows(Knowledge::kInternals);
 }
 
 float LessonMagnification(const View& view) {

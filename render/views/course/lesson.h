@@ -18,6 +18,13 @@ struct LessonLayout {
     std::vector<Vec2> choice_centers{};
 };
 
+// What the last frame has drawn around the servers of the ring. A pointer keeps off all of it.
+struct PictureBoxes {
+    std::vector<Rect> labels{};    // With the card of a message.
+    std::vector<Rect> messages{};  // Those between servers.
+    std::vector<Rect> notes{};     // The texts of the script's annotations.
+};
+
 // Where the targets of the page's requested action have been drawn in this frame.
 struct ActionMarks {
     struct Mark {
@@ -102,6 +109,12 @@ void LeaveSideRun(const View& view);
 [[nodiscard]] inline bool IsNarrow(const Rect& area, const Theme& theme) {
     return area.width() < 640 * theme.scale;
 }
+
+// Returns whether the whole window `IsNarrow`.
+[[nodiscard]] bool HasPhoneWidth(const View& view);
+// Returns whether each state machine follows its server's log instead of standing beside its disc.
+// A phone has no room for these cards around the ring.
+[[nodiscard]] bool LogsShowStateMachines(const View& view);
 
 // Returns `text`, with "tap" for "click" if the user has a touch screen.
 [[nodiscard]] std::string ForPointingDevice(const View& view, std::string text);

@@ -2,6 +2,7 @@
 // way back from a side run.
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -16,25 +17,41 @@ namespace render::views {
 
 namespace {
 
-// Returns how far to turn the arrow at `tip` around `center`, so that it covers no server or label.
-// Messages travel inside the ring, so the arrow keeps as far from its middle as it can.
-float PointerTurns(const View& view, Vec2 center, Vec2 tip) {
+// Returns how far to turn the arrow at `tip` around `center`, so that it covers no server, label or
+// message; nullopt if it always would. Messages travel inside the ring, so the arrow keeps as far
+// from its middle as it can.
+std::optional<float> PointerTurns(const View& view, Vec2 center, Vec2 tip) {
+    constexpr int kDirections = 16;
     const RingLayout& ring = LastRingLayout(view.ui);
     if (!view.Shows(raft::sim::ScreenPart::kRing) || !ring.area.Contains(center)) return 0;
+    const PictureBoxes& boxes = view.ViewState<PictureBoxes>();
+    const auto is_free = [&](Vec2 point) {
+        const auto covers = [&](const Rect& box) { return box.Inset(-2).Contains(point); };
+        const auto is_near = [&](Vec2 server) {
+            return Distance(server, point) < ring.node_radius * kTimerRadiusFactor;
+        };
+        return ring.area.Contains(point) && !covers(ring.hyperlink_area) &&
+               std::ranges::none_of(ring.node_centers, is_near) &&
+               std::ranges::none_of(boxes.labels, covers) &&
+               std::ranges::none_of(boxes.messages, covers) &&
+               std::ranges::none_of(boxes.notes, covers);
+    };
     Vec2 ring_center;
     for (const Vec2 server : ring.node_centers)
         ring_center = ring_center + server * (1 / static_cast<float>(ring.node_centers.size()));
-    const Vec2 middle = tip + Vec2{7, 16} * view.theme.scale;
-    float best_turns = 0;
+    // The middle of the arrow, the middles of its sides and its two rear corners.
+    const std::array<Vec2, 6> samples{{{7, 16}, {10, 9}, {0, 14}, {10, 23}, {21, 19}, {0, 28}}};
+    std::optional<float> best_turns;
     float best_distance = 0;
-    for (int eighths = 0; eighths < 8; ++eighths) {
-        const float turns = static_cast<float>(eighths) / 8;
-        const Vec2 at = Rotated(middle, center, turns);
-        if (Distance(at, ring_center) <= best_distance ||
-            !IsFree(ring, Rect{at, at}.Inset(-9 * view.theme.scale)))
-            continue;
+    for (int i = 0; i < kDirections; ++i) {
+        const float turns = static_cast<float>(i) / kDirections;
+        const auto at = [&](Vec2 sample) {
+            return Rotated(tip + sample * view.theme.scale, center, turns);
+        };
+        const float distance = Distance(at(samples.front()), ring_center);
+        if (distance <= best_distance || !std::ranges::all_of(samples, is_free, at)) continue;
         best_turns = turns;
-        best_distance = Distance(at, ring_center);
+        best_distance = distance;
     }
     return best_turns;
 }
@@ -84,15 +101,18 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
     }
     ImGui::GetWindowDrawList()->PushClipRectFullScreen();
     ImguiCanvas canvas = WindowCanvas(view);
-    const float glow = 1.5F * theme.thick_stroke;
     const float radius = std::min(shown_box.width(), shown_box.height()) / 2;
+    // A small picture has no room for a wide glow.
+    const float glow = std::min(1.5F * theme.thick_stroke, 0.09F * radius);
     canvas.StrokeRect(shown_box.Inset(-glow / 2), radius + glow / 2,
                       {theme.accent.WithAlpha(is_hovered ? 0.5F : 0.25F), 2 * glow});
     canvas.StrokeRect(shown_box, radius, {theme.accent, theme.thick_stroke});
     const Vec2 tip = shown_box.max - Vec2{radius, radius} * 0.36F;
-    canvas.BeginRotation(shown_box.center(), PointerTurns(view, shown_box.center(), tip));
-    DrawPointerArrow(canvas, theme, tip, theme.accent);
-    canvas.EndRotation();
+    if (const std::optional<float> turns = PointerTurns(view, shown_box.center(), tip)) {
+        canvas.BeginRotation(shown_box.center(), *turns);
+        DrawPointerArrow(canvas, theme, tip, theme.accent);
+        canvas.EndRotation();
+    }
     ImGui::GetWindowDrawList()->PopClipRect();
     ImGui::EndChild();
 }

@@ -270,10 +270,13 @@ void WriteHtmlPage(const View& view) {
     if (has_input) state.seconds_since_events = kEventIntervalSeconds;
 
     HtmlWriter html(page.input);
-    if (page.layout == HtmlLayout::kLesson) WriteLessonHeader(view, html);
+    if (page.layout == HtmlLayout::kLesson) WriteLessonTitle(view, html);
     if (page.layout == HtmlLayout::kStart) WriteStartHeader(view, html);
+    html.Open("div");
+    if (page.layout == HtmlLayout::kLesson) WriteLessonControls(view, html);
     if (page.layout != HtmlLayout::kStart) WriteTextViewSwitch(view, html);
     if (page.layout != HtmlLayout::kDrawn) WritePreferenceButtons(view, html);
+    html.Close();
     page.parts[HtmlPage::kHeader] = html.Take();
 
     if (page.layout == HtmlLayout::kLesson) WriteNarration(view, html);

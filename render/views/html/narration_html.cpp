@@ -232,12 +232,15 @@ void WriteNarration(const View& view, HtmlWriter& html) {
     html.Close();
 }
 
-void WriteLessonHeader(const View& view, HtmlWriter& html) {
-    const Narration& narration = view.app_state.narration;
+void WriteLessonTitle(const View& view, HtmlWriter& html) {
     const char* const home_label = view.Say(_("Back to the course"));
     if (html.Button("home", "", {{"class", "home"}, {"aria-label", home_label}}))
         view.ui.Open(Page::kStart);
     html.Add("h1", LessonTitle(view), {{"tabindex", "-1"}});
+}
+
+void WriteLessonControls(const View& view, HtmlWriter& html) {
+    const Narration& narration = view.app_state.narration;
     if (narration.is_scene) return;
     // The page's heading says the same to a screen reader.
     html.Add("span", std::to_string(narration.page) + "/" + std::to_string(narration.page_count),

@@ -38,6 +38,7 @@ constexpr float kCellHeightMin = 1.2F;         // The least at which a term is r
 constexpr float kCommandPitchMin = 3.2F;       // Enough for "no-op".
 constexpr float kNameGap = 0.8F;               // Between a server's name and its first entry.
 constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
+constexpr float kStateMachineWidth = 5.6F;     // Enough for "State machine" in a small font.
 constexpr float kLabeledStripHeight = 1.9F;    // For a progress mark above its label.
 // As multiples of the height of a cell.
 constexpr float kRowGapMin = 0.14F;
@@ -116,7 +117,11 @@ void FitRows(LogsLayout& layout, float height, float rows, float min_height, flo
     if (layout.is_about_progress) {
         layout.progress_strip_height =
             Clamp(height / rows * 0.44F, layout.font_size, layout.font_size * 4);
-        if (!layout.labels_progress()) layout.progress_strip_height = layout.font_size;
+        // The labels come before tall cells, but not before legible ones.
+        const float labeled_height = layout.font_size * kLabeledStripHeight;
+        const bool labels_fit = height / rows - labeled_height >= min_height * (1 + kRowGapMin);
+        if (!layout.labels_progress())
+            layout.progress_strip_height = labels_fit ? labeled_height : layout.font_size;
     } else if (layout.shows_progress) {
         const float marks_height =
             std::max(layout.font_size * 0.6F - preferred_height * kRowGapMin, 0.0F);
@@ -903,6 +908,12 @@ class LogsWindow {
                       std::max(LastColumn(), header.first_index + layout_.slot_count - 1),
                       {{area_.min.x, body_.min.y - layout_.font_size * 1.15F}, body_.min},
                       {layout_.entries_left(), layout_.row.top_left.x}, layout_.font_size);
+        if (state_machines_left_) {
+            canvas.Text(
+                {(*state_machines_left_ + body_.max.x) / 2, body_.min.y - layout_.font_size * 0.5F},
+                view_.Say(_("State machine")),
+                {theme_.text_muted, layout_.font_size * 0.86F, FontKind::kRegular, Align::kCenter});
+        }
         DrawRows();
         // Annotations may also use the margins above and below the rows.
         if (FigurePanel* const panel = view_.annotation_panel; panel != nullptr && panel->bounds)
@@ -1013,6 +1024,10 @@ class LogsWindow {
             {area_.max.x - theme_.spacing.tight, area_.max.y - vertical_margin - footer_height_}};
         layout_.left = area_.min.x + theme_.spacing.medium;
         layout_.right = area_.max.x - theme_.spacing.medium;
+        if (!LogsShowStateMachines(view_)) return;
+        state_machines_left_ = body_.max.x - kStateMachineWidth * font_size;
+        layout_.left = area_.min.x + theme_.spacing.small;
+        layout_.right = *state_machines_left_ - theme_.spacing.tight;
     }
 
     // Returns whether all `count` columns should be shown even at the cost of their commands.
@@ -1069,9 +1084,12 @@ class LogsWindow {
         const float legible_pitch = LegiblePitch(canvas);
         float available = std::max(layout_.right - row.top_left.x, 1.0F);
         const bool shows_all = count * 15 * theme_.scale <= available && PrefersAllColumns(count);
-        // The notes get what these columns leave. A lesson's text may refer to the notes.
+        // The notes get what these columns leave. A lesson's text names the commands, and may refer
+        // to the notes, which keep their room if the commands cannot have theirs.
+        const float commands_width = HasGrid() ? 0 : count * PitchForCommands(canvas);
         const float needed_width =
-            std::max(shows_all ? count * 22 * theme_.scale : 0, HasGrid() ? 5 * legible_pitch : 0);
+            std::max({shows_all ? count * 22 * theme_.scale : 0, HasGrid() ? 5 * legible_pitch : 0,
+                      commands_width * 0.85F <= available ? commands_width : 0});
         const float note_width =
             view_.Shows(Part::kCommit) || view_.Shows(Part::kVotes)
                 ? Clamp(available - needed_width, 0.0F,
@@ -1102,18 +1120,76 @@ class LogsWindow {
         row.column_pitch =
             EaseToward(state_.column_pitch, std::min(available / columns, max_pitch), 0.1F);
         row.column_count = static_cast<Index>(columns);
-        if (!HasGrid()) Center(columns, note_width);
+        if (!HasGrid() && !state_machines_left_) Center(columns, note_width);
         row.cell_height = std::min(
             row.cell_height, std::max(row.column_pitch * 1.6F, font_size * kProjectedCellHeight));
         if (HidesCommands(view_)) return;
         FitCommands(row, font_size);
         if (Roominess() > 1) row.fonts.command = font_size;  // The extra room is for margins.
-        // A lesson's text names the commands, so on a phone they shrink before they are omitted.
         const bool is_cramped = row.cell_height < font_size * kNormalCellHeight &&
                                 row.column_pitch < row.cell_height + font_size * kCommandPitchMin;
-        if (view_.InLesson() && is_cramped) {
-            row.fonts.command = row.fonts.min_command = Clamp(
-                std::floor(row.cell_height / kNormalCellHeight), font_size * 0.72F, font_size);
+        if (view_.InLesson() && is_cramped) ShrinkCommands(canvas);
+    }
+
+    // Returns the pitch at which the commands of a lesson fit beside their terms in a small font; 0
+    // if the cells are high enough for two lines.
+    [[nodiscard]] float PitchForCommands(Canvas& canvas) const {
+        constexpr Index kMeasuredMax = 12;  // No phone has room for more.
+        const float height = layout_.row.cell_height;
+        if (HidesCommands(view_) || height >= layout_.font_size * kNormalCellHeight) return 0;
+        const TextStyle style{{}, BesideFontSize()};
+        float width = height + 2 * style.size;
+        for (const Server& server : view_.cluster.servers()) {
+            const raft::Log& log = server.node().log();
+            const Index count = std::min<Index>(log.last_index(), kMeasuredMax);
+            for (Index index = std::max(log.first_index(), log.last_index() + 1 - count);
+                 index <= log.last_index(); ++index) {
+                const std::string command = CellOf(view_, log.At(index)).label;
+                // A long command may shrink further.
+                width =
+                    std::max(width, 0.8F * height + 0.9F * canvas.MeasureText(command, style).x);
+            }
+        }
+        return width + theme_.spacing.small;
+    }
+
+    // Returns the least font size at which a command stands beside its term, not below it.
+    [[nodiscard]] float BesideFontSize() const {
+        return std::max(layout_.font_size * 0.8F, layout_.row.cell_height / 2.25F);
+    }
+
+    // A lesson's text names the commands, so on a phone they shrink before they are omitted. They
+    // stay beside their terms for as long as they fit there.
+    void ShrinkCommands(Canvas& canvas) {
+        LogRowLayout& row = layout_.row;
+        const float font_size = layout_.font_size;
+        const bool fits_beside = row.column_pitch + 0.5F >= PitchForCommands(canvas);
+        row.fonts.min_command =
+            Clamp(std::floor(row.cell_height / kNormalCellHeight), font_size * 0.72F, font_size);
+        row.fonts.command = fits_beside ? BesideFontSize() : row.fonts.min_command;
+        // A cell that is too low for two lines has more room beside its term if it is lower still.
+        const float height =
+            CellRect(theme_, row, row.first_index).width() - 2 * row.fonts.command - 0.1F;
+        if (row.cell_height < 2.3F * row.fonts.command && height >= font_size * kCellHeightMin)
+            row.cell_height = std::min(row.cell_height, height);
+    }
+
+    // Draws the column of state machines, each in the row of the log that it executes.
+    void DrawStateMachines(Canvas& canvas) const {
+        for (const PlacedLog& log : layout_.logs) {
+            const float top = log.row_layout.top_left.y;
+            const Rect box{{*state_machines_left_, top},
+                           {body_.max.x - 1, top + log.row_layout.cell_height}};
+            FramedRect(canvas, box, theme_.corner_radius, theme_.panel_fill,
+                       {theme_.no_term_hue.outline, theme_.thin_stroke});
+            const std::string text = StateMachineText(view_, *log.server);
+            const bool has_values =
+                log.server->up() && !log.server->state_machine().values().empty();
+            const TextStyle style{has_values ? theme_.text : theme_.text_muted, layout_.font_size,
+                                  has_values ? FontKind::kSemiBold : FontKind::kRegular,
+                                  Align::kCenter};
+            canvas.Text(box.center(), text,
+                        FittedStyle(canvas, text, style, box.width() - theme_.spacing.tight, 1));
         }
     }
 
@@ -1196,6 +1272,7 @@ class LogsWindow {
         DrawCommittedBand(view_, canvas, layout_.logs, {layout_.entries_left(), body_.min.y});
         const bool omits_commands =
             DrawLogRows(view_, canvas, layout_, last_index_, comparison_) > 0;
+        if (state_machines_left_) DrawStateMachines(canvas);
         EndPanel();
         if (omits_commands && view_.InLesson() && !HidesCommands(view_)) DrawHoveredCommand();
     }
@@ -1360,6 +1437,7 @@ class LogsWindow {
     float title_height_ = 0;   // 0 if there is no title.
     float footer_height_ = 0;  // The height of the foot; 0 if there is none.
     Index last_index_ = 0;     // The highest index in any log or in the comparison.
+    std::optional<float> state_machines_left_{};  // The x of their column, if there is one.
     // The first column. The entries that every server has compacted share it.
     Index oldest_index_ = std::numeric_limits<Index>::max();
 };

@@ -55,7 +55,9 @@ struct PlacedCard {
 
     Key key{};
     Vec2 max_size{};
-    Vec2 center{};
+    Rect box{};
+    // The places of the labels, if they have to make way for the card.
+    std::optional<std::vector<std::optional<Rect>>> label_boxes{};
 };
 
 // A message in flight, or one that was just lost or delivered.
@@ -70,6 +72,7 @@ struct ShownMessage {
     const std::string* raw_fields = nullptr;    // See `MessageEvent::raw_fields`.
     bool shows_size = false;
     raft::sim::ClientHop client_hop{};  // If `message` is null.
+    Vec2 offset{};                      // From its place on its lane, to make way for others.
 
     [[nodiscard]] NodeId from() const {
         return message != nullptr ? message->from : client_hop.from;
@@ -182,12 +185,17 @@ void AddLostMessages(const View& view, std::vector<ShownMessage>& messages) {
     const FigurePanel* const panel = view.figure_panel;
     const bool shows_losses =
         panel == nullptr || !panel->hides_focus || !panel->annotations.empty();
+    std::set<std::pair<NodeId, NodeId>> cut_links;
     for (auto loss = losses.rbegin();
          shows_losses && loss != losses.rend() && now - loss->at <= fade_duration; ++loss) {
         const auto& event = loss->message;
         const float loss_fraction =
             event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldFraction;
         const bool link_is_cut = event.loss_reason == raft::sim::LossReason::kCut;
+        // All that a cut stops lie in one place, so the latest stands for them.
+        if (link_is_cut && !cut_links.emplace(event.message.from, event.message.to).second &&
+            panel == nullptr)
+            continue;
         // Stop short of the receiver, where the cross could be mistaken for the server's own.
         messages.push_back(
             {.message = &event.message,
@@ -295,6 +303,7 @@ class Ring {
           servers_(view.cluster.servers()),
           canvas_(canvas),
           drag_(view.ViewState<RingDrag>()),
+          boxes_(view.ViewState<PictureBoxes>()),
           focused_event_(FocusedMessageEvent(view)),
           shown_messages_(ShownMessagesOf(view, focused_event_)),
           areas_(StageAreasOf(view, area)),
@@ -304,7 +313,9 @@ class Ring {
           motion_(AdvanceLayout(view, areas_, labels_, voter_sets_)),
           partition_sides_(motion_.spec.partition_sides),
           base_layout_(motion_.shown_layout),
-          ring_layout_(base_layout_) {}
+          ring_layout_(base_layout_) {
+        SpreadMessages(std::nullopt);
+    }
 
     [[nodiscard]] const RingLayout& home() const { return base_layout_; }
 
@@ -408,6 +419,11 @@ class Ring {
                                  {theme_.alarm.WithAlpha(0.75F), theme_.normal_stroke * 1.4F});
             }
         }
+        boxes_.labels.clear();
+        boxes_.messages.clear();
+        const std::optional<MessageCard> card =
+            described != nullptr ? std::optional(PlaceCard(*described)) : std::nullopt;
+        if (card) SpreadMessages(view_.ViewState<PlacedCard>().box);
         DrawLabels();
         DrawServers();
         DrawSideBadges();
@@ -416,7 +432,7 @@ class Ring {
         DrawMessages(focused);
         MarkActionTargets();
         if (view_.figure_panel != nullptr) AddHitAreas(view_.figure_panel->hit_areas);
-        DrawHeaderAndCard(described);
+        DrawHeaderAndCard(card);
         if (ui_.cut_drag) {
             canvas_.Line(ui_.cut_drag->from, ui_.cut_drag->to,
                          {theme_.alarm, theme_.normal_stroke * 1.4F});
@@ -674,6 +690,7 @@ class Ring {
                              ring_layout_.label_boxes[i]->max + drag_offset};
             const Rect box =
                 DrawRingLabel(view_, canvas_, label, ring_layout_.label_font_size, place, server);
+            boxes_.labels.push_back(box);
             if (label.latest_request != nullptr) NoteShown(view_, LegendMark::kClient);
             const bool was_sent = label.latest_request == nullptr ||
                                   view_.cluster.Has(label.latest_request->last_contacted_server);
@@ -694,33 +711,51 @@ class Ring {
             const Rect& area = areas_.message_card_area;
             const float font_size = std::min(
                 areas_.min_font_size, std::floor(area.height() / labels_[i].spec.size_in_ems.y));
-            DrawRingLabel(view_, canvas_, labels_[i], font_size, area, area.min);
+            boxes_.labels.push_back(
+                DrawRingLabel(view_, canvas_, labels_[i], font_size, area, area.min));
             omitted_label_count_ -= 1;
             return;
         }
     }
 
-    void DrawHeaderAndCard(const ShownMessage* focused) {
-        if (view_.InLesson() && view_.figure_panel == nullptr && focused == nullptr)
-            DrawOmittedClient();
+    void DrawHeaderAndCard(const std::optional<MessageCard>& card) {
+        if (view_.InLesson() && view_.figure_panel == nullptr && !card) DrawOmittedClient();
         DrawStageHeader(view_, canvas_, areas_);
         if (view_.figure_panel != nullptr)
             view_.figure_panel->omitted_label_count += omitted_label_count_;
-        Rect card = areas_.message_card_area;
-        if (omitted_label_count_ > 0 && ring_layout_.detail_level != DetailLevel::kSmall &&
-            view_.figure_panel == nullptr) {
-            const std::string text = view_.translator.Count(
-                omitted_label_count_, _("{n} label omitted"), _("{n} labels omitted"));
-            const TextStyle style{theme_.text_muted, theme_.font_size.tiny, FontKind::kRegular,
-                                  Align::kRight};
-            canvas_.Text({card.max.x, card.max.y - style.size}, text, style);
-            card.max.x -= canvas_.MeasureText(text, style).x + theme_.spacing.tight;
+        if (card) {
+            ring_layout_.card_box = boxes_.labels.emplace_back(view_.ViewState<PlacedCard>().box);
+            DrawMessageCard(view_, canvas_, *card, ring_layout_.card_box.center());
         }
-        if (focused != nullptr) DrawCard(*focused, card);
+        if (omitted_label_count_ > 0 && ring_layout_.detail_level != DetailLevel::kSmall &&
+            view_.figure_panel == nullptr)
+            DrawOmission();
     }
 
-    // Draws the card of a message near it or, if there is no room, in `reserved`.
-    void DrawCard(const ShownMessage& one, const Rect& reserved) {
+    // Says how many labels have no room: in the corner of the card's area, or the nearest free
+    // place.
+    void DrawOmission() {
+        const std::string text = OmissionText(omitted_label_count_);
+        const TextStyle style = OmissionStyle();
+        const Vec2 corner = areas_.message_card_area.max - Vec2{0, style.size / 2};
+        const Vec2 size = canvas_.MeasureText(text, style);
+        Rect box{corner - size, corner};
+        if (areas_.has_card_column && !IsFree(ring_layout_, box))
+            box = FreePlaceNear(ring_layout_, motion_.spec, size, corner, {}).value_or(box);
+        canvas_.Text({box.max.x, box.center().y}, text, style);
+    }
+
+    [[nodiscard]] std::string OmissionText(std::size_t count) const {
+        return view_.translator.Count(count, _("{n} label omitted"), _("{n} labels omitted"));
+    }
+
+    [[nodiscard]] TextStyle OmissionStyle() const {
+        return {theme_.text_muted, theme_.font_size.tiny, FontKind::kRegular, Align::kRight};
+    }
+
+    // Lays out the card of a message, and records its place in `PlacedCard`: near the message or,
+    // if there is no room, in the area that is reserved for it, which the labels then leave.
+    MessageCard PlaceCard(const ShownMessage& one) {
         using enum raft::sim::MessageFate;
         const raft::sim::MessageFate fate = one.loss_fade_progress ? kLost
                                             : one.has_ended        ? kDelivered
@@ -730,6 +765,10 @@ class Ring {
             return LayOutMessageCard(view_, canvas_, *one.message, one.raw_fields, fate,
                                      areas_.min_font_size, max_size);
         };
+        Rect reserved = areas_.message_card_area;
+        if (!HasAllLabels(ring_layout_, motion_.spec) && !areas_.has_card_column &&
+            ring_layout_.detail_level != DetailLevel::kSmall && view_.figure_panel == nullptr)
+            reserved.max.x -= canvas_.MeasureText(OmissionText(10), OmissionStyle()).x;
         // The card stays in place while its message moves.
         const Vec2 anchor = fate == kDelivered ? PlaceOf(one).center : PointOn(LaneOf(one), 0.5F);
         const Vec2 reserved_size = reserved.max - reserved.min;
@@ -740,13 +779,13 @@ class Ring {
                                   anchor,
                                   reserved,
                                   ring_layout_.node_centers,
-                                  ring_layout_.label_boxes,
+                                  WrittenLabelBoxes(),
                                   partition_sides_};
         PlacedCard& placed = view_.ViewState<PlacedCard>();
         if (placed.key != key) {
             const Vec2 half = card.size * 0.5F;
-            placed = {key, reserved_size,
-                      NearestIn({reserved.min + half, reserved.max - half}, anchor)};
+            const Vec2 center = NearestIn({reserved.min + half, reserved.max - half}, anchor);
+            placed = {key, reserved_size, {center - half, center + half}};
             // In a figure or on a projector, the card is always in the same place.
             float distance = view_.figure_panel == nullptr && !IsProjected(view_)
                                  ? std::numeric_limits<float>::max()
@@ -760,15 +799,54 @@ class Ring {
                                           distance < std::numeric_limits<float>::max()))
                     break;
                 const std::optional<Rect> place = PlaceForCard(candidate.size, anchor);
-                if (!place || Distance(anchor, NearestIn(*place, anchor)) > distance - 2 * em)
+                if (!place || ApparentDistance(ring_layout_, anchor, *place) > distance - 2 * em)
                     continue;
-                distance = Distance(anchor, NearestIn(*place, anchor));
-                placed = {key, max_size, place->center()};
+                distance = ApparentDistance(ring_layout_, anchor, *place);
+                placed = {key, max_size, *place};
+            }
+            if (distance == std::numeric_limits<float>::max()) ClearPlaceForCard(placed, lay_out);
+        }
+        if (placed.label_boxes) ring_layout_.label_boxes = *placed.label_boxes;
+        return placed.max_size == reserved_size ? card : lay_out(placed.max_size);
+    }
+
+    // Moves the card into a corner of the stage from which all labels can move to another place,
+    // and shrinks it if that helps. Otherwise it stays, and displaces them. `lay_out` is as above.
+    void ClearPlaceForCard(PlacedCard& placed, const auto& lay_out) const {
+        const auto labels_around = [&](const Rect& box, bool allow_on_links) {
+            RingLayout ring = base_layout_;
+            ring.card_box = box;
+            return WithLabels(std::move(ring), motion_.spec, allow_on_links);
+        };
+        RingLayout servers = base_layout_;
+        servers.area = areas_.stage_area;
+        servers.label_boxes.clear();
+        const Rect right = areas_.message_card_area;
+        const Rect left = Rect{servers.area.min, {right.max.x, servers.area.max.y}}.Inset(3);
+        const Vec2 small_size = Vec2{9.5F, 5} * areas_.min_font_size;
+        for (const auto& [max_size, allow_on_links] :
+             {std::pair{placed.max_size, false}, {small_size, false}, {small_size, true}}) {
+            const Vec2 size = lay_out(max_size).size;
+            for (const Vec2 corner : {right.max - size, Vec2{right.max.x - size.x, right.min.y},
+                                      Vec2{left.min.x, left.max.y - size.y}, left.min}) {
+                const Rect box{corner, corner + size};
+                if (!IsFree(servers, box)) continue;
+                RingLayout ring = labels_around(box, allow_on_links);
+                if (!HasAllLabels(ring, motion_.spec)) continue;
+                placed = {placed.key, max_size, box, std::move(ring.label_boxes)};
+                return;
             }
         }
-        DrawMessageCard(view_, canvas_,
-                        placed.max_size == reserved_size ? card : lay_out(placed.max_size),
-                        placed.center);
+        placed.label_boxes = labels_around(placed.box, true).label_boxes;
+    }
+
+    // Returns the places of the labels, without those that an empty label only keeps free.
+    [[nodiscard]] std::vector<std::optional<Rect>> WrittenLabelBoxes() const {
+        std::vector<std::optional<Rect>> boxes = ring_layout_.label_boxes;
+        for (std::size_t i = 0; i < labels_.size(); ++i) {
+            if (labels_[i].lines.empty()) boxes[i].reset();
+        }
+        return boxes;
     }
 
     [[nodiscard]] std::optional<Rect> PlaceForCard(Vec2 size, Vec2 anchor) const {
@@ -777,10 +855,8 @@ class Ring {
                       areas_.stage_area.max};
         stage.hyperlink_area = areas_.hyperlink_area;
         // The card also keeps off the halos and the areas around the servers.
-        if (!areas_.has_card_column) stage.node_radius *= 1.25F;
-        for (std::size_t i = 0; i < labels_.size(); ++i) {
-            if (labels_[i].lines.empty()) stage.label_boxes[i].reset();
-        }
+        stage.node_radius *= areas_.has_card_column ? 1.12F : 1.25F;
+        stage.label_boxes = WrittenLabelBoxes();
         return FreePlaceNear(stage, motion_.spec, size, anchor,
                              Rect{anchor, anchor}.Inset(-1.5F * MessageSize()));
     }
@@ -1063,6 +1139,11 @@ class Ring {
         return std::round(std::max(ring_layout_.node_radius * 0.54F, minimum * motion_.spec.scale));
     }
 
+    // Returns the gap between a symbol and its highlight. A phone has little room for it.
+    [[nodiscard]] float HighlightMargin() const {
+        return MessageSize() * (areas_.has_card_column && HasPhoneWidth(view_) ? 0.16F : 0.3F);
+    }
+
     // Returns the font size of the commands in a message; 0 if the servers leave no room for them.
     [[nodiscard]] float CommandFontSize() const {
         if (ring_layout_.detail_level != DetailLevel::kFull || areas_.has_card_column) return 0;
@@ -1194,7 +1275,37 @@ class Ring {
                 placement.center - along * std::min(0.45F * MessageSize(), traveled / 3);
             placement.trail_offset = {};
         }
+        placement.center = placement.center + shown_message.offset;
         return placement;
+    }
+
+    // A lesson stops time, so a message that passes another would hide it for a whole page.
+    void SpreadMessages(const std::optional<Rect>& card) {
+        constexpr std::size_t kSpreadMax = 24;
+        if (!view_.InLesson() || view_.figure_panel != nullptr ||
+            shown_messages_.size() > kSpreadMax)
+            return;
+        std::vector<Rect> boxes;
+        std::vector<ShownMessage*> messages;
+        for (ShownMessage& one : shown_messages_) {
+            // Pushed off its short way to a card, a client's message would seem to be on a link.
+            if (one.message == nullptr) continue;
+            messages.push_back(&one);
+            one.offset = {};
+            const MessagePlacement placement = PlaceOf(one);
+            const MessageSymbol symbol = SymbolFor(one);
+            // The symbol of a heartbeat fills only a part of its size.
+            const Vec2 half = SizeOf(symbol, placement) * (symbol.is_routine ? 0.25F : 0.5F);
+            boxes.push_back(Rect{placement.center - half, placement.center + half}.Inset(
+                IsPointedAt(one) ? -HighlightMargin() : 0));
+        }
+        std::vector<Rect> texts;
+        if (card) texts.push_back(*card);
+        for (const std::optional<Rect>& box : WrittenLabelBoxes()) {
+            if (box) texts.push_back(*box);
+        }
+        const std::vector<Vec2> offsets = SpreadBoxes(ring_layout_, boxes, texts);
+        for (std::size_t i = 0; i < offsets.size(); ++i) messages[i]->offset = offsets[i];
     }
 
     // Returns the message that the card describes, or null.
@@ -1252,6 +1363,7 @@ class Ring {
                 placement.fade_fraction = std::min(placement.fade_fraction, kUnfocusedFade);
             const MessageSymbol symbol = SymbolFor(one);
             const Rect box = DrawMessage(canvas, theme_, symbol, placement);
+            if (one.message != nullptr) boxes_.messages.push_back(box);
             NoteShown(view_, MarkOf(symbol));
             if (placement.lost) NoteShown(view_, LegendMark::kLostMessage);
             if (placement.held) NoteShown(view_, LegendMark::kHeldMessage);
@@ -1259,7 +1371,7 @@ class Ring {
             if (one.message != nullptr)
                 view_.AnchorAt(box, raft::TypeOf(*one.message), one.from(), one.to());
             if (one.shows_size) DrawSize(canvas, *one.message, box);
-            const Rect highlight_box = box.Inset(-placement.size * 0.3F);
+            const Rect highlight_box = box.Inset(-HighlightMargin());
             const Target target{TargetKind::kMessage, one.id, 0};
             if (!one.has_ended && IsActionTarget(view_, target)) {
                 MarkIfActionTarget(view_, target, highlight_box);
@@ -1323,8 +1435,9 @@ class Ring {
     const std::vector<raft::sim::Server>& servers_;
     Canvas& canvas_;
     RingDrag& drag_;
+    PictureBoxes& boxes_;
     const raft::sim::Event* const focused_event_;
-    const std::vector<ShownMessage> shown_messages_;
+    std::vector<ShownMessage> shown_messages_;
     const StageAreas areas_;
     const std::vector<Slot> outsiders_;
     const std::vector<VoterSet> voter_sets_;

@@ -14,6 +14,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
+#include "render/views/course/lesson.h"
 #include "render/views/log_row.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
@@ -327,21 +328,18 @@ RingLabel StateLabel(const View& view, const Server& server) {
     RingLabel label{
         {LabelSpec::Kind::kState, slot, slot}, {}, {theme.no_term_hue.outline, theme.thin_stroke}};
     if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
-    if (!view.Shows(ScreenPart::kValues) || !view.cluster.Knows(Knowledge::kInternals))
+    if (!view.Shows(ScreenPart::kValues) || !view.cluster.Knows(Knowledge::kInternals) ||
+        LogsShowStateMachines(view))
         return label;
-    const std::string values = server.up() ? StateMachineText(server.state_machine()) : "";
-    const std::string values_text =
-        !server.up()     ? view.translator.Say(_("lost", "a crashed server's state machine"))
-        : values.empty() ? view.translator.Say(_("empty"))
-                         : values;
+    const std::string values_text = StateMachineText(view, server);
+    const bool has_values = server.up() && !server.state_machine().values().empty();
     if (!label.lines.empty()) {
         label.lines.push_back(
             {view.translator.Say(_("State machine: {values}"), {{"values", values_text}}),
              theme.text});
     } else {
-        label.lines = {
-            {view.translator.Say(_("State machine")), theme.text_muted},
-            {values_text, values.empty() ? theme.text_muted : theme.text, !values.empty()}};
+        label.lines = {{view.translator.Say(_("State machine")), theme.text_muted},
+                       {values_text, has_values ? theme.text : theme.text_muted, has_values}};
     }
     if (server.up() && view.Shows(ScreenPart::kSessions)) AddSessionLines(view, server, label);
     return label;
@@ -433,16 +431,17 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
     const std::string name = raft::PrintClient(current.client);
     if (requests.size() == 1) {
         const Line::Cell status = StatusOf(view, current);
-        label.lines = {
-            {name + ": " + Abbreviated(current.command()) + SerialSuffix(view, current.serial),
-             theme.text, true},
-            {status.text, status.color, true}};
+        label.lines = {{name + ": " + Abbreviated(RequestText(view, current)) +
+                            SerialSuffix(view, current.serial),
+                        theme.text, true},
+                       {status.text, status.color, true}};
         return label;
     }
     label.lines = {
         {view.translator.Say(_("Client {client}"), {{"client", name}}), theme.text, true}};
     for (const raft::sim::Request* request : requests) {
-        std::string command = Abbreviated(request->command()) + SerialSuffix(view, request->serial);
+        std::string command =
+            Abbreviated(RequestText(view, *request)) + SerialSuffix(view, request->serial);
         if (request->was_sent && request->last_contacted_server != server &&
             view.cluster.Has(request->last_contacted_server))
             command += " (" + view.translator.Server(request->last_contacted_server) + ")";
@@ -755,7 +754,11 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
         RingLabel state = StateLabel(view, servers[slot]);
         if (!state.lines.empty()) state_labels.push_back(std::move(state));
     }
-    labels.insert(labels.end(), state_labels.begin(), state_labels.end());
+    // On a phone, a card fits in so few places that it must choose before the captions.
+    const bool cards_choose_first =
+        view.InLesson() && view.figure_panel == nullptr && HasPhoneWidth(view);
+    labels.insert(cards_choose_first ? labels.begin() : labels.end(), state_labels.begin(),
+                  state_labels.end());
     if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
     AddSideHeadings(view, labels);
     AddAreaNames(view, voter_sets, labels);

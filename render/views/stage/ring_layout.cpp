@@ -119,14 +119,17 @@ bool IsCramped(const RingSpec& spec) {
 }
 
 // Returns the least distance between the centers of two servers. Messages need room between the
-// discs, but not at the cost of the text in them.
-float SpacingOf(const RingLayout& ring, const RingSpec& spec, RingShape shape) {
+// discs, but not at the cost of the text in them or, if `is_squeezed`, of a label.
+float SpacingOf(const RingLayout& ring, const RingSpec& spec, RingShape shape, bool is_squeezed) {
     const float r = ring.node_radius;
     if (r > ReadableRadius(spec) * 1.01F) return 4 * r;
     // On a phone, only the smallest disc that holds a role is worth a shorter link.
-    if (IsCramped(spec) && shape == RingShape::kCircle)
-        return (std::abs(r / (kFullDetailRadiusMin * spec.scale) - 1.03F) < 0.03F ? 3.1F : 3.6F) *
-               r;
+    const float size = r / (kFullDetailRadiusMin * spec.scale);
+    const bool just_holds_role = size >= 1 && size < 1.06F;
+    if (spec.card_column_width > 0 && !is_squeezed)
+        return just_holds_role ? 3.6F * r : Clamp(2 * r + 62 * spec.scale, 3.6F * r, 4.2F * r);
+    if (spec.card_column_width > 0 || (IsCramped(spec) && shape == RingShape::kCircle))
+        return (just_holds_role ? 3.1F : 3.6F) * r;
     const float tight_radius =
         std::max(1.15F * kFullDetailRadiusMin * spec.scale,
                  spec.is_projected ? 1.06F * kRadiusForFont * spec.min_font_size : 0);
@@ -140,7 +143,7 @@ bool PlaceServers(RingLayout& ring, const RingSpec& spec, RingShape shape, Vec2 
                   Vec2 shift = {}) {
     constexpr float kStretchMax = 4;
     const float r = ring.node_radius;
-    const float spacing = SpacingOf(ring, spec, shape);
+    const float spacing = SpacingOf(ring, spec, shape, squeeze != Vec2{});
     const Rect bounds{ring.area.min, ring.area.max - Vec2{spec.card_column_width, 0}};
     // A slide is so low that any more than the room for its areas would cost roles and labels.
     const float padding = spec.is_projected && spec.voter_sets.empty()
@@ -194,7 +197,11 @@ RingShape PlaceLargestServers(RingLayout& ring, const RingSpec& spec) {
                              2 * readable_radius);
         while (true) {
             SetRadius(ring, radius, spec);
-            if (PlaceServers(ring, spec, shape)) return true;
+            // On a phone, large discs in a flat ellipse would stand almost in a row.
+            const bool is_too_flat = spec.card_column_width > 0 && shape == RingShape::kEllipse &&
+                                     radius > 0.165F * side &&
+                                     radius > 1.06F * kCompactDetailRadiusMin * spec.scale;
+            if (!is_too_flat && PlaceServers(ring, spec, shape)) return true;
             radius = radius > readable_radius ? std::max(radius * 0.95F, readable_radius)
                                               : radius * 0.95F;
             if (radius < min_radius) return false;
@@ -462,7 +469,17 @@ class LabelPlacer {
     }
 
   private:
+    // On a phone, a label on a cut would be among the messages that stop there. It then stands
+    // outside the ring if it can, even if its line has to cross the cut.
     std::optional<Rect> Place(const LabelSpec& label) {
+        const bool seeks_outside = !avoids_links_ && IsCramped(spec_) && !ring_.cuts.empty();
+        const std::optional<Rect> box =
+            PlaceOff(seeks_outside ? SegmentsOfCuts(ring_) : Segments(), label);
+        return box || !seeks_outside ? box : PlaceOff({}, label);
+    }
+
+    // Returns the nearest free place. If there are `cuts`, it touches neither them nor a link.
+    std::optional<Rect> PlaceOff(const Segments& cuts, const LabelSpec& label) {
         constexpr int kDirections = 24;
         const bool is_caption = label.kind == LabelSpec::Kind::kCaption;
         const Vec2 node = ring_.node_centers[label.server_slot];
@@ -487,6 +504,8 @@ class LabelPlacer {
                                        Clamp(3 * direction.y, -1.0F, 1.0F) * half.y});
                 const Rect box{center - half, center + half};
                 if (!IsFree(ring_, box) || !IsUnambiguous(label.server_slot, box, is_caption))
+                    continue;
+                if (!cuts.empty() && (IsCutOff(cuts, box, center) || LiesOnLink(ring_, spec_, box)))
                     continue;
                 if (!is_caption) lines_.emplace_back(node, NearestIn(box, node));
                 return box;
@@ -727,7 +746,7 @@ bool IsFree(const RingLayout& ring, const Rect& box) {
                 box.Inset(-0.4F * ring.label_font_size).Contains(letter));
     };
     return ring.area.Contains(box.min) && ring.area.Contains(box.max) &&
-           !ring.hyperlink_area.Overlaps(box) &&
+           !ring.hyperlink_area.Overlaps(box) && !ring.card_box.Overlaps(box.Inset(-2)) &&
            std::ranges::none_of(ring.label_boxes, covers_label) &&
            std::ranges::none_of(ring.node_centers, covers_server);
 }
@@ -802,18 +821,64 @@ void PlaceAreas(RingLayout& ring, const RingSpec& spec) {
     }
 }
 
+float ApparentDistance(const RingLayout& ring, Vec2 point, const Rect& box) {
+    const Vec2 end = NearestIn(box, point);
+    const bool is_behind_server = std::ranges::any_of(ring.node_centers, [&](Vec2 server) {
+        const float distance = DistanceToSegment(server, point, end);
+        return distance < std::min(ring.node_radius, Distance(server, point) - 1);
+    });
+    return Distance(point, end) + (is_behind_server ? 2 * ring.node_radius : 0);
+}
+
 std::optional<Rect> FreePlaceNear(const RingLayout& ring, const RingSpec& spec, Vec2 size,
                                   Vec2 point, const Rect& avoided) {
     const Segments cuts = SegmentsOfCuts(ring);
     return CheapestPlace(ring.area, size, [&](const Rect& box, float best_cost) {
-        const float cost =
-            Distance(point, NearestIn(box, point)) + Distance(point, box.center()) / 4;
+        const float cost = ApparentDistance(ring, point, box) + Distance(point, box.center()) / 4;
         if (cost >= best_cost || box.Overlaps(avoided) || !IsFree(ring, box)) return kNoPlace;
         if (spec.server_count <= kCurvedLinkServersMax &&
             LiesOnLink(ring, spec, box.Inset(-ring.node_radius / 2)))
             return kNoPlace;
         return cost + (IsCutOff(cuts, box, box.center()) ? ring.area.height() : 0);
     });
+}
+
+std::vector<Vec2> SpreadBoxes(const RingLayout& ring, std::span<const Rect> boxes,
+                              std::span<const Rect> texts) {
+    constexpr int kRounds = 12;
+    constexpr float kGap = 2;
+    // Returns how far `a` must move, straight away from the center of `b`, to leave it.
+    const auto way_out = [](const Rect& a, const Rect& b) {
+        // The addend parts boxes that coincide.
+        const Vec2 apart = a.center() - b.center() + Vec2{0.02F, 0.01F};
+        const float share =
+            std::max({std::abs(apart.x) / ((a.width() + b.width()) / 2 + kGap),
+                      std::abs(apart.y) / ((a.height() + b.height()) / 2 + kGap), 1e-4F});
+        return apart * (1 / std::min(share, 1.0F) - 1);
+    };
+    std::vector<Vec2> offsets(boxes.size());
+    const auto box_at = [&](std::size_t i) {
+        return Rect{boxes[i].min + offsets[i], boxes[i].max + offsets[i]};
+    };
+    for (int round = 0; round < kRounds; ++round) {
+        for (std::size_t i = 0; i < boxes.size(); ++i) {
+            for (std::size_t other = 0; other < i; ++other) {
+                const Vec2 push = way_out(box_at(i), box_at(other)) * 0.5F;
+                offsets[i] = offsets[i] + push;
+                offsets[other] = offsets[other] - push;
+            }
+        }
+        for (std::size_t i = 0; i < boxes.size(); ++i) {
+            for (const Rect& text : texts) offsets[i] = offsets[i] + way_out(box_at(i), text);
+            for (const Vec2 server : ring.node_centers) {
+                const Vec2 away = NearestIn(box_at(i), server) - server;
+                const float distance = Distance({}, away);
+                if (distance > 0 && distance < ring.node_radius + kGap)
+                    offsets[i] = offsets[i] + away * ((ring.node_radius + kGap) / distance - 1);
+            }
+        }
+    }
+    return offsets;
 }
 
 void MoveServer(RingLayout& ring, Slot slot, Vec2 to) {

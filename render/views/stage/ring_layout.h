@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -79,6 +80,7 @@ struct RingLayout {
     // slot.
     std::vector<std::vector<Outline>> areas{};
     Rect hyperlink_area{};  // As in the spec.
+    Rect card_box{};        // The card of a message, if the labels have to make way for it.
 };
 
 // Makes the servers as large, and as far apart, as the lasting labels allow. Captions, clients and
@@ -100,9 +102,16 @@ struct RingLayout {
 void PlaceCuts(RingLayout& ring, const RingSpec& spec);
 // Sets the areas of `ring`, which has its cuts. Sides get areas only if each has one of its own.
 void PlaceAreas(RingLayout& ring, const RingSpec& spec);
+// Returns the distance from `point` to `box`, plus a detour if a server stands between them.
+[[nodiscard]] float ApparentDistance(const RingLayout& ring, Vec2 point, const Rect& box);
 // Returns the free place of `size` that is nearest to `point`, off the links and outside `avoided`.
 [[nodiscard]] std::optional<Rect> FreePlaceNear(const RingLayout& ring, const RingSpec& spec,
                                                 Vec2 size, Vec2 point, const Rect& avoided);
+
+// Returns for each of `boxes` a short offset that takes it off the others, the servers and `texts`,
+// as far as there is room.
+[[nodiscard]] std::vector<Vec2> SpreadBoxes(const RingLayout& ring, std::span<const Rect> boxes,
+                                            std::span<const Rect> texts);
 
 // Moves server `slot` to `to`, or as close to it as the area allows.
 void MoveServer(RingLayout& ring, Slot slot, Vec2 to);

@@ -9,6 +9,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/large_text.h"
+#include "render/views/course/lesson.h"
 #include "render/views/stage/ring_labels.h"
 #include "render/views/views.h"
 
@@ -200,8 +201,9 @@ StageAreas StageAreasOf(const View& view, const Rect& area) {
     areas.hyperlink_area = {body_area.max - Vec2{margin + links_width, margin + 2.5F * font_size},
                             body_area.max - Vec2{margin, margin}};
     // A wide stage has room to spare at its sides, unless every server has a card.
-    const bool has_state_cards =
-        view.Shows(raft::sim::ScreenPart::kValues) || view.Shows(raft::sim::ScreenPart::kDisks);
+    const bool has_value_cards =
+        view.Shows(raft::sim::ScreenPart::kValues) && !LogsShowStateMachines(view);
+    const bool has_state_cards = has_value_cards || view.Shows(raft::sim::ScreenPart::kDisks);
     if (const float side_column_width = 17 * font_size;
         !has_state_cards && body_area.width() - 2 * side_column_width > 1.4F * body_area.height()) {
         areas.cluster_area = {body_area.min + Vec2{side_column_width, 0},
@@ -211,10 +213,14 @@ StageAreas StageAreasOf(const View& view, const Rect& area) {
             {areas.cluster_area.min.x, body_area.max.y - margin}};
         return areas;
     }
-    // A strip below the cluster would flatten the ring on a phone.
-    if (!has_state_cards && view.figure_panel == nullptr && !IsProjected(view) &&
-        !(view.InLesson() && LayOutLargeText(view)) && body_area.height() < 19 * font_size &&
-        body_area.width() > 24 * font_size) {
+    // A strip below the cluster would flatten the ring on a phone. The cards of a lesson's disks
+    // need that height even in a taller picture.
+    const bool is_low = has_state_cards
+                            ? view.InLesson() && HasPhoneWidth(view) && !has_value_cards &&
+                                  body_area.height() < 24 * font_size
+                            : body_area.height() < 19 * font_size;
+    if (is_low && view.figure_panel == nullptr && !IsProjected(view) &&
+        !(view.InLesson() && LayOutLargeText(view)) && body_area.width() > 24 * font_size) {
         areas.has_card_column = true;
         areas.cluster_area = body_area;
         // The second link is for the sandbox.

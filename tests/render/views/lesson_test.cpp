@@ -222,9 +222,9 @@ TEST_CASE("lesson: a client's card lists only its latest acknowledged write of e
         "put x 1 to S1 as C1\nrun 200ms\nput y 5 to S1 as C1\nrun 200ms\n"
         "put x 2 to S1 as C1\nrun 200ms\n");
     lesson.Show();
-    CHECK(lesson.ShowsText("put x 2"));
-    CHECK(lesson.ShowsText("put y 5"));
-    CHECK_FALSE(lesson.ShowsText("put x 1"));
+    CHECK(lesson.ShowsText("write x=2"));
+    CHECK(lesson.ShowsText("write y=5"));
+    CHECK_FALSE(lesson.ShowsText("write x=1"));
 }
 
 TEST_CASE("lesson: a read of an absent key shows \"none\"") {
