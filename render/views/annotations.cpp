@@ -856,7 +856,7 @@ std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList
 }
 
 void DrawAnnotated(const View& view, const std::function<void(const View&)>& draw) {
-    view.ViewState<PictureBoxes>().notes.clear();
+    view.ViewState<PictureBoxes>() = {};
     if (view.app_state.annotations.empty()) return draw(view);
     ImguiCanvas measuring_canvas(*ImGui::GetWindowDrawList(), view.fonts);
     DisplayList display_list(measuring_canvas);
@@ -889,7 +889,7 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
     }
     for (const Annotation& annotation : annotations) panel.annotations.push_back(&annotation);
     Theme theme = PictureTheme(view);
-    theme.font_size.tiny = theme.font_size.large;
+    theme.font_size.tiny = HasPhoneWidth(view) ? theme.font_size.small : theme.font_size.large;
     // In a lesson, a note names the subject of the page, so it is as large as the page's text.
     if (view.InLesson() && !LayOutLargeText(view) &&
         ImGui::GetIO().DisplaySize.x >= 1000 * theme.scale) {

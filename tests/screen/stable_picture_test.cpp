@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -54,8 +55,13 @@ std::vector<int> RowOrder(const FrameText& frame) {
     return numbers;
 }
 
+// Returns whether two servers overlap, or a label passes over one.
 bool HasOverlap(const views::RingLayout& ring) {
     for (std::size_t a = 0; a < ring.node_centers.size(); ++a) {
+        for (const std::optional<render::Rect>& label : ring.label_boxes) {
+            if (label && Distance(ring.node_centers[a], label->center()) < ring.node_radius)
+                return true;
+        }
         for (std::size_t b = 0; b < a; ++b) {
             if (Distance(ring.node_centers[a], ring.node_centers[b]) < 2 * ring.node_radius)
                 return true;
@@ -186,22 +192,29 @@ class Reader {
 std::vector<std::string> OmissionsOf(const raft::sim::Cluster& cluster) {
     const FrameText frame = ReadFrameText();
     std::vector<std::string> faults;
-    const auto shows = [&](std::string_view panel_id, std::string_view part) {
+    const auto count = [&](std::string_view panel_id, std::string_view part) {
         std::string text;
         for (const DrawnWord& word : WordsIn(frame, panel_id)) text += word.text;
-        return text.find(part) != std::string::npos;
+        int found = 0;
+        for (auto at = text.find(part); at != std::string::npos; at = text.find(part, at + 1))
+            found += 1;
+        return found;
     };
-    if (shows("###stage", "omitted") || shows("###stage", "省略"))
+    if (count("###stage", "omitted") + count("###stage", "省略") > 0)
         faults.emplace_back("a label is omitted");
-    if (shows("###lesson-bar", "…")) faults.emplace_back("the title is cut off");
+    if (count("###lesson-bar", "…") > 0) faults.emplace_back("the title is cut off");
+    if (count("###log-rows", "S1") == 0) return faults;
+    std::map<std::string, int> copies;
     for (const raft::sim::Server& server : cluster.servers()) {
         const raft::Log& log = server.node().log();
         for (raft::Index index = log.first_index(); index <= log.last_index(); ++index) {
-            const std::string command = raft::sim::PrintEntryContent(log.At(index));
-            if (log.At(index).command() != nullptr && shows("###log-rows", "S1") &&
-                !shows("###log-rows", command))
-                faults.push_back(command + " is not in the logs");
+            if (log.At(index).command() != nullptr)
+                copies[raft::sim::PrintEntryContent(log.At(index))] += 1;
         }
+    }
+    for (const auto& [command, copy_count] : copies) {
+        if (count("###log-rows", command) < copy_count)
+            faults.push_back(command + " is not in the logs");
     }
     return faults;
 }
@@ -254,6 +267,7 @@ TEST_CASE("stable picture: on a phone, a core lesson hides nothing, at rest or o
             report(OmissionsOf(session.cluster()), ", page ");
             report(OverlapsOf(ui), ", page ");
             const Narration narration = session.narration();
+            REQUIRE(narration.visible_parts);
             if (std::ranges::count(*narration.visible_parts, ScreenPart::kRing) > 0 &&
                 !narration.played_server && !ShowsRing(ui))
                 report({"the cluster is missing"}, ", page ");
@@ -273,6 +287,24 @@ TEST_CASE("stable picture: rows and servers keep their places, and a new example
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         CAPTURE(scenario.id);
         Reader(scenario.id, {1280, 720}).ReadAll();
+    }
+}
+
+TEST_CASE("stable picture: on a phone, the heading of a side does not slide through the ring") {
+    session::Session session(session::LoadScript("lesson-03-terms").value());
+    views::UiState ui;
+    InputDriver driver(session, ui, {390, 664});
+    for (std::size_t page = 1; page <= 8; ++page) {
+        CAPTURE(page);
+        session.GoToPage(page);
+        for (int i = 0; i < 5; ++i) driver.DrawFrame(100 * kMillisecond);
+        session.Apply(views::NarratorRequest{});
+        bool has_overlap = false;
+        for (int i = 0; i < 100; ++i) {
+            driver.DrawFrame(30 * kMillisecond);
+            has_overlap = has_overlap || HasOverlap(views::LastRingLayout(ui));
+        }
+        CHECK_FALSE(has_overlap);
     }
 }
 

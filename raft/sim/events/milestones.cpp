@@ -50,7 +50,6 @@ LocalizedText EntriesByIndex(Index first, Index last) {
                : FormatText(_("entries {first} to {last}"), {{"first", first}, {"last", last}});
 }
 
-// Returns the write as a log cell shows it: "x=1".
 LocalizedText DescribeLink(const MsgId& text, const Cut& cut) {
     return FormatText(
         text, {{"from", PrintEnd(cut.from, cut.client)}, {"to", PrintEnd(cut.to, cut.client)}});

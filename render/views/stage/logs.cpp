@@ -1072,6 +1072,14 @@ class LogsWindow {
         row.top_left.x += shift;
     }
 
+    // Returns the width that is wanted after the logs: for their notes, or for the names of groups.
+    [[nodiscard]] float WantedNoteWidth(Canvas& canvas) const {
+        if (!layout_.shows_notes && view_.InLesson() && HasPhoneWidth(view_))
+            return 8.5F * layout_.font_size;
+        if (!view_.Shows(Part::kCommit) && !view_.Shows(Part::kVotes)) return 0;
+        return LogNoteWidth(view_, canvas, layout_.font_size) + layout_.font_size / 3;
+    }
+
     // Without a grid, widens the columns until they fill the width or are much wider than high. If
     // they do not fit, the oldest are folded.
     void LayOutColumns(Canvas& canvas) {
@@ -1090,11 +1098,7 @@ class LogsWindow {
         const float needed_width =
             std::max({shows_all ? count * 22 * theme_.scale : 0, HasGrid() ? 5 * legible_pitch : 0,
                       commands_width * 0.85F <= available ? commands_width : 0});
-        const float note_width =
-            view_.Shows(Part::kCommit) || view_.Shows(Part::kVotes)
-                ? Clamp(available - needed_width, 0.0F,
-                        LogNoteWidth(view_, canvas, layout_.font_size) + layout_.font_size / 3)
-                : 0;
+        const float note_width = Clamp(available - needed_width, 0.0F, WantedNoteWidth(canvas));
         available -= note_width;
         // A drawing may have any terms, and so has no runs of them to summarize.
         if (!shows_all && count * legible_pitch > available && !view_.cluster.is_draw_only()) {

@@ -185,17 +185,12 @@ void AddLostMessages(const View& view, std::vector<ShownMessage>& messages) {
     const FigurePanel* const panel = view.figure_panel;
     const bool shows_losses =
         panel == nullptr || !panel->hides_focus || !panel->annotations.empty();
-    std::set<std::pair<NodeId, NodeId>> cut_links;
     for (auto loss = losses.rbegin();
          shows_losses && loss != losses.rend() && now - loss->at <= fade_duration; ++loss) {
         const auto& event = loss->message;
         const float loss_fraction =
             event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldFraction;
         const bool link_is_cut = event.loss_reason == raft::sim::LossReason::kCut;
-        // All that a cut stops lie in one place, so the latest stands for them.
-        if (link_is_cut && !cut_links.emplace(event.message.from, event.message.to).second &&
-            panel == nullptr)
-            continue;
         // Stop short of the receiver, where the cross could be mistaken for the server's own.
         messages.push_back(
             {.message = &event.message,
@@ -253,6 +248,13 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
                             .raw_fields = focused_event->raw_fields.get()});
     std::erase_if(messages, [&](const ShownMessage& one) {
         return IsHidden(view, raft::TypeOf(*one.message), one.message->from, one.message->to);
+    });
+    // All that a cut has stopped on one link lie in one place, so the latest stands for them.
+    std::set<std::pair<NodeId, NodeId>> cut_links;
+    std::erase_if(messages, [&](const ShownMessage& one) {
+        const bool is_focused = focused_event != nullptr && focused_event->id == one.id;
+        return one.has_ended && one.link_is_cut && view.figure_panel == nullptr && !is_focused &&
+               !cut_links.emplace(one.from(), one.to()).second;
     });
     std::stable_partition(messages.begin(), messages.end(),
                           [](const ShownMessage& one) { return IsRoutine(*one.message); });
@@ -411,6 +413,11 @@ class Ring {
         DrawRequestedLink();
         const ShownMessage* const described =
             focused != nullptr && focused->message != nullptr ? focused : nullptr;
+        boxes_.labels.clear();
+        boxes_.messages.clear();
+        const std::optional<MessageCard> card =
+            described != nullptr ? std::optional(PlaceCard(*described)) : std::nullopt;
+        if (card) SpreadMessages(view_.ViewState<PlacedCard>().box);
         if (described != nullptr) DrawPath(*described);
         for (const ShownLink& link : links) DrawLinkSign(link);
         if (ui_.cut_drag) {
@@ -419,11 +426,6 @@ class Ring {
                                  {theme_.alarm.WithAlpha(0.75F), theme_.normal_stroke * 1.4F});
             }
         }
-        boxes_.labels.clear();
-        boxes_.messages.clear();
-        const std::optional<MessageCard> card =
-            described != nullptr ? std::optional(PlaceCard(*described)) : std::nullopt;
-        if (card) SpreadMessages(view_.ViewState<PlacedCard>().box);
         DrawLabels();
         DrawServers();
         DrawSideBadges();
@@ -770,7 +772,8 @@ class Ring {
             ring_layout_.detail_level != DetailLevel::kSmall && view_.figure_panel == nullptr)
             reserved.max.x -= canvas_.MeasureText(OmissionText(10), OmissionStyle()).x;
         // The card stays in place while its message moves.
-        const Vec2 anchor = fate == kDelivered ? PlaceOf(one).center : PointOn(LaneOf(one), 0.5F);
+        const Vec2 anchor =
+            fate == kDelivered ? PlaceOf(one).center - one.offset : PointOn(LaneOf(one), 0.5F);
         const Vec2 reserved_size = reserved.max - reserved.min;
         const MessageCard card = lay_out(reserved_size);
         const PlacedCard::Key key{one.id,
@@ -804,7 +807,9 @@ class Ring {
                 distance = ApparentDistance(ring_layout_, anchor, *place);
                 placed = {key, max_size, *place};
             }
-            if (distance == std::numeric_limits<float>::max()) ClearPlaceForCard(placed, lay_out);
+            // In the sandbox, labels would jump with every event, and away from their buttons.
+            if (distance == std::numeric_limits<float>::max() && view_.InLesson())
+                ClearPlaceForCard(placed, lay_out);
         }
         if (placed.label_boxes) ring_layout_.label_boxes = *placed.label_boxes;
         return placed.max_size == reserved_size ? card : lay_out(placed.max_size);
@@ -1282,7 +1287,7 @@ class Ring {
     // A lesson stops time, so a message that passes another would hide it for a whole page.
     void SpreadMessages(const std::optional<Rect>& card) {
         constexpr std::size_t kSpreadMax = 24;
-        if (!view_.InLesson() || view_.figure_panel != nullptr ||
+        if (!view_.InLesson() || view_.OnSlide() || view_.figure_panel != nullptr ||
             shown_messages_.size() > kSpreadMax)
             return;
         std::vector<Rect> boxes;

@@ -150,6 +150,8 @@ RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
     }
     PlaceCuts(ring, motion.spec);
     if (servers_move) PlaceAreas(ring, motion.spec);
+    // If the picture moves as a whole, the servers and their labels start outside its new area.
+    const Rect bounds = servers_move ? Union(from.area, ring.area) : ring.area;
     for (std::size_t i = 0; i < ring.label_boxes.size(); ++i) {
         if (!ring.label_boxes[i]) continue;
         // A new label moves with its server.
@@ -158,13 +160,15 @@ RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
             ring.node_centers[server] - motion.target_layout.node_centers[server];
         const Rect to = *ring.label_boxes[i];
         const Vec2 half = (to.max - to.min) * 0.5F;
-        // A label that changes sides jumps, because it would otherwise pass through its server.
+        // A label that changes sides jumps, because it would otherwise pass through a server.
+        const auto is_in_the_way = [&](Vec2 center) {
+            return DistanceToSegment(center, from.label_boxes[i]->center(), to.center()) <=
+                   ring.node_radius + half.y;
+        };
         const bool slides =
-            from.label_boxes[i] &&
-            DistanceToSegment(ring.node_centers[server], from.label_boxes[i]->center(),
-                              to.center()) > ring.node_radius + half.y;
+            from.label_boxes[i] && std::ranges::none_of(ring.node_centers, is_in_the_way);
         const Vec2 center =
-            NearestIn({ring.area.min + half, ring.area.max - half},
+            NearestIn({bounds.min + half, bounds.max - half},
                       slides ? Lerp(from.label_boxes[i]->center(), to.center(), fraction)
                              : to.center() + remaining_offset);
         ring.label_boxes[i] = Rect{center - half, center + half};

@@ -12,6 +12,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
+#include "render/views/course/lesson.h"
 #include "render/views/log_row.h"
 #include "render/views/views.h"
 #include "tests/render/find_item.h"
@@ -548,6 +549,19 @@ TEST_CASE("ring: every message in flight is drawn, and stops before a cut") {
         if (ring.cuts.empty())
             CHECK(Distance(symbol, ring.node_centers[0]) < Distance(symbol, ring.node_centers[1]));
     }
+}
+
+TEST_CASE("ring: of the messages that a cut has stopped on one link, only the latest is drawn") {
+    HeadlessScreen screen;
+    screen.app_state.speed = 1000;  // Losses stay visible for 900 ms of playback.
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\ncut S1 S2\nrun 120ms\n");
+    REQUIRE(screen.story.lost_messages().size() >= 2);
+    screen.app_state.focused_event = nullptr;
+    RecordingCanvas paper;
+    RingLayout ring;
+    Record(screen, paper, ring);
+    CHECK(screen.ui.view_state.Of<PictureBoxes>().messages.size() ==
+          screen.history.cluster().network().size() + 1);
 }
 
 TEST_CASE("ring: a client shows its request, its retries, its result and a stale read") {
