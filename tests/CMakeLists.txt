@@ -71,6 +71,7 @@ function(raftarium_test_program name folder)
     raftarium_test(${folder} COMMAND ${name}_tests LABELS ${labels} TIMEOUT 900)
 endfunction()
 
+raftarium_test_program(base raft/base CORE LIBRARIES raft_base)
 raftarium_test_program(protocol raft/protocol CORE LIBRARIES raft_protocol)
 raftarium_test_program(sim raft/sim CORE LIBRARIES raft_verify)
 raftarium_test_program(verify raft/verify CORE LIBRARIES raft_verify)
@@ -121,7 +122,7 @@ if(TARGET raftarium)
             set_tests_properties(${name} PROPERTIES COST 100)
         endif()
         # With `tests/run --full` these take much longer.
-        if(name MATCHES "^(raft/protocol/mutations|app/blackbox/.*|lint/clang_tidy|.*/plain_cmake)$")
+        if(name MATCHES "^(raft/protocol/mutations|app/lab_tester/.*|lint/clang_tidy|.*/plain_cmake)$")
             set_tests_properties(${name} PROPERTIES TIMEOUT 7200)
         endif()
         # Browsers start early, and one at a time, because each runs many processes.

@@ -15,8 +15,8 @@
 #include "app/session/scenarios.h"
 #include "raft/base/text.h"
 #include "raft/protocol/bugs.h"
-#include "render/views/screen.h"
-#include "render/views/views.h"
+#include "render/screen/screen.h"
+#include "render/state/views.h"
 #include "render/widgets/theme.h"
 
 namespace app::cli {

@@ -26,7 +26,7 @@
 #include "app/session/session_file.h"
 #include "raft/base/text.h"
 #include "raft/course/choices.h"
-#include "raft/sim/events/story.h"
+#include "raft/sim/events/recent_events.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/token_reader.h"

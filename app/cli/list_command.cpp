@@ -15,8 +15,8 @@
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/sim/events/translator.h"
-#include "render/views/course/search.h"
-#include "render/views/screen.h"
+#include "render/course/search.h"
+#include "render/screen/screen.h"
 
 namespace app::cli {
 

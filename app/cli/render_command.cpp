@@ -27,7 +27,7 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/why_not_command.h"
-#include "render/views/screen.h"
+#include "render/screen/screen.h"
 
 namespace app::cli {
 
@@ -61,7 +61,7 @@ optional offset (election:2-10ms). An election lasts from its first candidate to
 {options}
 
 A video shows a caption, the main view and the dock. It shows the whole window if --panel opens the
-story or the inspector. The captions are the script's texts or, without texts or with a time range
+Events or Server tab. The captions are the script's texts or, without texts or with a time range
 or a pace, the main events. The same arguments always produce the same image.
 
 Exit status: 0 success, 1 the script failed (only a new file is written), 2 usage or I/O error.
@@ -119,16 +119,18 @@ std::optional<raft::course::Target> ServerNamed(const std::string& name,
     return std::nullopt;
 }
 
-// Parses "story=off".
+// Parses "caption=off".
 std::optional<PanelSwitch> ParsePanel(const std::string& text) {
     using views::UiState;
     constexpr std::pair<std::string_view, bool UiState::*> kPanels[] = {
         {"dock", &UiState::side_panels_open},      {"caption", &UiState::caption_open},
         {"values", &UiState::show_state_machines}, {"disks", &UiState::show_disks},
         {"events", &UiState::lists_events},        {"everything", &UiState::shows_minor_events}};
-    for (const std::string name : {"story", "inspector"}) {
+    // Users' `render` lines may have the last two names.
+    for (const std::string name : {"events-tab", "server-tab", "story", "inspector"}) {
         if (text != name + "=on" && text != name + "=off") continue;
-        return PanelSwitch{nullptr, text.ends_with("=on"), *views::FindViewById(name)};
+        const auto tab = views::FindViewById(name.substr(0, name.find('-')));
+        return PanelSwitch{nullptr, text.ends_with("=on"), tab};
     }
     if (text == "legend=on" || text == "legend=off")
         return PanelSwitch{.should_open = text.ends_with("=on"), .dialog = views::Dialog::kLegend};
@@ -185,8 +187,8 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
         "--panel",
         ValueSyntax<PanelSwitch>{"NAME=on|off", ParsePanel,
                                  _("dock, caption, legend, values, disks, events, everything, "
-                                   "story or inspector, with =on or =off"),
-                                 "story=off"},
+                                   "events-tab or server-tab, with =on or =off"),
+                                 "caption=off"},
         options.panel_switches,
         _("Show or hide a part (repeatable): dock (the side panel), caption, legend, "
           "values (state machines), disks, events (instead of milestones) or everything (also "
@@ -294,7 +296,7 @@ std::optional<Error> CheckFigureFlags(const CommandLine& args, const RenderOptio
     const bool has_time_range =
         args.HasFlag("--from") || (args.HasFlag("--to") && args.HasFlag("--at"));
     if (has_time_range && std::ranges::none_of(options.figure->views, views::HasTimeAxis))
-        return Error{_("a time range applies only to the views diagram, clients and story")};
+        return Error{_("a time range applies only to the views diagram, clients and events")};
     return args.Conflict("--page", "--to");
 }
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "app/cli/common_flags.h"
-#include "render/views/export_options.h"
+#include "render/state/export_options.h"
 
 namespace app::cli {
 

@@ -13,7 +13,7 @@
 #include "raft/json_trace/trace_replay.h"
 #include "raft/json_trace/trace_report.h"
 #include "raft/sim/cluster/property_verdict.h"
-#include "raft/sim/events/story.h"
+#include "raft/sim/events/recent_events.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/events/why_not.h"
 #include "raft/sim/history/script_runner.h"
@@ -69,7 +69,7 @@ struct RunOptions {
 };
 
 // "   412.6 ms  S3 became leader of term 4."
-std::string StoryLine(const raft::sim::Event& event, const raft::sim::Translator& translator) {
+std::string EventLine(const raft::sim::Event& event, const raft::sim::Translator& translator) {
     constexpr std::size_t kTimeWidth = 11;
     std::string time = raft::sim::TimeText(event.at);
     if (time.size() < kTimeWidth) time.insert(0, kTimeWidth - time.size(), ' ');
@@ -89,7 +89,7 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
         if (options.json) {
             text += ToJsonLine(session::EventJson(event)) + "\n";
         } else if (options.print_all_events || raft::sim::IsMajorEvent(event)) {
-            text += StoryLine(event, translator) + "\n";
+            text += EventLine(event, translator) + "\n";
         }
     }
     history.ClearEvents();

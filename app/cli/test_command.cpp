@@ -2,10 +2,10 @@
 #include <map>
 #include <mutex>
 
-#include "app/blackbox/lab_report.h"
 #include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
+#include "app/lab_tester/lab_report.h"
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/terminal.h"
@@ -47,15 +47,15 @@ Examples:
 
 struct TestCommandOptions {
     std::string lab_folder{};
-    std::optional<blackbox::TestStage> stage{};  // Default: all stages, in order.
+    std::optional<lab_tester::TestStage> stage{};  // Default: all stages, in order.
     std::string replay_path{};   // A file whose steps are run instead of random seeds.
     CampaignOptions campaign{};  // The seeds to run at each stage.
 };
 
 // Returns a failure as --json prints it, with the report's "text" and the "script".
-Json FailureJson(const blackbox::LabFinding& finding, Language language) {
-    const blackbox::LabReport report = ReportLabFinding(finding, language);
-    const blackbox::LabPlan& plan = finding.run.plan;
+Json FailureJson(const lab_tester::LabFinding& finding, Language language) {
+    const lab_tester::LabReport report = ReportLabFinding(finding, language);
+    const lab_tester::LabPlan& plan = finding.run.plan;
     const std::string script = raft::json_trace::ScriptOfJsonTrace(report.json_trace) +
                                "\n# For raftarium test --replay:\n" + LabPlanText(plan);
     return {{"kind", "failure"},
@@ -72,18 +72,18 @@ Json FailureJson(const blackbox::LabFinding& finding, Language language) {
 }
 
 // Returns the plan that the saved failure in `path` contains.
-Result<blackbox::LabPlan> ReadSavedPlan(const std::string& path) {
+Result<lab_tester::LabPlan> ReadSavedPlan(const std::string& path) {
     const auto text = ReadWholeFile(path);
     if (!text.ok()) return Error{text.error()};
-    return blackbox::ReadLabPlan(text.value());
+    return lab_tester::ReadLabPlan(text.value());
 }
 
 // Builds the solution while showing progress, and warns if its runs will not repeat.
-Result<blackbox::LabProgram> BuildSolution(const TestCommandOptions& options,
-                                           const TerminationSignals& signals) {
+Result<lab_tester::LabProgram> BuildSolution(const TestCommandOptions& options,
+                                             const TerminationSignals& signals) {
     const Language language = options.campaign.language;
     ProgressLine progress(!options.campaign.json_output);
-    auto program = blackbox::BuildLab(options.lab_folder, [&] {
+    auto program = lab_tester::BuildLab(options.lab_folder, [&] {
         progress.Update([&] {
             return _("Compiling. The first time, this takes up to a minute.").In(language);
         });
@@ -103,8 +103,8 @@ Result<blackbox::LabProgram> BuildSolution(const TestCommandOptions& options,
 // Runs all seeds of one stage, or replays one plan.
 class StageRunner {
   public:
-    StageRunner(const TestCommandOptions& options, const blackbox::LabProgram& program,
-                blackbox::TestStage stage, const TerminationSignals& signals)
+    StageRunner(const TestCommandOptions& options, const lab_tester::LabProgram& program,
+                lab_tester::TestStage stage, const TerminationSignals& signals)
         : options_(options),
           stage_(stage),
           runner_(options.campaign, signals),
@@ -122,7 +122,7 @@ class StageRunner {
         });
         return Finish();
     }
-    int Replay(const blackbox::LabPlan& plan) {
+    int Replay(const lab_tester::LabPlan& plan) {
         Examine(lab_.Replay(plan));
         return Finish();
     }
@@ -150,7 +150,7 @@ class StageRunner {
 
     // Counts a run and reports its failure, if any. Once the runner has stopped, runs in
     // progress are abandoned, so results are discarded.
-    void Examine(const blackbox::LabRun& run) {
+    void Examine(const lab_tester::LabRun& run) {
         constexpr std::uint64_t kUndecidedRunsToGiveUp = 4;
         const bool has_failed = !run.failure_kind().empty();
         const std::string undecided_text = LabNotice(run, "undecided", language_);
@@ -167,7 +167,7 @@ class StageRunner {
             [&] { return NameOf(stage_) + (": " + raft::sim::GroupDigits(totals_["runs"])); });
         if (!has_failed) return;
         lock.unlock();
-        const blackbox::LabFinding finding = is_replay() ? lab_.Trace(run) : lab_.Shrink(run);
+        const lab_tester::LabFinding finding = is_replay() ? lab_.Trace(run) : lab_.Shrink(run);
         const Json failure = FailureJson(finding, language_);
         lock.lock();
         if (runner_.stopped()) return;
@@ -258,7 +258,7 @@ class StageRunner {
                         sum("commits"),
                         sum("crashes"),
                         {"simulated", raft::sim::GroupDigits(totals_["milliseconds"] / 1000)},
-                        {"timings", blackbox::LabRunner::kReplayTimingSeedCount}})
+                        {"timings", lab_tester::LabRunner::kReplayTimingSeedCount}})
                 .In(language_) +
             "\n");
         if (runner_.ran_out_of_time()) {
@@ -277,9 +277,9 @@ class StageRunner {
     const TestCommandOptions& options_;
     const CampaignOptions& campaign_ = options_.campaign;
     Language language_ = campaign_.language;
-    blackbox::TestStage stage_;
+    lab_tester::TestStage stage_;
     SeedRunner runner_;
-    const blackbox::LabRunner lab_;
+    const lab_tester::LabRunner lab_;
 
     std::mutex mutex_{};  // Guards the members below, and the terminal.
     ProgressLine progress_{!campaign_.json_output};
@@ -296,10 +296,11 @@ class StageRunner {
 Result<int> TestMain(CommandLine& args) {
     TestCommandOptions options;
     options.campaign.last_seed = 500;
-    args.Add("--stage",
-             ValueSyntax<blackbox::TestStage>{"STAGE", blackbox::ParseTestStage,
-                                              _("elections, log, persistence or snapshots"), "log"},
-             options.stage, _("Run only this stage: elections, log, persistence or snapshots"));
+    args.Add(
+        "--stage",
+        ValueSyntax<lab_tester::TestStage>{"STAGE", lab_tester::ParseTestStage,
+                                           _("elections, log, persistence or snapshots"), "log"},
+        options.stage, _("Run only this stage: elections, log, persistence or snapshots"));
     args.Add("--replay", "FILE", options.replay_path, _("Repeat the steps of a saved failure"));
     options.campaign.AddTo(args,
                            _("Seeds to run per stage (default: 1..500, or unlimited with --time)"),
@@ -310,7 +311,7 @@ Result<int> TestMain(CommandLine& args) {
     if (const auto ready = options.campaign.Prepare(args, {options.replay_path}); !ready.ok())
         return Error{ready.error()};
 
-    std::optional<blackbox::LabPlan> saved_plan;
+    std::optional<lab_tester::LabPlan> saved_plan;
     if (!options.replay_path.empty()) {
         const auto plan = ReadSavedPlan(options.replay_path);
         if (!plan.ok()) return Error{plan.error()};
@@ -325,8 +326,8 @@ Result<int> TestMain(CommandLine& args) {
     if (saved_plan)
         return StageRunner(options, program.value(), saved_plan->stage, signals)
             .Replay(*saved_plan);
-    for (std::size_t i = 0; i < blackbox::kTestStageNames.size(); ++i) {
-        const auto stage = static_cast<blackbox::TestStage>(i);
+    for (std::size_t i = 0; i < lab_tester::kTestStageNames.size(); ++i) {
+        const auto stage = static_cast<lab_tester::TestStage>(i);
         if (options.stage && stage != options.stage) continue;
         const int code = StageRunner(options, program.value(), stage, signals).RunSeeds();
         if (code != 0) return code;

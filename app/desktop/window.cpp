@@ -35,7 +35,7 @@
 #include "imgui_impl_glfw.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
-#include "render/views/actions.h"
+#include "render/actions/actions.h"
 
 // Dear ImGui's GLFW backend exports this function, but does not declare it in its header.
 // NOLINTNEXTLINE(readability-identifier-naming)

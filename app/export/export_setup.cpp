@@ -8,8 +8,8 @@
 
 #include "app/export/slides.h"
 #include "app/session/export_script.h"
-#include "render/views/layout.h"
-#include "render/views/screen.h"
+#include "render/screen/screen.h"
+#include "render/state/layout.h"
 #include "render/widgets/theme.h"
 
 namespace app::exports {
@@ -24,7 +24,7 @@ std::optional<views::ViewKind> RequestedTab(const views::ExportOptions& options)
     }
     if (options.selection.kind == raft::course::TargetKind::kNone && options.selected_name.empty())
         return std::nullopt;
-    return views::FindViewById("inspector");
+    return views::FindViewById("server");
 }
 
 // Enlarges the UI to the layout of a small window, since videos are read from far away.

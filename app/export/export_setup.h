@@ -5,8 +5,8 @@
 #include "app/export/figure.h"
 #include "app/os/result.h"
 #include "app/session/session.h"
-#include "render/views/export_options.h"
-#include "render/views/ui_state.h"
+#include "render/state/export_options.h"
+#include "render/state/ui_state.h"
 
 namespace app::exports {
 

@@ -17,10 +17,10 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/experiment/experiment_report.h"
-#include "render/views/annotations.h"
-#include "render/views/cluster_display.h"
-#include "render/views/pages/experiment_charts.h"
-#include "render/views/screen.h"
+#include "render/pages/experiment_charts.h"
+#include "render/picture/annotations.h"
+#include "render/picture/cluster_display.h"
+#include "render/screen/screen.h"
 #include "render/widgets/svg_canvas.h"
 
 namespace app::exports {
@@ -398,7 +398,7 @@ class FigureLayout {
         if (view == views::ViewById("terms")) return 110 + server_count * 20;
         if (view == views::ViewById("roles")) return 240 + server_count * 4;
         if (view == views::ViewById("clients")) return 210;
-        if (view == views::ViewById("inside")) return std::max(panel_width, 700.0F);
+        if (view == views::ViewById("internals")) return std::max(panel_width, 700.0F);
         if (view == views::ViewById("ring"))
             return panel_width * 0.85F + 55;  // With the message card.
         // Other views draw from the top, and the unused space is cropped.
@@ -454,7 +454,7 @@ class FigureLayout {
         }
         ui_.stage_view = view;
         // A slide is wider than it is high.
-        const bool use_half_height = drawing_slides_ && view == views::ViewById("inside");
+        const bool use_half_height = drawing_slides_ && view == views::ViewById("internals");
         // On a slide, the cluster has the scale of the logs, so that its text is as large.
         const bool use_slide_size = drawing_slides_ && view == views::ViewById("ring");
         if (use_slide_size) panel_width = slide_size_.x;

@@ -10,9 +10,9 @@
 
 #include "app/session/session.h"
 #include "app/session/time_spec.h"
-#include "render/views/export_options.h"
-#include "render/views/ui_state.h"
-#include "render/views/views.h"
+#include "render/state/export_options.h"
+#include "render/state/ui_state.h"
+#include "render/state/views.h"
 #include "render/widgets/display_list.h"
 
 namespace app::exports {

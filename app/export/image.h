@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/os/result.h"
-#include "render/views/export_options.h"
+#include "render/state/export_options.h"
 
 namespace app::exports {
 

@@ -5,7 +5,7 @@
 #include "app/export/figure_files.h"
 #include "app/session/frame.h"
 #include "imgui.h"
-#include "render/views/layout.h"
+#include "render/state/layout.h"
 
 namespace app::exports {
 

@@ -8,7 +8,7 @@
 #include "app/export/rasterizer.h"
 #include "app/session/platform.h"
 #include "app/session/session.h"
-#include "render/views/ui_state.h"
+#include "render/state/ui_state.h"
 
 namespace app::exports {
 

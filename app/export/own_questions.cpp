@@ -14,7 +14,7 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/lesson_commands.h"
-#include "render/views/annotations.h"
+#include "render/picture/annotations.h"
 
 namespace app::exports {
 

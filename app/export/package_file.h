@@ -5,7 +5,7 @@
 
 #include "app/os/result.h"
 #include "app/session/session.h"
-#include "render/views/intent.h"
+#include "render/state/intent.h"
 
 namespace app::exports {
 

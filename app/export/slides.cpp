@@ -23,7 +23,7 @@
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
-#include "render/views/screen.h"
+#include "render/screen/screen.h"
 
 namespace app::exports {
 
@@ -417,9 +417,10 @@ std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
                                           const session::LoadedScript& script) {
     constexpr views::ViewKind kRing = views::ViewById("ring");
     constexpr views::ViewKind kLogs = views::ViewById("logs");
-    if (script.dock_view_id == "inside") return {views::ViewById("inside")};
-    if (script.dock_view_id == "members") return {kRing, views::ViewById("members")};
-    if (script.dock_view_id == "clients") return {kRing, views::ViewById("clients")};
+    const auto tab = views::FindViewById(script.dock_view_id);
+    if (tab == views::ViewById("internals")) return {*tab};
+    if (tab == views::ViewById("members") || tab == views::ViewById("clients"))
+        return {kRing, *tab};
     // In a scenario about elections, the leader's no-op entry alone does not call for the logs.
     const bool ignores_noop_entry =
         IsBuiltinScenario(script) && !IsAbout(script, ScreenPart::kLogs);

@@ -11,7 +11,7 @@
 #include "app/export/figure.h"
 #include "app/session/parse_values.h"
 #include "app/session/scenarios.h"
-#include "render/views/course/slide.h"
+#include "render/course/slide.h"
 
 namespace app::exports {
 

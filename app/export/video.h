@@ -14,7 +14,7 @@
 #include "app/os/result.h"
 #include "app/session/session.h"
 #include "raft/base/job.h"
-#include "render/views/ui_state.h"
+#include "render/state/ui_state.h"
 
 namespace app::exports {
 

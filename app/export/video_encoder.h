@@ -11,7 +11,7 @@
 
 #include "app/export/image.h"
 #include "app/os/result.h"
-#include "render/views/export_options.h"
+#include "render/state/export_options.h"
 
 namespace app::exports {
 

@@ -16,8 +16,8 @@
 #include "app/session/session.h"
 #include "app/session/time_spec.h"
 #include "raft/sim/history/playback.h"
-#include "render/views/export_options.h"
-#include "render/views/ui_state.h"
+#include "render/state/export_options.h"
+#include "render/state/ui_state.h"
 
 namespace app::exports {
 

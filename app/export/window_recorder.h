@@ -8,7 +8,7 @@
 
 #include "app/export/video_encoder.h"
 #include "raft/sim/cluster/time.h"
-#include "render/views/ui_state.h"
+#include "render/state/ui_state.h"
 
 namespace app::exports {
 

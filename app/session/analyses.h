@@ -7,8 +7,8 @@
 #include "raft/verify/experiment/experiment_runner.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "raft/verify/reconstruct/reconstruction.h"
-#include "render/views/app_state.h"
-#include "render/views/ui_state.h"
+#include "render/state/app_state.h"
+#include "render/state/ui_state.h"
 
 namespace app::session {
 

@@ -148,8 +148,10 @@ class Document {
     [[nodiscard]] const raft::sim::ScriptRunner& runner() const { return runner_; }
     [[nodiscard]] UndoStack& undo_stack() { return undo_stack_; }
     [[nodiscard]] EventFeed& feed() { return feed_; }
-    [[nodiscard]] raft::sim::Story& story() { return feed_.story(); }
-    [[nodiscard]] const raft::sim::Story& story() const { return feed_.story(); }
+    [[nodiscard]] raft::sim::RecentEvents& recent_events() { return feed_.recent_events(); }
+    [[nodiscard]] const raft::sim::RecentEvents& recent_events() const {
+        return feed_.recent_events();
+    }
     // See `EventFeed::Find`.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) {
         return feed_.Find(history_, id);

@@ -78,7 +78,7 @@ void EventFeed::Sync(History& history, raft::sim::Notice& notice) {
         Rebuild(history, notice);
     } else {
         for (const Event& event : history.cluster().events()) UpdateNotice(event, notice);
-        story_.Add(history.cluster().events());
+        recent_events_.Add(history.cluster().events());
         phenomena_.Observe(history.cluster());
     }
     branch_ = history.branch();
@@ -90,17 +90,18 @@ void EventFeed::Rebuild(History& history, raft::sim::Notice& notice) {
     const auto branch = history.branch();
     phenomena_.Rewind(history.cluster(), branch_ == branch ? last_event_id : 0);
     // After a short seek on the same branch, most of the list can be reused.
-    const bool can_reuse_list = branch_ == branch && !story_.empty();
-    if (can_reuse_list && last_event_id > story_.last_event_id() &&
-        last_event_id - story_.last_event_id() < kReloadBatchSize) {
-        story_.Add(history.Events(branch, story_.last_event_id() + 1, last_event_id));
-    } else if (!can_reuse_list || last_event_id > story_.last_event_id() ||
-               !story_.GoBack(last_event_id, history.now())) {
+    const bool can_reuse_list = branch_ == branch && !recent_events_.empty();
+    if (can_reuse_list && last_event_id > recent_events_.last_event_id() &&
+        last_event_id - recent_events_.last_event_id() < kReloadBatchSize) {
+        recent_events_.Add(
+            history.Events(branch, recent_events_.last_event_id() + 1, last_event_id));
+    } else if (!can_reuse_list || last_event_id > recent_events_.last_event_id() ||
+               !recent_events_.GoBack(last_event_id, history.now())) {
         Load(history);
     }
     // Restore the last notice before this position.
     notice = {};
-    const auto& events = story_.major_events();
+    const auto& events = recent_events_.major_events();
     for (auto event = events.rbegin(); event != events.rend() && notice.text.empty(); ++event) {
         UpdateNotice(*event, notice);
         notice.is_outdated = event->at < history.now();
@@ -113,7 +114,7 @@ void EventFeed::Load(History& history) {
     EventId first_event_id = last_event_id - std::min(last_event_id, kReloadBatchSize) + 1;
     std::vector<Event> events = history.Events(branch, first_event_id, last_event_id);
     for (int batch = 1; batch < kReloadBatchesMax && first_event_id > 1 &&
-                        MajorEventCount(events) < raft::sim::Story::kMinMajorEvents;
+                        MajorEventCount(events) < raft::sim::RecentEvents::kMinMajorEvents;
          ++batch) {
         const EventId batch_first_id =
             first_event_id - std::min(first_event_id - 1, kReloadBatchSize);
@@ -127,11 +128,11 @@ void EventFeed::Load(History& history) {
     }
     const EventId root_fork_event = history.branches().front().fork_event;
     const EventId omitted_count = events.empty() ? 0 : events.front().id - 1 - root_fork_event;
-    story_.Load(events, static_cast<std::size_t>(omitted_count));
+    recent_events_.Load(events, static_cast<std::size_t>(omitted_count));
 }
 
 const Event* EventFeed::Find(History& history, EventId id) {
-    if (const Event* event = story_.Find(id)) return event;
+    if (const Event* event = recent_events_.Find(id)) return event;
     return page_cache_.Find(history, id);
 }
 

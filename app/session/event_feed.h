@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/course/phenomena.h"
-#include "raft/sim/events/story.h"
+#include "raft/sim/events/recent_events.h"
 #include "raft/sim/history/history.h"
 
 namespace app::session {
@@ -39,8 +39,8 @@ class EventPageCache {
 // Owns the event list that the UI shows, and fills it from a history.
 class EventFeed {
   public:
-    [[nodiscard]] const raft::sim::Story& story() const { return story_; }
-    [[nodiscard]] raft::sim::Story& story() { return story_; }
+    [[nodiscard]] const raft::sim::RecentEvents& recent_events() const { return recent_events_; }
+    [[nodiscard]] raft::sim::RecentEvents& recent_events() { return recent_events_; }
     [[nodiscard]] raft::course::PhenomenonWatch& phenomena() { return phenomena_; }
     // Returns any past or future event of the current branch, or null. The pointer stays valid for
     // about twenty further lookups.
@@ -53,7 +53,7 @@ class EventFeed {
     void Rebuild(raft::sim::History& history, raft::sim::Notice& notice);
     // Drops all events. Call it when the cluster is replaced.
     void Clear() {
-        story_.Clear();
+        recent_events_.Clear();
         page_cache_.Clear();
         phenomena_ = {};
     }
@@ -66,7 +66,7 @@ class EventFeed {
   private:
     void Load(raft::sim::History& history);  // Refills the list with up to 24,000 recent events.
 
-    raft::sim::Story story_{};
+    raft::sim::RecentEvents recent_events_{};
     EventPageCache page_cache_{};
     raft::course::PhenomenonWatch phenomena_{};
     std::uint64_t jump_count_ = 0;    // `History::jump_count()` at the last sync.

@@ -6,8 +6,8 @@
 
 #include "app/os/result.h"
 #include "app/session/session.h"
-#include "render/views/intent.h"
-#include "render/views/ui_state.h"
+#include "render/state/intent.h"
+#include "render/state/ui_state.h"
 
 namespace app::session {
 

@@ -40,10 +40,10 @@
 #include "imgui_impl_opengl3.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
-#include "render/views/actions.h"
-#include "render/views/annotations.h"
-#include "render/views/cluster_display.h"
-#include "render/views/screen.h"
+#include "render/actions/actions.h"
+#include "render/picture/annotations.h"
+#include "render/picture/cluster_display.h"
+#include "render/screen/screen.h"
 #include "render/widgets/theme.h"
 
 namespace app::session {
@@ -220,7 +220,7 @@ Json JsonOf(const Session& session, const raft::course::Target& target) {
     if (const auto* server = views::ServerAt(cluster, target)) return ServerJson(cluster, *server);
     if (const auto* flight = views::FlightAt(cluster, target)) return FlightJson(*flight);
     if (target.kind == raft::course::TargetKind::kEvent) {
-        const raft::sim::Event* event = session.document().story().Find(target.id);
+        const raft::sim::Event* event = session.document().recent_events().Find(target.id);
         return event == nullptr ? Json() : EventJson(*event);
     }
     if (target.kind != raft::course::TargetKind::kEntry) return {};
@@ -273,7 +273,7 @@ views::AppState AppStateOf(Session& outermost, const views::UiState& ui, const P
     const bool is_rewound = scrubber.is_rewound();
     return {
         .history = is_rewound ? scrubber.history() : session.history(),
-        .story = is_rewound ? scrubber.story() : document.story(),
+        .recent_events = is_rewound ? scrubber.recent_events() : document.recent_events(),
         .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
         .choose_file = platform.choose_file,
         .open_documentation = platform.open_documentation,

@@ -6,7 +6,7 @@
 
 #include "raft/base/job.h"
 #include "raft/verify/fuzz/fuzzer.h"
-#include "render/views/app_state.h"
+#include "render/state/app_state.h"
 
 namespace app::session {
 

@@ -70,7 +70,7 @@ bool PreparesBookmark(const raft::sim::ScriptRunner& runner, const raft::sim::Hi
 bool PassedStep(const Document& document, EventId previous_event_id, StepUnit unit) {
     // The events just simulated are the last ones in the event list.
     for (EventId id = previous_event_id + 1; id <= document.cluster().last_event(); ++id) {
-        const raft::sim::Event* event = document.story().Find(id);
+        const raft::sim::Event* event = document.recent_events().Find(id);
         if (event != nullptr && raft::sim::IsStep(*event, unit)) return true;
     }
     return false;

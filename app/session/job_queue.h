@@ -11,7 +11,7 @@
 #include "app/session/document.h"
 #include "app/session/lesson_player.h"
 #include "raft/base/job.h"
-#include "render/views/app_state.h"
+#include "render/state/app_state.h"
 
 namespace app::session {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/session/session.h"
-#include "render/views/ui_state.h"
+#include "render/state/ui_state.h"
 
 namespace app::session {
 

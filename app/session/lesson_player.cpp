@@ -245,7 +245,7 @@ PageScrubber& LessonPlayer::UpdatedScrubber() {
 
 void LessonPlayer::Scrub(float fraction) {
     if (narrator_.animation_end_position()) NextPage();
-    UpdatedScrubber().Seek(fraction, document_.story());
+    UpdatedScrubber().Seek(fraction, document_.recent_events());
 }
 
 // ---- Side runs ----

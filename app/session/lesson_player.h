@@ -9,7 +9,7 @@
 #include "app/session/page_scrubber.h"
 #include "app/session/side_runs.h"
 #include "raft/course/narrator.h"
-#include "render/views/intent.h"
+#include "render/state/intent.h"
 
 namespace app::session {
 

@@ -27,8 +27,8 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/verify/experiment/experiment_plan.h"
-#include "render/views/screen.h"
-#include "render/views/views.h"
+#include "render/screen/screen.h"
+#include "render/state/views.h"
 
 namespace app::session {
 

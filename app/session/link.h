@@ -21,7 +21,7 @@
 #include "app/session/session.h"
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/time.h"
-#include "render/views/ui_state.h"
+#include "render/state/ui_state.h"
 
 namespace app::session {
 

@@ -10,7 +10,7 @@
 #include "app/session/learning.h"
 #include "imgui.h"
 #include "imgui_internal.h"
-#include "render/views/layout.h"
+#include "render/state/layout.h"
 
 namespace app::session {
 

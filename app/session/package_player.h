@@ -11,7 +11,7 @@
 
 #include "app/os/result.h"
 #include "app/session/session.h"
-#include "render/views/app_state.h"
+#include "render/state/app_state.h"
 
 namespace app::session {
 

@@ -20,20 +20,20 @@ void PageScrubber::Update(const Document& document,
     track_ = raft::course::PageTrack(*history_, way->from, {way->branch, way->to});
 }
 
-void PageScrubber::Seek(float fraction, const raft::sim::Story& story) {
+void PageScrubber::Seek(float fraction, const raft::sim::RecentEvents& recent_events) {
     if (track_.empty() || fraction >= 1) return Release();
     if (!is_rewound()) {
         history_->Go({way_->branch, way_->to});
-        story_ = story;
+        recent_events_ = recent_events;
     }
     fraction_ = std::max(fraction, 0.0F);
     track_.Seek(*history_, fraction_);
     const raft::sim::Cluster& cluster = history_->cluster();
     if (!cluster.events().empty()) {
-        story_.Add(cluster.events());
-    } else if (!story_.GoBack(cluster.last_event(), cluster.now())) {
+        recent_events_.Add(cluster.events());
+    } else if (!recent_events_.GoBack(cluster.last_event(), cluster.now())) {
         // Reloading would take a long replay, and a lesson's picture lists no events.
-        story_.Clear();
+        recent_events_.Clear();
     }
     history_->ClearEvents();
 }

@@ -8,8 +8,8 @@
 #include "app/session/document.h"
 #include "raft/course/narrator.h"
 #include "raft/course/page_track.h"
-#include "raft/sim/events/story.h"
-#include "render/views/app_state.h"
+#include "raft/sim/events/recent_events.h"
+#include "render/state/app_state.h"
 
 namespace app::session {
 
@@ -18,16 +18,16 @@ class PageScrubber {
   public:
     // Follows `way`, which is `Narrator::WayToPage` for `document`. Cheap unless that has changed.
     void Update(const Document& document, const std::optional<raft::course::Narrator::Way>& way);
-    // Shows the run at `fraction` of the way, in [0, 1]. At 1, that is the page itself. `story` is
-    // the page's. Does nothing if there is no way.
-    void Seek(float fraction, const raft::sim::Story& story);
+    // Shows the run at `fraction` of the way, in [0, 1]. At 1, that is the page itself.
+    // `recent_events` is the page's. Does nothing if there is no way.
+    void Seek(float fraction, const raft::sim::RecentEvents& recent_events);
     // Shows the page itself.
     void Release() { fraction_ = 1; }
 
     // Whether the following two are to be drawn instead of the document's.
     [[nodiscard]] bool is_rewound() const { return fraction_ < 1; }
     [[nodiscard]] raft::sim::History& history() { return *history_; }
-    [[nodiscard]] raft::sim::Story& story() { return story_; }
+    [[nodiscard]] raft::sim::RecentEvents& recent_events() { return recent_events_; }
     // Returns what the views draw, given the position of the lesson's own history.
     [[nodiscard]] render::views::ScrubberState StateAt(const raft::sim::Position& position) const;
 
@@ -35,7 +35,7 @@ class PageScrubber {
     std::optional<raft::course::Narrator::Way> way_{};
     std::array<std::uint64_t, 3> version_{};       // Identifies the document and its branches.
     std::optional<raft::sim::History> history_{};  // Set if there is a way.
-    raft::sim::Story story_{};
+    raft::sim::RecentEvents recent_events_{};
     raft::course::PageTrack track_{};
     float fraction_ = 1;
 };

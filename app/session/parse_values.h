@@ -8,7 +8,7 @@
 
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/script/script.h"
-#include "render/views/export_options.h"
+#include "render/state/export_options.h"
 
 namespace app::session {
 

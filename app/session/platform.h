@@ -6,8 +6,8 @@
 #include <string>
 
 #include "app/os/result.h"
-#include "render/views/app_state.h"
-#include "render/views/ui_state.h"
+#include "render/state/app_state.h"
+#include "render/state/ui_state.h"
 
 namespace app::session {
 

@@ -14,7 +14,7 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/server_names.h"
-#include "render/views/actions.h"
+#include "render/actions/actions.h"
 
 namespace app::session {
 

@@ -10,7 +10,7 @@
 
 #include "app/session/frame.h"
 #include "app/session/session.h"
-#include "render/views/presenter_view.h"
+#include "render/screen/presenter_view.h"
 
 namespace app::session {
 

@@ -16,7 +16,7 @@
 #include "app/session/fuzz_job.h"
 #include "app/session/job_queue.h"
 #include "app/session/lesson_player.h"
-#include "render/views/intent.h"
+#include "render/state/intent.h"
 
 namespace app::session {
 

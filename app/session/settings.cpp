@@ -1,6 +1,5 @@
 // Converts the persistent part of `UiState` to and from JSON, validating each value.
-// Unknown keys are ignored. These include the panel settings of earlier layouts, so do not reuse
-// "stage", "view", "story", "dock", "inspector", "timeline", "legend" or "caption".
+// Unknown keys are ignored.
 #include "app/session/settings.h"
 
 #include <algorithm>
@@ -18,7 +17,7 @@
 #include "app/session/json.h"
 #include "app/session/session_file.h"
 #include "raft/course/scenario.h"
-#include "render/views/screen.h"
+#include "render/screen/screen.h"
 
 namespace app::session {
 

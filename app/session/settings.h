@@ -11,7 +11,7 @@
 #include "app/os/files.h"
 #include "app/session/background_save.h"
 #include "raft/sim/cluster/time.h"
-#include "render/views/ui_state.h"
+#include "render/state/ui_state.h"
 
 namespace app::session {
 

@@ -8,8 +8,8 @@
 
 #include "app/session/document.h"
 #include "raft/sim/history/what_if_run.h"
-#include "render/views/intent.h"
-#include "render/views/ui_state.h"
+#include "render/state/intent.h"
+#include "render/state/ui_state.h"
 
 namespace app::session {
 

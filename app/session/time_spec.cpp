@@ -12,7 +12,7 @@
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
-#include "render/views/lanes.h"
+#include "render/picture/lanes.h"
 
 namespace app::session {
 

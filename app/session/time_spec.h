@@ -8,8 +8,8 @@
 #include "app/os/result.h"
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/script/script.h"
-#include "render/views/annotations.h"
-#include "render/views/export_options.h"
+#include "render/picture/annotations.h"
+#include "render/state/export_options.h"
 
 namespace app::session {
 

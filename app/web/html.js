@@ -1,4 +1,4 @@
-// Displays the HTML that the program writes (render/views/html/html_page.h), reports which control
+// Displays the HTML that the program writes (render/html/html_page.h), reports which control
 // was operated, and manages the focus and the announcements. Shares its scope with page.js.
 'use strict';
 

@@ -32,8 +32,8 @@
 #include "imgui_internal.h"
 #include "raft/base/embedded_catalogs.h"
 #include "raft/sim/events/translator.h"
-#include "render/views/actions.h"
-#include "render/views/html/html_page.h"
+#include "render/actions/actions.h"
+#include "render/html/html_page.h"
 
 namespace {
 

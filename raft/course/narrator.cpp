@@ -935,7 +935,7 @@ void AddPartsTo(Narration& narration, const sim::Script& script, std::size_t lin
 // Removes the parts that belong to the script, and adds those that the student acts on or waits
 // for.
 void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
-    std::erase(parts, sim::ScreenPart::kFutures);
+    std::erase(parts, sim::ScreenPart::kBranches);
     std::erase(parts, sim::ScreenPart::kWaiting);
     parts.insert(parts.end(), {sim::ScreenPart::kRing, sim::ScreenPart::kLinks,
                                sim::ScreenPart::kTimers, sim::ScreenPart::kClients});

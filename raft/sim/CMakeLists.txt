@@ -41,13 +41,13 @@ raftarium_library(raft_sim
     script/script.cpp
     script/server_names.cpp
     script/setup_commands.cpp
-    script/state_table.cpp
-    script/table_markup.cpp
-    script/table_paste.cpp
     script/time_commands.cpp
     script/token_reader.cpp
     script/trace_commands.cpp
     script/why_not_command.cpp
+    table/state_table.cpp
+    table/table_markup.cpp
+    table/table_paste.cpp
     verdicts/cluster_verdicts.cpp
     verdicts/election_verdicts.cpp
     verdicts/member_and_read_verdicts.cpp
@@ -70,7 +70,7 @@ raftarium_library(raft_sim
     cluster/simulation.cpp
     cluster/stalls.cpp
     events/describe.cpp
-    events/story.cpp
+    events/recent_events.cpp
     history/branches.cpp
     history/event_index.cpp
     history/history.cpp

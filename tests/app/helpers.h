@@ -74,7 +74,7 @@ inline Lines EndsOf(raft::sim::History& history) {
 inline Lines EventsOf(const session::Session& session) {
     Lines lines;
     for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
-        const auto* event = session.document().story().Find(id);
+        const auto* event = session.document().recent_events().Find(id);
         if (event != nullptr) lines.push_back(ToJsonLine(session::EventJson(*event)));
     }
     return lines;

@@ -5,7 +5,7 @@
 \* Every step is an action of that specification. Its actions are finer than our moves, so those of
 \* one Node step run without interleaving, and only the states between such groups are counted.
 \*     java tlc2.TLC -deadlock Grouped | grep -c look
-\* tests/raft/verify/explore_test.cpp checks that the model checker finds the same number.
+\* tests/raft/verify/model_check/explore_test.cpp checks that the model checker finds the same number.
 EXTENDS raft
 CONSTANT Terms
 VARIABLES taken,  \* The message being processed, as a set.

@@ -42,7 +42,7 @@ constexpr Ban kBans[] = {
     {"render/", "<chrono>",    "a frame depends on the cluster, not on when it is drawn"},
     {"render/", "std::clamp",  "undefined if the bounds cross in a small window; use Clamp"},
     {"render/", "imported_trace", "a view asks what the cluster knows and permits, not its origin"},
-    {"app/blackbox/",   "\"app/session/",   "the tester does not depend on the open document"},
+    {"app/lab_tester/",   "\"app/session/",   "the tester does not depend on the open document"},
     {"app/web/",        "\"app/cli/",       "only the desktop program has a command line"},
     {"render/widgets/", "\"raft/protocol/", "widgets use only raft/base"},
     {"render/widgets/", "\"raft/sim/",      "widgets use only raft/base"},
@@ -59,11 +59,11 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
 
 // The folders from the bottom up: each includes only itself and those before it.
 constexpr std::string_view kLayers[] = {
-    "raft/base/",       "raft/protocol/",    "raft/sim/cluster/", "raft/sim/verdicts/",
-    "raft/sim/script/", "raft/sim/history/", "raft/sim/events/",  "raft/json_trace/",
-    "raft/verify/",     "raft/course/",      "render/widgets/",   "render/views/",
-    "app/os/",          "app/session/",      "app/export/",       "app/blackbox/",
-    "app/cli/",         "app/desktop/",      "app/web/"};
+    "raft/base/",       "raft/protocol/",  "raft/sim/cluster/", "raft/sim/verdicts/",
+    "raft/sim/script/", "raft/sim/table/", "raft/sim/history/", "raft/sim/events/",
+    "raft/json_trace/", "raft/verify/",    "raft/course/",      "render/widgets/",
+    "render/",          "app/os/",         "app/session/",      "app/export/",
+    "app/lab_tester/",  "app/cli/",        "app/desktop/",      "app/web/"};
 
 std::size_t LayerOf(std::string_view path) {
     std::size_t layer = std::size(kLayers) - 1;
@@ -72,7 +72,7 @@ std::size_t LayerOf(std::string_view path) {
 }
 
 // The leaf: a folder that the visualizer does not depend on.
-constexpr std::string_view kLeaf = "app/blackbox/";
+constexpr std::string_view kLeaf = "app/lab_tester/";
 
 // Apart from the leaf's own files, only these may include it. All are .cpp files, so that no header
 // passes the leaf on.
@@ -176,9 +176,9 @@ TEST_CASE("lint: only the subcommands may include the leaf") {
     const auto allowed = [](std::string_view path, const std::string& folder) {
         return LayeringError(path, "#include \"" + folder + "any.h\"").empty();
     };
-    CHECK(allowed("app/cli/test_command.cpp", "app/blackbox/"));
-    CHECK_FALSE(allowed("app/cli/subcommands.h", "app/blackbox/"));
-    CHECK_FALSE(allowed("app/desktop/window.cpp", "app/blackbox/"));
+    CHECK(allowed("app/cli/test_command.cpp", "app/lab_tester/"));
+    CHECK_FALSE(allowed("app/cli/subcommands.h", "app/lab_tester/"));
+    CHECK_FALSE(allowed("app/desktop/window.cpp", "app/lab_tester/"));
 }
 
 TEST_CASE("lint: every file that documents and comments mention exists") {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
-#include "render/views/cluster_display.h"
+#include "render/picture/cluster_display.h"
 
 namespace render::views {
 

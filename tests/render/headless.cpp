@@ -8,8 +8,8 @@
 
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/script.h"
-#include "render/views/actions.h"
-#include "render/views/screen.h"
+#include "render/actions/actions.h"
+#include "render/screen/screen.h"
 #include "render/widgets/theme.h"
 #include "tests/screen/digest.h"
 #include "tests/screen/frame_text.h"
@@ -30,11 +30,11 @@ void HeadlessScreen::Play(std::string_view script) {
     for (const auto& line : std::get<raft::sim::Script>(parsed).lines) {
         const auto status = history.Do(line.command);
         REQUIRE_MESSAGE(status.ok(), line.text);
-        story.Add(history.cluster().events());
+        recent_events.Add(history.cluster().events());
         history.ClearEvents();
     }
     app_state.focused_event =
-        story.Find(raft::sim::FocusOf(app_state.find_event, history.cluster(), true));
+        recent_events.Find(raft::sim::FocusOf(app_state.find_event, history.cluster(), true));
 }
 
 std::vector<Intent> HeadlessScreen::Frame() {

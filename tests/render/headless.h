@@ -8,12 +8,12 @@
 #include "app/session/analyses.h"
 #include "app/session/side_runs.h"
 #include "imgui.h"
-#include "render/views/intent.h"
-#include "render/views/layout.h"
-#include "render/views/stage/ring_layout.h"
-#include "render/views/ui_state.h"
-#include "render/views/view.h"
-#include "render/views/views.h"
+#include "render/picture/ring_layout.h"
+#include "render/state/intent.h"
+#include "render/state/layout.h"
+#include "render/state/ui_state.h"
+#include "render/state/view.h"
+#include "render/state/views.h"
 #include "render/widgets/theme.h"
 #include "tests/null_backend.h"
 
@@ -26,17 +26,17 @@ class HeadlessScreen {
     explicit HeadlessScreen(Vec2 size = {1280, 720});
 
     raft::sim::History history{};
-    raft::sim::Story story{};
-    AppState app_state{.history = history, .story = story, .find_event = [this](auto id) {
-                           return story.Find(id);
-                       }};
+    raft::sim::RecentEvents recent_events{};
+    AppState app_state{.history = history,
+                       .recent_events = recent_events,
+                       .find_event = [this](auto id) { return recent_events.Find(id); }};
     UiState ui{};
     UiFonts fonts{};  // Empty for ImGui's default font, which is faster to load.
     app::session::Analyses analyses{};
     app::session::SideRuns side_runs{};
 
-    // Runs the commands in `script`, one per line, and adds their events to `story`. Sets the
-    // focus.
+    // Runs the commands in `script`, one per line, and adds their events to `recent_events`. Sets
+    // the focus.
     void Play(std::string_view script);
 
     // Draws one frame and returns the intents that it produced, except those for `analyses` and

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "imgui_internal.h"
-#include "render/views/course/lesson.h"
+#include "render/course/lesson.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

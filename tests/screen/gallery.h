@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/session/session.h"
-#include "render/views/ui_state.h"
+#include "render/state/ui_state.h"
 
 namespace app {
 

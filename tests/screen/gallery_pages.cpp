@@ -3,8 +3,8 @@
 
 #include <utility>
 
-#include "render/views/cluster_actions.h"
-#include "render/views/views.h"
+#include "render/actions/cluster_actions.h"
+#include "render/state/views.h"
 #include "tests/translation_checks.h"
 
 namespace app {
@@ -30,13 +30,13 @@ void AddViews(std::vector<GalleryPage>& pages) {
     };
     const Shown shown[] = {{"logs", views::ViewById("logs"), "figure-8", 0},
                            {"rules", views::ViewById("rules"), "figure-8", 0},
-                           {"inside", views::ViewById("inside"), "inside-a-server", 0},
+                           {"internals", views::ViewById("internals"), "inside-a-server", 0},
                            {"roles", views::ViewById("roles"), "split-vote", 0},
                            {"terms", views::ViewById("terms"), "split-vote", 0},
                            {"members", views::ViewById("members"), "joint-consensus", 0},
                            {"clients", views::ViewById("clients"), "stale-read", 0},
-                           {"story", views::ViewById("story"), "leader-crash", 0},
-                           {"inspector", views::ViewById("inspector"), "leader-crash", 0},
+                           {"events", views::ViewById("events"), "leader-crash", 0},
+                           {"server", views::ViewById("server"), "leader-crash", 0},
                            {"diagram", views::ViewById("diagram"), "leader-crash", 0}};
     for (const Shown& one : shown) {
         const ViewKind view = one.view;
@@ -212,7 +212,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
     add("joint", "joint-consensus", 0, nothing);
     add("election", "first-election", 216 * kMillisecond, nothing);
     add("why", "split-vote", 0, [](session::Session& session, UiState& ui) {
-        const auto* event = session.document().story().last_major_event();
+        const auto* event = session.document().recent_events().last_major_event();
         if (event != nullptr) ui.why_event_id = event->id;
         ui.selected_target = {TargetKind::kServer, 1, 0};
     });

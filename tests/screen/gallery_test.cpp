@@ -17,8 +17,8 @@
 #include "app/session/time_spec.h"
 #include "imgui.h"
 #include "raft/sim/script/script.h"
-#include "render/views/stage/ring_layout.h"
-#include "render/views/views.h"
+#include "render/picture/ring_layout.h"
+#include "render/state/views.h"
 #include "tests/harness.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/gallery.h"
@@ -283,7 +283,7 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
         for (const bool end : {false, true}) {
             end ? session.document().FinishScript()
                 : session.document().SkipTo(200 * raft::sim::kMillisecond);
-            for (int view = 0; view <= static_cast<int>(views::ViewById("inspector")); ++view) {
+            for (int view = 0; view <= static_cast<int>(views::ViewById("server")); ++view) {
                 views::UiState ui;
                 ui.stage_view = static_cast<views::ViewKind>(view);
                 ui.language = view % 2 == 0 ? raft::Language::kEnglish : kChinese;

@@ -1,5 +1,5 @@
 // Tests the web app's HTML: the text form of the picture, its buttons and its announcements.
-#include "render/views/html/html_page.h"
+#include "render/html/html_page.h"
 
 #include <doctest/doctest.h>
 

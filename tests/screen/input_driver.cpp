@@ -6,7 +6,7 @@
 
 #include "app/session/frame.h"
 #include "raft/base/text.h"
-#include "render/views/layout.h"
+#include "render/state/layout.h"
 
 namespace app {
 

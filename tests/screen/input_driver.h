@@ -10,7 +10,7 @@
 #include "app/session/main_loop.h"
 #include "app/session/session.h"
 #include "imgui.h"
-#include "render/views/ui_state.h"
+#include "render/state/ui_state.h"
 #include "render/widgets/geometry.h"
 #include "tests/null_backend.h"
 

@@ -18,8 +18,8 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
-#include "render/views/cluster_display.h"
-#include "render/views/course/lesson.h"
+#include "render/course/lesson.h"
+#include "render/picture/cluster_display.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 

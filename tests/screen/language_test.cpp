@@ -15,7 +15,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"
-#include "render/views/views.h"
+#include "render/state/views.h"
 #include "tests/screen/frame_text.h"
 #include "tests/translation_checks.h"
 
@@ -110,7 +110,7 @@ std::string VisibleText(exports::OffscreenRenderer& screen, session::Session& se
     constexpr float kTopBar = 48;
     std::string all;
     ui.selected_target = {TargetKind::kServer, 0, 0};
-    for (int view = 0; view < static_cast<int>(views::ViewById("story")); ++view) {
+    for (int view = 0; view < static_cast<int>(views::ViewById("events")); ++view) {
         ui.stage_view = static_cast<ViewKind>(view);
         for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
         for (const DrawnWord& word : ReadFrameText().words) {

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "app/session/demo_cluster.h"
-#include "render/views/annotations.h"
-#include "render/views/course/lesson.h"
-#include "render/views/layout.h"
+#include "render/course/lesson.h"
+#include "render/picture/annotations.h"
+#include "render/state/layout.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

@@ -3,7 +3,7 @@
 // Usage: locate_text FILE WIDTHxHEIGHT PANEL WORD [WHY]
 //
 // FILE is a session, a scenario, or "start" for the start page. PANEL is top, actions, stage, logs,
-// dock, transport, all or menu, or story or inspector for the dock with that tab selected.
+// dock, transport, all or menu, or events or server for the dock with that tab selected.
 // WHY first asks for the cause of the last event line that contains it; for
 // a menu it gives the clicked server and position, as in S3@640,400. Prints "x y", the center of
 // the last match (in a menu, the first). Exits with 1 if there is no match.
@@ -12,9 +12,9 @@
 
 #include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
-#include "render/views/cluster_actions.h"
-#include "render/views/layout.h"
-#include "render/views/screen.h"
+#include "render/actions/cluster_actions.h"
+#include "render/screen/screen.h"
+#include "render/state/layout.h"
 #include "tests/screen/frame_text.h"
 
 namespace app {
@@ -29,7 +29,7 @@ render::Rect PanelOf(const std::string& name, const views::ScreenLayout& layout,
     if (name == "actions") return layout.action_bar;
     if (name == "stage") return layout.main_view;
     if (name == "logs") return layout.logs;
-    if (name == "dock" || name == "story" || name == "inspector") return layout.tabbed_panel;
+    if (name == "dock" || name == "events" || name == "server") return layout.tabbed_panel;
     if (name == "transport") return layout.playback_bar;
     return {{0, 0}, size};
 }
@@ -45,7 +45,7 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     views::UiState ui;
     if (start) ui.Open(views::Page::kStart);
     if (const auto tab = views::FindViewById(panel)) ui.dock_view = *tab;
-    ui.lists_events = panel == "story";
+    ui.lists_events = panel == "events";
     const bool menu = panel == "menu";
     unsigned server = 0;
     if (menu && std::sscanf(why.c_str(), "S%u@%f,%f", &server, &ui.menu_position.x,
@@ -54,8 +54,8 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
         // As after a right click. A long menu may have to move up.
         ui.view_state.Of<views::ClusterMenuRequest>().page = views::MenuPage::kMore;
     } else if (!why.empty()) {
-        for (const raft::sim::StoryLine& line :
-             session.document().story().Lines(false, raft::sim::Translator())) {
+        for (const raft::sim::EventLine& line :
+             session.document().recent_events().Lines(false, raft::sim::Translator())) {
             if (line.sentence.find(why) == std::string::npos) continue;
             ui.why_event_id = line.event.id;
             ui.selected_target = {raft::course::TargetKind::kEvent, line.event.id, 0};

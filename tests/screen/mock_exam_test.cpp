@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/session/scenarios.h"
-#include "render/views/views.h"
+#include "render/state/views.h"
 #include "tests/screen/input_driver.h"
 
 namespace app::mock_exam_test {

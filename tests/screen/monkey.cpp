@@ -33,7 +33,7 @@
 #include "raft/course/practice.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/script.h"
-#include "render/views/actions.h"
+#include "render/actions/actions.h"
 #include "tests/screen/digest.h"
 #include "tests/screen/input_driver.h"
 

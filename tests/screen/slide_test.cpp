@@ -8,7 +8,7 @@
 #include "app/cli/render_command.h"
 #include "app/export/export_setup.h"
 #include "app/session/frame.h"
-#include "render/views/screen.h"
+#include "render/screen/screen.h"
 #include "tests/null_backend.h"
 #include "tests/screen/frame_text.h"
 

@@ -7,8 +7,8 @@
 #include "app/export/export_setup.h"
 #include "app/export/figure.h"
 #include "app/session/link.h"
-#include "raft/sim/script/state_table.h"
-#include "render/views/views.h"
+#include "raft/sim/table/state_table.h"
+#include "render/state/views.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 

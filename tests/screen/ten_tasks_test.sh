@@ -95,11 +95,11 @@ done
 picture task-5-healed
 click 1 "$saved" dock Events
 click 1 "$saved" dock causes
-click 1 "$saved" story rejected
+click 1 "$saved" events rejected
 picture task-6-why
 
 # 7. Go back to it.
-click 1 "$saved" story Go rejected
+click 1 "$saved" events Go rejected
 wait_for "the way back" kept '^goto '
 picture task-7-back
 

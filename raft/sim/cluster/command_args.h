@@ -180,7 +180,7 @@ enum class ScreenPart : std::uint8_t {
     kDisks,     // What each server has on disk, against what it has in memory.
     kSessions,  // The serial numbers of commands, and the session table of each state machine.
     kLeases,    // The time left on each lease. Drawn only with `kClients`.
-    kFutures,   // All logs twice: at the end of the first branch, and now.
+    kBranches,  // All logs twice: at the end of the first branch, and now.
     kWaiting,   // The cost of an election timeout, with a slider for it.
 };
 

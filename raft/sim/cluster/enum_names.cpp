@@ -69,7 +69,7 @@ constexpr EnumName<ScreenPart> kScreenPartNames[] = {
     {ScreenPart::kTerms, "terms"},       {ScreenPart::kCommit, "commit"},
     {ScreenPart::kProgress, "progress"}, {ScreenPart::kValues, "values"},
     {ScreenPart::kDisks, "disks"},       {ScreenPart::kSessions, "sessions"},
-    {ScreenPart::kLeases, "leases"},     {ScreenPart::kFutures, "futures"},
+    {ScreenPart::kLeases, "leases"},     {ScreenPart::kBranches, "branches"},
     {ScreenPart::kWaiting, "waiting"},
 };
 

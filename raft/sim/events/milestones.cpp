@@ -556,7 +556,7 @@ void MilestoneWriter::AddHeartbeatRound(const Event& event) {
 
 // ---- BranchMilestones ----
 
-void BranchMilestones::Update(History& history, const Story& story) {
+void BranchMilestones::Update(History& history, const RecentEvents& recent_events) {
     // A run of up to this many events is covered completely. That is an hour at automatic speed.
     constexpr EventId kWholeRunEvents = 100'000;
     // In a longer one, a seek replays about this many events on each side of the cursor.
@@ -579,8 +579,8 @@ void BranchMilestones::Update(History& history, const Story& story) {
         last_event_ = first_wanted - 1;
         starts_late_ = first_wanted > start + 1;
     }
-    for (; last_event_ < last_wanted && story.last_event_id() == cursor; ++last_event_) {
-        const Event* const event = story.Find(last_event_ + 1);
+    for (; last_event_ < last_wanted && recent_events.last_event_id() == cursor; ++last_event_) {
+        const Event* const event = recent_events.Find(last_event_ + 1);
         if (event == nullptr) break;
         writer_.Add(*event);
     }

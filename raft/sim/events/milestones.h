@@ -18,7 +18,7 @@
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/command.h"
-#include "raft/sim/events/story.h"
+#include "raft/sim/events/recent_events.h"
 #include "raft/sim/history/history.h"
 
 namespace raft::sim {
@@ -135,9 +135,9 @@ class MilestoneWriter {
 // The milestones of a history's current branch, before and after its cursor.
 class BranchMilestones {
   public:
-    // Catches up with `history`, replaying the events that `story` lacks. A long run is covered
-    // only near the cursor. Cheap if nothing has changed.
-    void Update(History& history, const Story& story);
+    // Catches up with `history`, replaying the events that `recent_events` lacks. A long run is
+    // covered only near the cursor. Cheap if nothing has changed.
+    void Update(History& history, const RecentEvents& recent_events);
 
     [[nodiscard]] std::span<const Milestone> all() const { return writer_.milestones(); }
     // Those at or before the cursor of the last `Update`.

@@ -69,13 +69,13 @@ std::string PrintEach(const std::vector<Item>& items, PrintItem print) {
     return text;
 }
 
-// Reads one or more distinct enumerators, up to the end of the line.
-template <class Enum>
-std::vector<Enum> ReadEnumList(TokenReader& reader, const MsgId& what) {
+// Reads one or more distinct enumerators with `read_one`, up to the end of the line.
+template <class Enum, class ReadOne>
+std::vector<Enum> ReadDistinct(TokenReader& reader, ReadOne read_one) {
     std::vector<Enum> values;
     do {
         const std::size_t at = reader.Offset();
-        const auto value = reader.TakeEnum<Enum>(what);
+        const Enum value = read_one();
         if (std::ranges::count(values, value) > 0) reader.FailDuplicate(at, NameOf(value));
         values.push_back(value);
     } while (!reader.AtEnd());

@@ -260,7 +260,9 @@ const char* NameOf(RpcField field) {
 constexpr ArgumentType<std::vector<RpcField>> kRpcFieldsArg{
     "FIELD ...|none",
     [](TokenReader& reader, std::vector<RpcField>& fields) {
-        if (!reader.TakeWord("none")) fields = ReadEnumList<RpcField>(reader, _("an RPC field"));
+        if (reader.TakeWord("none")) return;
+        fields = ReadDistinct<RpcField>(
+            reader, [&] { return reader.TakeEnum<RpcField>(_("an RPC field")); });
     },
     [](const std::vector<RpcField>& fields) {
         return fields.empty() ? "none"

@@ -22,7 +22,10 @@ static Arguments TextArgument(Struct& command) {
 constexpr ArgumentType<std::vector<ScreenPart>> kScreenPartListArg{
     "PART ...",
     [](TokenReader& reader, std::vector<ScreenPart>& parts) {
-        parts = ReadEnumList<ScreenPart>(reader, _("a part of the screen"));
+        parts = ReadDistinct<ScreenPart>(reader, [&] {
+            if (reader.TakeWord("futures")) return ScreenPart::kBranches;  // In users' scripts.
+            return reader.TakeEnum<ScreenPart>(_("a part of the screen"));
+        });
     },
     [](const std::vector<ScreenPart>& parts) {
         return PrintEach(parts, [](ScreenPart part) { return NameOf(part); });
@@ -90,7 +93,7 @@ constexpr CommandSpec kShowCommand{
         _("PART: ring (the servers), logs, clients; timers, links, votes, terms, commit, "
           "progress, leases;\nvalues (the state machines), disks (disk against memory) and "
           "sessions (serial numbers),\nwhich also "
-          "work outside lessons;\nfutures (the logs at the end of the first branch, beside the "
+          "work outside lessons;\nbranches (the logs at the end of the first branch, beside the "
           "current logs);\nwaiting (the trade-off of election timeouts; in a task, its slider sets "
           "the timeout)."),
     .forms = {Form<ShowArguments>()},

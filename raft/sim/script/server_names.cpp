@@ -5,9 +5,22 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/sim/script/state_table.h"
+#include "raft/base/text.h"
 
 namespace raft::sim {
+
+std::string NextInSeries(std::string name) {
+    const std::size_t end = name.find_last_not_of(").") + 1;
+    const std::size_t begin = end == 0 ? 0 : name.find_last_not_of("0123456789", end - 1) + 1;
+    if (const auto number = ParseExactNumber<std::uint32_t>(name.substr(begin, end - begin)))
+        return name.replace(begin, end - begin, std::to_string(std::uint64_t{*number} + 1));
+    const bool ends_in_single_letter =
+        end == 1 || (end > 1 && (name[end - 2] == '(' || name[end - 2] == ' '));
+    if (!ends_in_single_letter || ToLower(name[end - 1]) < 'a' || ToLower(name[end - 1]) >= 'z')
+        return "";
+    ++name[end - 1];
+    return name;
+}
 
 std::vector<std::string> ServerNamesIn(Language language, std::span<const LocalizedText> names,
                                        std::size_t server_count) {

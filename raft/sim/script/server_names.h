@@ -12,6 +12,9 @@
 
 namespace raft::sim {
 
+// Returns "P2" for "P1" and "(b)" for "(a)", or "" if `name` is not part of a series.
+[[nodiscard]] std::string NextInSeries(std::string name);
+
 // Translates `names`, which begins with S1 and has an empty text for a server without a name. If it
 // covers `server_count` servers and ends in a series such as P4 P5, continues that for the servers
 // that may be added.

@@ -9,7 +9,7 @@
 
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/server_names.h"
-#include "raft/sim/script/state_table.h"
+#include "raft/sim/table/state_table.h"
 
 namespace raft::verify {
 

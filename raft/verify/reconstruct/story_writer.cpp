@@ -18,7 +18,7 @@
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/state_table.h"
+#include "raft/sim/table/state_table.h"
 
 namespace raft::verify {
 

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Tests that a flag that several subcommands share means the same in all of them.
 #
-# `test` needs Go, so tests/app/blackbox/lab/flags_test.sh runs it.
+# `test` needs Go, so tests/app/lab_tester/lab/flags_test.sh runs it.
 set -uo pipefail
 . tests/app/program.sh
 cd "$folder" || exit 1

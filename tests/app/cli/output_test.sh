@@ -72,7 +72,7 @@ echo picture >pictures/a.png
 hand_in in.raft Alice hw.raft 'right 0'
 # A row has the subcommand, its output, an input that the output could replace, arguments that
 # succeed, and then the exit status and the arguments of each failure.
-tested=" test "  # It needs Go, and is in tests/app/blackbox/lab/flags_test.sh.
+tested=" test "  # It needs Go, and is in tests/app/lab_tester/lab/flags_test.sh.
 while IFS=';' read -r -u 3 command output input good failing; do
     tested+=" $command "
     read -ra words <<<"$good"

@@ -23,8 +23,8 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
-#include "render/views/actions.h"
-#include "render/views/views.h"
+#include "render/actions/actions.h"
+#include "render/state/views.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
 

@@ -13,7 +13,7 @@
 #include "app/session/assets.h"
 #include "raft/base/random.h"
 #include "raft/verify/fuzz/fuzzer.h"
-#include "render/views/screen.h"
+#include "render/screen/screen.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
 #include "tests/translation_checks.h"
@@ -138,7 +138,7 @@ TEST_CASE("golden: the figure of each view") {
 }
 
 TEST_CASE("figure: has the view's text and no controls") {
-    const std::string inside = DrawnAs(kRun, {.views = {views::ViewById("inside")}});
+    const std::string inside = DrawnAs(kRun, {.views = {views::ViewById("internals")}});
     CHECK(Has(inside, ">persist<"));
     CHECK_FALSE(Has(inside, "Next stage"));
     const std::string ring = DrawnAs(kRun, {});
@@ -340,9 +340,9 @@ TEST_CASE("figure: the other views omit nothing in a narrow figure") {
     CHECK(Has(TriedAs(script,
                       {.views = {views::ViewById("diagram")}, .range_start = session::TimeSpec()}),
               "limit is 400"));
-    CHECK(Has(in_column(views::ViewById("story")), " earlier events<"));
+    CHECK(Has(in_column(views::ViewById("events")), " earlier events<"));
     const std::string story = DrawnAs(
-        kRun, {.views = {views::ViewById("story")}, .range_start = At("0s"), .width_mm = 88.9});
+        kRun, {.views = {views::ViewById("events")}, .range_start = At("0s"), .width_mm = 88.9});
     CHECK(Has(story, "leader of term 1"));
     CHECK(Has(story, "S1 crashed"));
 }
@@ -394,7 +394,7 @@ TEST_CASE("figure: bookmarks of several clusters, two leaders, and the dark them
     const auto dark = exports::DrawFigure(session, ui, exports::FigureOptions()).value().drawing;
     CHECK(dark->bounding_boxes().front() == dark->area());
     CHECK_FALSE(exports::DrawFigure(session, ui,
-                                    exports::FigureOptions{.views = {views::ViewById("inspector")}})
+                                    exports::FigureOptions{.views = {views::ViewById("server")}})
                     .ok());
 }
 
@@ -474,7 +474,7 @@ TEST_CASE("figure: servers can be renamed and hidden") {
         for (const char* gone : {"S1", ">S2<", ">S4<"}) CHECK_FALSE(Has(svg, gone));
         CHECK(Has(DrawnAs(script + "hide none\n", Of(view), kChinese), ">S2<"));
     }
-    CHECK(Has(DrawnAs(script, Of("story"), kChinese), "甲"));
+    CHECK(Has(DrawnAs(script, Of("events"), kChinese), "甲"));
     CHECK(Has(TriedAs("cluster 2\nhide S1 S2\n", Of("logs")), "hides all servers"));
 }
 

@@ -17,7 +17,7 @@
 #include "app/session/authoring.h"
 #include "raft/base/random.h"
 #include "raft/sim/script/server_names.h"
-#include "render/views/annotations.h"
+#include "render/picture/annotations.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
 

@@ -68,7 +68,7 @@ completes "leader-crash" run leader-c
 completes "my \$(touch bad) script.raft" run my
 completes "--length" render leader-crash --len
 completes "light dark projector" render leader-crash --theme ""
-completes "inside inspector" render leader-crash --view in
+completes "ring rules roles" render leader-crash --view r
 completes "forget-vote forget-term" fuzz --break forg
 completes "paper" run leader-crash --like pa
 completes "" render leader-crash -o lead

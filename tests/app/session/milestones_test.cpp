@@ -27,7 +27,7 @@ std::string TextOf(std::span<const Milestone> milestones) {
 
 raft::sim::BranchMilestones MilestonesOf(Session& session) {
     raft::sim::BranchMilestones milestones;
-    milestones.Update(session.history(), session.document().story());
+    milestones.Update(session.history(), session.document().recent_events());
     return milestones;
 }
 
@@ -115,7 +115,9 @@ TEST_CASE("milestones: they do not depend on how a position was reached") {
     Session session = PlayedToEnd(kTwoLeaders);
     raft::sim::BranchMilestones followed = MilestonesOf(session);
     const std::string whole_run = TextOf(followed.all());
-    const auto update = [&] { followed.Update(session.history(), session.document().story()); };
+    const auto update = [&] {
+        followed.Update(session.history(), session.document().recent_events());
+    };
     for (std::size_t i = followed.all().size(); i-- > 0;) {
         session.Apply(views::GoToEvent{followed.all()[i].event});
         update();
@@ -150,7 +152,7 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
         for (; real_time < 300 * kSecond && count(Milestone::Kind::kConfiguration) < 2;
              real_time += 2 * kSecond) {
             for (int frame = 0; frame < 10; ++frame) session.Advance(kSecond / 5);
-            milestones.Update(session.history(), session.document().story());
+            milestones.Update(session.history(), session.document().recent_events());
             const auto suggestion = raft::course::Suggest(session.cluster(), milestones.past());
             if (suggestion) session.Apply(suggestion->command);
             step_count += suggestion ? 1 : 0;

@@ -21,7 +21,7 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/state_table.h"
+#include "raft/sim/table/state_table.h"
 #include "raft/verify/reconstruct/reconstruction.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"

@@ -1,5 +1,5 @@
 // Tests the search with the built-in course, and the references of the frequently asked questions.
-#include "render/views/course/search.h"
+#include "render/course/search.h"
 
 #include <doctest/doctest.h>
 

@@ -39,7 +39,8 @@ std::string BranchOf(const session::Session& session) {
 
 Lines Sentences(session::Session& session) {
     Lines lines;
-    for (const auto& line : session.document().story().Lines(true)) lines.push_back(line.sentence);
+    for (const auto& line : session.document().recent_events().Lines(true))
+        lines.push_back(line.sentence);
     return lines;
 }
 
@@ -75,8 +76,8 @@ TEST_CASE("session: after every jump the story is the one that was told on the w
         fresh.document().SkipTo(at * kMillisecond);
         CHECK(StateOf(session.cluster()) == StateOf(fresh.cluster()));
         CHECK(Sentences(session) == Sentences(fresh));
-        CHECK(session.document().story().lost_messages().size() ==
-              fresh.document().story().lost_messages().size());
+        CHECK(session.document().recent_events().lost_messages().size() ==
+              fresh.document().recent_events().lost_messages().size());
     }
 }
 
@@ -85,7 +86,7 @@ TEST_CASE("session: what the story has forgotten, and what comes again, is found
     PlayFor(session, 6 * kSecond);
     const raft::sim::EventId last = session.cluster().last_event();
     REQUIRE(last > 80'000);
-    CHECK(session.document().story().Find(100) == nullptr);
+    CHECK(session.document().recent_events().Find(100) == nullptr);
     REQUIRE(session.document().Find(100) != nullptr);
     CHECK(session.document().Find(100)->id == 100);
     Type(session, "goto 100ms");

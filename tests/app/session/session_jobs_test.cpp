@@ -170,8 +170,8 @@ TEST_CASE("session: waiting in vain for long leaves all as it was, and says why"
     CHECK(LookOn(session) > 1);
     CHECK(StateOf(session.cluster()) == before);
     CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
-    CHECK(session.document().story().Lines(true).size() ==
-          session::Session(ScriptOf(kHeavy)).document().story().Lines(true).size());
+    CHECK(session.document().recent_events().Lines(true).size() ==
+          session::Session(ScriptOf(kHeavy)).document().recent_events().Lines(true).size());
     Type(session, "crash S1");
     CHECK_FALSE(session.cluster().servers()[0].up());
 }

@@ -161,7 +161,7 @@ TEST_CASE("session: stepping to the next message, role, commit or term stops rig
     const auto step_to = [&](raft::sim::StepUnit goal) {
         session.Apply(views::StepToNext{goal});
         CHECK(session.document().notice().text.empty());
-        const auto* last = session.document().story().Find(session.cluster().last_event());
+        const auto* last = session.document().recent_events().Find(session.cluster().last_event());
         return last != nullptr;
     };
     CHECK(step_to(raft::sim::StepUnit::kTerm));

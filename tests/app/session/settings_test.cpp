@@ -1,6 +1,6 @@
 // Tests saved UI settings: every value round-trips, and invalid values are ignored.
 #include "app/session/settings.h"
-#include "render/views/views.h"
+#include "render/state/views.h"
 
 #include <doctest/doctest.h>
 
@@ -21,7 +21,7 @@ UiState Unusual() {
     ui.theme = render::ThemeKind::kProjector;
     ui.language = kChinese;
     ui.user_ui_scale = 1.5F;
-    ui.stage_view = views::ViewById("inside");
+    ui.stage_view = views::ViewById("internals");
     ui.dock_view = views::ViewById("ring");
     ui.server_arrangement = views::Arrangement::kCustom;
     ui.custom_server_positions = {{0.25F, 0.5F}, {1, 0}};

@@ -6,7 +6,7 @@
 
 #include "app/session/json.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/story.h"
+#include "raft/sim/events/recent_events.h"
 #include "raft/sim/events/translator.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"

@@ -1,0 +1,243 @@
+// Removes the markup of a pasted table, and finds its delimiter.
+
+#include "raft/sim/table/table_markup.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <utility>
+
+#include "raft/base/text.h"
+#include "raft/sim/script/token_reader.h"
+#include "raft/sim/table/state_table.h"
+
+namespace raft::sim {
+
+namespace {
+
+constexpr std::string_view kAsciiLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+bool HasSubstring(std::string_view text, std::string_view part) {
+    return text.find(part) != std::string_view::npos;
+}
+
+// ---- LaTeX ----
+
+// Removes a leading argument from `text`, and returns its contents; "" if there is none.
+std::string_view TakeLatexArgument(std::string_view& text, char open = '{', char close = '}') {
+    if (!text.starts_with(open)) return {};
+    std::size_t end = 1;
+    for (int depth = 1; end < text.size(); ++end) {
+        depth += text[end] == open ? 1 : text[end] == close ? -1 : 0;
+        if (depth == 0) break;
+    }
+    const std::string_view contents = text.substr(1, end - 1);
+    text.remove_prefix(std::min(end + 1, text.size()));
+    return contents;
+}
+
+// Returns the text of the command `name`, and removes those of its arguments that are not text.
+std::string TakeLatexCommand(std::string_view name, std::string_view& text) {
+    // Indexed by the number of such arguments.
+    constexpr std::string_view kFormatting[] = {
+        " hline toprule midrule bottomrule addlinespace centering small footnotesize scriptsize "
+        "large bf it tt bfseries textbf textit texttt textsf textsc emph underline text mathbf "
+        "mathit mathtt mathrm mathsf fbox boxed makecell shortstack ",
+        " caption label cline cmidrule cellcolor rowcolor color textcolor colorbox vspace ",
+        " multirow multicolumn renewcommand setlength "};
+    if (name == "leftarrow" || name == "gets") return "←";
+    if (name == "begin" || name == "end") {
+        TakeLatexArgument(text);
+        while (text.starts_with('[') || text.starts_with('{'))
+            TakeLatexArgument(text, text[0], text[0] == '[' ? ']' : '}');
+        return "\n";
+    }
+    for (std::size_t count = 0; count < std::size(kFormatting); ++count) {
+        if (!HasSubstring(kFormatting[count], " " + std::string(name) + " ")) continue;
+        TakeLatexArgument(text, '[', ']');
+        if (name == "cmidrule") TakeLatexArgument(text, '(', ')');
+        for (std::size_t i = 0; i < count; ++i) TakeLatexArgument(text);
+        return "";
+    }
+    return "\\" + std::string(name) + " ";
+}
+
+// Converts the rows of a tabular or array environment to lines with tabs.
+std::string LatexAsTabs(std::string_view text) {
+    const bool has_row_ends = HasSubstring(text, "\\\\");
+    std::string converted;
+    std::size_t spanned_columns = 1;  // By the current cell.
+    int brace_depth = 0;
+    while (!text.empty()) {
+        const char c = text.front();
+        text.remove_prefix(1);
+        const bool follows_letter =
+            !converted.empty() && HasSubstring(kAsciiLetters, {&converted.back(), 1});
+        if (c == '%') {
+            TakeUpTo(text, '\n');
+        } else if (c == '&') {
+            converted.append(std::exchange(spanned_columns, 1), '\t');
+        } else if (c == '{' || c == '}') {
+            brace_depth += c == '{' ? 1 : -1;
+        } else if (c == '~' || c == '\t' || (c == '\n' && has_row_ends)) {
+            converted += ' ';
+        } else if (c == '-' && text.starts_with('-')) {
+            continue;  // A dash is written with several hyphens.
+        } else if (c != '\\' || text.empty()) {
+            if (c != '$' && !(c == '_' && follows_letter)) converted += c;
+        } else if (text.starts_with('\\')) {
+            text.remove_prefix(1);
+            TakeLatexArgument(text, '[', ']');
+            converted += brace_depth > 0 ? ' ' : '\n';
+            if (brace_depth <= 0) spanned_columns = 1;
+        } else if (const auto name = text.substr(0, text.find_first_not_of(kAsciiLetters));
+                   !name.empty()) {
+            text.remove_prefix(name.size());
+            if (std::string_view arguments = text; name == "multicolumn") {
+                spanned_columns =
+                    ParseExactNumber<std::uint8_t>(TakeLatexArgument(arguments)).value_or(1);
+            }
+            converted += TakeLatexCommand(name, text);
+        } else {
+            converted += HasSubstring(",;!()[]", text.substr(0, 1)) ? ' ' : text.front();
+            text.remove_prefix(1);
+        }
+    }
+    return converted;
+}
+
+// ---- Other formats ----
+
+// Converts line ends, spaces and box-drawing characters to ASCII, and drops bullets.
+std::string WithPlainCharacters(std::string_view text) {
+    std::string plain;
+    for (const auto& [code, bytes] : Utf8Chars(text)) {
+        if (std::u32string_view(U"\u2502\u2503\u2551").find(code) != std::u32string_view::npos) {
+            plain += '|';
+        } else if (code >= 0x2500 && code < 0x2580) {
+            plain += '-';
+        } else if (code == U'\r' || code == 0x2028 || code == 0x2029) {
+            plain += '\n';
+        } else if (code == U'\v' || code == 0xA0 || code == 0x3000) {
+            plain += ' ';
+        } else if (code == 0xFF08 || code == 0xFF09) {
+            plain += code == 0xFF08 ? '(' : ')';
+        } else if (code != 0xFEFF && code != 0x200B && code != 0x2022) {
+            plain += bytes;
+        }
+    }
+    return plain;
+}
+
+// A spreadsheet puts a cell that has several lines in quotes. This joins those lines.
+void JoinQuotedLines(std::string& text) {
+    const auto is_boundary = [&](std::size_t at) {
+        return at >= text.size() || HasSubstring("\t\n,;", {&text[at], 1});
+    };
+    for (std::size_t open = text.find('"'); open != std::string::npos;
+         open = text.find('"', open + 1)) {
+        const std::size_t close = text.find_first_of("\"\t", open + 1);
+        if (close == std::string::npos || text[close] != '"' || !is_boundary(close + 1) ||
+            (open > 0 && !is_boundary(open - 1)))
+            continue;
+        for (; open < close; ++open) text[open] = text[open] == '\n' ? ' ' : text[open];
+    }
+}
+
+std::string WithoutCellMarkup(std::string_view cell, char delimiter) {
+    std::string text(Trim(cell));
+    const auto replace_all = [&](std::string_view from, std::string_view to) {
+        for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size())
+            text.replace(at, from.size(), to);
+    };
+    if (delimiter == '|') {
+        replace_all("<br>", " ");
+        replace_all("**", "");
+        replace_all("`", "");
+        if (text.starts_with('$')) text = LatexAsTabs(text);
+        if (text.starts_with('*')) text = std::string(Trim(text, "*"));
+    } else if (text.size() > 1 && text.starts_with('"') && text.ends_with('"')) {
+        text = text.substr(1, text.size() - 2);
+        replace_all("\"\"", "\"");
+    }
+    return std::string(Trim(text));
+}
+
+// Only a tab also separates cells within quotes, brackets and braces.
+std::vector<std::string> SplitCells(std::string_view line, char delimiter) {
+    if (delimiter == '|' && Trim(line).starts_with('|')) line = Trim(line).substr(1);
+    std::vector<std::string> cells(1);
+    char closing = 0;
+    for (const char c : line) {
+        if (c == delimiter && (closing == 0 || c == '\t')) {
+            cells.emplace_back();
+            continue;
+        }
+        cells.back() += c;
+        if (closing != 0) {
+            if (c == closing) closing = 0;
+        } else if (c == '"' || c == '[' || c == '{') {
+            closing = c == '"' ? '"' : c == '[' ? ']' : '}';
+        }
+    }
+    for (std::string& cell : cells) cell = WithoutCellMarkup(cell, delimiter);
+    while (!cells.empty() && cells.back().empty()) cells.pop_back();
+    return cells;
+}
+
+// Returns '\n' if the cells are separated only by spaces.
+char FindDelimiter(const std::vector<std::string_view>& lines) {
+    for (const char delimiter : {'\t', '|', ';', ','}) {
+        std::size_t line_count = 0;  // Those that have the delimiter.
+        bool splits_logs = false;    // As the commas of "S1: 1, 1, 2" do.
+        for (const std::string_view line : lines) {
+            if (delimiter == '|' && Trim(line).starts_with('|')) return delimiter;
+            const std::vector<std::string> cells = SplitCells(Trim(line), delimiter);
+            if (cells.size() < 2) continue;
+            if (delimiter == '\t' || delimiter == '|') return delimiter;
+            line_count += 1;
+            const std::vector<std::string> words = SplitEntries(cells.front());
+            splits_logs = splits_logs || (words.size() > 1 && BeginsWithDigit(words.back())) ||
+                          WithAsciiSeparators(cells[0]).find_first_of(":=") != std::string::npos;
+        }
+        if (2 * line_count > lines.size() && !splits_logs && lines.size() > 1) return delimiter;
+    }
+    return '\n';
+}
+
+}  // namespace
+
+PastedGrid SplitPastedText(std::string_view text) {
+    std::string plain = WithPlainCharacters(text);
+    if (HasSubstring(plain, "\\begin{") || HasSubstring(plain, " & ") ||
+        (HasSubstring(plain, "&") && HasSubstring(plain, "\\\\"))) {
+        // An ampersand may also be part of a caption above a table of another kind.
+        const bool has_other_delimiter = plain.find_first_of("\t|") != std::string::npos;
+        const bool has_several_rows = std::ranges::count(plain, '&') > 1;
+        if (HasSubstring(plain, "\\") || (has_several_rows && !has_other_delimiter))
+            plain = LatexAsTabs(plain);
+    }
+    JoinQuotedLines(plain);
+    std::vector<std::string_view> lines = SplitAt(plain, '\n');
+    std::erase_if(lines, [](std::string_view line) {
+        return Trim(line, " \t|-:+=").empty() || Trim(line).starts_with("```");
+    });
+    const char delimiter = FindDelimiter(lines);
+    PastedGrid grid{.is_delimited = delimiter != '\n'};
+    std::ptrdiff_t blank_columns = PTRDIFF_MAX;
+    for (const std::string_view line : lines) {
+        PastedLine pasted{.cells = SplitCells(line, delimiter)};
+        if (pasted.cells.empty()) continue;
+        for (const std::string_view word : SplitWords(line))
+            pasted.text.append(pasted.text.empty() ? "" : " ").append(word);
+        const auto first = std::ranges::find_if_not(
+            pasted.cells, [](const std::string& cell) { return cell.empty(); });
+        blank_columns = std::min(blank_columns, first - pasted.cells.begin());
+        grid.lines.push_back(std::move(pasted));
+    }
+    for (PastedLine& line : grid.lines)
+        line.cells.erase(line.cells.begin(), line.cells.begin() + blank_columns);
+    return grid;
+}
+
+}  // namespace raft::sim

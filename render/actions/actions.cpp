@@ -1,0 +1,959 @@
+// The table of UI actions, and the keyboard handling that triggers them.
+#include "render/actions/actions.h"
+
+#include <algorithm>
+#include <array>
+#include <initializer_list>
+#include <utility>
+
+#include "raft/sim/events/rules.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/actions/cluster_actions.h"
+#include "render/course/lesson.h"
+#include "render/picture/cluster_display.h"
+#include "render/screen/screen.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+namespace sim = raft::sim;
+
+constexpr int kCtrl = ImGuiMod_Ctrl;
+constexpr int kShift = ImGuiMod_Shift;
+constexpr int kAlt = ImGuiMod_Alt;
+
+// On macOS, Dear ImGui reports the Command key as Ctrl.
+#ifdef __APPLE__
+constexpr const char* kCtrlName = "Cmd ";
+#else
+constexpr const char* kCtrlName = "Ctrl ";
+#endif
+
+// ---- Helpers for building the table ----
+
+KeyChord Repeating(KeyChord chord) {
+    chord.repeats = true;
+    return chord;
+}
+
+KeyChord Global(KeyChord chord) {
+    chord.is_global = true;
+    return chord;
+}
+
+// Browsers reserve some shortcuts, so the web app uses `web_key` instead.
+ImGuiKeyChord DesktopOrWebKey([[maybe_unused]] ImGuiKeyChord desktop_key,
+                              [[maybe_unused]] ImGuiKeyChord web_key) {
+#ifdef __EMSCRIPTEN__
+    return web_key;
+#else
+    return desktop_key;
+#endif
+}
+
+auto PostsIntent(const Intent& intent) {
+    return [=](const View& view) { view.PostIntent(intent); };
+}
+
+auto PostsCommand(const sim::Command& command) {
+    return PostsIntent(command);
+}
+
+auto BackTo(sim::StepUnit unit) {
+    return PostsCommand(sim::GoBack{unit});
+}
+
+ActionSpec MakeAction(MsgId title, MsgId description, std::vector<KeyChord> chords,
+                      std::function<void(const View&)> handler,
+                      std::function<MsgId(const View&)> disabled_reason = {},
+                      std::function<bool(const UiState&)> is_on = {}) {
+    return {title,
+            description,
+            std::move(chords),
+            std::move(handler),
+            std::move(disabled_reason),
+            std::move(is_on)};
+}
+
+template <class Value>
+ActionSpec Choose(MsgId title, MsgId description, Value UiState::*field, Value value) {
+    const auto choose = [=](const View& view) { view.ui.*field = value; };
+    return MakeAction(title, description, {}, choose, {},
+                      [=](const UiState& ui) { return ui.*field == value; });
+}
+
+ActionSpec Switch(MsgId title, MsgId description, bool UiState::*field,
+                  std::vector<KeyChord> chords = {}) {
+    ActionSpec spec = Choose(title, description, field, true);
+    spec.chords = std::move(chords);
+    spec.handler = [=](const View& view) { view.ui.*field = !(view.ui.*field); };
+    return spec;
+}
+
+// Toggles a dialog. `open_dialog`, if given, initializes and opens it.
+ActionSpec DialogAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Dialog dialog,
+                        Action id = Action::kOther, void (*open_dialog)(const View&) = nullptr) {
+    const auto is_on = [=](const UiState& ui) { return ui.top_dialog() == dialog; };
+    const auto toggle = [=](const View& view) {
+        if (is_on(view.ui)) return view.ui.Close(dialog);
+        open_dialog != nullptr ? open_dialog(view) : view.ui.Open(dialog);
+    };
+    ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
+    spec.id = id;
+    spec.toggles_dialog = true;
+    return spec;
+}
+
+// Toggles between a page and the session.
+ActionSpec PageAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Page page,
+                      Action id) {
+    const auto is_on = [=](const UiState& ui) { return ui.page == page && ui.dialogs.empty(); };
+    const auto toggle = [=](const View& view) {
+        view.ui.Open(is_on(view.ui) ? Page::kSession : page);
+    };
+    ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
+    spec.id = id;
+    spec.toggles_dialog = true;
+    return spec;
+}
+
+ActionSpec WithId(Action id, ActionSpec spec) {
+    spec.id = id;
+    return spec;
+}
+
+ActionSpec WithScope(ActionScope scope, ActionSpec spec) {
+    spec.scope = scope;
+    return spec;
+}
+
+// ---- Playback ----
+
+// The speed that Faster and Slower start from.
+double FixedSpeed(const View& view) {
+    const sim::Speed profile_speed =
+        sim::Profiles()[view.cluster.options().profile_index].playback_speed;
+    return sim::ToDouble(view.app_state.auto_speed ? profile_speed : view.app_state.speed);
+}
+
+void AppendSpeedActions(std::vector<ActionSpec>& specs) {
+    specs.push_back(MakeAction(
+        _("Faster"), _("Increase the playback speed."), {'+'},
+        [](const View& view) { view.PostIntent(SetSpeed{raft::sim::Faster(FixedSpeed(view))}); }));
+    specs.push_back(MakeAction(
+        _("Slower"), _("Decrease the playback speed."), {'-'},
+        [](const View& view) { view.PostIntent(SetSpeed{raft::sim::Slower(FixedSpeed(view))}); }));
+    specs.push_back(MakeAction(_("Automatic speed"),
+                               _("Pass quickly over waiting, and slow down for events."), {},
+                               PostsIntent(SetAutoSpeed{})));
+}
+
+std::vector<ActionSpec> PlaybackActions() {
+    using sim::StepUnit;
+    const auto play = [](const View& view) {
+        view.PostIntent(view.app_state.playing ? Intent{Pause{}} : Play{});
+    };
+    // Presentation clickers send either the page keys or the arrow keys.
+    const auto is_coarse_step = [](const View& view) {
+        return (view.ui.in_present_mode || IsInteractiveSlide(view.ui)) && !ImGui::GetIO().KeyShift;
+    };
+    std::vector<ActionSpec> specs{
+        WithId(Action::kPlay, MakeAction(_("Play or pause"), _("Start or pause the simulation."),
+                                         {ImGuiKey_Space}, play)),
+        WithId(Action::kStep,
+               MakeAction(
+                   _("Step forward"), _("Go to the next event."),
+                   {Repeating(ImGuiKey_RightArrow), Repeating(kShift | ImGuiKey_RightArrow)},
+                   [=](const View& view) { view.PostIntent(StepForward{is_coarse_step(view)}); })),
+        WithId(
+            Action::kBack,
+            MakeAction(_("Step back"), _("Go to the previous event."),
+                       {Repeating(ImGuiKey_LeftArrow), Repeating(kShift | ImGuiKey_LeftArrow)},
+                       [=](const View& view) { view.PostIntent(StepBack{is_coarse_step(view)}); })),
+        MakeAction(
+            _("Next key event"),
+            _("A larger step: an election takes three. In Present mode, the arrow keys also do "
+              "this, unless you hold Shift."),
+            {Repeating(ImGuiKey_PageDown)}, PostsIntent(StepForward{.key_events_only = true})),
+        MakeAction(_("Previous key event"), _("Go back by one larger step."),
+                   {Repeating(ImGuiKey_PageUp)}, PostsIntent(StepBack{.key_events_only = true})),
+    };
+    const auto add_steps = [&](StepUnit unit, MsgId next_title, MsgId description,
+                               MsgId previous_title) {
+        specs.push_back(MakeAction(next_title, description, {}, PostsIntent(StepToNext{unit})));
+        specs.push_back(MakeAction(previous_title, _("Go back to just before the latest one."), {},
+                                   BackTo(unit)));
+    };
+    specs.push_back(MakeAction(_("Next simulator step"), _("Advance by one step, however minor."),
+                               {}, PostsIntent(StepEvents{1})));
+    specs.push_back(MakeAction(_("Previous simulator step"),
+                               _("Go back by one step, however minor."), {},
+                               BackTo(StepUnit::kEvent)));
+    add_steps(StepUnit::kMessage, _("Next message"), _("Run until a message arrives."),
+              _("Previous message"));
+    add_steps(StepUnit::kRole, _("Next role change"), _("Run until a server changes its role."),
+              _("Previous role change"));
+    add_steps(StepUnit::kCommit, _("Next commit"), _("Run until an entry is committed."),
+              _("Previous commit"));
+    add_steps(StepUnit::kTerm, _("Next term"), _("Run until a new term begins."),
+              _("Previous term"));
+    add_steps(StepUnit::kViolation, _("Next violation"),
+              _("Run until a safety property is violated."), _("Previous violation"));
+    // The remaining actions are disabled in lessons, which have their own pace and bookmarks.
+    const std::size_t first_sandbox_action = specs.size();
+    add_steps(StepUnit::kBookmark, _("Next bookmark"), _("Run until the next bookmark."),
+              _("Previous bookmark"));
+    specs.push_back(MakeAction(_("Go to the start"), _("Go to the start of this run."),
+                               {ImGuiKey_Home},
+                               PostsCommand(sim::GoTo{.kind = sim::GoTo::Kind::kStart})));
+    specs.push_back(MakeAction(_("Go to the end"), _("Go to the latest point of this branch."),
+                               {ImGuiKey_End},
+                               PostsCommand(sim::GoTo{.kind = sim::GoTo::Kind::kEnd})));
+    AppendSpeedActions(specs);
+    for (std::size_t i = first_sandbox_action; i < specs.size(); ++i)
+        specs[i].scope = ActionScope::kSandbox;
+    return specs;
+}
+
+// ---- History and export ----
+
+std::vector<ActionSpec> HistoryActions() {
+    ActionSpec undo =
+        MakeAction(_("Undo"), _("Undo the last action."), {Repeating(kCtrl | ImGuiKey_Z)},
+                   PostsCommand(sim::Undo{}), [](const View& view) {
+                       return view.app_state.undo_command.empty() ? _("Nothing to undo.") : MsgId();
+                   });
+    ActionSpec redo =
+        MakeAction(_("Redo"), _("Repeat the action that was undone."),
+                   {Repeating(kCtrl | ImGuiKey_Y), Repeating(kCtrl | kShift | ImGuiKey_Z)},
+                   PostsCommand(sim::Redo{}), [](const View& view) {
+                       return view.app_state.redo_command.empty() ? _("Nothing to redo.") : MsgId();
+                   });
+    ActionSpec hand_in =
+        DialogAction(_("Hand in this lesson"), _("Save your answers as a file for your teacher."),
+                     {}, Dialog::kHandIn);
+    hand_in.disabled_reason = [](const View& view) {
+        if (view.ReportsScore()) return _("Your score is sent to the learning platform.");
+        return RecordsAnswers(view.app_state.narration.kind) ? MsgId()
+                                                             : _("Only a lesson can be handed in.");
+    };
+    ActionSpec authoring_action =
+        DialogAction(_("Add a caption, note or question"),
+                     _("Write your own scenario or lesson, one step at a time."), {},
+                     Dialog::kAuthoring, Action::kAuthor, OpenAuthoringDialog);
+    authoring_action.disabled_reason = [](const View& view) {
+        return HasLessonLayout(view.app_state.narration.kind) ? _("Not available during a lesson.")
+                                                              : MsgId();
+    };
+    return {
+        WithId(Action::kUndo, std::move(undo)),
+        WithId(Action::kRedo, std::move(redo)),
+        WithId(Action::kRestart,
+               MakeAction(_("Start over"), _("Reload the scenario or lesson without your actions."),
+                          {DesktopOrWebKey(kCtrl, kShift) | ImGuiKey_R}, PostsIntent(Restart{}))),
+        WithScope(
+            ActionScope::kSandbox,
+            DialogAction(_("Add a bookmark"), _("Name the current moment to return to it later."),
+                         {}, Dialog::kBookmark, Action::kOther, OpenBookmarkDialog)),
+        WithScope(ActionScope::kSandbox,
+                  DialogAction(_("Branches and bookmarks"),
+                               _("Switch to, compare, rename or delete a branch."), {},
+                               Dialog::kBranches, Action::kBranches)),
+        WithScope(ActionScope::kSandbox,
+                  DialogAction(_("Save as a script"), _("Save the run so far as a script file."),
+                               {kCtrl | ImGuiKey_S}, Dialog::kSave, Action::kSave, OpenSaveDialog)),
+        authoring_action,
+        hand_in,
+        WithId(Action::kCopyLink,
+               MakeAction(_("Copy link"), _("Copy a URL that opens this moment."), {},
+                          PostsIntent(CopyLink{}))),
+#ifdef __EMSCRIPTEN__
+        DialogAction(_("Export a figure"), _("Save moments of the run as one SVG or PNG figure."),
+                     {}, Dialog::kExport, Action::kExport, OpenExportDialog),
+#else
+        DialogAction(_("Export a figure, clip or slides"),
+                     _("Save moments of the run as a figure, a part of it as a GIF or MP4 video, "
+                       "or its steps as slides."),
+                     {}, Dialog::kExport, Action::kExport, OpenExportDialog),
+#endif
+    };
+}
+
+std::vector<ActionSpec> QrCodeActions() {
+    const auto show = [](const View& view) {
+        view.PostIntent(Pause{});
+        view.PostIntent(ShowQrCode{});
+    };
+    const auto disabled_reason = [](const View& view) {
+        return view.app_state.has_web_address
+                   ? MsgId()
+                   : _("A QR code needs the address of a published web app.");
+    };
+    return {WithId(Action::kQrCode, MakeAction(_("Show a QR code"),
+                                               _("Let the class open this moment on their phones."),
+                                               {}, show, disabled_reason))};
+}
+
+std::vector<ActionSpec> PackageActions() {
+    ActionSpec spec = DialogAction(_("Export for students"),
+                                   _("Save lessons as one HTML file or as a SCORM package."), {},
+                                   Dialog::kPackage, Action::kExportPackage, OpenPackageDialog);
+    spec.disabled_reason = [](const View& view) {
+        return view.app_state.package == nullptr ? MsgId()
+                                                 : _("Not available in an exported package.");
+    };
+    return {spec};
+}
+
+std::vector<ActionSpec> ScreenshotActions() {
+    const auto take = [](const View& view) {
+        for (const Dialog menu : {Dialog::kPalette, Dialog::kMainMenu, Dialog::kToolsMenu,
+                                  Dialog::kShareMenu, Dialog::kSpeedMenu})
+            view.ui.Close(menu);
+        view.ui.menu_target = {};
+        view.ui.captures_frame = true;
+    };
+    return {WithId(Action::kScreenshot,
+                   MakeAction(_("Take a screenshot"), _("Save the window as a PNG image."),
+                              {Global(ImGuiKey_F8)}, take))};
+}
+
+std::vector<ActionSpec> RecordingActions() {
+    return {
+        WithId(Action::kRecord,
+               MakeAction(_("Record the window"),
+                          _("Record a video of everything that the window shows."), {},
+                          PostsIntent(RecordVideo{.starts = true}),
+                          [](const View& view) {
+                              return view.ui.recording_state == Recording::kOff
+                                         ? MsgId()
+                                         : _("A recording is already in progress.");
+                          })),
+        WithId(Action::kStopRecording,
+               MakeAction(_("Stop recording"), _("End the recording and save the video."),
+                          {Global(ImGuiKey_F9)}, PostsIntent(RecordVideo{}),
+                          [](const View& view) {
+                              return view.ui.recording_state == Recording::kOn
+                                         ? MsgId()
+                                         : _("Nothing is being recorded.");
+                          })),
+    };
+}
+
+// ---- Tools ----
+
+std::vector<ActionSpec> ToolActions() {
+    ActionSpec what_if =
+        PageAction(_("What if…?"), _("Change one action and compare the two runs side by side."),
+                   {ImGuiKey_W}, Page::kWhatIf, Action::kWhatIf);
+    // A side run already has its action, and is compared with the run that lacks it.
+    what_if.handler = [toggle = what_if.handler](const View& view) {
+        const sim::History& history = view.app_state.history;
+        const sim::Branch& branch = history.branches()[history.branch()];
+        if (!view.app_state.narration.in_side_run() || !view.InLesson() || !branch.parent ||
+            branch.actions.empty() || view.ui.page == Page::kWhatIf)
+            return toggle(view);
+        view.PostIntent(Pause{});
+        view.PostIntent(CompareBranches{history.branches()[*branch.parent].name, branch.name});
+    };
+    const auto open_real_systems = [](const View& view) {
+        view.ui.Open(Page::kRealSystems);
+        view.ui.real_systems_profile_index = view.cluster.options().profile_index;
+    };
+    return {
+        PageAction(_("State editor"),
+                   _("Type or paste a table of logs, to run it, draw it or get its answer key."),
+                   {}, Page::kStateEditor, Action::kStateEditor),
+        what_if,
+        WithScope(ActionScope::kSandbox,
+                  DialogAction(_("Model checker"),
+                               _("Search all runs within given bounds for a state or a violation."),
+                               {}, Dialog::kModelChecker, Action::kModelChecker)),
+        PageAction(_("Experiments"),
+                   _("Measure many runs, for example to reproduce Figure 16 of the paper."), {},
+                   Page::kExperiments, Action::kExperiments),
+        WithId(Action::kRealSystems,
+               MakeAction(_("Real systems"),
+                          _("See how etcd, Vault and others differ from the paper."), {},
+                          open_real_systems)),
+    };
+}
+
+// ---- Panels and views ----
+
+void IntoDock(UiState& ui, ViewKind kind) {
+    ui.in_present_mode = false;
+    ui.why_not_goal.reset();
+    if (ui.stage_view == kind || kind == ViewById("ring")) PutOnStage(ui, ViewById("ring"));
+    if (kind != ViewById("ring")) ui.dock_view = kind;
+}
+
+// Does nothing while presenting, because a clicker's start button sends its keys again and again.
+void StartPresenting(const View& view) {
+    view.ui.in_present_mode = true;
+    // After its last page, a lecture has become an ordinary run.
+    if (view.app_state.narration.kind == RunKind::kLecture &&
+        view.app_state.narration.page_count == 0)
+        view.PostIntent(Restart{});
+}
+
+ActionSpec PresenterViewAction() {
+    const auto toggle = [](const View& view) {
+        view.ui.uses_presenter_view = !ShowsPresenterView(view.ui);
+        StartPresenting(view);
+    };
+    const auto disabled_reason = [](const View& view) {
+        return HasLessonLayout(view.app_state.narration.kind) ? _("Not available during a lesson.")
+                                                              : MsgId();
+    };
+    return WithScope(
+        ActionScope::kEverywhere,
+        WithId(Action::kPresenterView,
+               MakeAction(_("Presenter view"),
+                          _("Show the slide in a second window, and your notes in this one."),
+                          {ImGuiKey_V}, toggle, disabled_reason, ShowsPresenterView)));
+}
+
+std::vector<ActionSpec> ViewActions() {
+    ActionSpec all_slides =
+        DialogAction(_("All slides"), _("Show an overview of the slides, and go to one of them."),
+                     {ImGuiKey_G}, Dialog::kAllSlides, Action::kAllSlides, OpenSlideOverview);
+    all_slides.disabled_reason = [](const View& view) {
+        return view.OnSlide() ? MsgId() : _("Available only while slides are presented.");
+    };
+    std::vector<ActionSpec> specs{
+        WithId(Action::kPresent,
+               Switch(_("Present"), _("Show only the cluster, the logs and a large caption."),
+                      &UiState::in_present_mode, {ImGuiKey_F})),
+        WithId(Action::kStartPresenting,
+               MakeAction(_("Start or resume presenting"),
+                          _("Enter Present mode, at the current slide of a lecture."),
+                          {ImGuiKey_F5, kShift | ImGuiKey_F5}, StartPresenting)),
+        all_slides,
+        PresenterViewAction(),
+        Switch(_("Show nextIndex"), _("Mark the leader's nextIndex and matchIndex in each log."),
+               &UiState::logs_show_progress),
+        Switch(_("Show state machines"), _("Show each server's keys and values beside it."),
+               &UiState::show_state_machines),
+        Switch(_("Show disk and memory"),
+               _("Show what each server has persisted, and what a crash would lose."),
+               &UiState::show_disks),
+    };
+    for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
+        const auto kind = static_cast<ViewKind>(i);
+        const ViewSpec& spec = kViewSpecs[i];
+        specs.push_back(MakeAction(
+            spec.dock_action_title, spec.description, {},
+            [=](const View& view) { IntoDock(view.ui, kind); }, {},
+            [=](const UiState& ui) { return Shows(ui, kind); }));
+        specs.push_back(MakeAction(
+            spec.stage_action_title, spec.description, {},
+            [=](const View& view) { PutOnStage(view.ui, kind); }, {},
+            [=](const UiState& ui) { return ui.stage_view == kind; }));
+    }
+    for (const raft::sim::RuleHandler& handler : raft::sim::RuleHandlers()) {
+        specs.push_back(MakeAction(handler.name, _("Show these rules in the Rules panel."), {},
+                                   [&handler](const View& view) {
+                                       if (!Shows(view.ui, ViewById("rules")))
+                                           IntoDock(view.ui, ViewById("rules"));
+                                       BrowseRuleHandler(view, handler.id);
+                                   }));
+    }
+    specs.push_back(WithScope(
+        ActionScope::kEverywhere,
+        MakeAction(
+            _("Arrange servers in a ring"), _("Change where the servers are drawn."), {},
+            [](const View& view) {
+                view.ui.server_arrangement = Arrangement::kRing;
+                view.ui.custom_server_positions.clear();
+            },
+            {}, [](const UiState& ui) { return ui.server_arrangement == Arrangement::kRing; })));
+    return specs;
+}
+
+// ---- Appearance ----
+
+constexpr std::array<float, 8> kSizeFactors{1, 1.1F, 1.25F, 1.5F, 1.75F, 2, 2.5F, 3};
+
+void MakeLarger(const View& view) {
+    float& size = view.ui.user_ui_scale;
+    const auto next = std::upper_bound(kSizeFactors.begin(), kSizeFactors.end(), size + 0.01F);
+    size = next == kSizeFactors.end() ? kSizeFactors.back() : *next;
+}
+
+void MakeSmaller(const View& view) {
+    float& size = view.ui.user_ui_scale;
+    const auto next = std::lower_bound(kSizeFactors.begin(), kSizeFactors.end(), size - 0.01F);
+    size = next == kSizeFactors.begin() ? kSizeFactors.front() : *(next - 1);
+}
+
+std::vector<ActionSpec> AppearanceActions() {
+    const MsgId resize_description = _("Change the size of all text and controls.");
+    const auto theme = [](MsgId title, MsgId description, ThemeKind kind) {
+        return Choose(title, description, &UiState::theme, kind);
+    };
+    return {
+        MakeAction(_("Switch theme"), _("Cycle through the light, dark and projector themes."), {},
+                   PostsIntent(ToggleTheme{})),
+        theme(_("Light theme"), _("Dark text on a light background."), ThemeKind::kLight),
+        theme(_("Dark theme"), _("Light text on a dark background."), ThemeKind::kDark),
+        theme(_("Projector theme"), _("High contrast, and 50% larger."), ThemeKind::kProjector),
+        WithId(Action::kLanguage,
+               MakeAction(_("Language: English / Chinese"), _("Switch the interface language."), {},
+                          [](const View& view) {
+                              view.ui.language = raft::sim::NextLanguage(view.ui.language);
+                          })),
+        Switch(_("Classroom names"),
+               _("Name the servers after students, and call the leader the class monitor."),
+               &UiState::uses_classroom_names),
+        Switch(_("Reduced motion"), _("Turn off decorative animations."), &UiState::reduced_motion),
+        Switch(_("Suggestions"), _("Suggest what to try next in the sandbox."),
+               &UiState::shows_suggestions),
+        Switch(_("Single-key shortcuts"),
+               _("Use letters, digits and punctuation as shortcuts, without Ctrl."),
+               &UiState::uses_single_key_shortcuts),
+        MakeAction(_("Zoom in"), resize_description,
+                   {Global(Repeating(kCtrl | ImGuiKey_Equal)),
+                    Global(Repeating(kCtrl | kShift | ImGuiKey_Equal)),
+                    Global(Repeating(kCtrl | ImGuiKey_KeypadAdd))},
+                   MakeLarger),
+        MakeAction(_("Zoom out"), resize_description,
+                   {Global(Repeating(kCtrl | ImGuiKey_Minus)),
+                    Global(Repeating(kCtrl | ImGuiKey_KeypadSubtract))},
+                   MakeSmaller),
+        MakeAction(_("Reset zoom"), resize_description, {},
+                   [](const View& view) { view.ui.user_ui_scale = 1; }),
+        MakeAction(_("Magnifier"), _("Magnify the area around the pointer. Press Esc to stop."), {},
+                   [](const View& view) {
+                       view.ui.pointer_zoom =
+                           view.ui.pointer_zoom >= 3 ? 1 : view.ui.pointer_zoom + 1;
+                   }),
+        // Presentation remotes send one of these two keys.
+        Switch(_("Blank the screen"), _("Show a black screen until the next key or click."),
+               &UiState::is_screen_blank, {ImGuiKey_B, ImGuiKey_Period}),
+        Switch(_("Full screen"), _("Fill the whole screen."), &UiState::fullscreen,
+               {Global(ImGuiKey_F11)}),
+    };
+}
+
+// ---- Application ----
+
+// Returns to the sandbox. If a scenario, lesson or file is open, and the user has not left a
+// sandbox run for it, starts a new cluster.
+void GoToSandbox(const View& view) {
+    view.ui.Open(Page::kSession);
+    if (view.app_state.script_path_or_id.empty()) return;
+    if (view.app_state.has_saved_sandbox) return view.PostIntent(ReturnToSandbox{});
+    view.Do(sim::MakeCluster{.use_simple_options = true});
+    view.PostIntent(Play{});
+}
+
+void GoToCourse(const View& view) {
+    view.ui.Open(Page::kStart);
+}
+
+void ChooseFile(const View& view) {
+    view.app_state.choose_file ? view.app_state.choose_file() : view.ui.Open(Dialog::kOpen);
+}
+
+std::vector<ActionSpec> ProgramActions() {
+    return {
+        WithId(Action::kSandbox,
+               MakeAction(_("Sandbox"), _("Experiment freely with a cluster."), {}, GoToSandbox)),
+        WithId(Action::kCourse,
+               MakeAction(_("Course"), _("Open the start page with all lessons."), {}, GoToCourse)),
+        DialogAction(_("Scenarios"), _("Open a prepared scenario."), {}, Dialog::kScenarios,
+                     Action::kScenarios),
+        DialogAction(_("Tools"), _("Analyze this run or many runs."), {}, Dialog::kToolsMenu,
+                     Action::kTools),
+        DialogAction(_("Command palette"),
+                     _("Search the course and all actions, or type a command."),
+                     {Global(kCtrl | ImGuiKey_K), '/'}, Dialog::kPalette, Action::kPalette),
+        DialogAction(_("Open file…"), _("Open a script, a saved session or a JSON trace."), {},
+                     Dialog::kOpen, Action::kOpen, ChooseFile),
+        DialogAction(_("Share"), _("Links, figures, videos and lessons for students."), {},
+                     Dialog::kShareMenu, Action::kShare),
+        DialogAction(_("Menu"), _("Files, settings and help."), {}, Dialog::kMainMenu,
+                     Action::kMenu),
+        DialogAction(_("Settings"), _("Language, theme and size."), {}, Dialog::kSettings,
+                     Action::kSettings),
+        DialogAction(_("Keyboard and mouse"), _("List the shortcuts and gestures."),
+                     {'?', ImGuiKey_F1}, Dialog::kHelp, Action::kHelp),
+        DialogAction(_("Legend"), _("Explain the symbols of the cluster picture."), {},
+                     Dialog::kLegend, Action::kLegend),
+        WithId(Action::kQuit, MakeAction(_("Quit"), _("The session is saved automatically."),
+                                         {Global(kCtrl | ImGuiKey_Q)}, PostsIntent(Quit{}))),
+    };
+}
+
+std::vector<ActionSpec> AllActions() {
+    std::vector<ActionSpec> all_specs;
+    const auto add = [&](ActionGroup group, ActionScope scope,
+                         const std::vector<ActionSpec>& specs) {
+        for (const ActionSpec& spec : specs) {
+            ActionSpec& added_spec = all_specs.emplace_back(spec);
+            added_spec.group = group;
+            added_spec.scope = spec.scope.value_or(scope);
+        }
+    };
+    add(ActionGroup::kPlayback, ActionScope::kTasks, PlaybackActions());
+    add(ActionGroup::kCluster, ActionScope::kTasks, ClusterActions());
+    add(ActionGroup::kHistory, ActionScope::kEverywhere, HistoryActions());
+    add(ActionGroup::kHistory, ActionScope::kEverywhere, QrCodeActions());
+    add(ActionGroup::kHistory, ActionScope::kEverywhere, RecordingActions());
+    add(ActionGroup::kTools, ActionScope::kEverywhere, ToolActions());
+    add(ActionGroup::kViews, ActionScope::kSandbox, ViewActions());
+    add(ActionGroup::kAppearance, ActionScope::kEverywhere, AppearanceActions());
+    add(ActionGroup::kProgram, ActionScope::kEverywhere, ScreenshotActions());
+    add(ActionGroup::kProgram, ActionScope::kEverywhere, PackageActions());
+    add(ActionGroup::kProgram, ActionScope::kEverywhere, ProgramActions());
+    return all_specs;
+}
+
+}  // namespace
+
+std::span<const ActionSpec> Actions() {
+    static const std::vector<ActionSpec> specs = AllActions();
+    return specs;
+}
+
+const ActionSpec& SpecOf(Action action) {
+    const auto specs = Actions();
+    return *std::find_if(specs.begin(), specs.end(),
+                         [&](const ActionSpec& spec) { return spec.id == action; });
+}
+
+MsgId NameOf(ActionGroup group) {
+    switch (group) {
+        case ActionGroup::kPlayback:
+            return _("Playback");
+        case ActionGroup::kCluster:
+            return _("Cluster");
+        case ActionGroup::kHistory:
+            return _("History");
+        case ActionGroup::kTools:
+            return _("Tools");
+        case ActionGroup::kViews:
+            return _("View");
+        case ActionGroup::kAppearance:
+            return _("Appearance");
+        case ActionGroup::kProgram:
+            return _("Application");
+    }
+    RAFT_CHECK(false);
+}
+
+MsgId DisabledReason(const View& view, const ActionSpec& spec) {
+    if (view.InLesson() && spec.scope == ActionScope::kSandbox) {
+        if (!view.OnSlide()) return _("Not available during a lesson.");
+        if (spec.id != Action::kPresent && spec.id != Action::kSave &&
+            spec.id != Action::kStartPresenting && spec.id != Action::kAllSlides)
+            return _("Not available in Present mode.");
+    }
+    if (view.InLesson() && spec.scope == ActionScope::kTasks && !view.StudentHasControl()) {
+        if (!view.AcceptsActions()) return _("The cluster cannot be changed on this page.");
+        if (spec.group != ActionGroup::kCluster)
+            return _("Act on the cluster first, to start a run of your own.");
+    }
+    const bool runs_cluster = spec.id == Action::kPlay || spec.id == Action::kModelChecker ||
+                              (spec.id == Action::kWhatIf && view.ui.page != Page::kWhatIf);
+    if ((spec.group == ActionGroup::kCluster && view.cluster.is_read_only()) ||
+        (runs_cluster && view.cluster.is_draw_only()))
+        return view.cluster.WhyReadOnly();
+    return spec.disabled_reason ? spec.disabled_reason(view) : MsgId();
+}
+
+bool IsOn(const UiState& ui, const ActionSpec& spec) {
+    return spec.is_on && spec.is_on(ui);
+}
+
+bool IsOn(const UiState& ui, Action action) {
+    return IsOn(ui, SpecOf(action));
+}
+
+void Perform(const View& view, const ActionSpec& spec) {
+    const MsgId reason = DisabledReason(view, spec);
+    view.ui.toast_text = reason.empty() ? "" : view.Say(reason);
+    if (!reason.empty()) return;
+    // These groups act on the cluster or its panels, which the course's pages would hide.
+    if (spec.group < ActionGroup::kAppearance && IsCoursePage(view.ui.page))
+        view.ui.Open(Page::kSession);
+    spec.handler(view);
+}
+
+void Perform(const View& view, Action action) {
+    Perform(view, SpecOf(action));
+}
+
+// ---- The keyboard ----
+
+std::string ShortcutLabel(const ActionSpec& spec, Language language) {
+    if (spec.chords.empty()) return {};
+    const KeyChord& chord = spec.chords.front();
+    if (chord.character != 0) return {chord.character};
+    const auto key = static_cast<ImGuiKey>(chord.keys & ~ImGuiMod_Mask_);
+    const auto key_name = [&]() -> std::string {
+        switch (key) {
+            case ImGuiKey_Space:
+                return _("Space").In(language);
+            case ImGuiKey_LeftArrow:
+                return "←";
+            case ImGuiKey_RightArrow:
+                return "→";
+            case ImGuiKey_Period:
+                return ".";
+            case ImGuiKey_Minus:
+                return "-";
+            case ImGuiKey_Equal:
+                return "+";
+            default:
+                return ImGui::GetKeyName(key);
+        }
+    };
+    const auto modifier_prefix = [&](int modifier, const char* text) {
+        return (chord.keys & modifier) != 0 ? text : "";
+    };
+    return std::string(modifier_prefix(kCtrl, kCtrlName)) + modifier_prefix(kShift, "Shift ") +
+           key_name();
+}
+
+std::string ShortcutLabel(Action action, Language language) {
+    return ShortcutLabel(SpecOf(action), language);
+}
+
+namespace {
+
+// Returns whether `chord` works with the user's settings. A single-key shortcut is one that types a
+// character other than a space, which speech input and a slip of the hand can do by accident.
+bool IsEnabled(const UiState& ui, const KeyChord& chord) {
+    if (ui.uses_single_key_shortcuts || (chord.keys & kCtrl) != 0) return true;
+    if (chord.character != 0) return false;
+    const int key = chord.keys & ~ImGuiMod_Mask_;
+    const bool types_character = (key >= ImGuiKey_0 && key <= ImGuiKey_Z) ||
+                                 (key >= ImGuiKey_Apostrophe && key <= ImGuiKey_GraveAccent) ||
+                                 (key >= ImGuiKey_Keypad0 && key <= ImGuiKey_KeypadAdd);
+    return !types_character || key == ui.presenter_button_key;
+}
+
+bool IsPressed(const KeyChord& chord) {
+    const ImGuiIO& io = ImGui::GetIO();
+    if (chord.character != 0)
+        return io.InputQueueCharacters.contains(static_cast<ImWchar>(chord.character));
+    constexpr int kModifiers = kCtrl | kShift | kAlt;
+    return (io.KeyMods & kModifiers) == (chord.keys & kModifiers) &&
+           ImGui::IsKeyPressed(static_cast<ImGuiKey>(chord.keys & ~kModifiers), chord.repeats);
+}
+
+// Returns whether a text field ignores this shortcut: function keys and Ctrl combinations.
+bool LeavesTextAlone(const KeyChord& chord) {
+    const int key = chord.keys & ~ImGuiMod_Mask_;
+    return (chord.keys & kCtrl) != 0 || (key >= ImGuiKey_F1 && key <= ImGuiKey_F12);
+}
+
+void HandleActions(const View& view) {
+    const bool is_typing = ImGui::GetIO().WantTextInput;
+    const bool is_modal_open = IsModalOpen(view);
+    for (const ActionSpec& spec : Actions()) {
+        const bool closes_own_dialog = spec.toggles_dialog && IsOn(view.ui, spec);
+        for (const KeyChord& chord : spec.chords) {
+            if (!IsPressed(chord) || !IsEnabled(view.ui, chord)) continue;
+            if (is_typing && !(chord.is_global && LeavesTextAlone(chord))) continue;
+            if (is_modal_open && !chord.is_global && !closes_own_dialog) continue;
+            return Perform(view, spec);
+        }
+    }
+}
+
+void HandleEscape(const View& view) {
+    UiState& ui = view.ui;
+    if (IsJobActive(view)) return view.PostIntent(CancelJob{});
+    // A text field of a page uses Escape to give up the focus.
+    if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTop()) return;
+    if (ui.cut_drag) {
+        ui.cut_drag.reset();
+    } else if (ui.why_not_goal) {
+        ui.why_not_goal.reset();
+    } else if (ui.pointer_zoom > 1) {
+        ui.pointer_zoom = 1;
+    } else if (view.app_state.narration.in_side_run() && view.InLesson()) {
+        LeaveSideRun(view);
+    } else if (ui.in_present_mode) {
+        // A clicker's start button sends Escape and F5 in turn, but never Escape twice.
+        const char* const request = view.Say(_("Press Esc again to leave Present mode."));
+        ui.in_present_mode = ui.toast_text != request;
+        ui.toast_text = ui.in_present_mode ? request : "";
+    } else if (IsInteractiveSlide(ui)) {
+        ui.slide.reset();
+    } else if (!ui.toast_text.empty()) {
+        ui.toast_text.clear();
+    } else if (ui.selected_target.kind != TargetKind::kNone) {
+        view.PostIntent(Select{});
+    } else if (ui.why_event_id) {
+        ui.why_event_id.reset();
+    } else if (ui.fullscreen) {
+        // An extra Escape must not reveal the teacher's desktop to the class.
+        ui.toast_text = view.Say(_("Press F11 to leave full screen."));
+    }
+}
+
+}  // namespace
+
+std::string ShortcutLabel(const ActionSpec& spec, const UiState& ui) {
+    for (const KeyChord& chord : spec.chords) {
+        if (IsEnabled(ui, chord)) return ShortcutLabel(ActionSpec{.chords = {chord}}, ui.language);
+    }
+    return {};
+}
+
+bool IsDigitPressed(const UiState& ui, int digit) {
+    return ui.uses_single_key_shortcuts && IsPressed(ImGuiKey_0 + digit);
+}
+
+bool IsModalOpen(const View& view) {
+    return view.app_state.damaged_file_error != nullptr || IsJobActive(view) ||
+           view.ui.page != Page::kSession || !view.ui.dialogs.empty();
+}
+
+// The slide number that is being typed. It counts while the toast still shows `prompt`.
+struct TypedSlideNumber {
+    std::size_t number = 0;
+    std::string prompt{};
+};
+
+// Handles Home, End, and a slide's number followed by Enter. Returns whether a key was consumed;
+// digits are not, since they may also select a server.
+static bool HandleSlideKeys(const View& view) {
+    constexpr std::size_t kNumberLimit = 10'000;
+    if (!view.OnSlide() || ImGui::GetIO().WantTextInput) return false;
+    const Narration& narration = view.app_state.narration;
+    std::string& toast = view.ui.toast_text;
+    TypedSlideNumber& typed = view.ViewState<TypedSlideNumber>();
+    if (toast != typed.prompt) typed = {};
+    const bool takes_digits = view.ui.uses_single_key_shortcuts && !view.AsksForTarget();
+    for (int digit = 0; digit <= 9 && takes_digits; ++digit) {
+        if (!IsPressed(ImGuiKey_0 + digit) && !IsPressed(ImGuiKey_Keypad0 + digit)) continue;
+        typed.number = (10 * typed.number + static_cast<std::size_t>(digit)) % kNumberLimit;
+        toast = typed.prompt = view.translator.Say(_("Press Enter to go to slide {n}."),
+                                                   {{"n", std::to_string(typed.number)}});
+    }
+    const bool is_typing = !typed.prompt.empty();
+    if (is_typing && (EscapePressed() || IsPressed(ImGuiKey_Backspace))) {
+        toast.clear();
+        return true;
+    }
+    std::optional<std::size_t> number;
+    if (IsPressed(ImGuiKey_Home)) number = 0;
+    if (IsPressed(ImGuiKey_End)) number = narration.page_count;
+    if (is_typing && (IsPressed(ImGuiKey_Enter) || IsPressed(ImGuiKey_KeypadEnter)))
+        number = typed.number;
+    if (!number) return false;
+    toast.clear();
+    view.ui.selected_target = {};
+    if (*number <= narration.page_count) {
+        view.PostIntent(GoToSlide{*number});
+    } else {
+        toast = view.translator.Say(
+            _("There is no slide {n}. The last is slide {last}."),
+            {{"n", std::to_string(*number)}, {"last", std::to_string(narration.page_count)}});
+    }
+    return true;
+}
+
+// During narration, the keys of presentation remotes step through it and digits answer questions.
+// Returns whether a key was consumed.
+static bool HandleNarrationKeys(const View& view) {
+    using State = Narration::State;
+    const Narration& narration = view.app_state.narration;
+    const bool is_side_run = narration.in_side_run() && view.InLesson();
+    if ((narration.state == State::kInactive && !is_side_run) || ImGui::GetIO().WantTextInput)
+        return false;
+    if (is_side_run && IsPressed(ImGuiKey_Space)) return false;  // It plays and pauses.
+    const auto any_pressed = [](std::initializer_list<ImGuiKey> keys) {
+        return std::any_of(keys.begin(), keys.end(), [](ImGuiKey key) { return IsPressed(key); });
+    };
+    const bool is_task = narration.state == State::kTask;  // The keys control playback instead.
+    const bool page_down_pressed = any_pressed({ImGuiKey_PageDown});
+    if (page_down_pressed ||
+        (!is_task && any_pressed({ImGuiKey_Space, ImGuiKey_RightArrow, ImGuiKey_DownArrow,
+                                  ImGuiKey_Enter, ImGuiKey_KeypadEnter}))) {
+        AdvanceNarration(view);
+        return true;
+    }
+    if (any_pressed({ImGuiKey_PageUp}) ||
+        (!is_task && any_pressed({ImGuiKey_LeftArrow, ImGuiKey_UpArrow}))) {
+        view.ui.toast_text.clear();
+        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
+        return true;
+    }
+    // A question that is answered by clicking a server also accepts the server's digit.
+    for (Slot slot = 0; narration.state == State::kQuestion && narration.choices.empty() &&
+                        slot < 9 && slot < view.cluster.servers().size();
+         ++slot) {
+        if (!IsDigitPressed(view.ui, static_cast<int>(slot) + 1)) continue;
+        view.PostIntent(Select{{TargetKind::kServer, slot, 0}});
+        return true;
+    }
+    const bool can_choose = is_task || (narration.state == State::kQuestion && !view.OnSlide());
+    const std::vector<int> digits = DigitsFor(narration.choices);
+    for (std::size_t i = 0; i < digits.size() && can_choose; ++i) {
+        if (digits[i] == kNoDigit || !IsDigitPressed(view.ui, digits[i])) continue;
+        Choose(view, i);
+        return true;
+    }
+    return false;
+}
+
+void HandleKeys(const View& view) {
+    if (view.app_state.damaged_file_error != nullptr) {
+        // The damaged-file dialog is modal.
+        const ActionSpec& quit = SpecOf(Action::kQuit);
+        if (IsPressed(quit.chords.front())) Perform(view, quit);
+        if (EscapePressed()) view.PostIntent(ResolveDamagedFile{false});
+        return;
+    }
+    // The start page's cluster has a menu of its own.
+    const bool is_in_demo_menu = view.ui.page == Page::kStart && view.ui.dialogs.empty() &&
+                                 ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);
+    if (view.ui.menu_popup_opened || is_in_demo_menu) return;
+    if (!IsModalOpen(view) && (HandleSlideKeys(view) || HandleNarrationKeys(view))) return;
+    HandleActions(view);
+    if (EscapePressed()) return HandleEscape(view);
+    if (ImGui::GetIO().WantTextInput) return;
+    // Some clickers send up and down, which outside present mode belong to lists and menus.
+    if (view.ui.in_present_mode && !IsModalOpen(view)) {
+        if (IsPressed(Repeating(ImGuiKey_DownArrow))) Perform(view, Action::kStep);
+        if (IsPressed(Repeating(ImGuiKey_UpArrow))) Perform(view, Action::kBack);
+    }
+    const bool selects_servers = view.OnSlide() ? view.StudentHasControl() : view.AcceptsActions();
+    if (IsModalOpen(view) || (view.InLesson() && !selects_servers)) return;
+    // Digits select servers.
+    for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
+        if (!IsDigitPressed(view.ui, static_cast<int>(slot) + 1)) continue;
+        // On a slide, the toast holds the number that is being typed.
+        if (!view.OnSlide()) view.ui.toast_text.clear();
+        view.PostIntent(Select{{TargetKind::kServer, slot, 0}});
+    }
+}
+
+void HandleWhatIfKeys(const View& view) {
+    if (view.ui.menu_popup_opened || !view.ui.dialogs.empty()) return;
+    for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
+        if (!IsDigitPressed(view.ui, static_cast<int>(slot) + 1)) continue;
+        view.ui.toast_text.clear();
+        view.ui.selected_target = {TargetKind::kServer, slot, 0};
+    }
+    for (const ActionSpec& spec : Actions()) {
+        const bool is_available =
+            spec.group == ActionGroup::kCluster || spec.group == ActionGroup::kAppearance;
+        const auto pressed = [&](const KeyChord& chord) {
+            return !chord.is_global && IsPressed(chord) && IsEnabled(view.ui, chord);
+        };
+        if (is_available && std::ranges::any_of(spec.chords, pressed)) return Perform(view, spec);
+    }
+}
+
+}  // namespace render::views

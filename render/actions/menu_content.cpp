@@ -1,0 +1,724 @@
+// Builds the rows of each menu page from the state of the cluster.
+#include "render/actions/menu_content.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <initializer_list>
+#include <utility>
+
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/picture/cluster_display.h"
+
+namespace render::views {
+
+namespace {
+
+namespace sim = raft::sim;
+using raft::NodeId;
+
+constexpr MsgId kAlreadyCut{_("The link is already cut.")};
+constexpr MsgId kReleaseHeld{_("Release all held messages")};
+// At this bandwidth, an entry of this size takes longer than the default election timeout.
+constexpr sim::Bandwidth kLowBandwidth = 2'000'000;
+constexpr std::uint32_t kLargeEntrySize = 1'000'000;
+
+// Appends rows to a menu. A returned row stays valid until the next one is added.
+class MenuBuilder {
+  public:
+    MenuBuilder(const View& view, Menu& menu) : view_(view), menu_(menu) {}
+
+    MenuRow& Add(std::string label, Intent intent, const MsgId& disabled_reason = {}) {
+        return menu_.rows.emplace_back(
+            MenuRow{.label = std::move(label),
+                    .intent = std::move(intent),
+                    .disabled_reason = disabled_reason,
+                    .has_separator = std::exchange(separator_pending_, false),
+                    .is_rare_fault = adds_rare_faults_,
+                    .heading = std::exchange(pending_heading_, {})});
+    }
+    MenuRow& Add(const MsgId& label, const sim::Command& command,
+                 const MsgId& disabled_reason = {}) {
+        return Add(Say(label), command, disabled_reason);
+    }
+    MenuRow& AddPage(const MsgId& label, MenuPage page) {
+        MenuRow& row = Add(Say(label), Intent());
+        row.submenu_page = page;
+        return row;
+    }
+    MenuRow& AddOption(const MsgId& label, const MsgId& note, bool checked,
+                       const sim::Command& command) {
+        MenuRow& row = Add(label, command);
+        row.note = note;
+        row.checked = checked;
+        return row;
+    }
+    void AddSwitch(const MsgId& label, const MsgId& note, sim::OptionName name) {
+        const bool on = sim::ValueOf(view_.cluster.options(), name).is_on;
+        AddOption(label, note, on, sim::SetOption{.name = name, .is_on = !on});
+    }
+    // Adds a slider over `steps`, which are ascending values of one option.
+    MenuRow& AddSlider(const MsgId& label, const std::vector<sim::SetOption>& steps) {
+        const auto magnitude = [](const sim::SetOption& value) {
+            return value.range.low + value.range.high + value.fraction;
+        };
+        const sim::SetOption current = sim::ValueOf(view_.cluster.options(), steps.front().name);
+        MenuRow& row = Add(Say(label), Intent());
+        row.slider_text = sim::PrintOptionValue(current);
+        for (const sim::SetOption& step : steps) {
+            if (magnitude(step) <= magnitude(current)) row.nearest_value = row.values.size();
+            row.values.push_back({.label = sim::PrintOptionValue(step),
+                                  .intent = sim::Command(step),
+                                  .checked = sim::PrintOptionValue(step) == row.slider_text});
+        }
+        return row;
+    }
+    // Puts a heading above the next row.
+    MenuBuilder& Head(const MsgId& heading) {
+        pending_heading_ = heading;
+        return *this;
+    }
+    // Marks all further rows as rare faults.
+    void BeginRareFaults() { adds_rare_faults_ = separator_pending_ = true; }
+    // Puts a line above the next row.
+    MenuBuilder& Separate() {
+        separator_pending_ = true;
+        return *this;
+    }
+    // Puts toggles for `server_count` servers above the next row.
+    void AddPicker(const MsgId& prompt, std::size_t server_count) {
+        menu_.picker_prompt = prompt;
+        menu_.picker_server_count = server_count;
+        menu_.picker_row_index = menu_.rows.size();
+    }
+    [[nodiscard]] std::string Say(const MsgId& text, const Placeholders& values = {}) const {
+        return view_.translator.Say(text, values);
+    }
+    [[nodiscard]] std::string Names(const std::vector<NodeId>& servers) const {
+        std::string names;
+        for (const NodeId id : servers)
+            names += (names.empty() ? "" : " ") + view_.translator.Server(id);
+        return names;
+    }
+
+  private:
+    const View& view_;
+    Menu& menu_;
+    bool separator_pending_ = false;
+    bool adds_rare_faults_ = false;
+    MsgId pending_heading_{};
+};
+
+// ---- A server ----
+
+// Returns the number of cut one-way links to and from server `id`.
+std::ptrdiff_t CutsOf(const sim::Cluster& cluster, NodeId id) {
+    const auto cuts = cluster.network().cut_links();
+    return std::count_if(cuts.begin(), cuts.end(),
+                         [&](const auto& cut) { return cut.from == id || cut.to == id; });
+}
+
+MsgId WhyNoIsolation(const sim::Cluster& cluster, NodeId id) {
+    const bool connected = CutsOf(cluster, id) < 2 * (std::ssize(cluster.servers()) - 1);
+    return Unless(connected, _("The server is already isolated."));
+}
+
+void AddMembershipRows(const View& view, const sim::Server& server, MenuBuilder& menu) {
+    const sim::Cluster& cluster = view.cluster;
+    using Kind = raft::ChangeKind;
+    const NodeId id = server.id();
+    const auto add = [&](Kind kind, const MsgId& label) -> MenuRow& {
+        const raft::MembershipChange change{kind, id, {}};
+        return menu.Add(label, sim::ChangeMembers{change}, WhyNoChange(view, change));
+    };
+    const raft::Configuration configuration = PlannedConfiguration(cluster);
+    menu.Separate();
+    if (!configuration.IsMember(id)) {
+        add(Kind::kAdd, _("Add to the cluster")).on_main_page = true;
+        return;
+    }
+    if (configuration.IsVoter(id) && cluster.leader() != id) {
+        menu.Add(_("Transfer leadership here"), sim::TransferLeadershipCommand{id},
+                 WhyNoTransfer(cluster, server));
+    }
+    configuration.IsVoter(id) ? add(Kind::kDemote, _("Demote to learner"))
+                              : add(Kind::kPromote, _("Promote to voter"));
+    add(Kind::kRemove, _("Remove from the cluster")).on_main_page = true;
+}
+
+void AddDiskRows(const sim::Server& server, MenuBuilder& menu) {
+    using enum sim::DiskFault;
+    const NodeId id = server.id();
+    const raft::DiskState& durable = server.disk().durable();
+    if (server.disk().condition() != kOk) {
+        menu.Add(_("Let disk writes succeed again"), sim::SetDiskFault{id}).on_main_page = true;
+    } else if (server.up()) {
+        menu.Add(_("Fail the next disk write"), sim::SetDiskFault{id, kWriteError});
+        menu.Add(_("Fill the disk"), sim::SetDiskFault{id, kFull});
+        menu.Add(_("Hang the disk"), sim::SetDiskFault{id, kHung});
+    }
+    // Only a restart notices lost data.
+    if (server.up()) return;
+    if (!durable.log.empty())
+        menu.Add(_("Damage the last entry on disk"), sim::SetDiskFault{id, kDamaged});
+    if (durable.snapshot != nullptr && !server.disk().lacks_snapshot())
+        menu.Add(_("Delete the snapshot from the disk"), sim::SetDiskFault{id, kNoSnapshot});
+}
+
+// Adds the rows for disk and clock faults, and those for manually driven stages.
+void AddFaultRows(const sim::Cluster& cluster, const sim::Server& server, MenuBuilder& menu) {
+    const NodeId id = server.id();
+    const sim::ClusterOptions& options = cluster.options();
+    constexpr sim::Range kSlowFsync{50 * sim::kMillisecond, 50 * sim::kMillisecond};
+    menu.BeginRareFaults();
+    if (server.fsync_duration_override() == kSlowFsync) {
+        menu.Add(_("Restore normal disk speed"), sim::SetServerFsync{id, options.fsync_duration});
+    } else {
+        menu.Add(_("Slow the disk to 50 ms per write"), sim::SetServerFsync{id, kSlowFsync});
+    }
+    AddDiskRows(server, menu);
+    menu.Separate();
+    if (server.clock().rate() == sim::kRatioOne) {
+        menu.Add(_("Run the clock at 1.5 times normal speed"),
+                 sim::SetClockRate{id, sim::kRatioOne * 3 / 2});
+        menu.Add(_("Slow the clock to half speed"), sim::SetClockRate{id, sim::kRatioOne / 2});
+    } else {
+        menu.Add(_("Restore normal clock speed"), sim::SetClockRate{id});
+    }
+    menu.Separate().Add(_("Crash before the next disk write"),
+                        sim::Crash{id, sim::Stage::kPersist});
+    menu.Add(_("Crash during a disk write (torn write)"), sim::Crash{.server = id, .torn = true});
+    menu.Add(_("Crash before sending the next message"), sim::Crash{id, sim::Stage::kSend});
+    if (options.clock_mode == sim::DriveMode::kManual)
+        menu.Add(_("Advance the clock by one tick"), sim::TickServer{id}).on_main_page = true;
+    if (options.persist_mode == sim::DriveMode::kManual) {
+        menu.Add(_("Complete pending disk writes"), sim::PersistNow{id},
+                 Unless(server.disk().has_pending_writes(), _("No write is pending.")))
+            .on_main_page = true;
+    }
+    if (options.apply_mode == sim::DriveMode::kManual) {
+        const bool has_unapplied_entries =
+            server.apply_limit_index() > server.state_machine().last_applied();
+        menu.Add(_("Apply one entry"), sim::ApplyNow{id},
+                 has_unapplied_entries ? WhyNotRunning(server)
+                                       : _("No entry is waiting to be applied."))
+            .on_main_page = true;
+    }
+}
+
+void AddRequestRows(const View& view, const sim::Server& server, MenuBuilder& menu) {
+    sim::ClientCommand put = NextPut(view.cluster, server.id());
+    menu.Separate().Add(ProposeLabel(view, put), sim::Command(put)).on_main_page = true;
+    // The size matters only on a link with a limited bandwidth.
+    put.operation.size = kLargeEntrySize;
+    if (std::ranges::any_of(view.cluster.servers(), [&](const sim::Server& other) {
+            return view.cluster.network().BandwidthOf(server.id(), other.id(),
+                                                      view.cluster.options()) != 0;
+        }))
+        menu.Add(_("Propose a value of 1 MB"), put).on_main_page = true;
+    sim::GetValue get = NextGet(view.cluster, server.id());
+    menu.Add(_("Read x"), get).on_main_page = true;
+    get.mode = raft::ReadMode::kLocal;
+    menu.Add(_("Read x from local state (may be stale)"), get);
+    get.mode = raft::ReadMode::kLease;
+    if (view.cluster.options().node.HasLeases()) menu.Add(_("Read x using the leader lease"), get);
+}
+
+// Adds a row for the link to each client that last contacted the server, or is cut off from it.
+void AddClientLinkRows(const sim::Cluster& cluster, NodeId id, MenuBuilder& menu) {
+    constexpr int kRowsMax = 3;
+    int row_count = 0;
+    for (const sim::Client& client : cluster.clients()) {
+        const auto latest =
+            std::ranges::find(cluster.requests().rbegin(), cluster.requests().rend(), client.id,
+                              &sim::Request::client);
+        const bool is_cut = std::ranges::any_of(
+            sim::HopsBetween(client.id, id),
+            [&](const sim::ClientHop& hop) { return cluster.network().CutEvent(hop).has_value(); });
+        if (!is_cut && (latest == cluster.requests().rend() || latest->last_contacted_server != id))
+            continue;
+        if (++row_count > kRowsMax) return;
+        const sim::Cut link{{}, id, false, client.id};
+        menu.Add(menu.Say(is_cut ? _("Heal the link to {server}") : _("Cut the link to {server}"),
+                          {{"server", raft::PrintClient(client.id)}}),
+                 is_cut ? sim::Command(sim::Heal{link}) : sim::Command(link))
+            .on_main_page = is_cut;
+    }
+}
+
+void AddServerRows(const View& view, const sim::Server& server, MenuBuilder& menu) {
+    const sim::Cluster& cluster = view.cluster;
+    const NodeId id = server.id();
+    const Intent edit_intent = EditDisk{SlotOf(cluster, id)};
+    constexpr MsgId kEditLabel{_("Edit persistent state…")};
+    if (!server.up()) {
+        menu.Add(_("Restart", "action bar"), sim::Restart{id}).on_main_page = true;
+        menu.Add(menu.Say(kEditLabel), edit_intent);
+        AddMembershipRows(view, server, menu);
+        menu.BeginRareFaults();
+        AddDiskRows(server, menu);
+        menu.Add(_("Erase the disk"), sim::Wipe{id});
+        return;
+    }
+    const bool is_leader = server.node().leading() != nullptr;
+    menu.Add(_("Crash", "action bar"), sim::Crash{id}).on_main_page = true;
+    if (server.paused()) {
+        menu.Add(_("Resume", "a server"), sim::Resume{id}).on_main_page = true;
+        menu.Add(menu.Say(kEditLabel), edit_intent);
+    } else {
+        menu.Add(_("Pause", "a server"), sim::Pause{id});
+    }
+    const MsgId why_no_isolation = WhyNoIsolation(cluster, id);
+    menu.Add(_("Isolate"), sim::Isolate{id}, why_no_isolation).on_main_page =
+        why_no_isolation.empty();
+    if (CutsOf(cluster, id) > 0) menu.Add(_("Heal the network"), sim::Heal{}).on_main_page = true;
+    AddClientLinkRows(cluster, id, menu);
+    if (is_leader) {
+        menu.Add(_("Send heartbeats now"), sim::SendHeartbeats{id}, WhyNotRunning(server));
+    } else {
+        menu.Add(_("Force an election timeout"), sim::FireTimeout{id}, WhyNoTimeout(server))
+            .on_main_page = true;
+    }
+    AddRequestRows(view, server, menu);
+    menu.Add(_("Take a snapshot"), sim::TakeSnapshot{id}, WhyNoSnapshot(server)).on_main_page =
+        true;
+    AddMembershipRows(view, server, menu);
+    AddFaultRows(cluster, server, menu);
+}
+
+// ---- A message or a link ----
+
+void AddMessageRows(const sim::Cluster& cluster, const sim::InFlightMessage& in_flight_message,
+                    MenuBuilder& menu) {
+    const raft::Message& message = in_flight_message.message;
+    const sim::MessageSelector selector{.id = in_flight_message.id};
+    const bool is_cut = cluster.network().IsCut(message.from, message.to);
+    const bool receiver_is_down = !cluster.Has(message.to) || !cluster.server(message.to).up();
+    menu.Add(_("Drop"), sim::Drop{selector}).on_main_page = true;
+    menu.Add(_("Deliver now"), sim::Deliver{selector},
+             is_cut ? _("The link is cut.")
+                    : Unless(!receiver_is_down, _("The receiver has crashed.")))
+        .on_main_page = true;
+    menu.Add(
+            _("Delay by 20 ms"), sim::Delay{selector, 20 * sim::kMillisecond},
+            Unless(in_flight_message.arrival_time().has_value(), _("It has no scheduled arrival.")))
+        .on_main_page = true;
+    menu.Add(_("Duplicate"), sim::Duplicate{selector});
+    if (in_flight_message.held) {
+        menu.Add(kReleaseHeld, sim::Release{}).on_main_page = true;
+    } else {
+        menu.Add(_("Hold messages of this type on this link"),
+                 sim::Hold{{raft::TypeOf(message), message.from, message.to}});
+    }
+}
+
+void AddClientMessageRows(const sim::Network& network, const sim::ClientMessage& message,
+                          MenuBuilder& menu) {
+    const sim::MessageSelector selector{.id = message.id};
+    const sim::ClientHop& hop = message.hop;
+    const bool is_cut = network.CutEvent(hop).has_value();
+    menu.Add(_("Drop"), sim::Drop{selector}).on_main_page = true;
+    menu.Add(_("Deliver now"), sim::Deliver{selector}, Unless(!is_cut, _("The link is cut.")))
+        .on_main_page = true;
+    menu.Add(_("Delay by 20 ms"), sim::Delay{selector, 20 * sim::kMillisecond},
+             Unless(message.arrival_time().has_value(), _("It has no scheduled arrival.")))
+        .on_main_page = true;
+    if (message.held) {
+        menu.Add(kReleaseHeld, sim::Release{}).on_main_page = true;
+    } else {
+        menu.Add(_("Hold messages of this type on this link"), sim::Hold{sim::FilterFor(hop)});
+    }
+    if (hop.is_forwarded()) return;
+    menu.Add(_("Cut the link"), sim::Cut{hop.from, hop.to, false, hop.client},
+             Unless(!is_cut, kAlreadyCut));
+}
+
+void AddLinkRows(const sim::Cluster& cluster, NodeId a, NodeId b, MenuBuilder& menu) {
+    const sim::Network& network = cluster.network();
+    const bool cut_a_to_b = network.IsCut(a, b);
+    const bool cut_b_to_a = network.IsCut(b, a);
+    menu.Add(_("Cut the link"), sim::Cut{a, b}, Unless(!cut_a_to_b || !cut_b_to_a, kAlreadyCut))
+        .on_main_page = !cut_a_to_b || !cut_b_to_a;
+    menu.Add(_("Heal the link"), sim::Heal{sim::Cut{a, b}},
+             Unless(cut_a_to_b || cut_b_to_a, _("The link is not cut.")))
+        .on_main_page = cut_a_to_b || cut_b_to_a;
+    menu.Add(_("Lose 30% of messages"), sim::SetLinkLoss{a, b, sim::kRatioOne * 3 / 10})
+        .on_main_page = true;
+    menu.Add(_("Raise latency to 40–80 ms"),
+             sim::SetLinkLatency{a, b, {40 * sim::kMillisecond, 80 * sim::kMillisecond}})
+        .on_main_page = true;
+    const bool is_limited = network.BandwidthOf(a, b, cluster.options()) != 0;
+    menu.Add(is_limited ? _("Remove the bandwidth limit") : _("Limit bandwidth to 2 MB/s"),
+             sim::SetLinkBandwidth{a, b, is_limited ? 0 : kLowBandwidth})
+        .on_main_page = true;
+    for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
+        const Placeholders direction{{"from", menu.Names({from})}, {"to", menu.Names({to})}};
+        menu.Separate().Add(menu.Say(_("Cut only {from} → {to}"), direction),
+                            sim::Command(sim::Cut{from, to, true}),
+                            Unless(!network.IsCut(from, to), kAlreadyCut));
+        const sim::MessageFilter filter{.from = from, .to = to};
+        const bool is_held = std::ranges::count(network.hold_filters(), filter) > 0;
+        menu.Add(menu.Say(_("Hold messages {from} → {to}"), direction),
+                 sim::Command(sim::Hold{filter}), Unless(!is_held, _("They are already held.")));
+    }
+    if (!network.hold_filters().empty())
+        menu.Separate().Add(kReleaseHeld, sim::Release{}).on_main_page = true;
+}
+
+// ---- The cluster ----
+
+// Returns the partition between `group`, which is sorted, and all other servers.
+sim::Partition SplitOff(const sim::Cluster& cluster, const std::vector<NodeId>& group) {
+    sim::Partition partition{{group, {}}};
+    for (const sim::Server& server : cluster.servers()) {
+        if (!std::ranges::binary_search(group, server.id()))
+            partition.sides[1].push_back(server.id());
+    }
+    return partition;
+}
+
+// The leader's side in the two preset partitions, sorted.
+struct LeaderSides {
+    std::vector<NodeId> minority{};  // As large as still leaves a majority to the other side.
+    std::vector<NodeId> majority{};  // As small as possible.
+    std::size_t voter_count = 0;
+};
+
+// During a membership change, a majority is one of both the old and the new voters (§6).
+LeaderSides SidesOf(const raft::Node& leader) {
+    raft::Configuration quorums{leader.configuration().voters,
+                                leader.configuration().outgoing_voters};
+    if (const auto& change = leader.leading()->pending_change)
+        quorums.outgoing_voters = change->target_configuration().voters;
+    const auto has_majority = [&](const std::vector<NodeId>& side, bool is_inside) {
+        return QuorumValue(quorums, [&](NodeId id) {
+                   return int{(std::ranges::count(side, id) > 0) == is_inside};
+               }) > 0;
+    };
+    // The voters that follow the leader on the ring join it first.
+    std::vector<NodeId> others = quorums.Members();
+    std::erase(others, leader.id());
+    std::rotate(others.begin(), std::ranges::upper_bound(others, leader.id()), others.end());
+    LeaderSides sides{{leader.id()}, others, others.size() + 1};
+    sides.majority.push_back(leader.id());
+    for (std::size_t i = 0; i < others.size(); ++i) {
+        sides.minority.push_back(others[i]);
+        if (!has_majority(sides.minority, false)) sides.minority.pop_back();
+        const NodeId farthest = others[others.size() - 1 - i];
+        std::erase(sides.majority, farthest);
+        if (!has_majority(sides.majority, true)) sides.majority.push_back(farthest);
+    }
+    std::ranges::sort(sides.minority);
+    std::ranges::sort(sides.majority);
+    return sides;
+}
+
+// The rows are the same in every state, so that none moves while the cluster runs.
+void AddPartitionRows(const View& view, const std::vector<NodeId>& picked_servers,
+                      MenuBuilder& menu) {
+    const sim::Cluster& cluster = view.cluster;
+    const auto add_split = [&](const MsgId& label, const std::vector<NodeId>& group) {
+        const sim::Partition partition = SplitOff(cluster, group);
+        menu.Add(menu.Say(label,
+                          {{"group", menu.Names(group)}, {"rest", menu.Names(partition.sides[1])}}),
+                 sim::Command(partition));
+    };
+    const auto add_isolation = [&](const MsgId& label, NodeId id) {
+        menu.Add(menu.Say(label, {{"server", menu.Names({id})}}), sim::Command(sim::Isolate{id}),
+                 WhyNoIsolation(cluster, id));
+    };
+    const auto leader = cluster.leader();
+    if (leader) {
+        add_isolation(_("Isolate the leader, {server}"), *leader);
+    } else {
+        menu.Add(_("Isolate the leader"), sim::Isolate{}, kNoLeader);
+    }
+    if (const sim::Server* const selected = ServerAt(cluster, view.ui.selected_target)) {
+        add_isolation(_("Isolate the selected server, {server}"), selected->id());
+    } else {
+        menu.Add(_("Isolate the selected server"), sim::Isolate{}, _("Select a server first."));
+    }
+    const LeaderSides sides = leader ? SidesOf(cluster.server(*leader).node()) : LeaderSides();
+    if (sides.voter_count > 2) {
+        add_split(_("Leader in the minority: {group} | {rest}"), sides.minority);
+    } else {
+        menu.Add(_("Leader in the minority"), sim::Partition{},
+                 leader ? _("This needs three voters.") : kNoLeader);
+    }
+    if (sides.majority.size() < sides.voter_count) {
+        add_split(_("Leader in the majority: {group} | {rest}"), sides.majority);
+    } else {
+        menu.Add(_("Leader in the majority"), sim::Partition{},
+                 leader ? _("A majority needs every voter.") : kNoLeader);
+    }
+    menu.AddPicker(_("Or choose the servers on one side:"), cluster.servers().size());
+    if (!picked_servers.empty() && picked_servers.size() < cluster.servers().size())
+        return add_split(_("Apply partition: {group} | {rest}"), picked_servers);
+    menu.Add(_("Apply partition"), sim::Partition{}, _("Each side needs a server."));
+}
+
+void AddMemberRows(const View& view, const std::vector<NodeId>& picked_servers, MenuBuilder& menu) {
+    for (const raft::MembershipChange& one : {AddOrPromoteChange(view), RemoveChange(view)}) {
+        const MsgId label = one.kind == raft::ChangeKind::kAdd ? _("Add {server}")
+                            : one.kind == raft::ChangeKind::kPromote
+                                ? _("Promote {server} to voter")
+                                : _("Remove {server}");
+        menu.Add(menu.Say(label, {{"server", menu.Names({one.server})}}),
+                 sim::Command(sim::ChangeMembers{one}), WhyNoChange(view, one));
+    }
+    constexpr std::size_t kNewServers = 2;
+    const std::size_t server_count = view.cluster.servers().size();
+    menu.AddPicker(_("Or choose all the new voters:"),
+                   std::min<std::size_t>(server_count + kNewServers, sim::kServersMax));
+    const raft::MembershipChange change{raft::ChangeKind::kReplace, {}, picked_servers};
+    const bool skips_server_number = std::ranges::count(picked_servers, NodeAt(server_count + 1)) >
+                                     std::ranges::count(picked_servers, NodeAt(server_count));
+    menu.Add(_("Start the change"), sim::ChangeMembers{change},
+             skips_server_number ? _("Add new servers in numerical order.")
+                                 : WhyNoChange(view, change))
+        .note =
+        _("During joint consensus, every decision needs a majority of the old voters and a "
+          "majority of the new voters.");
+}
+
+void AddReleaseRows(const sim::Cluster& cluster, MenuBuilder& menu) {
+    if (!cluster.network().hold_filters().empty()) menu.Add(kReleaseHeld, sim::Release{});
+    if (cluster.has_held_timers()) menu.Add(_("Release all held timers"), sim::ReleaseTimers{});
+}
+
+// ---- The Options dialog ----
+
+// Returns the values of option `name` for ranges of milliseconds.
+std::vector<sim::SetOption> RangeSteps(sim::OptionName name,
+                                       std::initializer_list<sim::Range> ranges) {
+    std::vector<sim::SetOption> steps;
+    for (const sim::Range& range : ranges)
+        steps.push_back({.name = name,
+                         .range = {range.low * sim::kMillisecond, range.high * sim::kMillisecond}});
+    return steps;
+}
+
+void AddSizeAndTimerRows(const sim::Cluster& cluster, MenuBuilder& menu) {
+    using enum sim::OptionName;
+    MenuRow& size_row = menu.Add(menu.Say(_("Servers")), Intent());
+    size_row.note = _("A new cluster replaces this run and resets its options.");
+    const std::size_t voter_count = PlannedConfiguration(cluster).voters.size();
+    for (const std::uint32_t size : {3U, 5U, 7U, 9U}) {
+        size_row.values.push_back(
+            {.label = std::to_string(size),
+             .intent = sim::Command(sim::MakeCluster{{.voter_count = size}, true}),
+             .checked = size == voter_count});
+    }
+    const auto timeouts = RangeSteps(
+        kElectionTimeout,
+        {{25, 50}, {50, 100}, {100, 200}, {150, 300}, {300, 600}, {500, 1000}, {1000, 2000}});
+    menu.AddSlider(_("Election timeout"), timeouts).note =
+        _("How long a follower waits without hearing from a leader before it starts an election.");
+    const auto intervals = RangeSteps(
+        kHeartbeat, {{10, 10}, {20, 20}, {50, 50}, {75, 75}, {100, 100}, {200, 200}, {500, 500}});
+    menu.AddSlider(_("Heartbeat interval"), intervals).note =
+        _("Keep it well below the election timeout, or followers will start needless elections.");
+}
+
+void AddNetworkRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
+    using enum sim::OptionName;
+    std::vector<sim::SetOption> losses;
+    for (const sim::PartsPerMillion percent : {0, 1, 2, 5, 10, 20, 30, 50, 75})
+        losses.push_back({.name = kLoss, .fraction = sim::kRatioOne / 100 * percent});
+    menu.Head(_("Network")).AddSlider(_("Message loss"), losses);
+    const auto latencies = RangeSteps(
+        kLatency, {{1, 2}, {2, 6}, {5, 15}, {10, 30}, {20, 60}, {50, 150}, {100, 300}, {250, 750}});
+    menu.AddSlider(_("Latency"), latencies);
+    menu.AddSwitch(_("Reordering"), _("A message can overtake an earlier one on the same link."),
+                   kReorder);
+    const bool is_limited = options.bandwidth != 0;
+    menu.AddOption(_("Limited bandwidth"),
+                   _("Turning this on limits links to 2 MB/s. A server's menu can then "
+                     "propose a large value."),
+                   is_limited,
+                   sim::SetOption{.name = kBandwidth, .count = is_limited ? 0 : kLowBandwidth});
+}
+
+void AddReadModeRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
+    const auto add = [&](const MsgId& label, const MsgId& note, sim::DefaultRead mode) -> MenuRow& {
+        MenuRow& row = menu.AddOption(label, note, options.default_read_mode == mode,
+                                      sim::SetOption{.name = sim::OptionName::kDefaultRead,
+                                                     .count = static_cast<std::uint32_t>(mode)});
+        row.is_radio_button = true;
+        return row;
+    };
+    add(_("Read mode: ReadIndex"), _("The leader first confirms its leadership with a majority."),
+        sim::DefaultRead::kReadIndex);
+    MenuRow& lease_row = add(_("Read mode: lease"),
+                             _("With a valid lease, the leader answers at once. Uses CheckQuorum."),
+                             sim::DefaultRead::kLease);
+    if (options.node.leader_stickiness == raft::Stickiness::kNever) {
+        lease_row.disabled_reason = _("The option trust is never.");
+    } else if (!options.node.check_quorum) {
+        lease_row.prerequisite_command =
+            sim::SetOption{.name = sim::OptionName::kCheckQuorum, .is_on = true};
+    }
+    add(_("Read mode: leader's local state"), _("A deposed leader can return a stale value."),
+        sim::DefaultRead::kLeader);
+    add(_("Read mode: any server's local state"),
+        _("Any server that lags behind can return a stale value."), sim::DefaultRead::kLocal);
+}
+
+void AddClientOptionRows(const sim::Cluster& cluster, MenuBuilder& menu) {
+    using enum sim::OptionName;
+    menu.AddSwitch(_("Client retries"), _("Clients follow redirects and resend after a timeout."),
+                   kClientRetry);
+    menu.AddSwitch(_("Client sessions"),
+                   _("Clients register first, so a retried write is applied only once."),
+                   kClientSessions);
+    const bool has_load = cluster.load().commands_per_second != 0;
+    menu.AddOption(_("Continuous writes"), _("Turning this on sends 20 writes per second."),
+                   has_load, sim::Load{has_load ? 0U : 20U});
+    AddReadModeRows(cluster.options(), menu.Separate());
+}
+
+void AddProtocolOptionRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
+    using enum sim::OptionName;
+    const bool pipelining = options.node.UsesPipelining();
+    menu.AddOption(_("Pipelining"), _("The leader sends new entries without waiting for replies."),
+                   pipelining, sim::SetOption{.name = kInflight, .count = pipelining ? 1U : 0U});
+    const bool prevote = options.node.prevote != raft::PreVote::kOff;
+    menu.AddOption(_("Pre-vote"), _("A server checks that it could win before raising its term."),
+                   prevote, sim::SetOption{.name = kPreVote, .count = prevote ? 0U : 1U});
+    menu.AddSwitch(_("CheckQuorum"), _("A leader steps down if it does not hear from a majority."),
+                   kCheckQuorum);
+    menu.AddSwitch(_("No-op entry"), _("A new leader appends an empty entry of its own term."),
+                   kNoop);
+    menu.AddSwitch(_("Joint consensus for every change"),
+                   _("When off, adding or removing one voter skips the joint phase."), kMembership);
+}
+
+void AddBugRows(const raft::BugSet& bugs, MenuBuilder& menu) {
+    using enum sim::BugTopic;
+    for (const auto& [topic, heading] :
+         {std::pair{kVotes, _("Leader election")}, std::pair{kLogs, _("Log replication")},
+          std::pair{kCommit, _("Committing entries")}, std::pair{kClients, _("Clients and reads")},
+          std::pair{kMembers, _("Membership changes")}}) {
+        menu.Head(heading);
+        for (const sim::BugSpec& spec : sim::BugSpecs()) {
+            if (spec.topic != topic) continue;
+            const bool injected = bugs.Has(spec.bug);
+            MenuRow& row = menu.Add(spec.name, sim::Command(sim::SetBug{spec.bug, !injected}));
+            row.note = sim::DescribeBug(spec.bug);
+            row.checked = injected;
+        }
+    }
+}
+
+Menu ClusterMenuOf(const View& view, const MenuPlace& place) {
+    const sim::Cluster& cluster = view.cluster;
+    Menu menu{.title = view.Say(_("Cluster"))};
+    MenuBuilder builder(view, menu);
+    switch (place.page) {
+        case MenuPage::kMain:
+        case MenuPage::kMore:
+        case MenuPage::kFaults:
+        case MenuPage::kAll:
+            builder.AddPage(_("Partition the network…"), MenuPage::kPartition);
+            builder.AddPage(_("Change membership…"), MenuPage::kMembers);
+            AddReleaseRows(cluster, builder.Separate());
+            break;
+        case MenuPage::kPartition:
+            menu.title = view.Say(_("Partition the network…"));
+            menu.hint = _("To cut single links, drag a line across them in the cluster.");
+            AddPartitionRows(view, place.picked_servers, builder);
+            break;
+        case MenuPage::kMembers:
+            menu.title = view.Say(_("Change membership…"));
+            AddMemberRows(view, place.picked_servers, builder);
+            break;
+        case MenuPage::kClusterOptions:
+            AddSizeAndTimerRows(cluster, builder);
+            AddNetworkRows(cluster.options(), builder);
+            AddReleaseRows(cluster, builder.Separate());
+            break;
+        case MenuPage::kProtocolOptions:
+            AddProtocolOptionRows(cluster.options(), builder);
+            break;
+        case MenuPage::kClientOptions:
+            AddClientOptionRows(cluster, builder);
+            break;
+        case MenuPage::kBugs:
+            AddBugRows(cluster.options().node.bugs, builder);
+            break;
+    }
+    menu.title = menu.title.substr(0, menu.title.find("…"));
+    return menu;
+}
+
+// Keeps the rows of `page`, in their groups, and adds the row that leads to the next page.
+void KeepRowsOf(const View& view, MenuPage page, Menu& menu) {
+    std::vector<MenuRow> all_rows = std::exchange(menu.rows, {});
+    bool begins_group = false;
+    for (MenuRow& row : all_rows) {
+        const bool is_rare = row.is_rare_fault && !row.on_main_page;
+        begins_group = begins_group || row.has_separator;
+        if (page == MenuPage::kMain ? !row.on_main_page : is_rare != (page == MenuPage::kFaults))
+            continue;
+        row.has_separator = std::exchange(begins_group, false) && !menu.rows.empty();
+        menu.rows.push_back(std::move(row));
+    }
+    if (page == MenuPage::kFaults || menu.rows.size() == all_rows.size()) return;
+    MenuBuilder builder(view, menu);
+    builder.Separate();
+    page == MenuPage::kMain ? builder.AddPage(_("More…", "action bar"), MenuPage::kMore)
+                            : builder.AddPage(_("Rare faults…"), MenuPage::kFaults);
+}
+
+}  // namespace
+
+Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
+    const sim::Cluster& cluster = view.cluster;
+    Menu menu;
+    MenuBuilder builder(view, menu);
+    if (target.kind == TargetKind::kEvent) {
+        menu.title = view.Say(_("Event", "menu"));
+        builder.Add(builder.Say(_("Show its causes")), AskWhy{target.id});
+        builder.Add(builder.Say(_("Go to this event")), GoToEvent{target.id});
+        builder.Add(builder.Say(_("Show details")), Select{target});
+        return menu;
+    }
+    if (cluster.is_read_only()) return menu;
+    if (target.kind == TargetKind::kRing) return ClusterMenuOf(view, place);
+    const NodeId a = NodeAt(target.id);
+    const NodeId b = NodeAt(target.secondary_id);
+    if (const auto* server = ServerAt(cluster, target)) {
+        menu.title = builder.Names({a}) + " · " + ServerTitle(view, *server);
+        AddServerRows(view, *server, builder);
+    } else if (const auto* in_flight_message = FlightAt(cluster, target)) {
+        menu.title = raft::NameOf(raft::TypeOf(in_flight_message->message));
+        AddMessageRows(cluster, *in_flight_message, builder);
+    } else if (const auto* client_message = ClientMessageAt(cluster, target)) {
+        menu.title = ClientMessageTitle(client_message->hop);
+        AddClientMessageRows(cluster.network(), *client_message, builder);
+    } else if (target.kind == TargetKind::kLink && cluster.Has(a) && cluster.Has(b)) {
+        menu.title = builder.Say(_("Link {a} – {b}"),
+                                 {{"a", builder.Names({a})}, {"b", builder.Names({b})}});
+        AddLinkRows(cluster, a, b, builder);
+    }
+    if (place.page != MenuPage::kAll) KeepRowsOf(view, place.page, menu);
+    return menu;
+}
+
+std::vector<NodeId> InitialPicks(const sim::Cluster& cluster, MenuPage page) {
+    if (page != MenuPage::kMembers) return {};
+    return PlannedConfiguration(cluster).voters;
+}
+
+std::string ProposeLabel(const View& view, const sim::ClientCommand& put) {
+    // Lessons speak of writes, and never of proposals.
+    return view.translator.Say(view.InLesson() && !view.OnSlide() ? _("Write {key} = {value}")
+                                                                  : _("Propose {key} = {value}"),
+                               {{"key", put.operation.key}, {"value", put.operation.value}});
+}
+
+}  // namespace render::views

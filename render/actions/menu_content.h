@@ -1,0 +1,79 @@
+// The content of the menus of servers, links, messages, events and the cluster, and of the
+// Options dialog, as values.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "render/actions/cluster_actions.h"
+#include "render/state/view.h"
+
+namespace render::views {
+
+struct MenuRow {
+    std::string label{};
+    Intent intent{};                // Unused if `submenu_page` is set.
+    MsgId disabled_reason{};        // Why the row is disabled; empty if it is enabled.
+    raft::LocalizedText note{};     // An explanation below the label.
+    std::optional<bool> checked{};  // Set for an option.
+    bool is_radio_button = false;   // The option excludes its neighbors.
+    std::optional<raft::sim::Command>
+        prerequisite_command{};              // Executed before `intent`, which depends on it.
+    std::optional<MenuPage> submenu_page{};  // Set if the row leads to another page.
+    bool on_main_page = false;               // Also listed on `MenuPage::kMain`.
+    bool is_requested = false;               // It is the action that a lesson's page asks for.
+    bool has_separator = false;              // Has a line above it.
+    bool is_rare_fault = false;  // Listed on `MenuPage::kFaults`, unless it is on the main page.
+    MsgId heading{};             // Of the group that begins with this row, in the Options dialog.
+    // If not empty, the row is a setting with these values, each with its label and intent.
+    std::vector<MenuRow> values{};
+    std::size_t nearest_value = 0;  // The current value may lie between two of them.
+    std::string slider_text{};      // The current value. If it is empty, the values are buttons.
+};
+
+struct Menu {
+    std::string title{};
+    std::vector<MenuRow> rows{};
+    // If `picker_server_count` is not 0, toggles for that many servers appear under
+    // `picker_prompt`, before the row at index `picker_row_index`, which applies the choice.
+    std::size_t picker_server_count = 0;
+    std::size_t picker_row_index = 0;
+    MsgId picker_prompt{};
+    MsgId hint{};  // A sentence below the rows.
+};
+
+// Where the user is within a menu.
+struct MenuPlace {
+    MenuPage page = MenuPage::kMain;
+    std::vector<raft::NodeId> picked_servers{};  // The servers that are toggled on, sorted.
+};
+
+inline constexpr std::array<std::pair<MenuPage, MsgId>, 4> kOptionsTabs{{
+    {MenuPage::kClusterOptions, _("Cluster")},
+    {MenuPage::kProtocolOptions, _("Protocol")},
+    {MenuPage::kClientOptions, _("Clients")},
+    {MenuPage::kBugs, _("Bugs")},
+}};
+
+// Returns a menu without rows if `target` no longer exists.
+[[nodiscard]] Menu MenuOf(const View& view, const Target& target, const MenuPlace& place);
+// Returns the few rows of that menu that a lesson offers, beginning with the requested action.
+[[nodiscard]] Menu LessonMenuOf(const View& view, const Target& target);
+// Posts the intents of `row`. REQUIRES: it is enabled, and leads to no other page.
+void PerformMenuRow(const View& view, const MenuRow& row);
+// Returns the servers that are toggled on when `page` opens.
+[[nodiscard]] std::vector<raft::NodeId> InitialPicks(const raft::sim::Cluster& cluster,
+                                                     MenuPage page);
+// Returns a label such as "Propose x = 1".
+[[nodiscard]] std::string ProposeLabel(const View& view, const raft::sim::ClientCommand& put);
+
+// These draw at ImGui's cursor, and move it down. A row returns true if it was clicked, even if it
+// is disabled.
+bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float width);
+void DrawMenuSeparator(const View& view, float width);
+
+}  // namespace render::views

@@ -1,0 +1,105 @@
+// Parses input from the palette or the command line: a command, or a query that opens a view.
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/server_names.h"
+#include "raft/sim/script/token_reader.h"
+#include "raft/sim/script/why_not_command.h"
+#include "raft/verify/experiment/experiment_plan.h"
+#include "render/actions/actions.h"
+
+namespace render::views {
+
+namespace verify = raft::verify;
+namespace sim = raft::sim;
+
+NamesInScope::NamesInScope(const View& view) {
+    for (const auto& branch : view.app_state.history.branches()) {
+        if (branch.is_pruned) continue;
+        branches.push_back(branch.name);
+        for (const auto& bookmark : branch.bookmarks) bookmarks.push_back(bookmark.name);
+    }
+    server_count = static_cast<std::uint32_t>(view.cluster.servers().size());
+    server_names = sim::ParseContextOf(view.cluster).server_names;
+}
+
+namespace {
+
+// Parses the arguments of the query `word`. The result is valid only if `reader` has not failed.
+Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view word) {
+    sim::History& history = view.app_state.history;
+    if (word == "explore") return OpenModelChecker{std::string(reader.TakeRest())};
+    if (word == "why" && reader.TakeWord("not")) {
+        if (view.InLesson())
+            reader.Fail(0, _("why not is unavailable during a lesson; use it in the sandbox"));
+        reader.SetLeader(RunningLeader(view.cluster).value_or(raft::NodeId{}));
+        return ShowWhyNot{sim::ReadGoal(reader)};
+    }
+    if (word == "why") return AskWhy{sim::ReadEvent(reader, history)};
+    if (word == "compare") {
+        const auto [left_branch, right_branch] = sim::ReadBranchPair(reader, history);
+        const auto& branches = history.branches();
+        return CompareBranches{left_branch == history.branch() ? "" : branches[left_branch].name,
+                               branches[right_branch].name};
+    }
+    if (word == "experiment") return ShowExperiment{verify::ReadPlan(reader).Text()};
+    if (word == "reconstruct") {
+        if (view.InLesson())
+            reader.Fail(0, _("reconstruct is unavailable during a lesson; use it in the sandbox"));
+        reader.TakeEnd();
+        return ReconstructCluster{};
+    }
+    if (word == "branches") {
+        reader.TakeEnd();
+        return ShowBranches{};
+    }
+    const std::size_t topic_offset = reader.Offset();
+    const std::string topic(sim::ReadHelpTopic(reader));
+    reader.TakeEnd();
+    if (!topic.empty() && !sim::Help(topic)) {
+        reader.Fail(
+            topic_offset,
+            raft::FormatText(_("unknown command \"{word}\"; type help to list all commands"),
+                             {{"word", topic}}));
+    }
+    return Explain{"help " + topic};
+}
+
+}  // namespace
+
+TypedInput ParseTypedInput(const View& view, std::string_view text) {
+    const NamesInScope scope(view);
+    sim::TokenReader reader(text, scope.parse_context());
+    const std::size_t command_offset = reader.Offset();
+    const sim::CommandSpec* const spec = sim::FindCommand(reader.TakeAnyWord());
+    const MsgId rejection_reason = spec == nullptr ? MsgId() : sim::WhyNotInteractive(*spec);
+    if (!rejection_reason.empty()) {
+        reader.Fail(command_offset, raft::FormatText(rejection_reason, {{"word", spec->keyword}}));
+        return {.error = sim::ToSyntaxError(reader)};
+    }
+    if (spec != nullptr && spec->is_query()) {
+        Intent intent = ReadQuestion(view, reader, spec->keyword);
+        if (reader.failed()) return {.error = sim::ToSyntaxError(reader)};
+        return {.intent = std::move(intent),
+                .canonical_text = std::string(text),
+                .description = spec->summary};
+    }
+    const auto parsed = sim::ParseLine(text, scope.parse_context());
+    if (!parsed) return {};
+    TypedInput typed{.intent = RunCommandText{std::string(text)}};
+    if (const auto* error = std::get_if<sim::SyntaxError>(&*parsed)) {
+        typed.error = *error;
+    } else {
+        // The canonical form has ids, which the window does not show for named servers.
+        typed.canonical_text = scope.server_names.empty()
+                                   ? sim::Print(std::get<sim::Command>(*parsed))
+                                   : std::string(text);
+        typed.description = spec->summary;
+    }
+    return typed;
+}
+
+}  // namespace render::views

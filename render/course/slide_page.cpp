@@ -1,0 +1,442 @@
+// Pages that have a slide title: their screen in Present mode, where they can be clicked, and the
+// overview of all slides.
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "raft/base/text.h"
+#include "render/actions/actions.h"
+#include "render/course/lesson.h"
+#include "render/course/slide.h"
+#include "render/picture/cluster_display.h"
+#include "render/picture/log_row.h"
+#include "render/screen/screen.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+// Where a slide is in the window.
+struct SlideOnScreen {
+    Vec2 size = kSlideSize;  // In slide units.
+    Vec2 origin{};
+    float scale = 1;
+
+    [[nodiscard]] Vec2 operator()(Vec2 point) const { return origin + point * scale; }
+    [[nodiscard]] Rect operator()(const Rect& rect) const {
+        return {(*this)(rect.min), (*this)(rect.max)};
+    }
+};
+
+// Centers the largest slide that fits `area`. An upright area gets an upright slide.
+SlideOnScreen FitSlideInto(const Rect& area) {
+    constexpr float kUprightWidth = 640;
+    SlideOnScreen slide;
+    const Vec2 room{std::max(area.width(), 1.0F), std::max(area.height(), 1.0F)};
+    if (room.y > 1.2F * room.x) slide.size = room * (kUprightWidth / room.x);
+    slide.scale = std::min(room.x / slide.size.x, room.y / slide.size.y);
+    slide.origin = area.center() - slide.size * (slide.scale / 2);
+    return slide;
+}
+
+// Draws `slide` into the current window.
+SlideLayout DrawSlideOnScreen(const View& view, const SlideContent& slide,
+                              const SlideOnScreen& on_screen) {
+    const Theme theme = UnscaledTheme(view.ui.theme);
+    ImguiCanvas canvas(*ImGui::GetWindowDrawList(), view.fonts);
+    DisplayList drawing(canvas);
+    SlideLayout layout =
+        DrawWholeSlide({theme, view.fonts}, drawing, slide, view.ui.language, on_screen.size);
+    drawing.DrawOn(canvas, on_screen.origin, on_screen.scale);
+    return layout;
+}
+
+SlideContent CurrentSlide(const View& view) {
+    const AppState& app_state = view.app_state;
+    if (view.ui.shows_title_slide) return {.title = view.translator.Say(app_state.title)};
+    SlideContent slide = SlideContentOf(app_state.narration, view.translator);
+    if (view.ui.slide && view.ui.slide->caption) slide.caption = {*view.ui.slide->caption};
+    if (app_state.narration.in_side_run()) slide.caption = {CaptionText(view)};
+    const auto picture = slide.bullet_points.empty() ? app_state.slide_picture() : nullptr;
+    if (picture) slide.picture = *picture;
+    return slide;
+}
+
+// ---- Pointing at the picture ----
+
+// Returns "###server-1", "###link-1-2" or "###message-7", as in the cluster view.
+std::string TabStopIdOf(const Target& target) {
+    if (target.kind == TargetKind::kMessage) return "###message-" + std::to_string(target.id);
+    const std::string number = std::to_string(target.id + 1);
+    return target.kind == TargetKind::kLink
+               ? "###link-" + number + "-" + std::to_string(target.secondary_id + 1)
+               : "###server-" + number;
+}
+
+// Answers the question that waits for `target`, or else opens its menu at `at`.
+void ActivateOnSlide(const View& view, const Target& target, Vec2 at) {
+    if (view.AsksForTarget()) return view.PostIntent(Select{target});
+    view.ui.menu_target = target;
+    view.ui.menu_position = at;
+    view.ui.menu_popup_opened = false;
+}
+
+// Marks the object that the pointer or an open menu is at. A link may not have been visible.
+void DrawHitArea(const View& view, const HitArea& area) {
+    ImguiCanvas canvas(*ImGui::GetWindowDrawList(), view.fonts);
+    const Stroke stroke{view.theme.accent, view.theme.normal_stroke};
+    if (area.target.kind == TargetKind::kLink) return canvas.Line(area.from, area.to, stroke);
+    const float radius = area.radius + 2 * stroke.width;
+    const bool is_round = area.from == area.to;
+    canvas.StrokeRect(Rect{area.from, area.to}.Inset(-radius), is_round ? radius : radius / 4,
+                      stroke);
+}
+
+// Lets the pointer and the keyboard reach `areas`, which are in the window's coordinates.
+void HandleHitAreas(const View& view, std::span<const HitArea> areas, const Rect& box) {
+    const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
+    const float touch_radius = view.ui.is_touch_input ? 14 * view.theme.scale : 0;
+    PointerAreaAt("###slide-picture", box);
+    bool is_pointer_free = ImGui::IsItemHovered();
+    for (const HitArea& area : areas) {
+        const Target& target = area.target;
+        const Vec2 middle = Lerp(area.from, area.to, 0.5F);
+        const Vec2 center = target.kind == TargetKind::kServer ? area.from : middle;
+        const Rect handle = Rect{center, center}.Inset(-1.3F * area.radius);
+        MarkIfActionTarget(view, target, handle);
+        // An entry has no menu, so a click on it is one on its server.
+        if (view.AsksForTarget() ? !view.AsksFor(target.kind)
+                                 : !view.AcceptsActions() || target.kind == TargetKind::kEntry)
+            continue;
+        const bool is_pointed_at =
+            is_pointer_free &&
+            DistanceToSegment(pointer, area.from, area.to) <= std::max(area.radius, touch_radius);
+        // A pointer that was left on the slide marks nothing.
+        if ((is_pointed_at && view.ui.tooltip_seconds_left > 0) || target == view.ui.menu_target ||
+            target == view.ui.selected_target ||
+            std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
+            DrawHitArea(view, area);
+        if (view.shows_controls && target.kind != TargetKind::kEntry &&
+            AddTabStop(TabStopIdOf(target).c_str(), handle).activated)
+            ActivateOnSlide(view, target, center);
+        if (!is_pointed_at) continue;
+        is_pointer_free = false;
+        ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+        if (target.kind == TargetKind::kMessage) view.ui.hovered_target = target;
+        if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) ||
+            ImGui::IsMouseClicked(ImGuiMouseButton_Right))
+            ActivateOnSlide(view, target, pointer);
+    }
+}
+
+// Draws the window's own views, for a cluster that does not fit the slide's picture. They can
+// scroll.
+void DrawViewsOnSlide(const View& view, const Rect& area) {
+    if (DrawSlideContent(view, area)) return;
+    const bool shows_ring = view.Shows(raft::sim::ScreenPart::kRing);
+    const bool shows_logs = view.Shows(raft::sim::ScreenPart::kLogs);
+    if (shows_ring != shows_logs) return (shows_ring ? DrawRing : DrawLogs)(view, area);
+    const bool is_stacked = area.height() > area.width();
+    Vec2 middle = area.center();
+    if (HasLongLogs(view)) middle.x = area.max.x - area.width() * kLongLogsFraction;
+    DrawRing(view,
+             {area.min, is_stacked ? Vec2{area.max.x, middle.y} : Vec2{middle.x, area.max.y}});
+    DrawLogs(view,
+             {is_stacked ? Vec2{area.min.x, middle.y} : Vec2{middle.x, area.min.y}, area.max});
+}
+
+// ---- Controls ----
+
+struct SlideControlsState {
+    bool was_tapped = false;
+};
+
+// Draws a bar of links over the top edge, but only while the pointer is there: the class should
+// not see it.
+void DrawSlideControls(const View& view, Vec2 screen) {
+    const Theme& theme = view.theme;
+    const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
+    const Rect bar{{}, {screen.x, std::round(2.2F * style.size)}};
+    const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
+    // A finger does not hover, so the bar stays after a tap there.
+    bool& was_tapped = view.ViewState<SlideControlsState>().was_tapped;
+    const Rect reach{bar.min, {bar.max.x, 2 * bar.max.y}};
+    const bool is_shown = view.ui.is_touch_input
+                              ? was_tapped
+                              : reach.Contains(pointer) && view.ui.tooltip_seconds_left > 0;
+    if (ImGui::IsMouseReleased(ImGuiMouseButton_Left)) was_tapped = reach.Contains(pointer);
+    if (!view.shows_controls || !is_shown) return;
+    BeginPanel("###slide-controls", bar, Color{0, 0, 0, 0});
+    ImguiCanvas canvas = WindowCanvas(view);
+    Vec2 at{bar.max.x, bar.center().y};
+    const auto link = [&](const char* id, const MsgId& label) {
+        const float right = at.x;
+        at.x -= canvas.MeasureText(view.Say(label), style).x + theme.spacing.large;
+        if (at.x < 0) return false;
+        canvas.FillRect({{at.x, bar.min.y}, {right, bar.max.y}}, 0, theme.card_fill);
+        return TextLink(view, id, view.Say(label), at + Vec2{theme.spacing.large / 2, 0}, style)
+            .clicked;
+    };
+    if (link("###present", _("Exit"))) Perform(view, Action::kPresent);
+    if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
+    if (!view.ui.is_touch_input && link("###presenter-view", _("Presenter view")))
+        Perform(view, Action::kPresenterView);
+    if (view.app_state.has_web_address && link("###qr-code", _("QR code")))
+        Perform(view, Action::kQrCode);
+    if (link("###slides-copy", _("Save a copy"))) Perform(view, Action::kSave);
+    if (view.app_state.can_write_pdf && link("###slides-pdf", _("Export PDF")))
+        view.PostIntent(
+            SaveExport{{.options = {.output_path = view.app_state.default_save_path(".pdf")},
+                        .is_slide_deck = true}});
+    EndPanel();
+}
+
+// A presenter without a keyboard taps the caption: its left third goes back.
+void AddCaptionButtons(const View& view, const Rect& area) {
+    const float middle = area.min.x + area.width() / 3;
+    if (PointerAreaAt("###tell-back", {area.min, {middle, area.max.y}}))
+        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
+    if (PointerAreaAt("###tell-on", {{middle, area.min.y}, area.max})) AdvanceNarration(view);
+}
+
+// ---- The overview ----
+
+struct OverviewState {
+    std::size_t selected_number = 0;
+    std::size_t first_number = 0;  // Of the slide in the top left corner.
+    // Slides before this one have been drawn. Preparing them all at once would stall the window.
+    std::size_t prepared_end = 0;
+};
+
+std::size_t FirstSlideNumber(const View& view) {
+    return view.app_state.narration.kind == RunKind::kLecture ? 0 : 1;
+}
+
+// Returns the number of the slide that the keys select, starting from `number`.
+std::size_t MoveInOverview(const View& view, std::size_t number, std::size_t column_count) {
+    const auto columns = static_cast<std::ptrdiff_t>(column_count);
+    const auto last = static_cast<std::ptrdiff_t>(view.app_state.narration.page_count);
+    const std::pair<ImGuiKey, std::ptrdiff_t> moves[] = {
+        {ImGuiKey_LeftArrow, -1}, {ImGuiKey_RightArrow, 1},     {ImGuiKey_PageUp, -1},
+        {ImGuiKey_PageDown, 1},   {ImGuiKey_UpArrow, -columns}, {ImGuiKey_DownArrow, columns},
+        {ImGuiKey_Home, -last},   {ImGuiKey_End, last}};
+    auto moved = static_cast<std::ptrdiff_t>(number);
+    for (const auto& [key, distance] : moves) moved += ImGui::IsKeyPressed(key) ? distance : 0;
+    moved -= static_cast<std::ptrdiff_t>(std::round(ImGui::GetIO().MouseWheel)) * columns;
+    return std::max(static_cast<std::size_t>(Clamp<std::ptrdiff_t>(moved, 0, last)),
+                    FirstSlideNumber(view));
+}
+
+// Draws slide `number` and that number into `cell`. Returns whether it was clicked.
+bool DrawThumbnail(const View& view, std::size_t number, const Rect& cell, OverviewState& state) {
+    const Theme& theme = view.theme;
+    const std::string name = std::to_string(number);
+    // A window of its own has its own vertex buffer, whose indexes have only 16 bits.
+    BeginPanel(("###slide-" + name).c_str(), cell, Color{0, 0, 0, 0});
+    const bool is_clicked = PointerAreaAt("###thumbnail", cell);
+    const ImVec2 motion = ImGui::GetIO().MouseDelta;
+    if (ImGui::IsItemHovered() && std::abs(motion.x) + std::abs(motion.y) > 0)
+        state.selected_number = number;
+    const TextStyle style{theme.text, theme.font_size.tiny, FontKind::kSemiBold, Align::kCenter};
+    const SlideOnScreen on_screen =
+        FitSlideInto(Rect{cell.min, cell.max - Vec2{0, style.size}}.Inset(theme.spacing.tight));
+    const Rect box = on_screen(Rect{{}, on_screen.size});
+    ImguiCanvas canvas = WindowCanvas(view);
+    canvas.FillRect(box, 0, theme.panel_fill);
+    if (number == 0) {
+        DrawSlideOnScreen(view, {.title = view.translator.Say(view.app_state.title)}, on_screen);
+    } else if (number >= state.prepared_end && !view.ui.is_screenshot) {
+        view.ui.needs_another_frame = true;
+    } else if (const auto slide = view.app_state.slide_at(number)) {
+        DrawSlideOnScreen(view, *slide, on_screen);
+    }
+    canvas.StrokeRect(box.Inset(-1), 0,
+                      number == state.selected_number ? Stroke{theme.accent, theme.thick_stroke}
+                                                      : Stroke{theme.border, theme.thin_stroke});
+    if (number > 0) canvas.Text({box.center().x, box.max.y + 0.65F * style.size}, name, style);
+    EndPanel();
+    return is_clicked;
+}
+
+}  // namespace
+
+void DrawExampleLabel(const Theme& theme, Canvas& canvas, const raft::course::Example& example,
+                      Language language, const Rect& strip) {
+    using Change = raft::course::Example::Change;
+    const std::string label = example.Label().In(language);
+    const float height = strip.height();
+    const float y = strip.center().y;
+    TextStyle style{theme.text_muted, height * 0.72F, FontKind::kSemiBold};
+    if (example.change == Change::kNone) return canvas.Text({strip.min.x, y}, label, style);
+    const bool is_new = example.change == Change::kNewCluster;
+    const Color color = is_new ? theme.accent : theme.text;
+    style.color = theme.panel_fill;
+    const float right = strip.min.x + canvas.MeasureText(label, style).x + 1.7F * height;
+    if (right < strip.max.x)
+        canvas.Line({right, y}, {strip.max.x, y},
+                    {color, height / 8, is_new ? 0 : height / 2, height / 3});
+    canvas.FillRect({strip.min, {right, strip.max.y}}, height / 2, color);
+    DrawIcon(canvas, is_new ? Icon::kPlus : Icon::kUndo, {strip.min.x + 0.65F * height, y},
+             0.6F * height, style.color);
+    canvas.Text({strip.min.x + 1.2F * height, y}, label, style);
+}
+
+void DrawExampleStrip(const View& view, Rect& area) {
+    const Theme& theme = view.theme;
+    const raft::course::Example& example = view.app_state.narration.example;
+    if (!example.is_numbered && example.change == raft::course::Example::Change::kNone) return;
+    const Rect strip{area.min, {area.max.x, std::round(area.min.y + 26 * theme.scale)}};
+    BeginPanel("###example", strip, theme.stage_fill);
+    ImguiCanvas canvas = WindowCanvas(view);
+    DrawExampleLabel(theme, canvas, example, view.ui.language,
+                     {strip.min + Vec2{theme.spacing.medium, theme.spacing.tight},
+                      strip.max - Vec2{theme.spacing.medium, 0}});
+    EndPanel();
+    area.min.y = strip.max.y;
+}
+
+bool DrawSlideContent(const View& view, const Rect& area) {
+    const Narration::Slide& slide = view.app_state.narration.slide;
+    const auto view_kind = FindViewById(slide.view_id);
+    if (slide.bullet_points.empty() && !view_kind && !IsSlideDiagram(slide.view_id)) return false;
+    const Theme& theme = view.theme;
+    if (slide.bullet_points.empty() && view_kind) {
+        // These views are made for a panel, so their text must be enlarged.
+        constexpr Vec2 kDesignSize{640, 230};
+        const float scale = std::min(area.width() / kDesignSize.x, area.height() / kDesignSize.y);
+        const Theme scaled_theme = MakeTheme(view.ui.theme, scale / MakeTheme(view.ui.theme).scale);
+        const UiContext context{.theme = scaled_theme,
+                                .fonts = view.fonts,
+                                .shows_tooltips = false,
+                                .shows_controls = false};
+        RowOf(*view_kind)
+            .draw({context, view.cluster, view.app_state, view.translator, view.ui, view.intents},
+                  area);
+        return true;
+    }
+    std::vector<std::string> points;
+    for (const raft::LocalizedText& point : slide.bullet_points)
+        points.push_back(view.translator.Say(point));
+    BeginPanel("###slide-points", area, theme.panel_fill);
+    ImguiCanvas canvas = WindowCanvas(view);
+    const Vec2 margin{theme.spacing.huge, theme.spacing.tight};
+    const Rect content{area.min + margin, area.max - margin};
+    if (points.empty()) DrawSlideDiagram(theme, canvas, slide.view_id, view.ui.language, content);
+    if (!points.empty()) DrawSlidePoints(view, canvas, points, content);
+    EndPanel();
+    return true;
+}
+
+void DrawSlidePage(const View& view, Vec2 screen) {
+    const Narration& narration = view.app_state.narration;
+    SlideContent slide = CurrentSlide(view);
+    // A task and the feedback on an answer need buttons.
+    const bool needs_buttons =
+        slide.number > 0 &&
+        (narration.state == Narration::State::kTask ||
+         narration.state == Narration::State::kTaskDone || !narration.feedback.empty());
+    const Rect area{{}, {screen.x, needs_buttons ? std::round(0.7F * screen.y) : screen.y}};
+    if (needs_buttons) slide.caption.clear();
+    BeginPanel("###slide", area, view.theme.panel_fill);
+    const SlideOnScreen on_screen = FitSlideInto(area);
+    const SlideLayout layout = DrawSlideOnScreen(view, slide, on_screen);
+    const Rect picture_box = on_screen(layout.picture_box);
+    // A toast goes just below the title.
+    const Rect overlay_area = on_screen(
+        Rect{{layout.picture_box.min.x, layout.picture_box.min.y - kExampleLabelHeight / 2},
+             {layout.caption_box.max.x, layout.picture_box.max.y}});
+    LessonLayout& positions = view.ViewState<LessonLayout>() = {overlay_area};
+    for (HitArea& hit_area : slide.picture.hit_areas) {
+        for (Vec2* const point : {&hit_area.from, &hit_area.to})
+            *point = on_screen(layout.picture_origin + *point * layout.picture_scale);
+        hit_area.radius *= layout.picture_scale * on_screen.scale;
+        if (hit_area.target.kind != TargetKind::kServer) continue;
+        std::vector<Vec2>& centers = positions.server_centers;
+        centers.resize(std::max<std::size_t>(centers.size(), hit_area.target.id + 1));
+        centers[hit_area.target.id] = hit_area.from;
+    }
+    if (slide.picture.drawing) HandleHitAreas(view, slide.picture.hit_areas, picture_box);
+    // The top of the title slide is left to the controls.
+    const float caption_top = std::max(on_screen(layout.caption_box).min.y, 0.2F * screen.y);
+    AddCaptionButtons(view, {{0, caption_top}, area.max});
+    EndPanel();
+    if (slide.number > 0 && slide.bullet_points.empty() && !slide.picture.drawing)
+        DrawViewsOnSlide(view, picture_box);
+    if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
+    DrawToast(view, overlay_area, /*at_top=*/true);
+    DrawSlideControls(view, screen);
+}
+
+void OpenSlideOverview(const View& view) {
+    const std::size_t number = view.ui.shows_title_slide ? 0 : view.app_state.narration.page;
+    view.ViewState<OverviewState>() = {.selected_number = number};
+    view.ui.Open(Dialog::kAllSlides);
+}
+
+void DrawSlideOverview(const View& view, Vec2 screen) {
+    constexpr float kCellWidthMin = 110;
+    const Theme& theme = view.theme;
+    OverviewState& state = view.ViewState<OverviewState>();
+    // The titles in the small slides may not be legible.
+    std::string heading = view.Say(_("All slides"));
+    const bool names_slide = view.OnSlide() && !IsNarrow({{}, screen}, theme);
+    if (const auto slide = names_slide ? view.app_state.slide_at(state.selected_number) : nullptr)
+        heading += " · " + std::to_string(slide->number) + " " + slide->title;
+    const Vec2 corner = BeginTitledDialog(view, "###all-slides", heading, {}, {}, screen);
+    if (!view.OnSlide()) return EndDialog();  // The script has been replaced.
+    const Rect area{corner, screen - Vec2{corner.x, theme.spacing.small}};
+    const std::size_t first = FirstSlideNumber(view);
+    const std::size_t end = view.app_state.narration.page_count + 1;
+    // The fewest columns with which all slides fit. If they would be too small, the rows scroll.
+    std::size_t columns = 1;
+    std::size_t rows = 1;
+    Vec2 cell;
+    for (;; ++columns) {
+        cell.x = area.width() / static_cast<float>(columns);
+        cell.y = std::max(cell.x * kSlideSize.y / kSlideSize.x + theme.font_size.tiny, 1.0F);
+        rows = static_cast<std::size_t>(std::max(area.height() / cell.y, 1.0F));
+        if ((rows * columns >= end - first && cell.y <= area.height()) ||
+            area.width() / static_cast<float>(columns + 1) < kCellWidthMin * theme.scale)
+            break;
+    }
+    const std::size_t selected = MoveInOverview(view, state.selected_number, columns);
+    state.selected_number = selected;
+    const std::size_t row = (selected - first) / columns;
+    const std::size_t top_row =
+        Clamp<std::size_t>((std::max(state.first_number, first) - first) / columns,
+                           row + 1 > rows ? row + 1 - rows : 0, row);
+    state.first_number = first + top_row * columns;
+    state.prepared_end = std::min(std::max(state.prepared_end, state.first_number) + 2, end);
+    std::optional<std::size_t> chosen_number;
+    if (ImGui::IsKeyPressed(ImGuiKey_Enter, false) ||
+        ImGui::IsKeyPressed(ImGuiKey_KeypadEnter, false))
+        chosen_number = selected;
+    for (std::size_t i = 0; i < rows * columns && state.first_number + i < end; ++i) {
+        const std::size_t cell_row = i / columns;
+        const Vec2 at = area.min + Vec2{cell.x * static_cast<float>(i % columns),
+                                        cell.y * static_cast<float>(cell_row)};
+        if (DrawThumbnail(view, state.first_number + i, {at, at + cell}, state))
+            chosen_number = state.first_number + i;
+    }
+    EndDialog();
+    if (!chosen_number) return;
+    view.ui.Close(Dialog::kAllSlides);
+    view.PostIntent(GoToSlide{*chosen_number});
+}
+
+void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area) {
+    const Theme& theme = view.theme;
+    BeginPanel(id, area, theme.panel_fill);
+    const Rect inner = area.Inset(theme.spacing.large);
+    DrawWrappedText(view, inner.min, view.Say(_("Hidden, because it would answer the question.")),
+                    FontKind::kRegular, theme.font_size.body, theme.text_muted, inner.width());
+    EndPanel();
+}
+
+}  // namespace render::views

@@ -1,0 +1,580 @@
+// Draws the menu of a server, link, message, event or the cluster, and its variant in lessons.
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "imgui_internal.h"
+#include "raft/course/requested_action.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/actions/cluster_actions.h"
+#include "render/actions/menu_content.h"
+#include "render/course/lesson.h"
+#include "render/picture/cluster_display.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+namespace sim = raft::sim;
+using raft::NodeId;
+
+constexpr const char* kMenuId = "###menu";
+// Sizes in unscaled pixels.
+constexpr float kMenuRowHeight = 30;
+constexpr float kMenuCheckColumnWidth = 24;  // The column of check marks.
+constexpr Vec2 kMenuChipSize{60, 40};
+
+struct MenuState {
+    MenuPage initial_page = MenuPage::kMain;
+    MenuPlace place{};
+    std::size_t selected_row = kNoRow;  // Selected with the arrow keys.
+    bool was_closed_by_row = false;     // Until the next single click.
+};
+
+// ---- Layout ----
+
+TextStyle MenuLabelStyle(const Theme& theme, const MenuRow& row) {
+    if (!row.disabled_reason.empty()) return {theme.text_muted, theme.font_size.body};
+    return {row.is_requested ? theme.accent : theme.text, theme.font_size.body,
+            FontKind::kSemiBold};
+}
+
+// The distance from the row's left edge to its text.
+float MenuIndent(const Theme& theme, const MenuRow& row) {
+    return theme.spacing.small + (row.checked ? kMenuCheckColumnWidth * theme.scale : 0);
+}
+
+// The space above and below a one-line row, so that a finger can hit it.
+float MenuRowPadding(const View& view) {
+    return view.ui.is_touch_input && view.InLesson() ? 5 * view.theme.scale : 0;
+}
+
+float MenuRowHeight(const View& view, const MenuRow& row, float width) {
+    const Theme& theme = view.theme;
+    const float height = kMenuRowHeight * theme.scale;
+    if (row.note.empty()) return height + MenuRowPadding(view) * 2;
+    return height + WrappedHeight(view, view.translator.Say(row.note), FontKind::kRegular,
+                                  theme.font_size.small,
+                                  width - MenuIndent(theme, row) - theme.spacing.small);
+}
+
+std::size_t ChipsPerRow(const Theme& theme, float width) {
+    return static_cast<std::size_t>(std::max(width / (kMenuChipSize.x * theme.scale), 1.0F));
+}
+
+float PickerHeight(const Theme& theme, const Menu& menu, float width) {
+    if (menu.picker_server_count == 0) return 0;
+    const std::size_t rows = (menu.picker_server_count - 1) / ChipsPerRow(theme, width) + 1;
+    return (kMenuRowHeight + kMenuChipSize.y * static_cast<float>(rows)) * theme.scale;
+}
+
+float MenuTitleHeight(const Theme& theme) {
+    return theme.font_size.small + theme.spacing.small;
+}
+
+float MenuHintHeight(const View& view, const Menu& menu, float width) {
+    if (menu.hint.empty()) return 0;
+    const Theme& theme = view.theme;
+    return theme.spacing.small + WrappedHeight(view, view.Say(menu.hint), FontKind::kRegular,
+                                               theme.font_size.small,
+                                               width - 2 * theme.spacing.small);
+}
+
+// Returns the size of the content. The width is what the rows need, within the screen.
+Vec2 MenuSize(const View& view, const Menu& menu) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const bool is_wide =
+        menu.picker_server_count > 0 ||
+        std::ranges::any_of(menu.rows, [](auto& row) { return !row.note.empty(); });
+    float width = (is_wide ? 430 : 180) * theme.scale;
+    for (const MenuRow& row : menu.rows) {
+        // The rows around a picker change with the choice and the cluster, but the menu must not.
+        if (menu.picker_server_count > 0) break;
+        const float label_width = canvas.MeasureText(row.label, MenuLabelStyle(theme, row)).x;
+        const float reason_width =
+            canvas.MeasureText(view.Say(row.disabled_reason), {{}, theme.font_size.tiny}).x;
+        width = std::max(width,
+                         MenuIndent(theme, row) + label_width + theme.spacing.huge + reason_width);
+    }
+    width = std::min(width, ImGui::GetIO().DisplaySize.x - 3 * theme.spacing.large);
+    float height = MenuTitleHeight(theme) + PickerHeight(theme, menu, width) +
+                   MenuHintHeight(view, menu, width);
+    for (const MenuRow& row : menu.rows) {
+        height += MenuRowHeight(view, row, width) + (row.has_separator ? theme.spacing.small : 0);
+    }
+    return {width, height};
+}
+
+// Returns the window for content of `size`, as close to `at` as the screen allows. In a lesson it
+// stays on the illustration, so that the task remains visible. The action bar's menus stay off
+// the logs.
+Rect MenuBox(const View& view, Vec2 size, Vec2 at) {
+    const float margin = view.theme.spacing.tight;
+    const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize) - Vec2{margin, margin};
+    Vec2 limit = view.InLesson() ? view.ViewState<LessonLayout>().illustration_area.max : screen;
+    const bool has_panels = !view.InLesson() && view.ui.page == Page::kSession;
+    if (has_panels && view.ui.menu_target.kind == TargetKind::kRing)
+        limit.x = view.ui.layout.main_view.max.x - margin;
+    size = size + FromImgui(ImGui::GetStyle().WindowPadding) * 2 + Vec2{1, 2};
+    if (size.y > screen.y - margin)
+        size = {size.x + ImGui::GetStyle().ScrollbarSize, screen.y - margin};
+    at = {std::max(std::min(at.x, limit.x - size.x), margin),
+          std::max(std::min(at.y, limit.y - size.y), margin)};
+    return {at, at + size};
+}
+
+// Returns the next `height` pixels of the menu, and moves ImGui's cursor below them.
+Rect TakeMenuSpace(float width, float height) {
+    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
+    ImGui::Dummy({width, height});
+    return {corner, corner + Vec2{width, height}};
+}
+
+// ---- Drawing and input ----
+
+void DrawMenuHeading(const View& view, const std::string& text, const Rect& box) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    DrawEllipsized(canvas, {box.min.x + theme.spacing.small, box.center().y}, text,
+                   {theme.text_muted, theme.font_size.small, FontKind::kSemiBold},
+                   box.width() - theme.spacing.small);
+}
+
+void DrawCheckBox(Canvas& canvas, const Theme& theme, Vec2 center, bool checked) {
+    const Rect box = Rect{center, center}.Inset(-8 * theme.scale);
+    if (!checked)
+        return canvas.StrokeRect(box, theme.corner_radius_small,
+                                 {theme.text_muted, theme.thin_stroke});
+    canvas.FillRect(box, theme.corner_radius_small, theme.accent);
+    DrawIcon(canvas, Icon::kCheck, center, 10 * theme.scale, theme.text_on_accent);
+}
+
+void DrawRadioButton(Canvas& canvas, const Theme& theme, Vec2 center, bool chosen) {
+    canvas.Arc(center, 8 * theme.scale, {},
+               {chosen ? theme.accent : theme.text_muted, theme.thin_stroke});
+    if (chosen) canvas.Disc(center, 5 * theme.scale, theme.accent);
+}
+
+// Draws one toggle for each server, which its digit also operates.
+void DrawServerPicker(const View& view, const Menu& menu, MenuState& state, float width) {
+    const Theme& theme = view.theme;
+    const Rect picker_area = TakeMenuSpace(width, PickerHeight(theme, menu, width));
+    const Vec2 first_corner =
+        picker_area.min + Vec2{theme.spacing.small, kMenuRowHeight * theme.scale};
+    DrawMenuHeading(view, view.Say(menu.picker_prompt),
+                    {picker_area.min, {picker_area.max.x, first_corner.y}});
+    const std::size_t columns = ChipsPerRow(theme, width);
+    const Vec2 pitch = kMenuChipSize * theme.scale;
+    std::vector<NodeId>& picked_servers = state.place.picked_servers;
+    ImguiCanvas canvas = WindowCanvas(view);
+    for (Slot slot = 0; slot < menu.picker_server_count; ++slot) {
+        const NodeId id = NodeAt(slot);
+        const std::size_t row_index = slot / columns;
+        const Vec2 corner = first_corner + Vec2{pitch.x * static_cast<float>(slot % columns),
+                                                pitch.y * static_cast<float>(row_index)};
+        const Rect chip{corner, corner + pitch - Vec2{theme.spacing.small, theme.spacing.tight}};
+        const bool is_picked = std::ranges::binary_search(picked_servers, id);
+        const bool clicked = TextButton(view, ("###pick-" + raft::PrintServer(id)).c_str(),
+                                        view.translator.Server(id), chip, {.primary = is_picked});
+        if (is_picked) {
+            DrawIcon(canvas, Icon::kCheck, chip.min + Vec2{8, 8} * theme.scale, 8 * theme.scale,
+                     theme.text_on_accent);
+        }
+        const auto digit = static_cast<ImGuiKey>(ImGuiKey_1 + static_cast<int>(slot));
+        if (!clicked && !(slot < 9 && ImGui::IsKeyPressed(digit, false))) continue;
+        if (std::erase(picked_servers, id) == 0)
+            picked_servers.insert(std::ranges::lower_bound(picked_servers, id), id);
+        state.selected_row = menu.picker_row_index;
+    }
+    ImGui::SetCursorScreenPos({picker_area.min.x, picker_area.max.y});
+}
+
+void GoToMenuPage(const View& view, MenuState& state, MenuPage page) {
+    state.place = {page, InitialPicks(view.cluster, page)};
+    // The shortcut followed by Enter isolates the selected server, or else the leader.
+    const std::size_t preset_row =
+        ServerAt(view.cluster, view.ui.selected_target) != nullptr ? 1 : 0;
+    state.selected_row = page == MenuPage::kPartition ? preset_row : kNoRow;
+    if (state.selected_row == kNoRow && view.ui.keyboard_focus.current() != 0)
+        state.selected_row = 0;
+}
+
+void ActivateMenuRow(const View& view, MenuState& state, const MenuRow& row) {
+    // A narrow menu cuts the reason off, so repeat it in full.
+    view.ui.toast_text = view.Say(row.disabled_reason);
+    if (!row.disabled_reason.empty()) return;
+    if (row.submenu_page) return GoToMenuPage(view, state, *row.submenu_page);
+    PerformMenuRow(view, row);
+    state.was_closed_by_row = true;
+    ImGui::CloseCurrentPopup();
+}
+
+// Keeps the rest of a double click on a row from whatever was below the menu, such as the timeline.
+void AbsorbRepeatedClick(MenuState& state) {
+    if (!state.was_closed_by_row || !ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return;
+    state.was_closed_by_row = ImGui::GetMouseClickedCount(ImGuiMouseButton_Left) > 1;
+    if (state.was_closed_by_row) {
+        ImGui::SetKeyOwner(ImGuiKey_MouseLeft, ImGui::GetID(kMenuId),
+                           ImGuiInputFlags_LockUntilRelease);
+    }
+}
+
+// Returns whether the user has turned to something outside the menu. The click or key then still
+// takes effect, so that selecting a server does not cost the next action an extra step.
+bool LeavesMenu(const Menu& menu, const Rect& box) {
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
+        return !box.Contains(FromImgui(ImGui::GetMousePos()));
+    }
+    const auto pressed = [](int first, int last) {
+        while (first <= last && !ImGui::IsKeyPressed(static_cast<ImGuiKey>(first), false)) ++first;
+        return first <= last;
+    };
+    return pressed(ImGuiKey_A, ImGuiKey_F12) ||
+           pressed(ImGuiKey_Apostrophe, ImGuiKey_RightBracket) ||
+           pressed(ImGuiKey_LeftArrow, ImGuiKey_RightArrow) ||
+           pressed(ImGuiKey_PageUp, ImGuiKey_Space) ||
+           (menu.picker_server_count == 0 && pressed(ImGuiKey_0, ImGuiKey_9));
+}
+
+void DrawMenuContent(const View& view, const Menu& menu, MenuState& state, float width) {
+    DrawMenuHeading(view, menu.title, TakeMenuSpace(width, MenuTitleHeight(view.theme)));
+    // The Enter that opened the menu from the palette must not also activate a row.
+    const bool enter_pressed =
+        !ImGui::IsWindowAppearing() && ImGui::IsKeyPressed(ImGuiKey_Enter, false);
+    const std::size_t row_count = menu.rows.size();
+    NavigateRows(state.selected_row, row_count);
+    if (ImGui::IsKeyPressed(ImGuiKey_Tab)) {
+        const std::size_t step = ImGui::GetIO().KeyShift ? row_count - 1 : 1;
+        state.selected_row =
+            state.selected_row < row_count ? (state.selected_row + step) % row_count : 0;
+    }
+    const MenuRow* activated_row = nullptr;
+    for (std::size_t i = 0; i < menu.rows.size(); ++i) {
+        if (menu.picker_server_count > 0 && i == menu.picker_row_index)
+            DrawServerPicker(view, menu, state, width);
+        const bool is_selected = state.selected_row == i;
+        if (DrawMenuRow(view, menu.rows[i], is_selected, width) || (is_selected && enter_pressed))
+            activated_row = &menu.rows[i];
+    }
+    if (!menu.hint.empty()) {
+        const Theme& theme = view.theme;
+        const Rect box = TakeMenuSpace(width, MenuHintHeight(view, menu, width));
+        DrawWrappedText(view, box.min + Vec2{theme.spacing.small, theme.spacing.small},
+                        view.Say(menu.hint), FontKind::kRegular, theme.font_size.small,
+                        theme.text_muted, width - 2 * theme.spacing.small);
+    }
+    if (activated_row != nullptr && !IsRepeatedClick())
+        ActivateMenuRow(view, state, *activated_row);
+}
+
+// ---- In a lesson ----
+
+// Returns whether both commands are of the same kind. Adding and removing a member differ.
+bool IsLike(const sim::Command& command, const sim::Command& other) {
+    if (&command.type() != &other.type()) return false;
+    const auto* const change_members = command.As<sim::ChangeMembers>();
+    return change_members == nullptr ||
+           change_members->change.kind == other.As<sim::ChangeMembers>()->change.kind;
+}
+
+// Returns whether a lesson offers `row`: a few basic faults, and the commands that its task needs.
+bool IsForLesson(const MenuRow& row, const Narration& narration) {
+    const auto* const command = row.intent.As<sim::Command>();
+    if (row.submenu_page || command == nullptr) return false;
+    // A task may depend on why a membership change is refused, so that row stays, with its reason.
+    if (!row.disabled_reason.empty() && !command->Is<sim::ChangeMembers>()) return false;
+    if (const auto* const crash = command->As<sim::Crash>()) return !crash->stage && !crash->torn;
+    if (const auto* const cut = command->As<sim::Cut>()) {
+        return !cut->one_way && (cut->client == raft::ClientId{} ||
+                                 std::ranges::count(narration.solution, *command) > 0);
+    }
+    if (command->Is<sim::GetValue>() && !row.on_main_page) return false;
+    if (command
+            ->Is<sim::Restart, sim::Resume, sim::FireTimeout, sim::Heal, sim::Drop, sim::Deliver>())
+        return true;
+    if ((narration.in_sandbox || narration.allows_side_run) &&
+        command->Is<sim::Isolate, sim::ClientCommand, sim::GetValue, sim::Release>())
+        return true;
+    return std::ranges::any_of(narration.solution, [&](const sim::Command& solution_step) {
+        return IsLike(solution_step, *command);
+    });
+}
+
+// Adds rows for single links of server `id`, if the task needs them. A link across a partition is
+// not drawn, and the others are hard to hit with a finger.
+void AddSingleLinkRows(const View& view, NodeId id, Menu& menu) {
+    const auto& solution = view.app_state.narration.solution;
+    const bool solution_cuts_link = std::ranges::any_of(solution, &sim::Command::Is<sim::Cut>);
+    const bool solution_heals_link = std::ranges::any_of(solution, [](const sim::Command& command) {
+        return command.Is<sim::Heal>() && command.As<sim::Heal>()->link;
+    });
+    const sim::Network& network = view.cluster.network();
+    for (const sim::Server& other : view.cluster.servers()) {
+        const bool is_cut = network.IsCut(id, other.id()) || network.IsCut(other.id(), id);
+        if (other.id() == id || !(is_cut ? solution_heals_link : solution_cuts_link)) continue;
+        const sim::Cut link{id, other.id()};
+        menu.rows.push_back(
+            {.label = view.translator.Say(
+                 is_cut ? _("Heal the link to {server}") : _("Cut the link to {server}"),
+                 {{"server", view.translator.Server(other.id())}}),
+             .intent = is_cut ? sim::Command(sim::Heal{link}) : sim::Command(link)});
+    }
+}
+
+// Returns whether the label of a row for `command` describes `requested`, which it would perform.
+bool HasSameValues(const sim::Command& command, const sim::Command& requested) {
+    if (const auto* const read = requested.As<sim::GetValue>()) {
+        const sim::GetValue& own = *command.As<sim::GetValue>();
+        return own.key == read->key && own.mode == read->mode;
+    }
+    return command == requested ||
+           requested.Is<sim::Deliver, sim::Drop, sim::Duplicate, sim::Release, sim::Cut, sim::Heal,
+                        sim::Partition, sim::Isolate, sim::ChangeMembers>();
+}
+
+// Replaces the rows that would perform the page's action by one, at the top, with its own values.
+void PutRequestedRowFirst(const View& view, const Target& target, Menu& menu) {
+    const Narration::RequestedAction* const action = RequestedActionOf(view);
+    if (action == nullptr) return;
+    const sim::Command& requested = action->command;
+    // The prompt has the values that no row has.
+    MenuRow first{
+        .label = view.translator.Say(action->prompt), .intent = requested, .is_requested = true};
+    const std::size_t match_count = std::erase_if(menu.rows, [&](const MenuRow& row) {
+        const auto* const command = row.intent.As<sim::Command>();
+        if (command == nullptr || !raft::course::IsSameAction(*command, requested, view.cluster))
+            return false;
+        if (HasSameValues(*command, requested)) first.label = row.label;
+        return true;
+    });
+    const auto* const write = requested.As<sim::ClientCommand>();
+    if (write != nullptr && write->operation.kind == raft::Operation::Kind::kPut)
+        first.label = ProposeLabel(view, *write);
+    if (match_count > 0 || IsActionTarget(view, target))
+        menu.rows.insert(menu.rows.begin(), std::move(first));
+}
+
+// Returns the server that a client request is addressed to; nullopt for other commands.
+std::optional<NodeId> RecipientOf(const sim::Command& command) {
+    if (const auto* const put = command.As<sim::ClientCommand>()) return put->to;
+    const auto* const get = command.As<sim::GetValue>();
+    return get != nullptr ? get->from : std::nullopt;
+}
+
+// The menu, and the row in it, that a student would use to issue a command.
+struct ShownMenu {
+    Vec2 position{};
+    Menu menu{};
+    std::size_t row = 0;
+};
+
+ShownMenu MenuWith(const View& view, const sim::Command& command) {
+    const LessonLayout& lesson_layout = view.ViewState<LessonLayout>();
+    for (Slot a = 0; a < lesson_layout.server_centers.size(); ++a) {
+        for (Slot b = a; b < lesson_layout.server_centers.size(); ++b) {
+            Menu menu = LessonMenuOf(
+                view, a == b ? Target{TargetKind::kServer, a, 0} : Target{TargetKind::kLink, a, b});
+            for (std::size_t row = 0; row < menu.rows.size(); ++row) {
+                const auto& row_command = *menu.rows[row].intent.As<sim::Command>();
+                // The lesson's script may write a different value than the menu would.
+                const bool is_same_request = IsLike(row_command, command) &&
+                                             RecipientOf(row_command) &&
+                                             RecipientOf(row_command) == RecipientOf(command);
+                if (!is_same_request && row_command != command) continue;
+                if (const auto* const put = command.As<sim::ClientCommand>())
+                    menu.rows[row].label = ProposeLabel(view, *put);
+                return {
+                    Lerp(lesson_layout.server_centers[a], lesson_layout.server_centers[b], 0.5F),
+                    menu, row};
+            }
+        }
+    }
+    return {lesson_layout.illustration_area.center(),
+            {.title = view.Say(_("Type this command")), .rows = {{.label = sim::Print(command)}}}};
+}
+
+void DrawPointer(const View& view, Vec2 tip, bool is_pressed) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
+    if (is_pressed) canvas.Disc(tip, 16 * theme.scale, theme.accent.WithAlpha(0.35F));
+    DrawPointerArrow(canvas, theme, tip, theme.text);
+}
+
+}  // namespace
+
+void DrawMenuSeparator(const View& view, float width) {
+    const Rect gap = TakeMenuSpace(width, view.theme.spacing.small);
+    WindowCanvas(view).FillRect({{gap.min.x, gap.center().y}, {gap.max.x, gap.center().y + 1}}, 0,
+                                view.theme.border);
+}
+
+bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float width) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    if (row.has_separator) DrawMenuSeparator(view, width);
+    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
+    const Rect box{corner, corner + Vec2{width, MenuRowHeight(view, row, width)}};
+    const bool clicked = ImGui::InvisibleButton(row.label.c_str(), {width, box.height()});
+    if (is_selected && !ImGui::IsItemVisible()) ImGui::SetScrollHereY();
+    if ((ImGui::IsItemHovered() && row.disabled_reason.empty()) || is_selected) {
+        DrawRowHighlight(canvas, theme, box, theme.corner_radius_small, is_selected);
+    }
+    if (row.is_requested) {
+        canvas.StrokeRect(box.Inset(theme.thin_stroke), theme.corner_radius_small,
+                          {theme.accent, theme.normal_stroke});
+    }
+    const Vec2 at =
+        corner + Vec2{MenuIndent(theme, row),
+                      row.note.empty() ? box.height() / 2 : kMenuRowHeight * theme.scale / 2};
+    const float right = box.max.x - theme.spacing.small;
+    if (row.checked) {
+        (row.is_radio_button ? DrawRadioButton : DrawCheckBox)(
+            canvas, theme, at - Vec2{16 * theme.scale, 0}, *row.checked);
+    }
+    const TextStyle label_style = MenuLabelStyle(theme, row);
+    DrawEllipsized(canvas, at, row.label, label_style, right - at.x);
+    const float available_width =
+        right - at.x - canvas.MeasureText(row.label, label_style).x - theme.spacing.small;
+    if (!row.disabled_reason.empty() && available_width > theme.spacing.huge) {
+        DrawEllipsized(canvas, {right, at.y}, view.Say(row.disabled_reason),
+                       {theme.text_muted, theme.font_size.tiny, FontKind::kRegular, Align::kRight},
+                       available_width);
+    }
+    DrawWrappedText(view, at + Vec2{0, theme.font_size.body * 0.6F}, view.translator.Say(row.note),
+                    FontKind::kRegular, theme.font_size.small, theme.text_muted, right - at.x);
+    return clicked;
+}
+
+Menu LessonMenuOf(const View& view, const Target& target) {
+    Menu menu = MenuOf(view, target, {.page = MenuPage::kAll});
+    std::erase_if(menu.rows,
+                  [&](const MenuRow& row) { return !IsForLesson(row, view.app_state.narration); });
+    for (MenuRow& row : menu.rows) row.has_separator = false;
+    if (const sim::Server* const server = ServerAt(view.cluster, target))
+        AddSingleLinkRows(view, server->id(), menu);
+    PutRequestedRowFirst(view, target, menu);
+    return menu;
+}
+
+void PerformMenuRow(const View& view, const MenuRow& row) {
+    if (row.prerequisite_command) view.Do(*row.prerequisite_command);
+    const auto* const command = row.intent.As<sim::Command>();
+    command != nullptr ? DoClusterCommand(view, *command) : view.PostIntent(row.intent);
+    if (command != nullptr && command->Is<sim::MakeCluster>()) view.PostIntent(Play{});
+}
+
+void DrawMenu(const View& view) {
+    UiState& ui = view.ui;
+    auto& state = view.ViewState<MenuState>();
+    AbsorbRepeatedClick(state);
+    if (ui.menu_target.kind == TargetKind::kNone) {
+        ui.menu_popup_opened = false;
+        return;
+    }
+    auto& request = view.ViewState<ClusterMenuRequest>();
+    if (!ui.menu_popup_opened) {
+        state.initial_page = std::exchange(request.page, MenuPage::kMain);
+        const bool right_click = ImGui::IsMouseDown(ImGuiMouseButton_Right) ||
+                                 ImGui::IsMouseReleased(ImGuiMouseButton_Right);
+        const bool shows_more_actions = right_click && !view.InLesson();
+        GoToMenuPage(view, state, shows_more_actions ? MenuPage::kMore : state.initial_page);
+        ImGui::OpenPopup(kMenuId);
+        ui.menu_popup_opened = true;
+        // Otherwise the message would arrive before the user has chosen.
+        const bool message_is_moving =
+            ui.menu_target.kind == TargetKind::kMessage && view.app_state.playing;
+        if (message_is_moving && (!view.InLesson() || view.app_state.narration.in_side_run()))
+            view.PostIntent(Pause{});
+    }
+    const bool is_lesson_menu = view.InLesson() && state.place.page == MenuPage::kMain;
+    const Menu menu = is_lesson_menu ? LessonMenuOf(view, ui.menu_target)
+                                     : MenuOf(view, ui.menu_target, state.place);
+    const Vec2 size = MenuSize(view, menu);
+    const Rect box = MenuBox(view, size, ui.menu_position);
+    ImGui::SetNextWindowPos(ToImgui(box.min));
+    ImGui::SetNextWindowSize({box.width(), box.height()});
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    if (ImGui::BeginPopup(kMenuId, ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
+        const bool user_left_menu =
+            !view.InLesson() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, box);
+        if (user_left_menu && ui.menu_target.kind == TargetKind::kRing)
+            request.page_closed_by_current_click = state.initial_page;
+        if (!menu.rows.empty()) DrawMenuContent(view, menu, state, size.x);
+        // The target can vanish, and a lesson's task can end, while the menu is open.
+        const bool is_obsolete = menu.rows.empty() || (view.InLesson() && !view.AcceptsActions());
+        // A clicker has no other way to close it.
+        const bool is_clicker_key =
+            ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp);
+        if (user_left_menu || is_obsolete || is_clicker_key || EscapePressed())
+            ImGui::CloseCurrentPopup();
+        ImGui::EndPopup();
+    }
+    ImGui::PopStyleVar();
+    // Keep the menu marked as shown in the frame of its Escape or Enter, so that the key does
+    // nothing else.
+    if (!ImGui::IsPopupOpen(kMenuId) && !EscapePressed() &&
+        !ImGui::IsKeyPressed(ImGuiKey_Enter, false)) {
+        ui.menu_target = {};
+        ui.menu_popup_opened = false;
+    }
+}
+
+void DrawShownStep(const View& view) {
+    const Theme& theme = view.theme;
+    const Narration& narration = view.app_state.narration;
+    const auto& [command, progress] = *narration.solution_step;
+    if (!IsAction(command)) return;
+    const LessonLayout& lesson_layout = view.ViewState<LessonLayout>();
+    // The pointer arrives, clicks, moves to the row and clicks again, at these fractions of the
+    // time.
+    constexpr float kPointerArrivesAt = 0.3F;
+    constexpr float kMenuOpensAt = 0.4F;
+    constexpr float kRowReachedAt = 0.7F;
+    constexpr float kRowClickedAt = 0.88F;
+    const auto pointer_between = [&](Vec2 from, Vec2 to, float fraction) {
+        return Lerp(from, to, view.ui.reduced_motion ? 1 : std::min(fraction, 1.0F));
+    };
+    const Vec2 rest_position{lesson_layout.illustration_area.center().x,
+                             lesson_layout.illustration_area.max.y};
+    for (std::size_t i = 0; i < lesson_layout.choice_centers.size(); ++i) {
+        if (narration.choices[i].option_command != command) continue;
+        return DrawPointer(view,
+                           pointer_between(rest_position, lesson_layout.choice_centers[i],
+                                           progress / kRowReachedAt),
+                           progress > kRowClickedAt);
+    }
+    const auto [position, menu, chosen_row] = MenuWith(view, command);
+    if (progress < kMenuOpensAt)
+        return DrawPointer(view,
+                           pointer_between(rest_position, position, progress / kPointerArrivesAt),
+                           progress > kPointerArrivesAt);
+    const Vec2 size = MenuSize(view, menu);
+    ImGui::SetNextWindowPos(ToImgui(MenuBox(view, size, position).min));
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    ImGui::BeginTooltip();  // Looks like a menu but takes no input.
+    DrawMenuHeading(view, menu.title, TakeMenuSpace(size.x, MenuTitleHeight(theme)));
+    Vec2 row_position{};
+    for (std::size_t i = 0; i < menu.rows.size(); ++i) {
+        DrawMenuRow(view, menu.rows[i], i == chosen_row && progress > kRowReachedAt, size.x);
+        if (i == chosen_row)
+            row_position = FromImgui(ImGui::GetItemRectMax()) -
+                           Vec2{kMenuRowHeight, kMenuRowHeight / 2} * theme.scale;
+    }
+    ImGui::EndTooltip();
+    ImGui::PopStyleVar();
+    DrawPointer(view,
+                pointer_between(position, row_position,
+                                (progress - kMenuOpensAt) / (kRowReachedAt - kMenuOpensAt)),
+                progress > kRowClickedAt);
+}
+
+}  // namespace render::views

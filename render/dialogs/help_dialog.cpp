@@ -1,0 +1,273 @@
+// The list of shortcuts and mouse gestures, and the legend.
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <iterator>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "render/actions/actions.h"
+#include "render/picture/cluster_display.h"
+#include "render/picture/symbols.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+// ---- The help dialog: the shortcuts by group, then mouse gestures ----
+
+namespace {
+
+struct HelpLine {
+    std::string label{};
+    std::string description{};  // Empty for a heading.
+};
+
+struct Gesture {
+    MsgId label;
+    MsgId description;
+};
+constexpr auto kGestures = std::to_array<Gesture>({
+    {_("Click"), _("Select a server, link or message")},
+    {_("Right-click"), _("Show all of its actions")},
+    {_("Drag across links"), _("Cut the links")},
+    {_("Drag a server"), _("Move it, or change its partition")},
+    {_("Drag a message"), _("Pull it off its link to drop it")},
+    {_("Drag the timeline"), _("Move through time")},
+    {_("Drag a border"), _("Resize the panel")},
+});
+
+// Lists the actions that have a shortcut. The palette lists all of them.
+std::vector<HelpLine> HelpLines(const View& view) {
+    std::vector<HelpLine> lines;
+    const auto add = [&](const MsgId& label, const MsgId& description) {
+        lines.push_back({view.Say(label), view.Say(description)});
+    };
+    const ActionSpec* previous_spec = nullptr;
+    for (const ActionSpec& spec : Actions()) {
+        const std::string shortcut = ShortcutLabel(spec, view.ui);
+        if (shortcut.empty()) continue;
+        if (previous_spec == nullptr || previous_spec->group != spec.group) {
+            add(NameOf(spec.group), {});
+            if (spec.group == ActionGroup::kCluster) add(_("1 … 9"), _("Select a server"));
+        }
+        previous_spec = &spec;
+        lines.push_back({shortcut, view.Say(spec.title)});
+        if (spec.id == Action::kAllSlides) add(_("12 Enter"), _("Go to slide 12"));
+    }
+    add(_("Tab"), _("Next control, server, entry or term"));
+    add(_("Enter"), _("Use the outlined item"));
+    add(_("Esc"), _("Close, leave or deselect"));
+    add(_("Mouse"), {});
+    for (const Gesture& gesture : kGestures) add(gesture.label, gesture.description);
+    return lines;
+}
+
+void DrawHelpLine(const View& view, Canvas& canvas, const HelpLine& line, Vec2 at, float width) {
+    const Theme& theme = view.theme;
+    if (line.description.empty()) {
+        DrawEllipsized(canvas, at, line.label,
+                       {theme.text, theme.font_size.body, FontKind::kSemiBold}, width);
+        return;
+    }
+    const float keys_width = 124 * theme.scale;
+    DrawEllipsized(canvas, at, line.label,
+                   {theme.accent, theme.font_size.small, FontKind::kSemiBold},
+                   keys_width - theme.spacing.tight);
+    DrawEllipsized(canvas, at + Vec2{keys_width, 0}, line.description,
+                   {theme.text, theme.font_size.small}, width - keys_width);
+}
+
+// Draws a dialog with a list of `row_count` that are `pitch` apart, in as many columns as fit.
+// `draw_row` gets the row's number, the middle of its left edge and its width.
+void DrawListDialog(const View& view, Vec2 screen, const MsgId& title, std::size_t row_count,
+                    float pitch,
+                    const std::function<void(Canvas&, std::size_t, Vec2, float)>& draw_row) {
+    constexpr std::size_t kColumnsMax = 2;
+    const Theme& theme = view.theme;
+    const float max_width = screen.x - 2 * theme.spacing.small;
+    const float inner_width = max_width - 2 * theme.spacing.large;
+    const float column_width = std::min(400 * theme.scale, inner_width);
+    const std::size_t columns =
+        Clamp<std::size_t>(static_cast<std::size_t>(inner_width / column_width), 1, kColumnsMax);
+    const std::size_t rows_per_column = (row_count + columns - 1) / columns;
+    const float list_height = pitch * static_cast<float>(rows_per_column);
+    const float height =
+        list_height + theme.font_size.title + theme.spacing.medium + 2 * theme.spacing.large;
+    const Vec2 size{static_cast<float>(columns) * column_width + 2 * theme.spacing.large,
+                    std::min(height, screen.y - 2 * theme.spacing.small)};
+    const Vec2 corner = BeginTitledDialog(view, "###help-sheet", view.Say(title), screen * 0.5F,
+                                          {0.5F, 0.5F}, size);
+    const Vec2 bottom_right = FromImgui(ImGui::GetWindowPos()) + size;
+    BeginPanel("###help-lines",
+               {corner, bottom_right - Vec2{theme.spacing.small, theme.spacing.small}},
+               theme.button_fill, true);
+    ImguiCanvas canvas = WindowCanvas(view);
+    const Vec2 list_corner = FromImgui(ImGui::GetCursorScreenPos());
+    for (std::size_t i = 0; i < row_count; ++i) {
+        const std::size_t column_index = i / rows_per_column;
+        const Vec2 at =
+            list_corner + Vec2{static_cast<float>(column_index) * column_width,
+                               (static_cast<float>(i % rows_per_column) + 0.5F) * pitch};
+        draw_row(canvas, i, at, column_width - theme.spacing.small);
+    }
+    ImGui::Dummy({1, list_height});
+    EndPanel();
+    EndDialog();
+}
+
+// ---- The legend ----
+
+struct LegendRow {
+    std::optional<LegendMark> mark;  // nullopt for what every picture has.
+    MsgId text;
+    std::vector<MessageSymbol> symbols{};
+    MessagePlacement placement{};
+    std::optional<MarkShape> tally_shape{};
+    bool is_highlighted = false;
+};
+
+// Adds the rows that have no symbol, by calling `add` with rows and, optionally, their screen part.
+void AddLegendSentences(const auto& add) {
+    using raft::sim::ScreenPart;
+    add({{std::nullopt, _("A color is a term. A solid server is a leader.")}}, ScreenPart::kTerms);
+    add({{std::nullopt, _("The arc around a server is the time left on its election timer.")}},
+        ScreenPart::kTimers);
+    add({{LegendMark::kFocusedServer,
+          _("A gray halo marks the server at which the latest event happened.")},
+         {LegendMark::kFadedServer, _("A faded server is not a member of the cluster.")},
+         {LegendMark::kVoterSet,
+          _("A majority is needed in each shaded configuration, but not in a dotted one.")},
+         {LegendMark::kVoterSet, _("A configuration is dashed until its entry is committed.")}});
+    add({{LegendMark::kDashedEntry,
+          _("An entry is dashed until its server knows that it is committed.")},
+         {LegendMark::kCommittedBand,
+          _("A green band behind the logs marks the committed entries.")}},
+        ScreenPart::kCommit);
+    add({{LegendMark::kCut, _("A red zigzag is a partition, or a cut link.")},
+         {LegendMark::kClient,
+          _("C1 and C2 are clients, each beside the server that it has asked.")}});
+}
+
+// Returns the rows for the marks that this run has shown, and that a lesson has introduced.
+std::vector<LegendRow> LegendRows(const View& view) {
+    using enum raft::MessageType;
+    using raft::sim::ScreenPart;
+    const raft::Term term = ColorTermOf(view, 2);
+    const auto replies = [&](raft::MessageType type) {
+        return std::vector<MessageSymbol>{{type, term}, {type, term, false}};
+    };
+    const MessageSymbol vote{kRequestVote, term};
+    std::vector<LegendRow> rows;
+    const auto add = [&](std::initializer_list<LegendRow> more,
+                         std::optional<ScreenPart> part = {}) {
+        if (part && view.InLesson() && !view.Shows(*part)) return;
+        std::ranges::copy_if(more, std::back_inserter(rows), [&](const LegendRow& row) {
+            return !row.mark || WasShown(view, *row.mark);
+        });
+    };
+    add({{LegendMark::kVoteRequest, _("RequestVote"), {vote}},
+         {LegendMark::kVoteReply, _("Vote granted, vote denied"), replies(kRequestVoteReply)},
+         {LegendMark::kVoteTally,
+          _("Votes; the line marks a majority"),
+          {},
+          {},
+          MarkShape::kSquare}});
+    add({{LegendMark::kEntries,
+          _("AppendEntries, with its entries"),
+          {{.term = 2, .cells = {{.term = 2, .label = "x=1"}}}}},
+         {LegendMark::kEntriesReply, _("Entries accepted, entries rejected"),
+          replies(kAppendEntriesReply)},
+         {LegendMark::kAcknowledgementTally,
+          _("Acknowledgements of an uncommitted entry"),
+          {},
+          {},
+          MarkShape::kCircle}},
+        ScreenPart::kTerms);
+    add({{LegendMark::kHeartbeat,
+          _("Heartbeat, and its reply"),
+          {{kAppendEntries, term, true, true}, {kAppendEntriesReply, term, true, true}}},
+         {LegendMark::kFocusedMessage,
+          _("The message in focus; the line leads to its sender"),
+          {vote},
+          {},
+          {},
+          true}});
+    add({{LegendMark::kPreVote,
+          _("PreVote, and its replies"),
+          {{kPreVote, 2}, {kPreVoteReply}, {kPreVoteReply, 2, false}}},
+         {LegendMark::kSnapshot,
+          _("InstallSnapshot, with its snapshot"),
+          {{.type = kInstallSnapshot,
+            .snapshot = SnapshotBlock{{.term = 2, .index = 5}, view.Say(_("snapshot"))}}}},
+         {LegendMark::kSnapshot, _("Snapshot accepted, snapshot rejected"),
+          replies(kInstallSnapshotReply)},
+         {LegendMark::kReadIndex,
+          _("ReadIndex, and its reply"),
+          {{kReadIndex, 2}, {kReadIndexReply}}},
+         {LegendMark::kTimeoutNow, _("TimeoutNow: a leadership transfer"), {{kTimeoutNow, 2}}}},
+        ScreenPart::kTerms);
+    add({{LegendMark::kClientMessage,
+          _("A client's request, and the reply"),
+          {{.client_type = raft::sim::ClientMessageType::kRequest},
+           {.client_type = raft::sim::ClientMessageType::kReply}}}},
+        ScreenPart::kClients);
+    add({{LegendMark::kLostMessage,
+          _("A lost message"),
+          {vote},
+          {.fade_fraction = 0.4F, .lost = true}},
+         {LegendMark::kHeldMessage, _("A held message"), {vote}, {.held = true}}});
+    AddLegendSentences(add);
+    return rows;
+}
+
+void DrawLegendRow(const View& view, Canvas& canvas, const LegendRow& row, Vec2 at, float width) {
+    const Theme& theme = view.theme;
+    const float size = 22 * theme.scale;
+    const float indent = row.symbols.empty() && !row.tally_shape ? 0 : 4.4F * size;
+    MessagePlacement placement = row.placement;
+    placement.size = size;
+    placement.command_font_size = theme.font_size.tiny;
+    placement.center = at + Vec2{(row.is_highlighted ? 2.2F : 0.7F) * size, 0};
+    if (row.is_highlighted) {
+        canvas.Line(at, placement.center, {theme.text, theme.normal_stroke});
+        DrawHighlight(canvas, theme, Rect{placement.center, placement.center}.Inset(-0.75F * size),
+                      size);
+    }
+    for (const MessageSymbol& symbol : row.symbols) {
+        placement.center.x += (SizeOf(symbol, placement).x - size) / 2;
+        DrawMessage(canvas, theme, symbol, placement);
+        placement.center.x += 1.4F * size;
+    }
+    if (row.tally_shape) {
+        const QuorumTally tally{*row.tally_shape,
+                                {{{2, row.tally_shape == MarkShape::kSquare ? 1U : 0U}, 5}}};
+        const float mark_size = 0.63F * size;
+        DrawTally(view, canvas, tally,
+                  at - Vec2{0, TallySize(view, canvas, tally, mark_size).y / 2}, mark_size);
+    }
+    const float height = WrappedHeight(view, view.Say(row.text), FontKind::kRegular,
+                                       theme.font_size.body, width - indent);
+    DrawWrappedText(view, at + Vec2{indent, -height / 2}, view.Say(row.text), FontKind::kRegular,
+                    theme.font_size.body, theme.text, width - indent);
+}
+
+}  // namespace
+
+void DrawHelpDialog(const View& view, Vec2 screen) {
+    const std::vector<HelpLine> lines = HelpLines(view);
+    DrawListDialog(view, screen, _("Keyboard and mouse"), lines.size(), 24 * view.theme.scale,
+                   [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
+                       DrawHelpLine(view, canvas, lines[row], at, width);
+                   });
+}
+
+void DrawLegendDialog(const View& view, Vec2 screen) {
+    const std::vector<LegendRow> rows = LegendRows(view);
+    DrawListDialog(view, screen, _("Legend"), rows.size(), 38 * view.theme.scale,
+                   [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
+                       DrawLegendRow(view, canvas, rows[row], at, width);
+                   });
+}
+
+}  // namespace render::views

@@ -1,0 +1,169 @@
+// The settings dialog: rows of option buttons, operated by mouse or arrow keys.
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "render/html/html_page.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+constexpr float kSettingsRowHeight = 40;
+
+// One option button: its label, its state and its click handler.
+struct Choice {
+    raft::LocalizedText name;
+    bool is_selected = false;
+    std::function<void()> on_click{};
+};
+
+struct Setting {
+    MsgId name;
+    std::vector<Choice> choices{};
+};
+
+// The button selected with the arrow keys.
+struct SettingsPlace {
+    std::size_t row = 0;
+    std::size_t choice = 0;
+};
+
+std::vector<Setting> SettingsOf(UiState& ui) {
+    const auto pick = [](const MsgId& name, auto& field, auto value) {
+        return Choice{name, field == value, [=, &field] { field = value; }};
+    };
+    std::vector<Choice> languages;
+    for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
+        const auto language = static_cast<Language>(i);
+        languages.push_back(
+            {raft::LocalizedText(std::string(raft::sim::kLanguageName.In(language))),
+             ui.language == language, [=, &ui] { ui.language = language; }});
+    }
+    std::vector<Choice> sizes;
+    for (const int percent : {100, 125, 150, 200, 300}) {
+        const float size = static_cast<float>(percent) / 100;
+        sizes.push_back({raft::LocalizedText(std::to_string(percent) + "%"),
+                         std::abs(ui.user_ui_scale - size) < 0.04F,
+                         [=, &ui] { ui.user_ui_scale = size; }});
+    }
+    return {
+        {_("Language"), languages},
+        {_("Server names"),
+         {pick(_("S1, S2, …"), ui.uses_classroom_names, false),
+          pick(_("Classroom"), ui.uses_classroom_names, true)}},
+        {_("Theme"),
+         {pick(_("Light"), ui.theme, ThemeKind::kLight),
+          pick(_("Dark"), ui.theme, ThemeKind::kDark),
+          pick(_("Projector"), ui.theme, ThemeKind::kProjector)}},
+        {_("Size"), sizes},
+        {_("Animation"),
+         {pick(_("Full"), ui.reduced_motion, false), pick(_("Reduced"), ui.reduced_motion, true)}},
+        {_("Single-key shortcuts"),
+         {pick(_("On", "a setting"), ui.uses_single_key_shortcuts, true),
+          pick(_("Off", "a setting"), ui.uses_single_key_shortcuts, false)}},
+        {_("Suggestions"),
+         {pick(_("On", "a setting"), ui.shows_suggestions, true),
+          pick(_("Off", "a setting"), ui.shows_suggestions, false)}},
+        {_("On startup"),
+         {pick(_("Start page"), ui.show_start_page_at_launch, true),
+          pick(_("Last session"), ui.show_start_page_at_launch, false)}},
+    };
+}
+
+// Draws the setting's buttons from `at`, wrapping at `right`. Returns their height.
+float DrawChoices(const View& view, const Setting& setting, std::size_t row, Vec2 at, float right) {
+    const Theme& theme = view.theme;
+    auto& position = view.ViewState<SettingsPlace>();
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float height = 28 * theme.scale;
+    const Vec2 start_position = at;
+    for (std::size_t i = 0; i < setting.choices.size(); ++i) {
+        const Choice& choice = setting.choices[i];
+        const std::string name = choice.name.In(view.ui.language);
+        const float width =
+            canvas.MeasureText(name, {theme.text, theme.font_size.small, FontKind::kSemiBold}).x +
+            2 * theme.spacing.medium;
+        if (at.x > start_position.x && at.x + width > right) {
+            at = {start_position.x, at.y + height + theme.spacing.tight};
+        }
+        const Rect box{at, at + Vec2{width, height}};
+        ImGui::PushID(("setting " + std::to_string(row * 16 + i)).c_str());
+        if (TextButton(view, "###choice", name, box, {.is_on = choice.is_selected})) {
+            position = {row, i};
+            choice.on_click();
+        }
+        ImGui::PopID();
+        if (position.row == row && position.choice == i) {
+            canvas.StrokeRect(box.Inset(-2 * theme.scale), theme.corner_radius,
+                              {theme.accent, theme.normal_stroke});
+        }
+        at.x += width + theme.spacing.small;
+    }
+    return at.y + height - start_position.y;
+}
+
+}  // namespace
+
+void DrawSettingsDialog(const View& view, Vec2 screen) {
+    const Theme& theme = view.theme;
+    const std::vector<Setting> settings = SettingsOf(view.ui);
+    const float height = static_cast<float>(settings.size()) * kSettingsRowHeight * theme.scale +
+                         theme.font_size.title + theme.spacing.medium + 2 * theme.spacing.large;
+    const Vec2 size{std::min(560 * theme.scale, screen.x - 2 * theme.spacing.large),
+                    std::min(height, screen.y - 2 * theme.spacing.large)};
+    const Vec2 corner = BeginTitledDialog(view, "###settings", view.Say(_("Settings")),
+                                          screen * 0.5F, {0.5F, 0.5F}, size);
+    if (!ImGui::IsWindowAppearing()) {
+        auto& position = view.ViewState<SettingsPlace>();
+        NavigateRows(position.row, settings.size());
+        const std::vector<Choice>& choices = settings[position.row].choices;
+        position.choice = std::min(position.choice, choices.size() - 1);
+        NavigateColumns(position.choice, choices.size());
+        if (ImGui::IsKeyPressed(ImGuiKey_Enter, false) ||
+            ImGui::IsKeyPressed(ImGuiKey_Space, false)) {
+            choices[position.choice].on_click();
+        }
+    }
+    const Vec2 bottom_right = FromImgui(ImGui::GetWindowPos()) + size;
+    const Rect body{corner - Vec2{theme.spacing.tight, 0},
+                    bottom_right - Vec2{theme.spacing.small, theme.spacing.small}};
+    BeginPanel("###settings-rows", body, theme.button_fill, true);
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float width = ImGui::GetContentRegionAvail().x;
+    const float content_top = ImGui::GetCursorScreenPos().y;
+    const float label_width = 136 * theme.scale;
+    Vec2 at = FromImgui(ImGui::GetCursorScreenPos()) + Vec2{theme.spacing.tight, 4 * theme.scale};
+    const float right = at.x + width - theme.spacing.small;
+    for (std::size_t i = 0; i < settings.size(); ++i) {
+        DrawEllipsized(canvas, at + Vec2{0, 14 * theme.scale}, view.Say(settings[i].name),
+                       {theme.text_muted, theme.font_size.small, FontKind::kSemiBold},
+                       label_width - 8 * theme.scale);
+        at.y +=
+            DrawChoices(view, settings[i], i, at + Vec2{label_width, 0}, right) + 12 * theme.scale;
+    }
+    ImGui::SetCursorScreenPos({body.min.x, content_top});
+    ImGui::Dummy({1, at.y - content_top});
+    EndPanel();
+    EndDialog();
+}
+
+void WriteSettings(const View& view, HtmlWriter& html) {
+    html.Add("h2", view.Say(_("Settings")));
+    for (const Setting& setting : SettingsOf(view.ui)) {
+        html.Open("fieldset");
+        html.Add("legend", view.Say(setting.name));
+        for (const Choice& choice : setting.choices) {
+            if (html.Button(setting.name.english() + choice.name.english(),
+                            choice.name.In(view.ui.language),
+                            {{"aria-pressed", AriaState(choice.is_selected)}}))
+                choice.on_click();
+        }
+        html.Close();
+    }
+}
+
+}  // namespace render::views

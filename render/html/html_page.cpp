@@ -1,0 +1,302 @@
+// Chooses what is HTML, assembles the parts of the page, and decides what is announced.
+#include "render/html/html_page.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/base/text.h"
+#include "render/actions/actions.h"
+#include "render/course/lesson.h"
+#include "render/course/scrubber.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+struct HtmlPageState {
+    bool shows_text_view = false;  // To the eye. A screen reader always has it.
+    float seconds_since_text_view = 0;
+    float seconds_since_events = 0;
+    float scrubber_fraction = 1;  // In the last frame in which it was rewound.
+    // The texts that were passed to `AnnounceIfNew` in this frame, and in the one before.
+    std::vector<std::string> texts{};
+    std::vector<std::string> previous_texts{};
+    std::size_t session_id = 0;
+    raft::sim::EventId last_announced_event = 0;
+    bool was_task = false;
+};
+
+bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
+    return dialog == Dialog::kSettings || dialog == Dialog::kHandIn ||
+           (dialog == Dialog::kDefinition && layout == HtmlLayout::kLesson);
+}
+
+bool IsAdvancing(const View& view) {
+    return view.ui.page == Page::kSession &&
+           view.app_state.narration.state == Narration::State::kAnimating;
+}
+
+// Returns whether events happen that no page describes.
+bool ReportsEvents(const View& view) {
+    return view.ui.page == Page::kSession && !IsOwnRun(view) &&
+           (!view.InLesson() || view.StudentHasControl());
+}
+
+// ---- Announcements ----
+
+constexpr float kEventIntervalSeconds = 3;
+
+// Announces the events since the last call. Speech is slow, so a running cluster is summarized.
+void AnnounceEvents(const View& view) {
+    constexpr std::size_t kEventsMax = 3;
+    auto& state = view.ViewState<HtmlPageState>();
+    RecentEvents& recent_events = view.app_state.recent_events;
+    state.seconds_since_events += ImGui::GetIO().DeltaTime;
+    const bool is_same_session = std::exchange(state.session_id, view.ui.preferences_session_id) ==
+                                 view.ui.preferences_session_id;
+    // Earlier pages describe the events that lead up to a task, but none describes its last ones.
+    const bool is_task = view.app_state.narration.state == Narration::State::kTask;
+    const bool was_task = std::exchange(state.was_task, is_task);
+    const bool has_news = is_same_session && (was_task || (ReportsEvents(view) && !is_task)) &&
+                          recent_events.last_event_id() > state.last_announced_event;
+    if (has_news && is_task == was_task && view.app_state.playing &&
+        state.seconds_since_events < kEventIntervalSeconds)
+        return;
+    const raft::sim::EventId last =
+        std::exchange(state.last_announced_event, recent_events.last_event_id());
+    if (!has_news) return;
+    std::vector<const std::string*> sentences;
+    for (const raft::sim::EventLine& line : recent_events.Lines(false, view.translator)) {
+        // The texts of pages are events too.
+        if (line.event.id > last && !std::holds_alternative<raft::sim::SayEvent>(line.event.body))
+            sentences.push_back(&line.sentence);
+    }
+    if (sentences.empty()) return;
+    state.seconds_since_events = 0;
+    const std::size_t first = sentences.size() - std::min(sentences.size(), kEventsMax);
+    if (first > 0) AnnounceIfNew(view, view.Say(_("After several other events:")));
+    for (std::size_t i = first; i < sentences.size(); ++i) AnnounceIfNew(view, *sentences[i]);
+}
+
+// ---- The start page ----
+
+void WriteStartHeader(const View& view, HtmlWriter& html) {
+    html.Add("span", "Raftarium", {{"class", "home"}});
+    const auto button = [&](Action action, const MsgId& label, std::string_view css_class) {
+        if (html.Button(label.english(), view.Say(label), {{"class", css_class}}))
+            Perform(view, action);
+    };
+    // On a narrow screen, the menu has these.
+    for (const Action action : {Action::kSandbox, Action::kScenarios})
+        button(action, SpecOf(action).title, "wide");
+    button(Action::kTools, _("Tools"), "wide");
+    button(Action::kMenu, _("Menu"), "");
+}
+
+// The buttons that end every header.
+void WritePreferenceButtons(const View& view, HtmlWriter& html) {
+    const Language next = raft::sim::NextLanguage(view.ui.language);
+    if (html.Button("language", raft::sim::kLanguageName.In(next),
+                    {{"lang", raft::Languages()[static_cast<std::size_t>(next)]}}))
+        view.ui.language = next;
+    if (html.Button("settings", view.Say(_("Settings")))) view.ui.Open(Dialog::kSettings);
+}
+
+// ---- Screens that are drawn ----
+
+std::string PageTitle(const View& view) {
+    const AppState& app_state = view.app_state;
+    if (view.ui.page == Page::kStart)
+        return app_state.package != nullptr ? view.translator.Say(app_state.package->Title())
+                                            : view.Say(_("See how Raft works"));
+    if (view.ui.page == Page::kMockExam) return view.Say(_("Mock exam"));
+    if (view.ui.page != Page::kSession) return view.Say(_("Tools"));
+    if (view.InLesson()) return LessonTitle(view);
+    const std::string title = TitleWithSystem(view);
+    return title.empty() ? view.Say(_("Sandbox")) : title;
+}
+
+// Writes the text of a screen that the canvas shows completely.
+void WriteDrawnScreen(const View& view, HtmlWriter& html) {
+    UiState& ui = view.ui;
+    html.Add("h1", PageTitle(view), {{"tabindex", "-1"}});
+    if (!ui.slide && html.Button("home", view.Say(_("Back to the course")))) ui.Open(Page::kStart);
+    WritePreferenceButtons(view, html);
+    const bool is_covered = view.app_state.damaged_file_error != nullptr ||
+                            (!ui.dialogs.empty() && !view.ViewState<HtmlPage>().has_dialog);
+    if (is_covered || ui.page > Page::kMockExam) {
+        AddAnnounced(view, html, "p",
+                     view.Say(_("This part of Raftarium has no text form. Escape closes it.")));
+    }
+    if (ui.page == Page::kMockExam) return WriteMockExam(view, html);
+    if (ui.page != Page::kSession) return;
+    if (IsJobActive(view)) return WriteJobDialog(view, html);
+    const Narration& narration = view.app_state.narration;
+    if (!view.InLesson()) {
+        for (const std::string& status : StatusTexts(view)) AddAnnounced(view, html, "p", status);
+    }
+    if (narration.state != Narration::State::kInactive || narration.in_sandbox)
+        return WriteNarration(view, html);
+    if (!view.app_state.notice.is_outdated)
+        AnnounceIfNew(view, view.translator.Say(view.app_state.notice.text));
+    html.Add("p", CaptionText(view));
+}
+
+// ---- The text view ----
+
+void WriteRecentEvents(const View& view, HtmlWriter& html) {
+    constexpr std::size_t kListedMax = 8;
+    if (!ReportsEvents(view) || !html.Disclosure("events", view.Say(_("Recent events")))) return;
+    const auto& lines = view.app_state.recent_events.Lines(false, view.translator);
+    for (std::size_t i = lines.size() - std::min(lines.size(), kListedMax); i < lines.size(); ++i)
+        html.AddItem(view.translator.Say(
+            _("{time}: {event}"), {{"time", lines[i].time_text}, {"event", lines[i].sentence}}));
+}
+
+void UpdateTextView(const View& view, HtmlWriter& html, bool has_input) {
+    constexpr float kIntervalSeconds = 0.5F;
+    auto& state = view.ViewState<HtmlPageState>();
+    state.seconds_since_text_view += ImGui::GetIO().DeltaTime;
+    const bool is_session = view.ui.page == Page::kSession;
+    // Nobody can read a table that changes in every frame.
+    const float fraction = view.app_state.scrubber.fraction;
+    const bool is_scrubbed = view.app_state.scrubber.is_rewound &&
+                             std::exchange(state.scrubber_fraction, fraction) != fraction;
+    if (is_session && (view.app_state.playing || IsAdvancing(view) || is_scrubbed) && !has_input &&
+        state.seconds_since_text_view < kIntervalSeconds) {
+        view.ui.needs_another_frame = true;
+        return;
+    }
+    state.seconds_since_text_view = 0;
+    if (is_session) {
+        WritePicture(view, html);
+        WriteActions(view, html);
+        WriteRecentEvents(view, html);
+    }
+    view.ViewState<HtmlPage>().parts[HtmlPage::kTextView] = html.Take();
+}
+
+// ---- Dialogs ----
+
+void WriteHandInDialog(const View& view, HtmlWriter& html) {
+    html.Add("h2", view.Say(_("Hand in")));
+    const auto name =
+        html.Form("name", view.Say(_("Enter your name or student ID")), view.Say(_("Save")));
+    if (!name || raft::Trim(*name).empty()) return;
+    view.PostIntent(HandIn{*name});
+    view.ui.Close(Dialog::kHandIn);
+}
+
+void WriteTopDialog(const View& view, HtmlWriter& html) {
+    // Other jobs are brief, and would make a dialog flash.
+    if (HtmlLayoutOf(view) != HtmlLayout::kDrawn && view.app_state.fuzz_progress != nullptr)
+        return WriteJobDialog(view, html);
+    if (!view.ViewState<HtmlPage>().has_dialog || view.ui.dialogs.empty()) return;
+    const Dialog dialog = view.ui.dialogs.back();
+    if (dialog == Dialog::kHandIn) WriteHandInDialog(view, html);
+    if (dialog == Dialog::kDefinition) WriteDefinition(view, html);
+    if (dialog == Dialog::kSettings) WriteSettings(view, html);
+    if (html.Button("close", view.Say(_("Close")))) view.ui.Close(dialog);
+}
+
+void WriteTextViewSwitch(const View& view, HtmlWriter& html) {
+    bool& is_shown = view.ViewState<HtmlPageState>().shows_text_view;
+    if (html.Button("text-view", view.Say(_("Text view")), {{"aria-pressed", AriaState(is_shown)}}))
+        is_shown = !is_shown;
+}
+
+std::string RootClasses(const View& view) {
+    constexpr std::array kLayouts{"drawn", "lesson", "start"};
+    constexpr std::array kThemes{" light", " dark", " projector"};
+    return std::string(kLayouts.at(static_cast<std::size_t>(HtmlLayoutOf(view)))) +
+           kThemes.at(static_cast<std::size_t>(view.ui.theme)) +
+           (IsAdvancing(view) ? " busy" : "") +
+           (view.app_state.scrubber.is_rewound ? " rewound" : "") +
+           (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
+}
+
+}  // namespace
+
+void AnnounceIfNew(const View& view, std::string text) {
+    auto& state = view.ViewState<HtmlPageState>();
+    if (text.empty() || std::ranges::count(state.texts, text) > 0) return;
+    if (std::ranges::count(state.previous_texts, text) == 0)
+        view.ViewState<HtmlPage>().announcements.append(text).append("\n");
+    state.texts.push_back(std::move(text));
+}
+
+void AddAnnounced(const View& view, HtmlWriter& html, const char* tag, const std::string& text,
+                  std::string_view css_class) {
+    html.Add(tag, text, {{"class", css_class}});
+    AnnounceIfNew(view, text);
+}
+
+void ChooseHtmlLayout(const View& view) {
+    auto& page = view.ViewState<HtmlPage>();
+    const UiState& ui = view.ui;
+    page.layout = HtmlLayout::kDrawn;
+    page.has_dialog = false;
+    if (!page.is_enabled || !view.shows_controls || view.app_state.damaged_file_error != nullptr)
+        return;
+    // A recording has only the canvas.
+    if (!page.keeps_drawn_layout && !ui.slide && ui.recording_state == Recording::kOff) {
+        if (ui.page == Page::kStart) page.layout = HtmlLayout::kStart;
+        if (ui.page == Page::kSession && view.InLesson() && !view.OnSlide())
+            page.layout = HtmlLayout::kLesson;
+    }
+    if (ui.dialogs.empty()) return;
+    page.has_dialog = IsHtmlDialog(ui.dialogs.back(), page.layout);
+    // A drawn dialog needs the whole window.
+    if (!page.has_dialog) page.layout = HtmlLayout::kDrawn;
+}
+
+void WriteHtmlPage(const View& view) {
+    auto& page = view.ViewState<HtmlPage>();
+    if (!page.is_enabled || !view.shows_controls) return;
+    auto& state = view.ViewState<HtmlPageState>();
+    const bool has_input = !page.input.key.empty() && page.input.key != kScrubberKey;
+    // The answer to the previous input must be announced again if this one gets it too.
+    if (has_input) std::erase(state.texts, std::exchange(view.ui.toast_text, {}));
+    state.previous_texts = std::exchange(state.texts, {});
+    // While a link is being opened, the title would still be that of the previous script.
+    if (view.app_state.job_cluster == nullptr) {
+        const std::string title = PageTitle(view);
+        if (page.parts[HtmlPage::kTitle] != title + " – Raftarium") AnnounceIfNew(view, title);
+        page.parts[HtmlPage::kTitle] = title + " – Raftarium";
+    }
+    AnnounceEvents(view);
+    // The result of the user's action does not wait for its turn.
+    if (has_input) state.seconds_since_events = kEventIntervalSeconds;
+
+    HtmlWriter html(page.input);
+    if (page.layout == HtmlLayout::kLesson) WriteLessonTitle(view, html);
+    if (page.layout == HtmlLayout::kStart) WriteStartHeader(view, html);
+    html.Open("div");
+    if (page.layout == HtmlLayout::kLesson) WriteLessonControls(view, html);
+    if (page.layout != HtmlLayout::kStart) WriteTextViewSwitch(view, html);
+    if (page.layout != HtmlLayout::kDrawn) WritePreferenceButtons(view, html);
+    html.Close();
+    page.parts[HtmlPage::kHeader] = html.Take();
+
+    if (page.layout == HtmlLayout::kLesson) WriteNarration(view, html);
+    if (page.layout == HtmlLayout::kStart) WriteCoursePanel(view, html);
+    if (page.layout == HtmlLayout::kDrawn) WriteDrawnScreen(view, html);
+    if (page.layout != HtmlLayout::kDrawn && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
+        view.ui.toast_text.clear();
+    AddAnnounced(view, html, "p", ToastText(view), "toast");
+    page.parts[HtmlPage::kContent] = html.Take();
+
+    UpdateTextView(view, html, has_input);
+    WriteTopDialog(view, html);
+    page.parts[HtmlPage::kDialog] = html.Take();
+    page.input.key.clear();
+
+    page.parts[HtmlPage::kClasses] = RootClasses(view);
+    page.parts[HtmlPage::kTextSize] = std::to_string(view.ui.user_ui_scale);
+    page.parts[HtmlPage::kCanvasLabel] =
+        view.Say(page.layout == HtmlLayout::kStart ? _("A live cluster of Raft servers")
+                                                   : _("The picture. The text view describes it."));
+}
+
+}  // namespace render::views

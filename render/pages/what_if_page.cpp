@@ -1,0 +1,485 @@
+// The what-if page: two runs side by side. The second is either the first with the user's added
+// actions, or another branch.
+//
+// It covers the screen and shows copies, so the session is not affected. When the page closes, the
+// session keeps the second run as a branch.
+#include <algorithm>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "raft/course/what_if_title.h"
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/history/what_if_run.h"
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/script.h"
+#include "render/actions/actions.h"
+#include "render/picture/cluster_display.h"
+#include "render/picture/log_row.h"
+#include "render/picture/shapes.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+using raft::sim::WhatIfRun;
+
+// Text and stops that are too costly to compute in every frame.
+struct WhatIfPage {
+    // The events at which the arrow keys stop: narration steps if there is a narration, else role
+    // changes and commits.
+    std::vector<raft::sim::Event> stop_events{};
+    std::string compared_branch_names{};  // The names that `difference_text` describes.
+    std::string difference_text{};
+    std::optional<std::string>
+        write_differences{};    // `WriteDifferences`, while the runs stay finished.
+    int last_drawn_frame = -2;  // The last frame in which the page was drawn.
+};
+
+std::vector<raft::sim::Event> WhatIfStops(const AppState& app_state) {
+    const bool has_narration = app_state.narration.state != Narration::State::kInactive;
+    std::vector<raft::sim::Event> stops;
+    for (const raft::sim::Event& event : app_state.recent_events.major_events()) {
+        const bool is_role_change_or_commit =
+            IsStep(event, StepUnit::kRole) || IsStep(event, StepUnit::kCommit);
+        if (has_narration ? !std::holds_alternative<raft::sim::SayEvent>(event.body)
+                          : !is_role_change_or_commit)
+            continue;
+        // A text and the question after it are one step.
+        if (!stops.empty() && stops.back().id + 1 == event.id) stops.pop_back();
+        stops.push_back(event);
+    }
+    return stops;
+}
+
+const std::string& CurrentBranchName(const raft::sim::History& history) {
+    return history.branches()[history.branch()].name;
+}
+
+// ---- One run ----
+
+// Draws `text` centered in `bounds`, in a lesson's font size or smaller if it does not fit.
+void SayLarge(const View& view, const std::string& text, const Rect& bounds, Color color) {
+    constexpr float kLineHeight = 1.15F;
+    TextStyle style{color, view.theme.font_size.title * 1.2F, FontKind::kSemiBold, Align::kCenter};
+    const auto lines = [&] {
+        return WrapLines(FontOf(view.fonts, style.font), style.size, text,
+                         bounds.width() - 2 * view.theme.spacing.small);
+    };
+    const auto height_of = [&] {
+        return static_cast<float>(lines().size()) * style.size * kLineHeight;
+    };
+    while (height_of() > bounds.height() && style.size > view.theme.font_size.tiny)
+        style.size *= 0.9F;
+    Vec2 at = bounds.center() - Vec2{0, (height_of() - style.size * kLineHeight) / 2};
+    for (const std::string_view line : lines()) {
+        WindowCanvas(view).Text(at, line, style);
+        at.y += style.size * kLineHeight;
+    }
+}
+
+// Returns the result of the latest client request since `since`, or an empty text.
+std::string ClientOutcome(const View& view, Micros since) {
+    const auto& requests = view.cluster.requests();
+    const auto latest = std::find_if(requests.rbegin(), requests.rend(), [](const auto& request) {
+        return !request.is_implicit_registration && !request.is_generated_load;
+    });
+    if (latest == requests.rend() || (latest->created_at < since && !latest->waiting())) return {};
+    using enum raft::sim::RequestStatus;
+    const MsgId text = latest->waiting()            ? _("{request}: no reply yet.")
+                       : latest->status == kRefused ? _("{request}: rejected.")
+                       : latest->status != kDone    ? _("{request}: not acknowledged.")
+                       : !latest->read_mode         ? _("{request}: acknowledged.")
+                       : latest->is_stale           ? _("{request}: stale value {value}.")
+                                                    : _("{request}: returned {value}.");
+    return view.translator.Say(
+        text, {{"request", latest->command()},
+               {"value", latest->result_value.value_or(view.Say(_("(none)", "a value")))}});
+}
+
+// Returns the outcome in words, for an audience that cannot read the logs.
+std::string OutcomeOf(const View& view, Micros since) {
+    const raft::sim::Cluster& cluster = view.cluster;
+    if (!cluster.violations().empty())
+        return view.translator.Say(cluster.violations().front().detail);
+    const std::string client_outcome = ClientOutcome(view, since);
+    const std::string suffix = client_outcome.empty() ? "" : "\n" + client_outcome;
+    const auto leader = cluster.leader();
+    if (!leader) return view.Say(_("There is no leader.")) + suffix;
+    const bool shows_commit = view.Shows(raft::sim::ScreenPart::kCommit);
+    const raft::Index commit_index = cluster.server(*leader).node().commit_index();
+    return view.translator.Say(shows_commit && commit_index > 0
+                                   ? _("{server} is the leader, with commitIndex {index}.")
+                                   : _("{server} is the leader."),
+                               {{"server", view.translator.Server(*leader)},
+                                {"index", std::to_string(commit_index)}}) +
+           suffix;
+}
+
+// Draws the last entries of every server.
+void DrawLogEnds(const View& view, const Rect& area) {
+    const Theme& theme = view.theme;
+    // Fewer columns keep the commands readable on a phone.
+    const raft::Index max_columns = area.width() < 200 * theme.scale ? 3 : 5;
+    const auto& servers = view.cluster.servers();
+    ImguiCanvas canvas = WindowCanvas(view);
+    const auto rows = static_cast<float>(servers.size() + 1);
+    LogRowLayout row_layout{.row_pitch = std::min(area.height() / rows, 52 * theme.scale)};
+    row_layout.cell_height = row_layout.row_pitch * 0.8F;
+    const TextStyle name_style{theme.text,
+                               Clamp(row_layout.cell_height, 1.0F, theme.font_size.large),
+                               FontKind::kSemiBold};
+    raft::Index last_index = max_columns - 1;
+    float names_width = 0;
+    for (const raft::sim::Server& server : servers) {
+        last_index = std::max(last_index, server.node().log().last_index());
+        names_width = std::max(
+            names_width, canvas.MeasureText(view.translator.Server(server.id()), name_style).x);
+    }
+    names_width += theme.spacing.small;
+    if (area.width() < 2 * names_width) return;
+    row_layout.column_count = std::min(last_index, max_columns);
+    row_layout.first_index = last_index - row_layout.column_count + 1;
+    FitColumns(row_layout, area.width() - names_width, theme);
+    row_layout.top_left = {area.min.x + names_width,
+                           area.center().y - row_layout.row_pitch * (rows / 2 - 1)};
+    DrawAllLogs(view, canvas, row_layout, area.min.x, name_style.size * 0.8F);
+    for (const raft::sim::Server& server : servers) {
+        canvas.Text({area.min.x, row_layout.top_left.y + row_layout.cell_height / 2},
+                    view.translator.Server(server.id()), name_style);
+        row_layout.top_left.y += row_layout.row_pitch;
+    }
+}
+
+void DrawOneRun(const View& view, const char* id, const std::string& title, Color color,
+                Micros since, const Rect& area) {
+    const Theme& theme = view.theme;
+    BeginPanel(id, area, theme.stage_fill);
+    const float line_height = std::min(42 * theme.scale, area.height() / 6);
+    Rect ring_area{area.min + Vec2{0, line_height}, area.max - Vec2{0, line_height * 1.2F}};
+    SayLarge(view, title, {area.min, {area.max.x, ring_area.min.y}}, color);
+    if (const auto bugs = view.cluster.options().node.bugs.List(); !bugs.empty()) {
+        const Rect badge{ring_area.min, {ring_area.max.x, ring_area.min.y + line_height / 2}};
+        WindowCanvas(view).FillRect(badge, 0, theme.alarm_soft);
+        SayLarge(view,
+                 view.translator.Say(
+                     bugs.size() == 1 ? _("Bug injected: {names}") : _("Bugs injected: {names}"),
+                     {{"names", raft::sim::BugNames(view.cluster.options(), ", ")}}),
+                 badge, theme.alarm);
+        ring_area.min.y = badge.max.y;
+    }
+    SayLarge(view, OutcomeOf(view, since), {{area.min.x, ring_area.max.y}, area.max},
+             view.cluster.violations().empty() ? theme.text : theme.alarm);
+    if (view.Shows(raft::sim::ScreenPart::kLogs)) {
+        Rect logs_area = ring_area;
+        ring_area.max.x = logs_area.min.x = area.min.x + area.width() * 0.58F;
+        DrawLogEnds(view, logs_area.Inset(theme.spacing.small));
+    }
+    DrawRing(view, ring_area);
+    EndPanel();
+}
+
+// ---- Both runs and the controls ----
+
+std::string SecondTitle(const View& view, const WhatIfRun& runs) {
+    if (runs.other_branch() != nullptr) return CurrentBranchName(*runs.other_branch());
+    return view.translator.Say(raft::course::WhatIfTitle(runs.actions()));
+}
+
+// `view` holds the second run; `narration` is that of the underlying session.
+void DrawBothRuns(const View& view, const Narration& narration, WhatIfRun& runs, const Rect& area) {
+    using enum raft::sim::ScreenPart;
+    // Draw them like a lesson's task: large, uncluttered, and a click opens a server's menu.
+    AppState lesson_state = view.app_state;
+    lesson_state.narration.kind = RunKind::kInset;
+    lesson_state.narration.visible_parts = {kRing, kLogs, kTimers, kLinks, kVotes, kTerms, kCommit};
+    if (narration.visible_parts && std::ranges::count(*narration.visible_parts, kRing) > 0)
+        lesson_state.narration.visible_parts = narration.visible_parts;
+    lesson_state.narration.visible_parts->push_back(kClients);
+    const auto view_of = [&](const raft::sim::Cluster& cluster, bool allows_actions) {
+        lesson_state.narration.state =
+            allows_actions ? Narration::State::kTask : Narration::State::kWaiting;
+        return View{view, cluster, lesson_state, view.translator, view.ui, view.intents};
+    };
+    Rect first_area = area;
+    Rect second_area = area;
+    // Stack them on a phone.
+    float Vec2::*const split_axis = area.width() < area.height() ? &Vec2::y : &Vec2::x;
+    first_area.max.*split_axis = area.center().*split_axis - view.theme.thin_stroke;
+    second_area.min.*split_axis = area.center().*split_axis + view.theme.thin_stroke;
+    WindowCanvas(view).FillRect(area.Inset(-view.theme.thin_stroke), 0, view.theme.border);
+    const bool compares_branches = runs.other_branch() != nullptr;
+    const Micros since = runs.diverged() ? runs.fork_time() : view.cluster.now();
+    DrawOneRun(view_of(runs.original_history().cluster(), !runs.diverged()), "###original",
+               compares_branches ? CurrentBranchName(runs.original_history())
+                                 : view.Say(_("Original run")),
+               view.theme.text_muted, since, first_area);
+    DrawOneRun(view_of(view.cluster, !compares_branches), "###what-if", SecondTitle(view, runs),
+               view.theme.accent, since, second_area);
+}
+
+// Returns when two branches diverge, and the first few actions on each after that.
+std::string BranchDifference(const View& view, const raft::sim::History& left,
+                             const raft::sim::History& right) {
+    constexpr std::size_t kListedActionsMax = 3;
+    const auto list = [&](const std::vector<raft::sim::HistoryAction>& actions) {
+        std::string text = actions.empty() ? view.Say(_("no actions")) : "";
+        for (std::size_t i = 0; i < std::min(actions.size(), kListedActionsMax); ++i) {
+            text += (i == 0 ? "" : view.Say(_(", "))) + Print(actions[i].command);
+        }
+        return actions.size() > kListedActionsMax ? text + "…" : text;
+    };
+    const auto fork = raft::sim::DivergenceOf(left, left.branch(), right.branch());
+    return view.translator.Say(
+        _("The branches diverge at {time}. {left}: {first}. {right}: {second}."),
+        {{"time", TimeText(fork.position.at)},
+         {"left", CurrentBranchName(left)},
+         {"first", list(fork.left_actions)},
+         {"right", CurrentBranchName(right)},
+         {"second", list(fork.right_actions)}});
+}
+
+// Returns the most important difference between the what-if run, in `view`, and `original`.
+std::string WhatIfVerdict(const View& view, const raft::sim::Cluster& original) {
+    const raft::sim::Cluster& what_if_cluster = view.cluster;
+    if (what_if_cluster.violations().empty() != original.violations().empty()) {
+        return view.Say(original.violations().empty()
+                            ? _("Result: only the what-if run violates safety.")
+                            : _("Result: only the original run violates safety."));
+    }
+    if (!what_if_cluster.leader()) {
+        return view.Say(original.leader() ? _("Result: only the original run has a leader.")
+                                          : _("Result: neither run has a leader."));
+    }
+    const raft::sim::Server& leader = what_if_cluster.server(*what_if_cluster.leader());
+    const raft::Node& node = leader.node();
+    Placeholders values{{"server", view.translator.Server(leader.id())},
+                        {"term", std::to_string(node.current_term())},
+                        {"index", std::to_string(node.commit_index())}};
+    const auto say = [&](const MsgId& text) { return view.translator.Say(text, values); };
+    if (!ReachesMajority(what_if_cluster, leader))
+        return say(_("Result: in the what-if run, {server} cannot reach a majority."));
+    if (original.leader() != what_if_cluster.leader() ||
+        original.server(leader.id()).node().current_term() != node.current_term())
+        return say(_("Result: only in the what-if run is {server} the leader of term {term}."));
+    const raft::Index original_commit_index = original.server(leader.id()).node().commit_index();
+    values.emplace_back("old", std::to_string(original_commit_index));
+    return say(
+        original_commit_index != node.commit_index()
+            ? _("Result: the leader is the same, but its commitIndex is {index} instead of {old}.")
+            : _("Result: the leader, term and commitIndex are the same, and {server} still reaches "
+                "a majority."));
+}
+
+// Returns a line for each run that has committed writes which the other one has not.
+std::string WriteDifferences(const View& view, WhatIfRun& runs) {
+    constexpr std::size_t kListedWritesMax = 3;
+    std::string lines;
+    const auto add = [&](const MsgId& sentence, const std::string& branch,
+                         const std::vector<std::string>& writes) {
+        std::string list;
+        for (std::size_t i = 0; i < std::min(writes.size(), kListedWritesMax); ++i)
+            list += (i == 0 ? "" : view.Say(_(", "))) + writes[i];
+        if (writes.size() > kListedWritesMax) {
+            list = view.translator.Say(
+                _("{writes} and {n} more"),
+                {{"writes", list}, {"n", GroupDigits(writes.size() - kListedWritesMax)}});
+        }
+        if (writes.empty()) return;
+        lines += "\n" + view.translator.Say(runs.other_branch() != nullptr
+                                                ? _("Committed only in {branch}: {writes}.")
+                                                : sentence,
+                                            {{"branch", branch}, {"writes", list}});
+    };
+    const raft::sim::Cluster& first = runs.original_history().cluster();
+    add(_("Committed only in the original run: {writes}."),
+        CurrentBranchName(runs.original_history()),
+        WritesCommittedOnlyIn(first, runs.alternative_cluster()));
+    add(_("Committed only in the what-if run: {writes}."), SecondTitle(view, runs),
+        WritesCommittedOnlyIn(runs.alternative_cluster(), first));
+    return lines;
+}
+
+// Describes the events at which a step has stopped; empty if there are none.
+std::string StepCaption(const View& view, const WhatIfRun& runs) {
+    const auto describe = [&](const std::optional<raft::sim::Event>& event) {
+        return event ? view.translator.Describe(*event).text : std::string();
+    };
+    const std::string original_text = describe(runs.stopping_events()[0]);
+    const std::string alternative_text = describe(runs.stopping_events()[1]);
+    const auto line = [&](const MsgId& text, const std::string& event) {
+        return event.empty() ? "" : view.translator.Say(text, {{"event", event}});
+    };
+    if (original_text == alternative_text) return line(_("Both runs: {event}"), original_text);
+    return line(_("Original run: {event}"), original_text) +
+           (original_text.empty() || alternative_text.empty() ? "" : "\n") +
+           line(_("What-if run: {event}"), alternative_text);
+}
+
+std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
+    if (runs.out_of_memory())
+        return view.Say(_("Playback stopped: a run reached the memory limit."));
+    if (!runs.finished()) {
+        page.write_differences.reset();
+    } else if (!page.write_differences) {
+        page.write_differences = WriteDifferences(view, runs);
+    }
+    if (const raft::sim::History* const other_history = runs.other_branch()) {
+        const std::string names = CurrentBranchName(runs.original_history()) + view.Say(_(", ")) +
+                                  CurrentBranchName(*other_history);
+        if (std::exchange(page.compared_branch_names, names) != names)
+            page.difference_text = BranchDifference(view, runs.original_history(), *other_history);
+        return page.difference_text + page.write_differences.value_or("");
+    }
+    if (runs.diverged()) {
+        if (runs.awaits_prediction()) {
+            std::string text =
+                view.Say(_("Predict: how will the two runs differ? Then press → to find out."));
+            if (!view.cluster.has_held_timers()) return text;
+            return text + "\n" + view.Say(_("Timers stay held until the recorded run ends."));
+        }
+        if (runs.finished())
+            return WhatIfVerdict(view, runs.original_history().cluster()) + *page.write_differences;
+        if (!runs.playing()) return StepCaption(view, runs);
+        // A step is too brief for the note below to be read.
+        if (runs.stepping()) return {};
+        return view.Say(
+            _("Later actions of the original run are repeated in both runs where possible."));
+    }
+    for (auto stop = page.stop_events.rbegin(); stop != page.stop_events.rend(); ++stop) {
+        if (stop->id > view.cluster.last_event()) continue;
+        // Narration holds until the next text, but an event describes only its own moment.
+        const bool is_current = stop->at == view.cluster.now() ||
+                                std::holds_alternative<raft::sim::SayEvent>(stop->body);
+        return is_current ? view.translator.Describe(*stop).text : "";
+    }
+    return {};
+}
+
+// Draws the clock, and a slider for choosing times between the arrow keys' stops.
+void DrawForkChooser(const View& view, WhatIfRun& runs, const Rect& bounds) {
+    const Theme& theme = view.theme;
+    const Micros now = runs.alternative_cluster().now();
+    const float clock_width = 90 * theme.scale;
+    ImguiCanvas canvas = WindowCanvas(view);
+    DrawEllipsized(canvas, {bounds.min.x, bounds.center().y}, TimeText(now),
+                   {theme.text, theme.font_size.large, FontKind::kSemiBold}, bounds.width());
+    const Micros start = runs.original_history().StartOf(runs.source_cursor().branch).at;
+    const auto total_duration = static_cast<float>(runs.source_cursor().position.at - start);
+    if (runs.diverged() || total_duration <= 0 || bounds.width() < 1.5F * clock_width) return;
+    const auto fraction =
+        Slider(view, "###what-if-when", {bounds.min + Vec2{clock_width, 0}, bounds.max},
+               static_cast<float>(now - start) / total_duration);
+    if (!fraction) return;
+    view.PostIntent(SteerWhatIf{.kind = SteerWhatIf::Kind::kSeek,
+                                .at_us = start + static_cast<Micros>(*fraction * total_duration)});
+}
+
+// Draws the buttons and handles their keys, including those of a presentation remote.
+void DrawWhatIfControls(const View& view, WhatIfRun& runs, const WhatIfPage& page,
+                        const Rect& row) {
+    const float gap = view.theme.spacing.small;
+    const Vec2 size{std::min(150 * view.theme.scale, row.width() / 4.6F), row.height()};
+    const auto button = [&](const char* id, const MsgId& label, float x,
+                            std::initializer_list<ImGuiKey> keys) {
+        const Vec2 at{x, row.min.y};
+        const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); };
+        return TextButton(view, id, view.Say(label), {at, at + size}) ||
+               (!view.ui.menu_popup_opened && view.ui.dialogs.empty() &&
+                std::ranges::any_of(keys, pressed));
+    };
+    const auto steer = [&](SteerWhatIf::Kind kind) {
+        SteerWhatIf request{kind};
+        for (const raft::sim::Event& stop : page.stop_events)
+            request.stop_event_ids.push_back(stop.id);
+        view.PostIntent(std::move(request));
+    };
+    const bool compares_branches = runs.other_branch() != nullptr;
+    const MsgId back_label = compares_branches      ? _("← Replay")
+                             : runs.can_step_back() ? _("← Back")
+                             : runs.diverged()      ? _("← Undo")
+                                                    : _("← Earlier");
+    const MsgId forward_label = !runs.diverged()                       ? _("Later →")
+                                : runs.playing() && !runs.stepping()   ? _("Pause", "what if")
+                                : compares_branches || runs.finished() ? _("Continue →")
+                                                                       : _("Next event →");
+    if (button("###what-if-back", back_label, row.min.x,
+               {ImGuiKey_LeftArrow, ImGuiKey_PageUp, ImGuiKey_UpArrow}))
+        steer(SteerWhatIf::Kind::kBack);
+    if (button("###what-if-on", forward_label, row.min.x + size.x + gap,
+               {ImGuiKey_RightArrow, ImGuiKey_PageDown, ImGuiKey_DownArrow}))
+        steer(SteerWhatIf::Kind::kForward);
+    if (!view.ui.menu_popup_opened && view.ui.dialogs.empty() &&
+        ImGui::IsKeyPressed(ImGuiKey_Space, false))
+        steer(SteerWhatIf::Kind::kPlayOrPause);
+    // Closing keeps the run, but a lesson does not show its branches.
+    const bool keeps_as_branch = runs.has_unkept_run() && !view.InLesson();
+    if (button("###what-if-close", keeps_as_branch ? _("Keep as branch") : _("Close (Esc)"),
+               row.max.x - size.x, {}))
+        view.ui.Open(Page::kSession);
+    DrawForkChooser(view, runs,
+                    {row.min + Vec2{2 * (size.x + gap), 0}, row.max - Vec2{size.x + gap, 0}});
+}
+
+// Redirects commands to the second run, so that they never reach the session.
+void RedirectToWhatIf(const View& view, const Intent& intent) {
+    if (intent.Is<ToggleTheme>()) return view.PostIntent(intent);
+    const auto* const command = intent.As<raft::sim::Command>();
+    if (command == nullptr || KindOf(*command) > raft::sim::CommandKind::kSilentAction) {
+        view.ui.toast_text = view.Say(_("This is not available on the what-if page."));
+        return;
+    }
+    view.PostIntent(SteerWhatIf{.command = *command});
+    view.ui.selected_target = {};
+}
+
+}  // namespace
+
+bool DrawWhatIf(const View& view, Vec2 screen) {
+    UiState& ui = view.ui;
+    if (ui.page != Page::kWhatIf || view.app_state.what_if == nullptr) return false;
+    WhatIfRun& runs = *view.app_state.what_if;
+    auto& page = view.SessionViewState<WhatIfPage>();
+    if (page.last_drawn_frame + 1 < ImGui::GetFrameCount())
+        page = {.stop_events = WhatIfStops(view.app_state)};
+    page.last_drawn_frame = ImGui::GetFrameCount();
+
+    RecentEvents no_events;
+    const AppState app_state{.history = runs.original_history(), .recent_events = no_events};
+    std::vector<Intent> intents;
+    const View second_view{view,   runs.alternative_cluster(), app_state, view.translator, ui,
+                           intents};
+    const Theme& theme = view.theme;
+    const float unit = std::min(theme.scale, screen.y / 400);
+    const bool has_bar = runs.other_branch() == nullptr && screen.y >= 450 * theme.scale;
+    const Rect action_bar{{0, 0}, {screen.x, has_bar ? ActionBarHeight(second_view, screen.x) : 0}};
+    const Rect controls_row{{0, screen.y - 50 * unit}, screen};
+    const Rect hint_area{{0, controls_row.min.y - (runs.diverged() ? 0 : 22) * unit},
+                         {screen.x, controls_row.min.y}};
+    const Rect stage{{0, action_bar.max.y}, {screen.x, controls_row.min.y - 72 * unit}};
+    DrawWhatIfControls(view, runs, page, controls_row.Inset(8 * unit));
+    DrawMenu(second_view);
+    if (action_bar.height() > 0) DrawActionBar(second_view, action_bar);
+    DrawBothRuns(second_view, view.app_state.narration, runs, stage);
+    SayLarge(view, WhatIfCaption(second_view, runs, page),
+             {{0, stage.max.y}, {screen.x, hint_area.min.y}},
+             runs.awaits_prediction() ? theme.accent
+             : runs.playing()         ? theme.text_muted
+                                      : theme.text);
+    if (!runs.diverged())
+        SayLarge(view, view.Say(_("Choose a moment, then take an action to see what it changes.")),
+                 hint_area, theme.accent);
+    DrawToast(second_view, stage, /*at_top=*/true);
+    if (ui.top_dialog() == Dialog::kOptions) DrawOptionsDialog(second_view, screen);
+    HandleWhatIfKeys(second_view);
+    for (const Intent& intent : intents) RedirectToWhatIf(view, intent);
+    ui.hovered_target = {};
+    ui.needs_another_frame = ui.needs_another_frame || runs.playing();
+    return true;
+}
+
+}  // namespace render::views

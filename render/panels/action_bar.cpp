@@ -1,0 +1,348 @@
+// The action bar: the five main actions, labeled with the server they apply to, and the options.
+// Also the list of membership changes that are waiting, and the suggestion of what to try next.
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/course/suggestion.h"
+#include "raft/sim/script/time_commands.h"
+#include "render/actions/actions.h"
+#include "render/actions/cluster_actions.h"
+#include "render/html/html_page.h"
+#include "render/picture/shapes.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+// Sizes in unscaled pixels.
+constexpr float kActionButtonHeight = 42;
+constexpr float kActionGap = 6;
+constexpr float kOneRowWidth = 480;  // A narrower bar has two rows.
+constexpr float kActionBarWidthMax = 860;
+
+struct ActionButton {
+    Action action{};
+    const char* id = "";
+    MsgId label{};
+};
+
+// A place in the bar. Its share of the row is fixed, so that no action moves the other places.
+struct ActionPlace {
+    float weight = 1;
+    ActionButton button{};
+    std::optional<ActionButton> repair{};  // Shares the place while there is a fault to repair.
+};
+
+constexpr std::array<ActionPlace, 6> kActionPlaces{{
+    {1, {Action::kPropose, "###propose", _("Propose", "action bar")}},
+    {1.35F,
+     {Action::kCrash, "###crash", _("Crash", "action bar")},
+     ActionButton{Action::kRestartServer, "###restart-server", _("Restart", "action bar")}},
+    {1.45F,
+     {Action::kPartition, "###partition", _("Partition…", "action bar")},
+     ActionButton{Action::kHeal, "###heal", _("Heal", "action bar")}},
+    {1, {Action::kSnapshot, "###snapshot", _("Snapshot", "action bar")}},
+    {1.05F, {Action::kMembers, "###members", _("Members…", "action bar")}},
+    {0.9F, {Action::kOptions, "###options", _("Options…")}},
+}};
+constexpr std::size_t kUpperRowPlaces = 3;  // If there are two rows.
+
+bool ShowsRepair(const View& view, const ActionPlace& place) {
+    return place.repair && DisabledReason(view, SpecOf(place.repair->action)).empty();
+}
+
+std::size_t ActionBarRowCount(const Theme& theme, float width) {
+    return width < kOneRowWidth * theme.scale ? 2 : 1;
+}
+
+// Returns the button's second line, such as "to S1"; empty if it has none.
+std::string TargetText(const View& view, Action action, std::optional<raft::NodeId> target) {
+    if (!target) {
+        if (action != Action::kPropose) return {};
+        return view.Say(view.cluster.options().clients_retry ? _("with retries")
+                                                             : _("after election"));
+    }
+    std::string server = view.translator.Server(*target);
+    if (action != Action::kPropose) return server;
+    return view.translator.Say(_("to {server}", "action bar"), {{"server", server}});
+}
+
+// Draws one centered line, in a smaller font if it is wider than `width`.
+void DrawFitted(Canvas& canvas, Vec2 center, const std::string& text, TextStyle style,
+                float width) {
+    const float text_width = canvas.MeasureText(text, style).x;
+    if (text_width > width)
+        style.size = std::max(std::floor(style.size * width / text_width), 1.0F);
+    canvas.Text(center, text, style);
+}
+
+// Returns the page that the button opens, and records where the menu should appear.
+std::optional<MenuPage> AnchorMenu(const View& view, Action action, const Rect& box) {
+    if (action != Action::kPartition && action != Action::kMembers) return std::nullopt;
+    auto& request = view.ViewState<ClusterMenuRequest>();
+    const bool is_members_button = action == Action::kMembers;
+    (is_members_button ? request.members_menu_position : request.partition_menu_position) = {
+        box.min.x, box.max.y + view.theme.spacing.tight};
+    return is_members_button ? MenuPage::kMembers : MenuPage::kPartition;
+}
+
+// `bar_bottom` is the y coordinate below which a tooltip covers no button.
+void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& button, const Rect& box,
+                      float bar_bottom) {
+    const Theme& theme = view.theme;
+    const ActionSpec& spec = SpecOf(button.action);
+    const MsgId disabled_reason = DisabledReason(view, spec);
+    const bool enabled = disabled_reason.empty();
+    const bool primary = enabled && button.action == Action::kPropose;
+    // A disabled button still takes clicks, so that a tap shows the reason.
+    const bool clicked = InvisibleButtonAt(button.id, box);
+    const bool hovered = ImGui::IsItemHovered();
+    if (hovered && view.shows_tooltips) {
+        // This pivot keeps the tooltip inside the window.
+        ImGui::SetNextWindowPos({box.center().x, bar_bottom}, ImGuiCond_Always,
+                                {box.center().x / ImGui::GetIO().DisplaySize.x, 0});
+        const std::string shortcut = ShortcutLabel(spec, view.ui);
+        const std::string tooltip =
+            view.Say(spec.description) + (shortcut.empty() ? "" : " (" + shortcut + ")");
+        TooltipForLastItem(view, enabled ? tooltip.c_str() : view.Say(disabled_reason));
+    }
+    if (enabled) {
+        canvas.FillRect(box, theme.corner_radius,
+                        primary   ? theme.accent
+                        : hovered ? theme.hover_fill
+                                  : theme.button_fill);
+    }
+    canvas.StrokeRect(box, theme.corner_radius,
+                      {primary ? theme.accent : theme.border, theme.thin_stroke});
+
+    const auto target = TargetOf(view, button.action);
+    const std::string target_text = TargetText(view, button.action, target);
+    const Color secondary_color =
+        primary ? theme.text_on_accent : theme.text_muted.WithAlpha(enabled ? 1 : 0.7F);
+    const float width = box.width() - theme.spacing.small;
+    const Vec2 half_line{0, target_text.empty() ? 0 : 8 * theme.scale};
+    DrawFitted(canvas, box.center() - half_line, view.Say(button.label),
+               {enabled && !primary ? theme.text : secondary_color, theme.font_size.large,
+                FontKind::kSemiBold, Align::kCenter},
+               width);
+    DrawFitted(canvas, box.center() + half_line * 1.2F, target_text,
+               {secondary_color, theme.font_size.small, FontKind::kRegular, Align::kCenter}, width);
+
+    const auto page = AnchorMenu(view, button.action, box);
+    const bool closes_menu =
+        page && page == view.ViewState<ClusterMenuRequest>().page_closed_by_current_click;
+    // A double click on Crash must not crash the next server too. Requests can be repeated.
+    const bool is_slip = IsRepeatedClick() && !page && button.action != Action::kPropose;
+    if (clicked && !closes_menu && !is_slip) Perform(view, spec);
+}
+
+void DrawActionPlace(const View& view, Canvas& canvas, const ActionPlace& place, const Rect& box,
+                     float bar_bottom) {
+    if (!ShowsRepair(view, place))
+        return DrawActionButton(view, canvas, place.button, box, bar_bottom);
+    // The two buttons divide the place as their labels do.
+    const auto width_of = [&](const ActionButton& button) {
+        return canvas.MeasureText(view.Say(button.label), {{}, view.theme.font_size.large}).x +
+               view.theme.spacing.medium;
+    };
+    const float share = width_of(place.button) / (width_of(place.button) + width_of(*place.repair));
+    const float split = std::round(box.min.x + box.width() * share);
+    const float half_gap = view.theme.scale;
+    DrawActionButton(view, canvas, place.button, {box.min, {split - half_gap, box.max.y}},
+                     bar_bottom);
+    DrawActionButton(view, canvas, *place.repair, {{split + half_gap, box.min.y}, box.max},
+                     bar_bottom);
+}
+
+std::string WaitingText(const View& view, const raft::MembershipChange& change) {
+    using enum raft::ChangeKind;
+    if (change.kind == kReplace) return view.Say(_("Waiting to change voters"));
+    return view.translator.Say(change.kind == kRemove    ? _("Waiting to remove {server}")
+                               : change.kind == kPromote ? _("Waiting to promote {server}")
+                               : change.kind == kDemote  ? _("Waiting to demote {server}")
+                                                         : _("Waiting to add {server}"),
+                               {{"server", view.translator.Server(change.server)}});
+}
+
+// Finding a suggestion simulates the cluster, so it is kept until the next milestone or action.
+const std::optional<raft::course::Suggestion>& CurrentSuggestion(const View& view) {
+    struct Cache {
+        std::array<std::uint64_t, 4> version{};
+        Micros first_tried_at = 0;
+        Micros retry_at = 0;
+        std::optional<raft::course::Suggestion> suggestion{};
+    };
+    auto& cache = view.SessionViewState<Cache>();
+    const raft::sim::History& history = view.app_state.history;
+    const raft::sim::BranchMilestones& milestones = MilestonesOf(view);
+    const std::array<std::uint64_t, 4> version{milestones.revision(), milestones.past().size(),
+                                               history.position().action_count,
+                                               history.jump_count()};
+    // Without a suggestion, it looks again at growing intervals.
+    const bool is_same = version == cache.version;
+    if (is_same && (cache.suggestion || history.now() < cache.retry_at)) return cache.suggestion;
+    const Micros first_tried_at = is_same ? cache.first_tried_at : history.now();
+    cache = {version, first_tried_at,
+             history.now() + (history.now() - first_tried_at) / 4 +
+                 view.cluster.options().latency.high + 1};
+    // In the past, the run already has a next step.
+    if (milestones.past().size() == milestones.all().size())
+        cache.suggestion = raft::course::Suggest(view.cluster, milestones.past());
+    return cache.suggestion;
+}
+
+void Follow(const View& view, const raft::course::Suggestion& suggestion) {
+    view.Do(suggestion.command);
+    view.PostIntent(Play{});
+}
+
+}  // namespace
+
+std::string TryNextText(const View& view, const raft::course::Suggestion& suggestion) {
+    return view.translator.Say(_("Try next: {step}"),
+                               {{"step", view.translator.Say(suggestion.label)}});
+}
+
+void DrawSuggestion(const View& view, const Rect& rect) {
+    const Theme& theme = view.theme;
+    BeginPanel("###suggestion", rect, theme.stage_fill);
+    if (const auto& suggestion = CurrentSuggestion(view)) {
+        ImguiCanvas canvas = WindowCanvas(view);
+        const std::string label = TryNextText(view, *suggestion);
+        const TextStyle style{theme.accent, theme.font_size.body, FontKind::kSemiBold,
+                              Align::kCenter};
+        const float height = rect.height() - theme.spacing.tight;
+        const float width = std::min(canvas.MeasureText(label, style).x + height,
+                                     rect.width() - height - theme.spacing.small);
+        const Vec2 corner{rect.center().x - (width + height) / 2, rect.min.y};
+        const Rect box{corner, corner + Vec2{width, height}};
+        // The second click of a double click would take the step after this one.
+        if (InvisibleButtonAt("###try-next", box) && !IsRepeatedClick()) Follow(view, *suggestion);
+        FramedRect(canvas, box.Inset(theme.thin_stroke), height / 2,
+                   ImGui::IsItemHovered() ? theme.hover_fill : theme.button_fill,
+                   {theme.accent_border, theme.thin_stroke});
+        DrawFitted(canvas, box.center(), label, style, width - theme.spacing.medium);
+        if (IconButton(view, "###no-suggestions", Icon::kCross,
+                       {{box.max.x, box.min.y}, box.max + Vec2{height, 0}}, {.borderless = true})) {
+            view.ui.shows_suggestions = false;
+            view.ui.toast_text = view.Say(_("Suggestions are off. Settings turns them on again."));
+        }
+        TooltipForLastItem(view, view.Say(_("Turn suggestions off")));
+    }
+    EndPanel();
+}
+
+float ActionBarHeight(const View& view, float width) {
+    if (view.cluster.is_read_only()) return 0;
+    const auto rows = static_cast<float>(ActionBarRowCount(view.theme, width));
+    return (rows * (kActionButtonHeight + kActionGap) + kActionGap) * view.theme.scale;
+}
+
+void DrawActionBar(const View& view, const Rect& rect) {
+    const Theme& theme = view.theme;
+    BeginPanel("###action-bar", rect, theme.stage_fill);
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float gap = kActionGap * theme.scale;
+    const float width = std::min(rect.width() - gap, kActionBarWidthMax * theme.scale);
+    const std::size_t row_count = ActionBarRowCount(theme, rect.width());
+    for (std::size_t row = 0; row < row_count && view.shows_controls; ++row) {
+        const float height = kActionButtonHeight * theme.scale;
+        Vec2 at{rect.center().x - (width - gap) / 2,
+                rect.min.y + gap + static_cast<float>(row) * (height + gap)};
+        std::span<const ActionPlace> places = kActionPlaces;
+        if (row_count > 1)
+            places = row == 0 ? places.first(kUpperRowPlaces) : places.subspan(kUpperRowPlaces);
+        float total_weight = 0;
+        for (const ActionPlace& place : places) total_weight += place.weight;
+        for (const ActionPlace& place : places) {
+            const float pitch = width * place.weight / total_weight;
+            DrawActionPlace(view, canvas, place, {at, at + Vec2{pitch - gap, height}}, rect.max.y);
+            at.x += pitch;
+        }
+    }
+    EndPanel();
+    if (!ImGui::IsMouseDown(ImGuiMouseButton_Left))
+        view.ViewState<ClusterMenuRequest>().page_closed_by_current_click.reset();
+}
+
+void WriteActionBar(const View& view, HtmlWriter& html) {
+    html.Open("div", {{"class", "menu"}});
+    const auto write = [&](const ActionButton& button) {
+        if (button.action == Action::kPartition || button.action == Action::kMembers ||
+            button.action == Action::kOptions)
+            return;
+        const MsgId reason = DisabledReason(view, SpecOf(button.action));
+        const std::string target = TargetText(view, button.action, TargetOf(view, button.action));
+        if (html.Button(
+                button.id, view.Say(button.label) + (target.empty() ? "" : " " + target),
+                {{"aria-disabled", reason.empty() ? "" : "true"}, {"title", view.Say(reason)}}))
+            Perform(view, button.action);
+    };
+    for (const ActionPlace& place : kActionPlaces) {
+        write(place.button);
+        if (ShowsRepair(view, place)) write(*place.repair);
+    }
+    if (view.ui.layout.suggestion.height() > 0 && CurrentSuggestion(view)) {
+        const raft::course::Suggestion& suggestion = *CurrentSuggestion(view);
+        if (html.Button("try-next", TryNextText(view, suggestion))) Follow(view, suggestion);
+    }
+    for (const auto& waiting : view.cluster.waiting_changes()) {
+        html.Add("p", WaitingText(view, *waiting.waiting_change));
+        if (html.Button("cancel " + std::to_string(waiting.id), view.Say(_("Cancel this change"))))
+            view.Do(raft::sim::Cancel{waiting.id});
+    }
+    html.Close();
+}
+
+void DrawWaitingChanges(const View& view, const Rect& stage) {
+    // More than two lines would cover a server.
+    constexpr std::size_t kRowsMax = 2;
+    const auto changes = view.cluster.waiting_changes();
+    if (changes.empty()) return;
+    const Theme& theme = view.theme;
+    const float pad = theme.spacing.small;
+    const float row_height = 26 * theme.scale;
+    const TextStyle style{theme.text, theme.font_size.small, FontKind::kSemiBold};
+    const auto shown = changes.last(std::min(changes.size(), kRowsMax));
+    std::vector<std::string> texts;
+    for (const auto& waiting : shown) texts.push_back(WaitingText(view, *waiting.waiting_change));
+    if (changes.size() > kRowsMax)
+        texts.front() += " (+" + std::to_string(changes.size() - kRowsMax) + ")";
+    // On a phone the reason does not fit beside the top server, so only the caption gives it.
+    const bool has_note = shown.size() == 1 && !IsPhoneWidth(stage.width(), theme.scale);
+    const std::string note = has_note ? view.Say(WhyChangeWaits(view.cluster)) : "";
+    float width = has_note ? 270 * theme.scale : 0;
+    for (const std::string& text : texts)
+        width = std::max(width, WindowCanvas(view).MeasureText(text, style).x + row_height);
+    const float note_height =
+        has_note ? WrappedHeight(view, note, FontKind::kRegular, style.size, width) + pad : 0;
+    Vec2 at = stage.min + Vec2{2 * pad, 0};
+    const Rect box{at - Vec2{pad, 0},
+                   at + Vec2{width, row_height * static_cast<float>(shown.size()) + note_height}};
+    BeginPanel("###waiting-changes", box, Color{0, 0, 0, 0});
+    ImguiCanvas canvas = WindowCanvas(view);
+    FramedRect(canvas, box.Inset(theme.thin_stroke), theme.corner_radius, theme.panel_fill,
+               {theme.accent, theme.thin_stroke});
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        canvas.Text(at + Vec2{0, row_height / 2}, texts[i], style);
+        const Rect button{{box.max.x - row_height, at.y}, {box.max.x, at.y + row_height}};
+        const std::string id = "###cancel-" + std::to_string(shown[i].id);
+        if (IconButton(view, id.c_str(), Icon::kCross, button, {.borderless = true}) &&
+            !IsRepeatedClick())
+            view.Do(raft::sim::Cancel{shown[i].id});
+        TooltipForLastItem(view, view.Say(_("Cancel this change")));
+        at.y += row_height;
+    }
+    DrawWrappedText(view, at, note, FontKind::kRegular, style.size, theme.text_muted, width);
+    EndPanel();
+}
+
+}  // namespace render::views

@@ -1,0 +1,700 @@
+// The top bar with its menus, and the playback bar.
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/sim/cluster/property_verdict.h"
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/profiles.h"
+#include "render/actions/actions.h"
+#include "render/actions/menu_content.h"
+#include "render/panels/why_not_card.h"
+#include "render/picture/cluster_display.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+// Shows the action's title and shortcut, or why it is disabled, while the last item is hovered.
+void ActionTooltip(const View& view, Action action) {
+    if (!ImGui::IsItemHovered()) return;
+    const ActionSpec& spec = SpecOf(action);
+    const MsgId reason = DisabledReason(view, spec);
+    const std::string shortcut = ShortcutLabel(spec, view.ui);
+    std::string text = view.Say(reason.empty() ? spec.description : reason);
+    if (reason.empty() && !shortcut.empty()) text += " (" + shortcut + ")";
+    TooltipForLastItem(view, text.c_str());
+}
+
+// ---- The top bar ----
+
+// A colored label in the top bar.
+struct StatusPill {
+    const char* id = "";
+    std::string text{};
+    std::string short_text{};  // Used if `text` does not fit; may be empty.
+    std::string tooltip{};
+    Tone tone = Tone::kBad;
+    std::optional<raft::Property> property{};       // A click opens the evidence for this property,
+    std::optional<raft::sim::Goal> overdue_goal{};  // or the "why not?" card for this goal.
+};
+
+// A bug can make a server lead a term without an election, which the safety monitor does not
+// report.
+bool HasTwoLeadersInOneTerm(const raft::sim::Cluster& cluster) {
+    std::vector<raft::Term> terms;
+    for (const raft::sim::Server& server : cluster.servers()) {
+        if (!server.up() || server.node().leading() == nullptr) continue;
+        if (std::ranges::count(terms, server.node().current_term()) > 0) return true;
+        terms.push_back(server.node().current_term());
+    }
+    return false;
+}
+
+// The badge of a run in which nothing has gone wrong, as far as it was checked.
+StatusPill NoViolationPill(const View& view) {
+    const bool elections_only = !view.cluster.Knows(Knowledge::kLogs);
+    const auto is_unchecked = [&](raft::Property property) {
+        return raft::sim::VerdictOf(view.cluster, property).kind ==
+               raft::sim::PropertyVerdict::Kind::kNotChecked;
+    };
+    // A trace never has the data for all properties, so the first stands for those that it has.
+    const std::size_t property_count =
+        view.cluster.Knows(Knowledge::kInternals) ? raft::kPropertyCount : 1;
+    std::size_t first_unchecked = 0;
+    while (first_unchecked < property_count &&
+           !is_unchecked(static_cast<raft::Property>(first_unchecked)))
+        first_unchecked += 1;
+    const bool partly_checked =
+        first_unchecked < property_count || !view.app_state.script_error.empty();
+    return {.id = "###badge",
+            .text = view.Say(partly_checked   ? _("No violation seen")
+                             : elections_only ? _("Election Safety holds")
+                                              : _("Safety holds")),
+            .tooltip = view.Say(partly_checked
+                                    ? _("Only a part of this run was checked. Click for details.")
+                                    : _("No safety property has been violated in this run. Click "
+                                        "for details.")),
+            .tone = partly_checked ? Tone::kPlain : Tone::kGood,
+            .property = static_cast<raft::Property>(first_unchecked % property_count)};
+}
+
+StatusPill SafetyPill(const View& view) {
+    const Translator& translator = view.translator;
+    if (view.cluster.is_draw_only()) {
+        // The broken rules may be the answer to a question of the scenario.
+        const bool is_narrated = view.app_state.narration.state != Narration::State::kInactive;
+        return {.id = "###badge",
+                .text = view.Say(_("Drawing only")),
+                .short_text = view.Say(_("Drawing only")),
+                .tooltip = view.Say(
+                    is_narrated ? _("This state is only a drawing. It cannot be run.")
+                                : _("This state cannot be run. To change it, or to see which rules "
+                                    "it breaks, open the state editor under Tools.")),
+                .tone = Tone::kPlain};
+    }
+    if (!view.cluster.violations().empty()) {
+        const raft::Violation& first_violation = view.cluster.violations().front();
+        const std::string name = translator.Say(raft::NamesOf(first_violation.property));
+        return {.id = "###badge",
+                .text = translator.Say(_("{property} violated"), {{"property", name}}),
+                .short_text = view.Say(_("Violation")),
+                .tooltip = translator.Say(first_violation.detail),
+                .property = first_violation.property};
+    }
+    if (const raft::LocalizedText failure = view.cluster.test_failure(); !failure.empty()) {
+        return {.id = "###badge",
+                .text = view.Say(_("Test failed")),
+                .tooltip = translator.Say(failure)};
+    }
+    const bool elections_only = !view.cluster.Knows(Knowledge::kLogs);
+    if (const auto stall = elections_only ? std::nullopt : StallSummaryOf(view)) {
+        return {.id = "###badge",
+                .text = view.Say(_("No progress: why?")),
+                .short_text = view.Say(_("Stalled")),
+                .tooltip = stall->text,
+                .overdue_goal = stall->goal};
+    }
+    if (view.cluster.simulation().clients.last_stale_read_event() != 0) {
+        return {.id = "###badge",
+                .text = view.Say(_("Stale read")),
+                .short_text = view.Say(_("Stale read")),
+                .tooltip = view.Say(_("A read returned a stale value. Click for details.")),
+                .property = raft::Property::kLinearizability};
+    }
+    if (const auto verdict = raft::sim::VerdictOf(view.cluster, raft::Property::kLinearizability);
+        verdict.kind == raft::sim::PropertyVerdict::Kind::kNotLinearizable) {
+        return {.id = "###badge",
+                .text = view.Say(_("Not linearizable")),
+                .short_text = view.Say(_("Not linearizable")),
+                .tooltip = translator.Say(_("The run is {why}."),
+                                          {{"why", translator.Say(verdict.detail)}}),
+                .property = verdict.property};
+    }
+    if (HasTwoLeadersInOneTerm(view.cluster)) {
+        return {
+            .id = "###badge",
+            .text = view.Say(_("Two leaders, one elected")),
+            .tooltip = view.Say(_("Two servers act as leader of the same term. Election Safety "
+                                  "checks elections, and only one election was won in that term.")),
+            .tone = Tone::kPlain,
+            .property = raft::Property::kElectionSafety};
+    }
+    return NoViolationPill(view);
+}
+
+// Returns the pills from right to left: the safety badge, an error in the script, injected bugs and
+// a failure to save.
+std::vector<StatusPill> StatusPills(const View& view) {
+    std::vector<StatusPill> pills;
+    if (view.ui.page != Page::kStart) pills.push_back(SafetyPill(view));
+    if (!view.app_state.script_error.empty() && view.ui.page != Page::kStart) {
+        pills.push_back({"###stopped", view.Say(_("Script stopped early")),
+                         view.Say(_("Script error")),
+                         view.translator.Say(view.app_state.script_error)});
+    }
+    const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
+    if (!bugs.empty() && view.ui.page != Page::kStart) {
+        const std::string text = view.translator.Say(
+            bugs.size() == 1 ? _("Bug injected: {names}") : _("Bugs injected: {names}"),
+            {{"names", raft::sim::BugNames(view.cluster.options(), ", ")}});
+        pills.push_back({"###broken", text, view.Say(_("Bug injected")), text});
+    }
+    if (!view.app_state.save_error.empty()) {
+        pills.push_back({"###unsaved", view.Say(_("Not saved")), "",
+                         view.translator.Say(view.app_state.save_error)});
+    }
+    return pills;
+}
+
+// The actions of a menu. A line separates the groups.
+using ActionGroups = std::vector<std::vector<Action>>;
+
+ActionGroups ShareMenuGroups(const View& view) {
+    using enum Action;
+    const bool shows_run = !IsCoursePage(view.ui.page);
+    ActionGroups groups;
+    if (shows_run) groups = {{kCopyLink}, {kScreenshot, kExport}};
+    if (view.ui.recording_state == Recording::kOn) {
+        groups.push_back({kStopRecording});
+    } else if (shows_run) {
+        groups.back().push_back(kRecord);
+    }
+    if (view.app_state.package == nullptr) groups.push_back({kExportPackage});
+    return groups;
+}
+
+// Where the top bar last drew its items, for the menus that open below them.
+struct TopBarState {
+    float tools_x = 0;
+    bool shows_navigation = true;  // If false, the main menu lists the navigation instead.
+    bool shows_share = true;       // The same for Share.
+};
+
+// Fills the bar from both ends. As the window narrows, the pills shorten, the app's name
+// disappears, and the navigation moves into the main menu.
+class TopBar {
+  public:
+    TopBar(const View& view, const Rect& rect)
+        : view_(view),
+          canvas_(WindowCanvas(view)),
+          rect_(rect),
+          left_(rect.min.x + view.theme.spacing.small),
+          right_(rect.max.x - view.theme.spacing.small) {}
+
+    void Draw() {
+        constexpr float kNavigationMinWidth = 760;
+        constexpr float kShareMinWidth = 1000;
+        constexpr float kAppNameMinWidth = 1100;
+        const float width = rect_.width() / theme_.scale;
+        const bool shows_navigation = width >= kNavigationMinWidth;
+        const bool shows_share = width >= kShareMinWidth;
+        view_.ViewState<TopBarState>().shows_navigation = shows_navigation;
+        view_.ViewState<TopBarState>().shows_share = shows_share;
+        const std::string title = view_.ui.page == Page::kStart ? "" : TitleWithSystem(view_);
+        canvas_.Line({rect_.min.x, rect_.max.y - 1}, {rect_.max.x, rect_.max.y - 1},
+                     {theme_.border, theme_.thin_stroke});
+        if (view_.ui.in_present_mode) {
+            DrawPresenterControls(shows_navigation);
+        } else {
+            DrawHome(width >= kAppNameMinWidth ||
+                     (!shows_navigation && view_.ui.page == Page::kStart));
+            if (shows_navigation) DrawNavigation();
+            Item("###menu", Action::kMenu, _("Menu"), Right(Width(_("Menu"))));
+            if (shows_share && !ShareMenuGroups(view_).empty())
+                Item("###share", Action::kShare, _("Share"), Right(Width(_("Share"))));
+            if (shows_navigation) {
+                Item("###present", Action::kPresent, _("Present"), Right(Width(_("Present"))));
+            }
+            if (shows_navigation || view_.ui.page == Page::kStart) DrawLanguages();
+        }
+        DrawPills(std::min(Measure(title) + 32 * theme_.scale, (right_ - left_) * 0.45F));
+        DrawTitle(title);
+    }
+
+  private:
+    [[nodiscard]] float Measure(std::string_view text) {
+        return canvas_.MeasureText(text, style_).x;
+    }
+    [[nodiscard]] float Width(const MsgId& text) { return Measure(view_.Say(text)) + 2 * padding_; }
+    Rect Left(float width) {
+        left_ += width;
+        return {{left_ - width, rect_.min.y}, {left_, rect_.max.y}};
+    }
+    Rect Right(float width) {
+        right_ -= width;
+        return {{right_, rect_.min.y}, {right_ + width, rect_.max.y}};
+    }
+
+    // Draws a text button for `action`, underlined if it is the `current` section.
+    void Item(const char* id, Action action, const MsgId& text, const Rect& box,
+              bool current = false) {
+        if (InvisibleButtonAt(id, box)) Perform(view_, action);
+        TextStyle style = style_;
+        if (ImGui::IsItemHovered() || IsOn(view_.ui, action)) style.color = theme_.text;
+        ActionTooltip(view_, action);
+        if (current) {
+            style.color = theme_.accent;
+            canvas_.FillRect({{box.min.x + padding_, box.max.y - theme_.thick_stroke},
+                              box.max - Vec2{padding_, 0}},
+                             1, theme_.accent);
+        }
+        canvas_.Text({box.min.x + padding_, box.center().y}, view_.Say(text), style);
+    }
+
+    void DrawHome(bool shows_name) {
+        const TextStyle style{theme_.text, theme_.font_size.title, FontKind::kSemiBold};
+        const float logo_width = 38 * theme_.scale;
+        const Rect box = Left(
+            logo_width +
+            (shows_name ? canvas_.MeasureText("Raftarium", style).x + theme_.spacing.large : 0));
+        if (InvisibleButtonAt("###home", box)) Perform(view_, Action::kCourse);
+        DrawIcon(canvas_, Icon::kLogo, {box.min.x + logo_width / 2, box.center().y},
+                 24 * theme_.scale, theme_.accent);
+        if (shows_name) canvas_.Text({box.min.x + logo_width, box.center().y}, "Raftarium", style);
+    }
+
+    void DrawNavigation() {
+        const AppState& app_state = view_.app_state;
+        const Action current =
+            view_.ui.page == Page::kStart || RecordsAnswers(app_state.narration.kind)
+                ? Action::kCourse
+            : app_state.narration.kind == RunKind::kSandbox ? Action::kSandbox
+                                                            : Action::kScenarios;
+        const auto section = [&](const char* id, Action action) {
+            const MsgId& name = SpecOf(action).title;
+            Item(id, action, name, Left(Width(name)), action == current);
+        };
+        section("###sandbox", Action::kSandbox);
+        section("###course", Action::kCourse);
+        section("###scenarios", Action::kScenarios);
+        const float caret_size = 10 * theme_.scale;
+        const Rect tools_rect = Left(Width(_("Tools")) + caret_size);
+        view_.ViewState<TopBarState>().tools_x = tools_rect.min.x;
+        Item("###tools", Action::kTools, _("Tools"), tools_rect);
+        DrawIcon(canvas_, Icon::kCaretDown, {tools_rect.max.x - caret_size, tools_rect.center().y},
+                 caret_size, theme_.text_muted);
+    }
+
+    // Lists all languages and highlights the current one.
+    void DrawLanguages() {
+        std::vector<const char*> labels;
+        float width = 2 * padding_;
+        for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
+            if (i > 0) labels.push_back(" | ");
+            labels.push_back(raft::sim::kLanguageShort.In(static_cast<Language>(i)));
+        }
+        for (const char* label : labels) width += Measure(label);
+        const Rect box = Right(width);
+        if (InvisibleButtonAt("###language", box)) Perform(view_, Action::kLanguage);
+        ActionTooltip(view_, Action::kLanguage);
+        Vec2 at{box.min.x + padding_, box.center().y};
+        for (std::size_t i = 0; i < labels.size(); ++i) {
+            TextStyle style = style_;
+            if (i == 2 * static_cast<std::size_t>(view_.ui.language)) style.color = theme_.text;
+            canvas_.Text(at, labels[i], style);
+            at.x += Measure(labels[i]);
+        }
+    }
+
+    // Present mode has no playback bar, so a presenter without a keyboard needs these.
+    void DrawPresenterControls(bool with_time) {
+        if (view_.shows_controls)
+            Item("###present", Action::kPresent, _("Exit"), Right(Width(_("Exit"))));
+        if (view_.shows_controls && with_time && view_.app_state.has_web_address)
+            Item("###qr-code", Action::kQrCode, _("QR code"), Right(Width(_("QR code"))));
+        const auto button = [&](const char* id, Icon icon, Action action) {
+            const Rect box =
+                Right(rect_.height() - theme_.spacing.small).Inset(theme_.spacing.hairline);
+            if (IconButton(view_, id, icon, box, {.borderless = true})) Perform(view_, action);
+            ActionTooltip(view_, action);
+        };
+        button("###step", Icon::kStep, Action::kStep);
+        button("###play", view_.app_state.playing ? Icon::kPause : Icon::kPlay, Action::kPlay);
+        button("###back", Icon::kBack, Action::kBack);
+        if (!with_time) return;
+        const Rect box = Right(104 * theme_.scale);
+        canvas_.Text({box.max.x - theme_.spacing.small, box.center().y},
+                     TimeText(view_.cluster.now()),
+                     {theme_.text_muted, theme_.font_size.body, FontKind::kMono, Align::kRight});
+    }
+
+    // Draws the pills, shortened until `title_width` pixels remain for the title.
+    void DrawPills(float title_width) {
+        std::vector<StatusPill> pills = StatusPills(view_);
+        const TextStyle style{theme_.text, theme_.font_size.small, FontKind::kSemiBold};
+        const auto width = [&](const StatusPill& pill) {
+            const float text_width = canvas_.MeasureText(pill.text, style).x;
+            return 34 * theme_.scale + (pill.text.empty() ? 0 : text_width + theme_.spacing.small);
+        };
+        const auto fits = [&](float available) {
+            for (const StatusPill& pill : pills) available -= width(pill);
+            return available >= 0;
+        };
+        const float available = right_ - left_;
+        for (std::size_t i = pills.size(); i-- > 0 && !fits(available - title_width);) {
+            pills[i].text = pills[i].short_text;
+        }
+        // Only the badge's icon is unambiguous without a label, so it loses its label first.
+        for (std::size_t i = 0; i < pills.size() && !fits(available - (i == 0 ? title_width : 0));
+             ++i) {
+            pills[i].text.clear();
+        }
+        for (const StatusPill& pill : pills) DrawPill(pill, Right(width(pill)), style);
+    }
+
+    void DrawPill(const StatusPill& pill, const Rect& slot, TextStyle style) {
+        UiState& ui = view_.ui;
+        if (InvisibleButtonAt(pill.id, slot)) {
+            const bool should_open = !ui.IsOpen(Dialog::kEvidence);
+            ui.dialogs.clear();
+            if (pill.overdue_goal) {
+                OpenWhyNot(view_, *pill.overdue_goal);
+            } else if (!pill.property) {
+                ui.toast_text = pill.tooltip;  // A touch screen has no tooltips.
+            } else if (should_open) {
+                ui.evidence_property = *pill.property;
+                ui.Open(Dialog::kEvidence);
+            }
+        }
+        TooltipForLastItem(view_, pill.tooltip.c_str());
+        const Vec2 half_size{slot.width() / 2 - 3 * theme_.scale, 13 * theme_.scale};
+        const Rect box{slot.center() - half_size, slot.center() + half_size};
+        const StatusLook look = LookOf(theme_, pill.tone);
+        style.color = look.text_color;
+        canvas_.FillRect(box, half_size.y, look.fill);
+        if (ImGui::IsItemHovered())
+            canvas_.StrokeRect(box, half_size.y, {style.color, theme_.thin_stroke});
+        const Vec2 icon_center{box.min.x + 14 * theme_.scale, box.center().y};
+        DrawIcon(canvas_, look.icon, icon_center, 12 * theme_.scale, style.color);
+        canvas_.Text(icon_center + Vec2{11 * theme_.scale, 0}, pill.text, style);
+    }
+
+    void DrawTitle(const std::string& title) {
+        const float divider_x =
+            Left(view_.ui.in_present_mode ? 0 : theme_.spacing.medium).center().x;
+        const Rect box = Left(right_ - left_);
+        const float available = box.width() - 2 * theme_.spacing.small;
+        if (title.empty() || available < theme_.spacing.huge) return;
+        const TextStyle style{theme_.text, theme_.font_size.body,
+                              view_.ui.in_present_mode ? FontKind::kSemiBold : FontKind::kRegular};
+        if (!view_.ui.in_present_mode) {
+            canvas_.Line({divider_x, box.min.y + theme_.spacing.medium},
+                         {divider_x, box.max.y - theme_.spacing.medium},
+                         {theme_.border, theme_.thin_stroke});
+        }
+        const std::string ellipsized_title = Ellipsize(canvas_, title, style, available);
+        canvas_.Text({box.min.x + theme_.spacing.small, box.center().y}, ellipsized_title, style);
+        if (InvisibleButtonAt("###title", box) && ellipsized_title != title)
+            view_.ui.toast_text = title;
+        if (ellipsized_title != title) TooltipForLastItem(view_, title.c_str());
+    }
+
+    const View& view_;
+    const Theme& theme_ = view_.theme;
+    ImguiCanvas canvas_;
+    const Rect rect_;
+    const TextStyle style_{theme_.text_muted, theme_.font_size.body, FontKind::kSemiBold};
+    const float padding_ = (rect_.width() < 1000 * theme_.scale ? 7.0F : 12.0F) * theme_.scale;
+    float left_;  // The free part of the bar.
+    float right_;
+};
+
+// ---- The main menu, Tools and Share ----
+
+struct TopMenuState {
+    std::size_t selected_row = kNoRow;  // The row selected with the arrow keys.
+};
+
+ActionGroups TopMenuGroups(const View& view) {
+    using enum Action;
+    if (view.ui.top_dialog() == Dialog::kShareMenu) return ShareMenuGroups(view);
+    if (view.ui.top_dialog() == Dialog::kToolsMenu)
+        return {{kStateEditor, kWhatIf, kModelChecker, kExperiments, kRealSystems}};
+    const auto& bar = view.ViewState<TopBarState>();
+    const bool shows_run = !IsCoursePage(view.ui.page);
+    ActionGroups groups;
+    if (!bar.shows_navigation)
+        groups.push_back({kSandbox, kCourse, kScenarios, kTools, kPresent, kLanguage});
+    groups.push_back({kOpen});
+    if (shows_run) groups.back().push_back(kSave);
+    if (!bar.shows_share && !ShareMenuGroups(view).empty()) groups.back().push_back(kShare);
+    if (shows_run) groups.push_back({kRestart, kAuthor});
+    if (shows_run && !view.app_state.redo_command.empty()) groups.back().push_back(kRedo);
+    groups.push_back({kPalette, kSettings, kLegend, kHelp});
+#ifndef __EMSCRIPTEN__
+    groups.push_back({kQuit});
+#endif
+    return groups;
+}
+
+// Returns the second line of a menu row: why it is disabled or, for a tool, what it does.
+const char* MenuDetail(const View& view, const ActionSpec& spec) {
+    const MsgId reason = DisabledReason(view, spec);
+    return !reason.empty()                              ? view.Say(reason)
+           : view.ui.top_dialog() == Dialog::kToolsMenu ? view.Say(spec.description)
+                                                        : "";
+}
+
+float MenuRowHeight(const View& view, const ActionSpec& spec, float width) {
+    const Theme& theme = view.theme;
+    const std::string_view detail = MenuDetail(view, spec);
+    const float detail_height =
+        detail.empty() ? 0
+                       : WrappedHeight(view, detail, FontKind::kRegular, theme.font_size.small,
+                                       width - theme.spacing.huge);
+    return 34 * theme.scale + detail_height;
+}
+
+// Draws a row at ImGui's cursor. Returns true when clicked.
+bool DrawMenuRow(const View& view, const ActionSpec& spec, bool is_selected, float width) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
+    const Rect box{corner, corner + Vec2{width, MenuRowHeight(view, spec, width)}};
+    ImGui::PushID(spec.title.english());
+    const bool clicked = InvisibleButtonAt("###action", box);
+    ImGui::PopID();
+    if (is_selected || ImGui::IsItemHovered()) {
+        DrawRowHighlight(canvas, theme, box, theme.corner_radius, is_selected);
+    }
+    const Vec2 at = corner + Vec2{theme.spacing.medium, 17 * theme.scale};
+    const bool enabled = DisabledReason(view, spec).empty();
+    canvas.Text(
+        at, view.Say(spec.title),
+        {enabled ? theme.text : theme.text_muted, theme.font_size.body,
+         view.ui.top_dialog() == Dialog::kToolsMenu ? FontKind::kSemiBold : FontKind::kRegular});
+    const Vec2 end{box.max.x - theme.spacing.medium, at.y};
+    canvas.Text(end, ShortcutLabel(spec, view.ui),
+                {theme.text_muted, theme.font_size.small, FontKind::kRegular, Align::kRight});
+    if (IsOn(view.ui, spec)) {
+        DrawIcon(canvas, Icon::kCheck, end - Vec2{theme.spacing.small, 0}, theme.spacing.medium,
+                 theme.accent);
+    }
+    DrawWrappedText(view, at + Vec2{0, 10 * theme.scale}, MenuDetail(view, spec),
+                    FontKind::kRegular, theme.font_size.small, theme.text_muted,
+                    width - theme.spacing.huge);
+    return clicked;
+}
+
+// ---- The playback bar ----
+
+// Fills one row of the playback bar from both ends.
+class PlaybackRow {
+  public:
+    PlaybackRow(const View& view, const Rect& rect)
+        : view_(view),
+          canvas_(WindowCanvas(view)),
+          free_area_(rect),
+          shows_labels_(rect.width() >= 1000 * view.theme.scale) {}
+
+    // Draws the controls and returns the space between them.
+    Rect Draw() {
+        const bool playing = view_.app_state.playing;
+        Button("###back", Action::kBack, Icon::kBack, _("Back", "playback"));
+        Button("###play", Action::kPlay, playing ? Icon::kPause : Icon::kPlay,
+               playing ? _("Pause") : _("Play"));
+        Button("###step", Action::kStep, Icon::kStep, _("Step"));
+        const bool shows_labels = !IsPhoneWidth(free_area_.max.x, theme_.scale);
+        Link("###branches", Action::kBranches, Icon::kBranch,
+             shows_labels ? _("Branches") : MsgId());
+        Link("###undo", Action::kUndo, Icon::kUndo, shows_labels ? _("Undo") : MsgId());
+        DrawClock();
+        return free_area_;
+    }
+
+  private:
+    [[nodiscard]] Rect Slot(float left, float width) const {
+        const float half =
+            std::min(22 * theme_.scale, free_area_.height() / 2 - theme_.spacing.tight);
+        return {{left, free_area_.center().y - half}, {left + width, free_area_.center().y + half}};
+    }
+
+    // Draws an icon and a label, centered together in `box`.
+    void DrawLabel(const Rect& box, Icon icon, const MsgId& label, const TextStyle& style) {
+        const char* const text = label.empty() ? "" : view_.Say(label);
+        const float icon_size = 15 * theme_.scale;
+        const float label_width =
+            label.empty() ? 0 : theme_.spacing.small * 0.75F + canvas_.MeasureText(text, style).x;
+        const Vec2 at{box.center().x - label_width / 2, box.center().y};
+        DrawIcon(canvas_, icon, at, icon_size, style.color);
+        canvas_.Text(at + Vec2{icon_size / 2 + theme_.spacing.small * 0.75F, 0}, text, style);
+    }
+
+    void Button(const char* id, Action action, Icon icon, const MsgId& label) {
+        const Rect box = Slot(free_area_.min.x, (shows_labels_ ? 84.0F : 46.0F) * theme_.scale);
+        free_area_.min.x = box.max.x + theme_.spacing.small * 0.75F;
+        // In a drawing, Step only turns the pages of a narration. A dimmed button still takes
+        // clicks, so that it can show the reason.
+        const bool has_pages = view_.app_state.narration.state != Narration::State::kInactive;
+        const bool is_dimmed = view_.cluster.is_draw_only() &&
+                               (action == Action::kPlay || (action == Action::kStep && !has_pages));
+        const bool primary = action == Action::kPlay && !is_dimmed;
+        const Color color = is_dimmed ? theme_.text_muted.WithAlpha(0.45F)
+                            : primary ? theme_.text_on_accent
+                                      : theme_.text;
+        if (TextButton(view_, id, "", box, {.primary = primary})) Perform(view_, action);
+        ActionTooltip(view_, action);
+        DrawLabel(box, icon, shows_labels_ ? label : MsgId(),
+                  {color, theme_.font_size.large, FontKind::kSemiBold});
+    }
+
+    // Draws a borderless button at the right end. Clicking a disabled one shows the reason.
+    void Link(const char* id, Action action, Icon icon, const MsgId& label) {
+        TextStyle style{theme_.text, theme_.font_size.small, FontKind::kSemiBold};
+        const float width = 38 * theme_.scale +
+                            (label.empty() ? 0 : canvas_.MeasureText(view_.Say(label), style).x);
+        const Rect box = Slot(free_area_.max.x - width, width);
+        free_area_.max.x = box.min.x;
+        const bool on = IsOn(view_.ui, action);
+        if (TextButton(view_, id, "", box, {.is_on = on, .borderless = true}))
+            Perform(view_, action);
+        if (action == Action::kUndo && !view_.app_state.undo_command.empty() &&
+            ImGui::IsItemHovered()) {
+            const Placeholders undo_values{{"command", view_.app_state.undo_command},
+                                           {"keys", ShortcutLabel(action, view_.ui.language)}};
+            TooltipForLastItem(
+                view_, view_.translator.Say(_("Undo {command} ({keys})"), undo_values).c_str());
+        } else {
+            ActionTooltip(view_, action);
+        }
+        if (on) style.color = theme_.accent;
+        if (!DisabledReason(view_, SpecOf(action)).empty()) {
+            style.color = theme_.text_muted.WithAlpha(0.55F);
+        }
+        DrawLabel(box, icon, label, style);
+    }
+
+    // Draws the time above the speed control.
+    void DrawClock() {
+        const Rect box = Slot(free_area_.min.x + theme_.spacing.tight, 112 * theme_.scale);
+        free_area_.min.x = box.max.x;
+        const float middle = box.center().y;
+        TextStyle style{theme_.text, theme_.font_size.clock, FontKind::kMono};
+        const std::string time = TimeText(view_.cluster.now());
+        const float available = box.width() - theme_.spacing.small;
+        style.size *= std::min(available / canvas_.MeasureText(time, style).x, 1.0F);
+        canvas_.Text({box.min.x + theme_.spacing.tight, (box.min.y + middle) / 2}, time, style);
+        DrawSpeedControl(view_, {{box.min.x + theme_.spacing.tight, middle}, box.max});
+    }
+
+    const View& view_;
+    const Theme& theme_ = view_.theme;
+    ImguiCanvas canvas_;
+    Rect free_area_;
+    const bool shows_labels_;
+};
+
+}  // namespace
+
+// An imitated system is named first, so that viewers know that this is not the paper's Raft.
+std::string TitleWithSystem(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    if (!narration.slide.title.empty()) return view.translator.Say(narration.slide.title);
+    // A title such as "Replicated is not committed" would answer the question.
+    if (narration.is_open_question) return view.Say(_("Question"));
+    std::string title =
+        view.app_state.script_path_or_id.empty() ? "" : view.app_state.title.In(view.ui.language);
+    const std::uint8_t profile_index = view.cluster.options().profile_index;
+    const std::string system = raft::sim::Profiles()[profile_index].Release();
+    if (profile_index == 0 || title.find(system) != title.npos) return title;
+    return title.empty() ? system : system + " · " + title;
+}
+
+std::vector<std::string> StatusTexts(const View& view) {
+    std::vector<std::string> texts;
+    for (StatusPill& pill : StatusPills(view)) texts.push_back(std::move(pill.text));
+    return texts;
+}
+
+void DrawTopBar(const View& view, const Rect& rect) {
+    BeginPanel("###top", rect, view.theme.panel_fill);
+    TopBar(view, rect).Draw();
+    EndPanel();
+}
+
+void DrawTopMenu(const View& view, Vec2 screen) {
+    UiState& ui = view.ui;
+    const Dialog menu = ui.dialogs.back();
+    const Theme& theme = view.theme;
+    const float margin = theme.spacing.small;
+    const ActionGroups groups = TopMenuGroups(view);
+    std::vector<Action> actions;
+    for (const auto& group : groups) actions.insert(actions.end(), group.begin(), group.end());
+    Vec2 size{std::min((menu == Dialog::kToolsMenu ? 420.0F : 290.0F) * theme.scale,
+                       screen.x - 2 * margin),
+              static_cast<float>(groups.size() + 1) * margin + 1};
+    for (const Action action : actions) {
+        size.y += MenuRowHeight(view, SpecOf(action), size.x - 2 * margin);
+    }
+    Vec2 corner{screen.x - margin - size.x, ui.layout.top_bar.max.y + theme.spacing.tight};
+    const auto& bar_state = view.ViewState<TopBarState>();
+    if (menu == Dialog::kToolsMenu && bar_state.shows_navigation)
+        corner.x = std::min(corner.x, bar_state.tools_x);
+    size.y = std::min(size.y, screen.y - corner.y - margin);
+    const char* const id = menu == Dialog::kToolsMenu   ? "###tools-menu"
+                           : menu == Dialog::kShareMenu ? "###share-menu"
+                                                        : "###actions";
+    const bool open = BeginDialog(view, id, corner, {0, 0}, size);
+    std::size_t& selected_row = view.ViewState<TopMenuState>().selected_row;
+    if (ImGui::IsWindowAppearing() || selected_row >= actions.size()) selected_row = kNoRow;
+    const bool selection_moved = NavigateRows(selected_row, actions.size());
+    std::optional<Action> chosen_action;
+    if (selected_row != kNoRow && ImGui::IsKeyPressed(ImGuiKey_Enter, false))
+        chosen_action = actions[selected_row];
+    BeginPanel("###rows", Rect{corner, corner + size}.Inset(margin), theme.button_fill, true);
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    const float width = ImGui::GetContentRegionAvail().x;
+    for (std::size_t i = 0; i < actions.size(); ++i) {
+        const auto begins_here = [&](const auto& group) { return group.front() == actions[i]; };
+        if (i > 0 && std::ranges::any_of(groups, begins_here)) DrawMenuSeparator(view, width);
+        if (DrawMenuRow(view, SpecOf(actions[i]), i == selected_row, width))
+            chosen_action = actions[i];
+        if (selection_moved && i == selected_row) ImGui::SetScrollHereY();
+    }
+    ImGui::PopStyleVar();
+    EndPanel();
+    EndDialog();
+    if (!open || chosen_action) ui.Close(menu);
+    if (chosen_action) Perform(view, *chosen_action);
+}
+
+void DrawTransportBar(const View& view, const Rect& rect) {
+    const Theme& theme = view.theme;
+    BeginPanel("###transport", rect, theme.panel_fill);
+    WindowCanvas(view).Line(rect.min, {rect.max.x, rect.min.y}, {theme.border, theme.thin_stroke});
+    const Vec2 margin{theme.spacing.medium, 0};
+    Rect row{rect.min + margin, rect.max - margin};
+    // On a phone, the timeline has a row of its own above the buttons.
+    const bool two_rows = rect.height() > 90 * theme.scale;
+    if (two_rows) row.min.y += 44 * theme.scale;
+    const Rect free_area = PlaybackRow(view, row).Draw();
+    DrawTimelineStrip(view, two_rows ? Rect{rect.min + margin, {row.max.x, row.min.y}}
+                                     : Rect{free_area.min + margin, free_area.max - margin});
+    EndPanel();
+}
+
+}  // namespace render::views

@@ -1,0 +1,335 @@
+// The timeline in the playback bar: each term's leader, the user's actions, where its
+// branch began, and the playhead.
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdint>
+#include <limits>
+#include <string>
+#include <vector>
+
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/script.h"
+#include "render/picture/cluster_display.h"
+#include "render/picture/lanes.h"
+#include "render/picture/time_axis.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+// An interval in which `server` was the leader with the highest term.
+struct LeaderSpan {
+    Micros from = 0;
+    Micros to = std::numeric_limits<Micros>::max();  // The maximum while it is still leader.
+    raft::Term term = 0;
+    raft::NodeId server{};
+};
+
+std::vector<LeaderSpan> LeaderSpans(const raft::sim::History& history) {
+    const Lanes lanes(history, Lanes::Until::kEndOfBranch);
+    std::vector<LeaderSpan> all_spans;
+    for (std::size_t slot = 0; slot < lanes.size(); ++slot) {
+        bool was_leader = false;
+        for (const LaneSpan& span : lanes.Spans(slot, -HUGE_VAL, HUGE_VAL)) {
+            const auto from = static_cast<Micros>(span.start_time);
+            const bool is_leader = span.role == DisplayRole::kLeader;
+            if (was_leader && is_leader && all_spans.back().term == span.term) continue;
+            if (was_leader) all_spans.back().to = from;
+            if (is_leader)
+                all_spans.push_back({.from = from, .term = span.term, .server = NodeAt(slot)});
+            was_leader = is_leader;
+        }
+    }
+    std::stable_sort(all_spans.begin(), all_spans.end(),
+                     [](const LeaderSpan& a, const LeaderSpan& b) { return a.from < b.from; });
+    // A deposed leader may not know it yet. The row shows only its successor.
+    std::vector<LeaderSpan> visible_spans;
+    for (const LeaderSpan& span : all_spans) {
+        if (!visible_spans.empty() && span.term < visible_spans.back().term) continue;
+        if (!visible_spans.empty())
+            visible_spans.back().to = std::min(visible_spans.back().to, span.from);
+        visible_spans.push_back(span);
+    }
+    return visible_spans;
+}
+
+// Returns the spans of the current branch, rebuilding them only after a role or term has changed.
+const std::vector<LeaderSpan>& CachedLeaderSpans(const View& view) {
+    struct Cache {
+        std::array<std::uint64_t, 5> version{};
+        std::vector<LeaderSpan> spans{};
+    };
+    const raft::sim::History& history = view.app_state.history;
+    const raft::sim::Branch& branch = history.branches()[history.branch()];
+    std::uint64_t band_count = 0;
+    for (const auto& server_bands : branch.event_index.state_bands())
+        band_count += server_bands.size();
+    const std::array<std::uint64_t, 5> version{history.restart_count(), history.change_count(),
+                                               history.branch(), branch.overwrite_count,
+                                               band_count};
+    auto& cache = view.SessionViewState<Cache>();
+    if (cache.version != version) cache = {version, LeaderSpans(history)};
+    return cache.spans;
+}
+
+// Returns the script line of `command`, without the recipient and options of a client request.
+std::string BriefText(const raft::sim::Command& command) {
+    if (const auto* write = command.As<raft::sim::ClientCommand>())
+        return raft::sim::Print(raft::sim::ClientCommand{.operation = write->operation});
+    if (const auto* read = command.As<raft::sim::GetValue>())
+        return raft::sim::Print(raft::sim::GetValue{.key = read->key});
+    return raft::sim::Print(command);
+}
+
+// A point at which the path to the current branch leaves an older branch.
+struct StripFork {
+    raft::sim::Position position{};
+    Micros old_end = 0;  // How far the older branch goes on.
+    std::string name{};
+    std::string old_name{};
+};
+
+// Returns the forks, oldest first.
+std::vector<StripFork> StripForks(const View& view) {
+    const raft::sim::History& history = view.app_state.history;
+    std::vector<StripFork> forks;
+    for (const raft::sim::BranchId id : history.PathTo(history.branch())) {
+        const raft::sim::Branch& branch = history.branches()[id];
+        if (!branch.parent) continue;
+        const raft::sim::Branch& parent_branch = history.branches()[*branch.parent];
+        // A narrator that has run ahead must not give the future away.
+        const Micros old_end = view.app_state.narration.has_unseen_future
+                                   ? branch.fork_position.at
+                                   : parent_branch.end_position.at;
+        forks.push_back({branch.fork_position, old_end, branch.name, parent_branch.name});
+    }
+    return forks;
+}
+
+class TimelineStrip {
+  public:
+    TimelineStrip(const View& view, const Rect& area)
+        : view_(view), canvas_(WindowCanvas(view)), area_(area) {
+        const float middle = area.center().y;
+        track_ = {{area.min.x, middle - 3 * theme_.scale},
+                  {area.max.x, middle + 19 * theme_.scale}};
+        if (!forks_.empty()) track_.max.y -= kOldBranchLaneHeight * theme_.scale;
+        // The old future keeps its room, so that the playhead does not jump when a branch starts.
+        for (const StripFork& fork : forks_)
+            length_ = std::max(length_, static_cast<double>(fork.old_end));
+    }
+
+    void DrawWithPlayhead() {
+        HandlePointer();
+        DrawRun();
+        const float x = XAt(view_.app_state.history.now());
+        // Dim the future.
+        canvas_.FillRect(
+            {{x, track_.min.y - theme_.thin_stroke}, area_.max + Vec2{theme_.normal_stroke, 0}}, 0,
+            theme_.panel_fill.WithAlpha(0.55F));
+        for (const StripFork& fork : forks_) DrawFork(fork);
+        DrawHandle(x);
+    }
+
+    void DrawWithRange(Micros& from, Micros& to) {
+        constexpr Micros kUnit = raft::sim::kMillisecond;
+        struct RangeDrag {
+            bool moves_start = false;
+        };
+        bool& moves_start = view_.ViewState<RangeDrag>().moves_start;
+        const Vec2 hit_margin{theme_.spacing.small, 0};
+        PointerAreaAt("###range", {area_.min - hit_margin, area_.max + hit_margin});
+        if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
+        if (ImGui::IsItemActive()) {
+            const Micros at = (TimeAt(ImGui::GetMousePos().x) + kUnit / 2) / kUnit * kUnit;
+            if (ImGui::IsItemActivated()) moves_start = at < (from + to) / 2;
+            if (moves_start) from = std::max<Micros>(std::min(at, to - kUnit), 0);
+            if (!moves_start) to = std::min(std::max(at, from + kUnit), run_end_);
+        }
+        DrawRun();
+        const Color veil = theme_.button_fill.WithAlpha(0.65F);
+        const float top = track_.min.y - theme_.thin_stroke;
+        canvas_.FillRect({{area_.min.x, top}, {XAt(from), area_.max.y}}, 0, veil);
+        canvas_.FillRect({{XAt(to), top}, area_.max}, 0, veil);
+        DrawHandle(XAt(from));
+        DrawHandle(XAt(to));
+    }
+
+  private:
+    void DrawRun() {
+        canvas_.FillRect({track_.min, {XAt(run_end_), track_.max.y}}, theme_.corner_radius_small,
+                         theme_.track_fill);
+        DrawLeaders();
+        DrawActions();
+    }
+
+    void DrawHandle(float x) {
+        const float top = track_.min.y - 3 * theme_.scale;
+        canvas_.Line({x, top}, {x, track_.max.y + 3 * theme_.scale},
+                     {theme_.accent, 2 * theme_.scale});
+        canvas_.Disc({x, top}, 4.5F * theme_.scale, theme_.accent);
+    }
+
+    [[nodiscard]] float UnclampedXAt(Micros at) const {
+        return area_.min.x + static_cast<float>(static_cast<double>(at) / length_) * area_.width();
+    }
+    [[nodiscard]] float XAt(Micros at) const { return UnclampedXAt(std::min(at, run_end_)); }
+    [[nodiscard]] Micros TimeAt(float x) const {
+        return std::llround(static_cast<double>((x - area_.min.x) / area_.width()) * length_);
+    }
+
+    [[nodiscard]] std::string Tooltip() const {
+        if (forks_.empty()) return view_.Say(_("Click or drag to move through time"));
+        return view_.translator.Say(
+            _("Click or drag to move through time. You are on the branch {name}; the lower line is "
+              "{old}. Click Branches to switch."),
+            {{"name", forks_.back().name}, {"old", forks_.back().old_name}});
+    }
+
+    // Draws the older branch as a line that leaves the track. The latest one is also named, in the
+    // part of the track that the current branch has not reached.
+    void DrawFork(const StripFork& fork) {
+        const float scale = theme_.scale;
+        const float x = XAt(fork.position.at);
+        const float y = track_.max.y + (kOldBranchLaneHeight - 1) * scale;
+        const float end = std::max(UnclampedXAt(fork.old_end), x + 8 * scale);
+        const std::array points{Vec2{x, track_.min.y}, Vec2{x, track_.max.y},
+                                Vec2{x + 5 * scale, y}, Vec2{end, y}};
+        canvas_.Polyline(points, {theme_.text_muted, 2 * scale});
+        canvas_.Disc(points[1], 3.5F * scale, theme_.text_muted);
+        if (&fork != &forks_.back()) return;
+        const TextStyle style{theme_.text_muted, theme_.font_size.tiny, FontKind::kRegular,
+                              Align::kRight};
+        const Placeholders values{{"old", fork.old_name}};
+        for (const std::string& text :
+             {view_.translator.Say(_("The old future is kept as {old}"), values), fork.old_name}) {
+            if (end - canvas_.MeasureText(text, style).x < XAt(run_end_) + theme_.spacing.small)
+                continue;
+            return canvas_.Text({end, track_.center().y + scale}, text, style);
+        }
+    }
+
+    void HandlePointer() {
+        const Vec2 hit_margin{theme_.spacing.small, 0};
+        PointerAreaAt("###strip", {area_.min - hit_margin, area_.max + hit_margin});
+        if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
+        if (!ImGui::IsItemActive()) return TooltipForLastItem(view_, Tooltip().c_str());
+        if (!ImGui::IsItemActivated() && ImGui::GetIO().MouseDelta.x == 0) return;
+        view_.PostIntent(GoToTime{Clamp<Micros>(TimeAt(ImGui::GetMousePos().x), 0, run_end_)});
+    }
+
+    // Draws at most one span for every few pixels, however long the run is.
+    void DrawLeaders() {
+        const std::vector<LeaderSpan>& spans = CachedLeaderSpans(view_);
+        for (auto span = spans.begin(); span != spans.end() && span->from <= run_end_;) {
+            const float left = XAt(span->from);
+            const float right = std::max(XAt(span->to), left + 2 * theme_.scale);
+            DrawLeader(*span, {{left, track_.min.y}, {right, track_.max.y}});
+            const Micros drawn_until = TimeAt(right);
+            span = std::partition_point(span + 1, spans.end(), [&](const LeaderSpan& next) {
+                return next.to <= drawn_until;
+            });
+        }
+    }
+
+    void DrawLeader(const LeaderSpan& span, const Rect& box) {
+        const TermHue& hue = theme_.Term(HueOf(span.term));
+        const TextStyle style{theme_.text_on_term, theme_.font_size.small, FontKind::kRegular,
+                              Align::kCenter};
+        if (box.width() < style.size) return canvas_.FillRect(box, 0, hue.outline);
+        canvas_.FillRect(box, theme_.corner_radius_small, hue.fill);
+        canvas_.StrokeRect(box, theme_.corner_radius_small, {hue.outline, theme_.thin_stroke});
+        const std::string term = TermNumber(view_, span.term);
+        const std::string leader_suffix = " · " + view_.translator.Server(span.server);
+        const std::string full_label =
+            view_.translator.Say(_("term {term}"), {{"term", term}}) + leader_suffix;
+        for (const std::string& text : {full_label, term + leader_suffix, term}) {
+            if (canvas_.MeasureText(text, style).x + theme_.spacing.small > box.width()) continue;
+            return canvas_.Text(box.center(), text, style);
+        }
+    }
+
+    // Draws the actions from right to left, so that the newest ones get their labels first. Older
+    // actions within a few pixels of a drawn one are skipped.
+    void DrawActions() {
+        const raft::sim::History& history = view_.app_state.history;
+        const raft::sim::Position start = history.StartOf(history.branch());
+        const std::vector<raft::sim::BranchId> path = history.PathTo(history.branch());
+        float label_right_limit = area_.max.x + theme_.spacing.small;  // Labels end left of this.
+        Micros until = run_end_;
+        for (auto branch = path.rbegin(); branch != path.rend(); ++branch) {
+            const raft::sim::Position fork = history.EndPositionOn(*branch, history.branch());
+            const auto& branch_actions = history.branches()[*branch].actions;
+            const auto is_shown = [&](const raft::sim::HistoryAction& candidate) {
+                return candidate.position < fork && candidate.position.at <= until;
+            };
+            for (auto next =
+                     std::partition_point(branch_actions.begin(), branch_actions.end(), is_shown);
+                 next != branch_actions.begin();
+                 next = std::partition_point(branch_actions.begin(), next - 1, is_shown)) {
+                const raft::sim::HistoryAction& action = *(next - 1);
+                if (action.position < start) return;
+                if (KindOf(action.command) != raft::sim::CommandKind::kAction) continue;
+                const float x = XAt(action.position.at);
+                const auto fork_here =
+                    std::ranges::find(forks_, action.position, &StripFork::position);
+                label_right_limit =
+                    DrawAction(action.command, fork_here == forks_.end() ? "" : fork_here->name, x,
+                               label_right_limit);
+                until = TimeAt(x - 4 * theme_.scale);
+            }
+        }
+    }
+
+    // Draws a tick at `x`, and its label if that can end left of `label_right_limit`. Returns the
+    // new `label_right_limit`. `branch` names the branch that the action started, or is empty.
+    float DrawAction(const raft::sim::Command& command, const std::string& branch, float x,
+                     float label_right_limit) {
+        const TextStyle style{branch.empty() ? theme_.text_muted : theme_.accent,
+                              theme_.font_size.tiny,
+                              branch.empty() ? FontKind::kRegular : FontKind::kSemiBold};
+        const float y = track_.min.y - 13 * theme_.scale;
+        canvas_.Line({x, y + style.size / 2}, {x, track_.min.y},
+                     {theme_.text_muted, theme_.thin_stroke});
+        if (x > label_right_limit) return label_right_limit;
+        std::string text = view_.translator.Relabel(BriefText(command));
+        while (canvas_.MeasureText(text, style).x > 130 * theme_.scale &&
+               text.rfind(' ') != text.npos) {
+            text.replace(text.rfind(' '), text.npos, "…");
+        }
+        if (!branch.empty()) text = branch + ": " + text;
+        const float width = canvas_.MeasureText(text, style).x;
+        const float left =
+            std::max(std::min(x - theme_.spacing.tight, label_right_limit - width), area_.min.x);
+        if (left + width > label_right_limit + 1) return label_right_limit;
+        canvas_.Text({left, y}, text, style);
+        return left - theme_.spacing.medium;
+    }
+
+    // A shorter run fills only part of the strip.
+    static constexpr double kShortestLength = 100'000;
+    static constexpr float kOldBranchLaneHeight = 6;  // Below the track, in unscaled pixels.
+
+    const View& view_;
+    const Theme& theme_ = view_.theme;
+    ImguiCanvas canvas_;
+    const Rect area_;
+    const Micros run_end_ = static_cast<Micros>(EndOfRun(view_));
+    const std::vector<StripFork> forks_ = StripForks(view_);
+    double length_ = std::max(static_cast<double>(run_end_), kShortestLength);
+    Rect track_{};
+};
+
+}  // namespace
+
+void DrawTimelineStrip(const View& view, const Rect& area) {
+    if (area.width() >= view.theme.spacing.huge) TimelineStrip(view, area).DrawWithPlayhead();
+}
+
+void DrawTimelineRange(const View& view, const Rect& area, Micros& from, Micros& to) {
+    TimelineStrip(view, area).DrawWithRange(from, to);
+}
+
+}  // namespace render::views

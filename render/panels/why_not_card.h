@@ -1,0 +1,26 @@
+// The "why not?" card, which explains why something has not happened.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "raft/sim/cluster/goal.h"
+#include "render/state/view.h"
+
+namespace render::views {
+
+// Opens the card for `goal`. Does nothing in a lesson, where it would give away the answers.
+void OpenWhyNot(const View& view, const raft::sim::Goal& goal);
+// Opens or closes the card as the current narration step requests. Call before layout.
+void FollowWhyNot(const View& view);
+// REQUIRES: `UiState::why_not_goal` is set.
+void DrawWhyNotCard(const View& view, const Rect& area);
+
+// An overdue goal and a one-line reason. `StallSummaryOf` returns nullopt unless there is a stall.
+struct StallSummary {
+    raft::sim::Goal goal{};
+    std::string text{};
+};
+[[nodiscard]] std::optional<StallSummary> StallSummaryOf(const View& view);
+
+}  // namespace render::views

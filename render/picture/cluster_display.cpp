@@ -1,0 +1,393 @@
+// Maps cluster state to displayed roles, hues and log cell labels.
+
+#include "render/picture/cluster_display.h"
+
+#include <algorithm>
+#include <numeric>
+#include <variant>
+
+#include "raft/protocol/configuration.h"
+#include "raft/sim/cluster/goal.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/script/script.h"
+#include "render/picture/annotations.h"
+#include "render/picture/log_row.h"
+
+namespace render::views {
+
+namespace {
+
+// Formats sorted server numbers as a set, with a range for three or more in a row: "{1–3,5}".
+std::string FormatServerSet(const std::vector<raft::NodeId>& ids) {
+    std::string text;
+    for (std::size_t i = 0; i < ids.size(); ++i) {
+        text += (text.empty() ? "" : ",") + std::to_string(raft::Number(ids[i]));
+        std::size_t last = i;
+        while (last + 1 < ids.size() && raft::Number(ids[last + 1]) == raft::Number(ids[last]) + 1)
+            ++last;
+        if (last < i + 2) continue;
+        text += "–" + std::to_string(raft::Number(ids[last]));
+        i = last;
+    }
+    return "{" + text + "}";
+}
+
+std::string KindLabel(const raft::Entry& entry, const Translator& translator) {
+    if (entry.open_session() != nullptr)
+        return translator.Say(_("open", "a log entry that opens a session, in a narrow cell"));
+    const raft::Configuration* const configuration = entry.configuration();
+    if (configuration == nullptr) return "";
+    if (!configuration->joint() && !configuration->learners.empty())
+        return translator.Say(_("learner"));
+    return translator.Say(configuration->joint()
+                              ? _("joint", "a configuration entry, in a narrow cell")
+                              : _("config", "a configuration entry, in a narrow cell"));
+}
+
+// Returns a short label for a log cell: "x=1", "{1–3}", or if joint "{1–3}→{1,4,5}".
+std::string Label(const raft::Entry& entry, const Translator& translator) {
+    if (entry.is_noop()) return translator.Say(_("no-op"));
+    if (const auto* label = entry.label()) return label->text;
+    if (const auto* session = entry.open_session()) {
+        return translator.Say(_("open {client}", "a log entry that opens a session"),
+                              {{"client", raft::PrintClient(session->client)}});
+    }
+    if (const auto* configuration = entry.configuration()) {
+        const std::string outgoing_text =
+            configuration->joint() ? FormatServerSet(configuration->outgoing_voters) + "→" : "";
+        const std::string learners_text =
+            configuration->learners.empty()
+                ? ""
+                : " " + translator.Say(_("learner {servers}"),
+                                       {{"servers", FormatServerSet(configuration->learners)}});
+        return outgoing_text + FormatServerSet(configuration->voters) + learners_text;
+    }
+    return raft::sim::PrintEntryContent(entry);
+}
+
+}  // namespace
+
+std::size_t HueOf(raft::Term term) {
+    return term == 0 ? kNoTermHue : static_cast<std::size_t>(term - 1);
+}
+
+raft::Term ColorTermOf(const View& view, raft::Term term) {
+    return view.Shows(raft::sim::ScreenPart::kTerms) ? term : 1;
+}
+
+Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id) {
+    return cluster.Has(id) ? static_cast<Slot>(raft::Number(id) - 1) : kNonServerSlot;
+}
+
+raft::NodeId NodeAt(std::uint64_t slot) {
+    return static_cast<raft::NodeId>(slot + 1);
+}
+
+static DisplayRole DisplayRoleFor(raft::Role role) {
+    switch (role) {
+        case raft::Role::kFollower:
+            return DisplayRole::kFollower;
+        case raft::Role::kPreCandidate:
+            return DisplayRole::kPreCandidate;
+        case raft::Role::kCandidate:
+            return DisplayRole::kCandidate;
+        case raft::Role::kLeader:
+            return DisplayRole::kLeader;
+    }
+    RAFT_CHECK(false);
+}
+
+DisplayRole RoleOf(const raft::sim::Server& server) {
+    if (!server.up()) return DisplayRole::kDown;
+    if (!server.is_state_known()) return DisplayRole::kUnknown;
+    const raft::Node& node = server.node();
+    if (node.role() != raft::Role::kFollower) {
+        return DisplayRoleFor(node.role());
+    }
+    const auto& configuration = node.configuration();
+    const bool is_learner =
+        configuration.IsLearner(server.id()) && !configuration.IsVoter(server.id());
+    return is_learner ? DisplayRole::kLearner : DisplayRole::kFollower;
+}
+
+DisplayRole DisplayRoleOf(const raft::sim::Server& server) {
+    return server.up() && server.paused() ? DisplayRole::kPaused : RoleOf(server);
+}
+
+static MsgId TitleOf(DisplayRole role) {
+    switch (role) {
+        case DisplayRole::kFollower:
+            return _("Follower");
+        case DisplayRole::kPreCandidate:
+            return _("Pre-candidate");
+        case DisplayRole::kCandidate:
+            return _("Candidate");
+        case DisplayRole::kLeader:
+            return _("Leader");
+        case DisplayRole::kLearner:
+            return _("Learner");
+        case DisplayRole::kPaused:
+            return _("Paused");
+        case DisplayRole::kDown:
+            return _("Crashed");
+        case DisplayRole::kUnknown:
+            return _("Unknown");
+    }
+    RAFT_CHECK(false);
+}
+
+bool IsNonVoter(const raft::sim::Cluster& cluster, const raft::sim::Server& server) {
+    const DisplayRole role = RoleOf(server);
+    if (role != DisplayRole::kFollower) return role == DisplayRole::kLearner;
+    return cluster.Knows(Knowledge::kInternals) &&
+           !server.node().configuration().IsVoter(server.id()) &&
+           !raft::sim::CommittedMembers(cluster).IsVoter(server.id());
+}
+
+std::string ServerTitle(const View& view, const raft::sim::Server& server) {
+    const raft::sim::Cluster& cluster = view.cluster;
+    const DisplayRole role = DisplayRoleOf(server);
+    if (role != DisplayRole::kFollower || !IsNonVoter(cluster, server))
+        return RoleTitle(role, view.translator);
+    // The entry that adds a learner can be committed before that server has it.
+    if (raft::sim::CommittedMembers(cluster).IsLearner(server.id()))
+        return RoleTitle(DisplayRole::kLearner, view.translator);
+    const auto leader = cluster.leader();
+    const bool is_joining =
+        leader && cluster.server(*leader).node().configuration().IsMember(server.id());
+    return view.Say(is_joining ? _("Joining") : _("Non-member"));
+}
+
+std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster) {
+    const raft::sim::Network& network = cluster.network();
+    if (network.cut_links().empty()) return {};
+    const std::size_t count = cluster.servers().size();
+    // Start with singletons, and merge two partitions under the lower id unless their link is cut
+    // in both directions.
+    std::vector<std::size_t> side_of(count);
+    std::iota(side_of.begin(), side_of.end(), std::size_t{0});
+    for (std::size_t a = 0; a < count; ++a) {
+        for (std::size_t b = a + 1; b < count; ++b) {
+            const bool is_cut_both_ways =
+                network.IsCut(NodeAt(a), NodeAt(b)) && network.IsCut(NodeAt(b), NodeAt(a));
+            if (is_cut_both_ways || side_of[a] == side_of[b]) continue;
+            const auto [low, high] = std::minmax(side_of[a], side_of[b]);
+            std::replace(side_of.begin(), side_of.end(), std::size_t{high}, std::size_t{low});
+        }
+    }
+    const bool is_connected =
+        std::all_of(side_of.begin(), side_of.end(), [](std::size_t p) { return p == 0; });
+    return is_connected ? std::vector<std::size_t>{} : side_of;
+}
+
+bool SidesInterleave(const std::vector<std::size_t>& sides) {
+    return !std::ranges::is_sorted(sides);
+}
+
+std::string SideLetter(const std::vector<std::size_t>& sides, Slot slot) {
+    constexpr std::size_t kLetterCount = 26;
+    std::size_t rank = 0;
+    for (Slot other = 0; other < sides[slot]; ++other) rank += sides[other] == other ? 1U : 0U;
+    return std::string(rank / kLetterCount + 1, static_cast<char>('A' + rank % kLetterCount));
+}
+
+bool Reaches(const raft::sim::Cluster& cluster, raft::NodeId from, raft::NodeId to) {
+    const bool is_running =
+        cluster.Has(to) && cluster.server(to).up() && !cluster.server(to).paused();
+    return is_running && !cluster.network().IsCut(from, to) && !cluster.network().IsCut(to, from);
+}
+
+bool ReachesMajority(const raft::sim::Cluster& cluster, const raft::sim::Server& leader) {
+    const auto reaches = [&](raft::NodeId id) {
+        return Reaches(cluster, leader.id(), id) ? raft::VoteResponse::kYes
+                                                 : raft::VoteResponse::kNo;
+    };
+    return raft::TallyVotes(leader.node().configuration(), reaches) == raft::Tally::kWon;
+}
+
+std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,
+                                const raft::sim::Server& server) {
+    const std::optional<Micros> left_at_last_tick = server.node().LeaseLeft();
+    if (!server.up() || !left_at_last_tick) return std::nullopt;
+    // The node's clock advances only when it gets an input.
+    const Micros time_left = *left_at_last_tick - server.TimeSinceLastTick(cluster.now());
+    return time_left > 0 ? std::optional(time_left) : std::nullopt;
+}
+
+std::string TermNumber(const View& view, raft::Term term) {
+    return term == 0 && !view.cluster.Knows(Knowledge::kInternals) ? "?" : std::to_string(term);
+}
+
+bool DrawNotRecorded(const View& view, const Rect& area, Knowledge needed) {
+    if (view.cluster.Knows(needed)) return false;
+    const MsgId explanation = _("The imported trace does not contain the data for this view.");
+    if (view.figure_panel != nullptr) view.figure_panel->fit_error = explanation;
+    const Theme& theme = view.theme;
+    const Rect bounds = area.Inset(theme.spacing.large);
+    BeginPanel("###not-recorded", area, theme.panel_fill);
+    DrawWrappedText(view, bounds.min, view.Say(explanation), FontKind::kRegular,
+                    theme.font_size.body, theme.text_muted, bounds.width());
+    EndPanel();
+    return true;
+}
+
+std::string RoleTitle(DisplayRole role, const Translator& translator) {
+    return translator.Say(TitleOf(role));
+}
+
+MsgId StatusTitle(raft::sim::RequestStatus status) {
+    switch (status) {
+        case raft::sim::RequestStatus::kWaiting:
+            return MsgId();
+        case raft::sim::RequestStatus::kDone:
+            return _("acknowledged");
+        case raft::sim::RequestStatus::kRefused:
+            return _("rejected");
+        case raft::sim::RequestStatus::kLost:
+            return _("overwritten", "a request's log entry");
+        case raft::sim::RequestStatus::kFailed:
+            return _("outcome unknown");
+        case raft::sim::RequestStatus::kExpired:
+            return _("session expired");
+        case raft::sim::RequestStatus::kSuperseded:
+            return _("superseded");
+    }
+    RAFT_CHECK(false);
+}
+
+raft::VoteResponse AnswerOf(const raft::Node& server, raft::NodeId id) {
+    if (const auto* leader = server.leading()) {
+        const raft::Index last_index = server.log().last_index();
+        const raft::Progress* const progress = leader->ProgressOf(id);
+        const bool has_last_entry =
+            id == server.id() ? server.saved_index() >= last_index
+                              : progress != nullptr && progress->match_index >= last_index;
+        return has_last_entry ? raft::VoteResponse::kYes : raft::VoteResponse::kNone;
+    }
+    // A candidate has voted for itself at once, although it counts that vote only when it is
+    // durable.
+    if (const auto* votes = server.candidate_votes())
+        return id == server.id() ? raft::VoteResponse::kYes : votes->ResponseOf(id);
+    return server.pre_candidate_votes() != nullptr ? server.pre_candidate_votes()->ResponseOf(id)
+                                                   : raft::VoteResponse::kNone;
+}
+
+bool IsRoutine(const raft::Message& message) {
+    const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
+    if (reply != nullptr) return reply->success && reply->match_index == reply->prev_log_index;
+    return raft::IsHeartbeat(message);
+}
+
+const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster, const Target& target) {
+    if (target.kind != TargetKind::kServer) return nullptr;
+    if (target.id >= cluster.servers().size()) return nullptr;
+    return &cluster.servers()[target.id];
+}
+
+const raft::sim::ClientMessage* ClientMessageAt(const raft::sim::Cluster& cluster,
+                                                const Target& target) {
+    if (target.kind != TargetKind::kMessage) return nullptr;
+    const raft::sim::Clients& clients = cluster.simulation().clients;
+    const auto slots = clients.Select({.id = target.id});
+    return slots.empty() ? nullptr : &clients.message(slots.front());
+}
+
+std::string ClientMessageTitle(const raft::sim::ClientHop& hop) {
+    return std::string(raft::sim::kClientMessageNames[static_cast<std::size_t>(hop.type)]) + " " +
+           raft::sim::PrintEnd(hop.from, hop.client) + " → " +
+           raft::sim::PrintEnd(hop.to, hop.client);
+}
+
+const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
+                                           const Target& target) {
+    if (target.kind != TargetKind::kMessage) return nullptr;
+    return cluster.network().Find(target.id);
+}
+
+std::string Abbreviated(std::string text) {
+    constexpr std::size_t kBytesMax = 18;
+    if (text.size() <= kBytesMax) return text;
+    std::size_t end = kBytesMax - 1;
+    while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
+    return text.substr(0, end) + "…";
+}
+
+std::string StateMachineText(const raft::StateMachine& machine) {
+    constexpr std::size_t kLengthMax = 14;
+    std::string text;
+    for (const auto& [key, value] : machine.values()) {
+        const std::string item = Abbreviated(key + "=" + value);
+        if (!text.empty() && text.size() + item.size() >= kLengthMax) return text + " …";
+        text += (text.empty() ? "" : " ") + item;
+    }
+    return text;
+}
+
+std::string StateMachineText(const View& view, const raft::sim::Server& server) {
+    if (!server.up()) return view.translator.Say(_("lost", "a crashed server's state machine"));
+    const std::string values = StateMachineText(server.state_machine());
+    return values.empty() ? view.translator.Say(_("empty")) : values;
+}
+
+std::string RequestText(const View& view, const raft::sim::Request& request) {
+    if (!view.InLesson() || view.OnSlide()) return request.command();
+    if (request.read_mode)
+        return view.translator.Say(_("read {key}"), {{"key", raft::sim::PrintValue(request.key)}});
+    const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
+    if (command == nullptr || command->operation.kind != raft::Operation::Kind::kPut)
+        return request.command();
+    return view.translator.Say(_("write {entry}"),
+                               {{"entry", raft::sim::PrintEntryContent(command->operation)}});
+}
+
+std::string SerialSuffix(const View& view, std::uint64_t serial) {
+    const bool is_shown = serial > 0 && view.Shows(raft::sim::ScreenPart::kSessions);
+    return is_shown ? " #" + std::to_string(serial) : "";
+}
+
+EntryCell CellOf(const View& view, const raft::Entry& entry) {
+    const std::uint64_t serial = entry.command() != nullptr ? entry.command()->serial : 0;
+    const bool is_bare = entry.is_noop() && view.Shows(raft::sim::ScreenPart::kTerms) &&
+                         std::ranges::binary_search(SettingsOf(view).bare_terms, entry.term);
+    return {.term = entry.term,
+            .label = is_bare ? "" : Label(entry, view.translator) + SerialSuffix(view, serial),
+            .short_label = is_bare ? "" : KindLabel(entry, view.translator),
+            .is_configuration = entry.configuration() != nullptr,
+            .shows_term = view.Shows(raft::sim::ScreenPart::kTerms),
+            .has_outline = !HidesCommitment(view)};
+}
+
+EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
+    const raft::sim::Server& server = view.cluster.server(node.id());
+    EntryCell cell = CellOf(view, node.log().At(index));
+    cell.is_known_committed = index <= node.commit_index();
+    const bool is_saved = index <= node.saved_index();
+    cell.is_durable = is_saved || !ShowsDiskWrites(view);
+    cell.was_skipped = server.WhySkipped(index).has_value();
+    cell.is_damaged =
+        is_saved && std::ranges::binary_search(server.disk().damaged_indexes(), index);
+    return cell;
+}
+
+bool ShowsDiskWrites(const View& view) {
+    return view.figure_panel == nullptr || !view.figure_panel->hides_focus ||
+           view.Shows(raft::sim::ScreenPart::kDisks);
+}
+
+std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk, const Translator& translator) {
+    using enum raft::sim::DiskFault;
+    std::vector<std::string> texts;
+    if (disk.condition() == kWriteError) texts.push_back(translator.Say(_("Next write fails")));
+    if (disk.condition() == kFull) texts.push_back(translator.Say(_("Disk full")));
+    if (disk.condition() == kHung) texts.push_back(translator.Say(_("Disk hung")));
+    if (disk.has_torn_write()) texts.push_back(translator.Say(_("Torn write")));
+    if (disk.lacks_snapshot()) texts.push_back(translator.Say(_("Snapshot missing")));
+    if (!disk.damaged_indexes().empty()) {
+        texts.push_back(
+            translator.Say(_("Entry {index} damaged"),
+                           {{"index", std::to_string(disk.damaged_indexes().front())}}));
+    }
+    return texts;
+}
+
+}  // namespace render::views

@@ -1,0 +1,126 @@
+// Maps cluster state to what views display: roles, term hues, log cells and safety properties.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "render/state/view.h"
+#include "render/widgets/icons.h"
+
+namespace render::views {
+
+// A server's role as displayed: "paused" and "down" replace the Raft role.
+using DisplayRole = raft::sim::StateBand::State;
+
+// What a log cell displays for one entry.
+struct EntryCell {
+    raft::Term term = 0;
+    std::string label{};        // "x=1", or for a configuration its members: "{1–3,5}"
+    std::string short_label{};  // One word for a cell too narrow for `label`; empty for a command.
+    bool is_known_committed = false;  // This server's commitIndex has reached it.
+    bool is_durable = true;           // False until the entry is durable on this server's disk.
+    bool was_skipped = false;         // This server's state machine did not execute its command.
+    bool is_damaged = false;          // This server's disk can no longer read it.
+    bool is_configuration = false;
+    bool shows_term = true;   // False until a lesson has introduced terms.
+    bool has_outline = true;  // False if the view does not say what is committed.
+};
+
+// Returns the hue index for `Theme::Term`: `term` - 1, or `kNoTermHue` for term 0.
+[[nodiscard]] std::size_t HueOf(raft::Term term);
+// Returns the term in whose color `term` is drawn. Until a lesson has introduced terms, that is
+// always term 1.
+[[nodiscard]] raft::Term ColorTermOf(const View& view, raft::Term term);
+// Convert between server ids and slots. `SlotOf` returns `kNonServerSlot` for an id not in the
+// cluster.
+[[nodiscard]] Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id);
+[[nodiscard]] raft::NodeId NodeAt(std::uint64_t slot);
+// Returns `kDown`, `kPaused` or the server's role.
+[[nodiscard]] DisplayRole DisplayRoleOf(const raft::sim::Server& server);
+// Like `DisplayRoleOf`, but a paused server keeps its role.
+[[nodiscard]] DisplayRole RoleOf(const raft::sim::Server& server);
+// Returns the localized name, such as "Leader", "Follower" or "Crashed".
+[[nodiscard]] std::string RoleTitle(DisplayRole role, const Translator& translator);
+// Returns whether `server` follows a leader, or waits for one, without being a voter in its own
+// configuration or in the committed one.
+[[nodiscard]] bool IsNonVoter(const raft::sim::Cluster& cluster, const raft::sim::Server& server);
+// Returns the title of the server's role. A non-voter is "Joining", "Learner" or "Non-member".
+[[nodiscard]] std::string ServerTitle(const View& view, const raft::sim::Server& server);
+// Returns each slot's side of a network partition, as the lowest slot that it is connected to,
+// directly or not. Returns an empty vector if there is only one side.
+[[nodiscard]] std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster);
+// Whether the servers of a side, taken from S1 on, have a server of another side between them.
+// Lines between rows then cannot show the sides. `sides` is the result of `PartitionSidesOf`.
+[[nodiscard]] bool SidesInterleave(const std::vector<std::size_t>& sides);
+// Returns the name of the side of server `slot`: "A" for that of S1, then "B" and so on.
+[[nodiscard]] std::string SideLetter(const std::vector<std::size_t>& sides, Slot slot);
+// Whether server `to` is running, and its link with `from` works in both directions.
+[[nodiscard]] bool Reaches(const raft::sim::Cluster& cluster, raft::NodeId from, raft::NodeId to);
+// Whether `leader` can exchange messages with a majority of its configuration.
+[[nodiscard]] bool ReachesMajority(const raft::sim::Cluster& cluster,
+                                   const raft::sim::Server& leader);
+// Returns how a request ended, such as "acknowledged". Empty for `kWaiting`.
+[[nodiscard]] MsgId StatusTitle(raft::sim::RequestStatus status);
+// Returns " #7" for serial number 7, or "" if there is none or the view does not show sessions.
+[[nodiscard]] std::string SerialSuffix(const View& view, std::uint64_t serial);
+// Formats the first values of a state machine, such as "x=1 y=2 …".
+[[nodiscard]] std::string StateMachineText(const raft::StateMachine& machine);
+// The same for that of `server`, with words for an empty one and for one that a crash has erased.
+[[nodiscard]] std::string StateMachineText(const View& view, const raft::sim::Server& server);
+// Returns the command of `request`: "put x 1", or in a lesson, which says "write", "write x=1".
+[[nodiscard]] std::string RequestText(const View& view, const raft::sim::Request& request);
+// Returns whether a write in progress is marked. A figure needs the disks or the focus for that.
+[[nodiscard]] bool ShowsDiskWrites(const View& view);
+// Names each fault of `disk` in a few words, such as "Disk full". Empty if it has none.
+[[nodiscard]] std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk,
+                                                      const Translator& translator);
+// Shortens a long key or value, so that it does not widen a label.
+[[nodiscard]] std::string Abbreviated(std::string text);
+// Describes `entry` as it is anywhere, without what a particular server knows about it.
+[[nodiscard]] EntryCell CellOf(const View& view, const raft::Entry& entry);
+// Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.
+[[nodiscard]] EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index);
+// Returns how server `id` counts toward `server`'s majority: its vote if `server` is a candidate or
+// pre-candidate, or `kYes` if `server` is leader and knows that `id` stores its last entry.
+[[nodiscard]] raft::VoteResponse AnswerOf(const raft::Node& server, raft::NodeId id);
+// Returns whether `message` is a heartbeat, or a successful reply that acknowledges no new entry.
+[[nodiscard]] bool IsRoutine(const raft::Message& message);
+// Returns the server that `target` refers to, or null.
+[[nodiscard]] const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster,
+                                                const Target& target);
+// Returns the message that `target` refers to, or null if it is not in flight.
+[[nodiscard]] const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
+                                                         const Target& target);
+[[nodiscard]] const raft::sim::ClientMessage* ClientMessageAt(const raft::sim::Cluster& cluster,
+                                                              const Target& target);
+// Returns "ClientReply S1 → C1".
+[[nodiscard]] std::string ClientMessageTitle(const raft::sim::ClientHop& hop);
+
+// The statement of a safety property that is checked in every run, and its place in the Raft paper.
+struct PropertyStatement {
+    MsgId text;
+    const char* paper_sections = "";  // Sections of the paper: "§5.2".
+};
+[[nodiscard]] PropertyStatement PropertyStatementOf(raft::Property property);
+
+// How a verdict is drawn: `kGood` as a check mark, `kPlain` as unknown, and the rest as a warning.
+struct StatusLook {
+    Icon icon{};
+    Color text_color{};
+    Color fill{};
+};
+[[nodiscard]] StatusLook LookOf(const Theme& theme, Tone tone);
+
+// Returns the time remaining (> 0) on `server`'s lease at the cluster's current time, measured on
+// the server's own clock. Returns nullopt if it holds no lease or is down.
+[[nodiscard]] std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,
+                                              const raft::sim::Server& server);
+
+// Formats `term`. Returns "?" for term 0 where it means unknown.
+[[nodiscard]] std::string TermNumber(const View& view, raft::Term term);
+// If the cluster lacks what a view needs, draws an explanation in `area` and returns true.
+bool DrawNotRecorded(const View& view, const Rect& area, Knowledge needed);
+
+}  // namespace render::views

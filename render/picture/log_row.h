@@ -1,0 +1,115 @@
+// Draws one server's log as a row of cells, so that a log looks the same in every view.
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "render/picture/cluster_display.h"
+#include "render/state/view.h"
+
+namespace render::views {
+
+// The font sizes in the cell of an entry, in pixels.
+struct CellFonts {
+    float command = 0;      // 0 omits the command, as the Raft paper does.
+    float min_command = 0;  // If not 0, the size to which a long command may shrink.
+    float min_term = 0;     // The least size of the term, as far as it fits.
+};
+
+// Draws an entry, in a log or in a message: its term, and below it its command. In a low cell, the
+// command follows the term. A command that does not fit is replaced by its kind, or omitted.
+// Returns whether the command was drawn.
+bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
+               const CellFonts& fonts);
+
+// What the block of a snapshot shows.
+struct SnapshotBlock {
+    raft::EntryId last_included{};
+    std::string name{};    // "snapshot", or the word for a part of one.
+    std::string values{};  // The contents of the state machine; may be empty.
+};
+
+// Draws a snapshot, in a log or in a message, as a gray block. Its right end, `cell_width` wide,
+// shows lastIncludedTerm and lastIncludedIndex as a cell would; 0 if that end is out of view. The
+// rest has the name at `font_size`, or a disk if that does not fit.
+void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
+                  float cell_width, const CellFonts& fonts, float font_size);
+
+// The position, cell size and visible index range of one log row. Lengths are in pixels.
+struct LogRowLayout {
+    Vec2 top_left{};              // Top left of the first column.
+    raft::Index first_index = 1;  // The log index of that column.
+    raft::Index column_count = 1;
+    float column_pitch = 0;  // Distance between columns.
+    float row_pitch = 0;     // Distance between rows.
+    float cell_height = 0;   // Height of a cell.
+    CellFonts fonts{};
+    // While commitIndex is animated: its old value, and the progress in [0, 1].
+    raft::Index previous_commit_index = 0;
+    float commit_animation_progress = 1;
+    // While entries arrive: the first of them, and the progress in [0, 1].
+    raft::Index first_arriving_index = 0;
+    float arrival_progress = 1;
+};
+
+// One server's row among the logs.
+struct PlacedLog {
+    const raft::sim::Server* server = nullptr;
+    LogRowLayout row_layout{};
+};
+
+// Draws what `node` knows of its log. An entry shows its term and its command. It is dashed until
+// this server's commitIndex, a bar, reaches it, and pale until it is on this server's disk. A
+// configuration entry has cut corners, and a snapshot is one gray block. What the disk has lost is
+// crossed out. Returns how many commands were shortened or omitted for lack of space.
+std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+                    const LogRowLayout& layout);
+// The same, but the block of a snapshot begins at x = `snapshot_left`, to cover folded entries too.
+std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+                    const LogRowLayout& layout, float snapshot_left);
+
+// Summarizes the entries of `node` before index `end` in `box`, as at most `max_blocks` blocks such
+// as "term 2 ×6". The first block combines the terms for which there is no room.
+// REQUIRES: the terms of the log do not decrease.
+void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node, raft::Index end,
+                       std::size_t max_blocks, const Rect& box, float font_size);
+// Draws the indexes of `row` up to `last` in `strip`, with the top of the band of committed
+// columns. `fold_xs` are the left and right edges of the folded entries, or twice the x at which
+// the columns begin. The band is named left of them if `strip` has room.
+void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, raft::Index last,
+                   const Rect& strip, std::pair<float, float> fold_xs, float font_size);
+// Draws the rest of that band behind `logs`, from the top left `corner`. It leaves out the entries
+// of a log that differ from the committed ones.
+void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedLog> logs,
+                       Vec2 corner);
+// Draws the header, the band and the logs of all servers, the first of them at `row`. The space for
+// their names begins at x = `left`.
+void DrawAllLogs(const View& view, Canvas& canvas, LogRowLayout row, float left, float font_size);
+
+// Draws a part of the band of committed columns: a tint, and a line at its right end.
+void DrawBandPart(Canvas& canvas, const Theme& theme, const Rect& part);
+// Returns whether a lesson or a slide has a configuration entry in the columns `first` to `last`.
+[[nodiscard]] bool TeachesConfigurations(const View& view, raft::Index first, raft::Index last);
+// Returns whether the example starts with logs that need more width than the cluster picture.
+[[nodiscard]] bool HasLongLogs(const View& view);
+// Returns whether entries are drawn without an outline, so that they do not say what is committed.
+// A question may ask exactly that, and a figure may omit it.
+[[nodiscard]] bool HidesCommitment(const View& view);
+// Returns whether `node` has an entry at `index` that is drawn with a dashed outline.
+[[nodiscard]] bool IsDashed(const View& view, const raft::Node& node, raft::Index index);
+// Sets the font size of the commands to what the cells and their terms leave room for.
+void FitCommands(LogRowLayout& layout, float min_font_size);
+// Sets the column pitch and the font size so that the columns fill the width `available_width`, up
+// to a limit.
+void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme);
+// Return the x of the left edge of the column for `index`, and the cell in it. `index` may be
+// outside the row.
+[[nodiscard]] float ColumnLeftX(const LogRowLayout& layout, raft::Index index);
+[[nodiscard]] Rect CellRect(const Theme& theme, const LogRowLayout& layout, raft::Index index);
+
+// Returns the values in the node's snapshot if the view shows state machines, and otherwise "".
+[[nodiscard]] std::string SnapshotValues(const View& view, const raft::Node& node);
+
+}  // namespace render::views

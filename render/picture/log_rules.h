@@ -1,0 +1,68 @@
+// Shows Raft's rules in the logs view: the consistency check and the deletion of a conflicting
+// suffix (§5.3), the up-to-date comparison (§5.4.1), votedFor and a leader's acknowledgements.
+//
+// Verdicts are copied from the event in focus. No rule is evaluated here.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <string>
+
+#include "raft/protocol/log.h"
+#include "render/picture/log_row.h"
+#include "render/picture/symbols.h"
+
+namespace render::views {
+
+// A comparison between an entry that a request names and the receiver's log. Index 0 is the start
+// of a log.
+struct LogComparison {
+    MarkShape shape = MarkShape::kCircle;  // A circle for AppendEntries, a square for a vote.
+    // `kNone` if a bug skipped the check.
+    raft::VoteResponse check_result = raft::VoteResponse::kNone;
+    raft::NodeId sender{};
+    // nullopt if its log does not have the entry now.
+    std::optional<raft::Index> sender_log_index{};
+    raft::NodeId receiver{};
+    raft::Index receiver_log_index = 0;  // Beyond the end of a log that is too short.
+    // The range that the receiver then deleted, or 0 and 0, and its log before that if known.
+    raft::Index first_deleted_index = 0;
+    raft::Index last_deleted_index = 0;
+    std::optional<raft::Log> log_before_deletion{};
+    std::string rule_name{};        // "Consistency check"
+    std::string compared_values{};  // "prevLogIndex 4, prevLogTerm 3"; may be empty.
+    std::string outcome_text{};     // "S2's entry 4 has term 2"
+
+    // The highest index that it draws in the receiver's row.
+    [[nodiscard]] raft::Index LastIndex() const {
+        return std::max(receiver_log_index, last_deleted_index);
+    }
+};
+
+// Returns the comparison that the input in focus caused. Returns nullopt if there is none, if the
+// receiver's log no longer shows it, or if it could give away an answer.
+[[nodiscard]] std::optional<LogComparison> ComparisonInFocus(const View& view);
+
+// Outlines the two entries in `logs`, joins them with a line that carries the verdict, and draws
+// the deleted entries crossed out. Entries that the line crosses fade into `background`. `gap` is
+// the free height above a row, and `index_zero_width` the width of the slot for index 0.
+void DrawComparison(const View& view, Canvas& canvas, const LogComparison& comparison,
+                    std::span<const PlacedLog> logs, float gap, float index_zero_width,
+                    Color background);
+// Describes `comparison` on one line at font size `font_size`, from `start` to at most x = `right`.
+void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& comparison,
+                        Vec2 start, float right, float font_size);
+
+// Returns whether `server` has a note to draw after its log: as a leader the acknowledgements of
+// its last entry, until that is committed, or else votedFor while an election in its term is open.
+[[nodiscard]] bool HasLogNote(const View& view, const raft::sim::Server& server);
+// Returns that note in words. REQUIRES: `HasLogNote`.
+[[nodiscard]] std::string LogNoteText(const View& view, const raft::sim::Server& server);
+// Returns the width that any note in this cluster needs at font size `font_size`.
+[[nodiscard]] float LogNoteWidth(const View& view, Canvas& canvas, float font_size);
+// Draws that note at the left of `box`, unless it does not fit. REQUIRES: `HasLogNote`.
+void DrawLogNote(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& box,
+                 float font_size);
+
+}  // namespace render::views

@@ -1,0 +1,156 @@
+// Reads the phase of a membership change from the cluster, and draws the areas behind the servers.
+#include "render/picture/ring_areas.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "raft/sim/cluster/goal.h"
+#include "render/picture/annotations.h"
+#include "render/picture/cluster_display.h"
+#include "render/picture/log_row.h"
+#include "render/picture/symbols.h"
+
+namespace render::views {
+
+namespace {
+
+const raft::Node& LeaderOrMostUpToDate(const raft::sim::Cluster& cluster) {
+    if (const auto leader = cluster.leader()) return cluster.server(*leader).node();
+    const auto rank = [](const raft::sim::Server& server) {
+        const raft::EntryId last = server.node().log().last();
+        return std::tuple(last.term, last.index, server.up());
+    };
+    return std::ranges::max_element(cluster.servers(), {}, rank)->node();
+}
+
+// Returns the configuration that `node` will use next, or null if it knows of none.
+const raft::Configuration* PlannedConfiguration(const raft::Node& node) {
+    const raft::Leader* const leader = node.leading();
+    if (leader != nullptr && leader->pending_change)
+        return &leader->pending_change->target_configuration();
+    if (node.latest_configuration_index() == node.configuration_index()) return nullptr;
+    return node.log().At(node.latest_configuration_index()).configuration();
+}
+
+// Returns the configuration before that of `node`, or null if it is not known.
+const raft::Configuration* PreviousConfiguration(const raft::Node& node) {
+    constexpr raft::Index kScannedMax = 2'000;  // The search runs in every frame.
+    const raft::Log& log = node.log();
+    const raft::Index latest = node.configuration_index();
+    if (latest <= log.base().index) return nullptr;
+    for (raft::Index index = latest - 1; index > log.base().index; --index) {
+        if (const auto* const configuration = log.At(index).configuration()) return configuration;
+        if (latest - index == kScannedMax) return nullptr;
+    }
+    return node.snapshot() ? node.snapshot()->configuration.get() : &node.initial_configuration();
+}
+
+// Draws the outlines of one area. A transparent `fill` or a `stroke` without width is left out.
+void DrawArea(const View& view, Canvas& canvas, const std::vector<Outline>& outlines, Color fill,
+              const Stroke& stroke) {
+    for (Outline outline : outlines) {
+        if (fill.a > 0) canvas.Polygon(outline, fill);
+        outline.push_back(outline.front());
+        if (stroke.width > 0) canvas.Polyline(outline, stroke);
+        for (FigurePanel* const panel : {view.figure_panel, view.annotation_panel}) {
+            if (panel != nullptr) panel->background_rects.push_back(BoundsOf(outline));
+        }
+    }
+}
+
+}  // namespace
+
+bool ShowsMajorities(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    return narration.state != Narration::State::kQuestion && !narration.is_open_question &&
+           narration.kind != RunKind::kExercise && view.cluster.Knows(Knowledge::kInternals);
+}
+
+bool ShowsAreas(const View& view) {
+    const auto is_group = [](const raft::sim::Annotation* annotation) {
+        return annotation->kind == raft::sim::Annotation::Kind::kGroup;
+    };
+    return SettingsOf(view).hidden_servers.empty() &&
+           std::ranges::none_of(view.app_state.annotations, is_group) &&
+           (view.figure_panel == nullptr ||
+            std::ranges::none_of(view.figure_panel->annotations, is_group));
+}
+
+std::vector<VoterSet> VoterSetsOf(const View& view) {
+    using enum VoterSet::State;
+    const raft::sim::Cluster& cluster = view.cluster;
+    // After a violation, two sides may each have committed a different configuration.
+    if (!ShowsMajorities(view) || !ShowsAreas(view) || !cluster.violations().empty()) return {};
+    const raft::Node& node = LeaderOrMostUpToDate(cluster);
+    const raft::Configuration& current = node.configuration();
+    const raft::Index index = node.configuration_index();
+    const VoterSet::State state =
+        cluster.IsCommitted(node.log(), index) ? kCommitted : kUncommitted;
+    if (current.joint())
+        return {{false, state, current.outgoing_voters}, {true, state, current.voters}};
+    const raft::Configuration* const planned = PlannedConfiguration(node);
+    if (planned != nullptr && planned->voters != current.voters)
+        return {{false, kCommitted, current.voters}, {true, kNotInEffect, planned->voters}};
+    if (cluster.IsCommitted(node.log(), index + 1)) return {};
+    const raft::Configuration* const previous =
+        state == kCommitted ? PreviousConfiguration(node) : &raft::sim::CommittedMembers(cluster);
+    if (previous == nullptr) return {};
+    const auto& old_voters = previous->joint() ? previous->outgoing_voters : previous->voters;
+    if (old_voters.empty() || old_voters == current.voters) return {};
+    if (state == kCommitted) return {{true, state, current.voters}};
+    return {{false, kNotInEffect, old_voters}, {true, state, current.voters}};
+}
+
+std::string VoterSetName(const View& view, const VoterSet& set) {
+    return view.Say(set.is_new ? _("C_new") : _("C_old"));
+}
+
+std::vector<std::string> VoterSetDescription(const View& view, const VoterSet& set) {
+    using enum VoterSet::State;
+    const MsgId state_text =
+        set.state == kNotInEffect
+            ? (set.is_new
+                   ? _("Its majority is not needed yet.")
+                   : _("A server that has the entry for C_new no longer needs this majority."))
+        : set.state == kUncommitted && !HidesCommitment(view)
+            ? _("Its majority is needed, although the configuration entry is not committed yet.")
+            : _("Its majority is needed.");
+    return {view.translator.Say(_("{source}: {sentence}"),
+                                {{"source", VoterSetName(view, set)},
+                                 {"sentence", view.translator.Servers(set.voters)}}),
+            view.Say(state_text)};
+}
+
+Color VoterSetColor(const Theme& theme, const VoterSet& set) {
+    return set.is_new ? theme.quorum_new : theme.quorum_old;
+}
+
+void DrawAreas(const View& view, Canvas& canvas, const RingLayout& ring, const RingSpec& spec,
+               const std::vector<VoterSet>& sets) {
+    const Theme& theme = view.theme;
+    for (std::size_t i = 0; i < sets.size(); ++i) {
+        NoteShown(view, LegendMark::kVoterSet);
+        const Color color = VoterSetColor(theme, sets[i]);
+        const float width = theme.normal_stroke * 1.4F;
+        if (sets[i].state == VoterSet::State::kNotInEffect) {
+            DrawArea(view, canvas, ring.areas[i], color.WithAlpha(0),
+                     {color, width, width, 2 * width});
+            continue;
+        }
+        const bool is_dashed =
+            sets[i].state == VoterSet::State::kUncommitted && !HidesCommitment(view);
+        DrawArea(view, canvas, ring.areas[i], color.WithAlpha(0.13F),
+                 {color, width, is_dashed ? 5 * width : 0, 2.5F * width});
+    }
+    for (Slot side = 0; sets.empty() && side < ring.areas.size(); ++side) {
+        const bool has_majority = std::ranges::any_of(spec.labels, [&](const LabelSpec& label) {
+            return label.kind == LabelSpec::Kind::kHeading && label.server_slot == side &&
+                   !label.is_optional;
+        });
+        DrawArea(view, canvas, ring.areas[side],
+                 has_majority ? theme.panel_fill : theme.text.WithAlpha(0.06F),
+                 {theme.border, has_majority ? theme.thin_stroke : 0});
+    }
+}
+
+}  // namespace render::views

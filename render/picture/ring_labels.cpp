@@ -1,0 +1,926 @@
+// Words, measures and draws the text of the cluster picture.
+#include "render/picture/ring_labels.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+#include <utility>
+#include <variant>
+
+#include "raft/base/text.h"
+#include "raft/sim/cluster/goal.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/script/script.h"
+#include "render/course/lesson.h"
+#include "render/picture/annotations.h"
+#include "render/picture/cluster_display.h"
+#include "render/picture/log_row.h"
+#include "render/picture/shapes.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+using Line = RingLabel::Line;
+using raft::sim::ScreenPart;
+using raft::sim::Server;
+
+// ---- Measuring and drawing; all distances are multiples of the font size ----
+
+constexpr Vec2 kCardPadding{0.5F, 0.25F};
+constexpr float kLabelLineHeight = 1.08F;
+constexpr float kLabelGaugeHeight = 0.45F;
+constexpr float kColumnGap = 0.55F;
+
+TextStyle LabelStyle(bool is_bold, float font_size, Color color = {}, Align align = Align::kLeft) {
+    return {color, font_size, is_bold ? FontKind::kSemiBold : FontKind::kRegular, align};
+}
+
+// More voters get smaller marks, so that a row stays within `kCaptionReservedSize`.
+float MarkSizeOf(const QuorumTally& tally, float font_size) {
+    std::size_t voters = 1;
+    for (const QuorumTally::Row& row : tally.rows) voters = std::max(voters, row.voter_count);
+    return font_size * Clamp(5.2F / static_cast<float>(voters), 0.62F, 1.0F);
+}
+
+// The extent of a label's content, in pixels.
+struct LabelMetrics {
+    Vec2 size{};
+    std::vector<float> column_widths{};  // The widths of the table's cells.
+};
+
+LabelMetrics MeasureLabel(const View& view, Canvas& canvas, const RingLabel& label,
+                          float font_size) {
+    LabelMetrics metrics;
+    float table_width = 0;  // The width of the table's first column.
+    for (const Line& line : label.lines) {
+        Vec2 size{canvas.MeasureText(line.text, LabelStyle(line.is_bold, font_size)).x,
+                  kLabelLineHeight * font_size};
+        if (line.tally)
+            size = TallySize(view, canvas, *line.tally, MarkSizeOf(*line.tally, font_size));
+        // A gauge has a fixed width, so that it does not jitter as its number counts down.
+        if (line.gauge_fraction)
+            size = {std::max(size.x, 6 * font_size), size.y + kLabelGaugeHeight * font_size};
+        if (!line.cells.empty()) table_width = std::max(table_width, size.x);
+        metrics.column_widths.resize(std::max(metrics.column_widths.size(), line.cells.size()));
+        for (std::size_t i = 0; i < line.cells.size(); ++i) {
+            const Line::Cell& cell = line.cells[i];
+            const float width =
+                canvas.MeasureText(cell.text, LabelStyle(cell.is_bold, font_size)).x;
+            metrics.column_widths[i] =
+                std::max(metrics.column_widths[i], width + kColumnGap * font_size);
+        }
+        metrics.size = {std::max(metrics.size.x, size.x), metrics.size.y + size.y};
+    }
+    for (const float column : metrics.column_widths) table_width += column;
+    metrics.size.x = std::max(metrics.size.x, table_width);
+    if (label.border.width > 0) metrics.size = metrics.size + kCardPadding * (2 * font_size);
+    return metrics;
+}
+
+// Draws `line` at the top of `bounds`, and returns its height.
+float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const LabelMetrics& metrics,
+                    float font_size, const Rect& bounds) {
+    if (line.tally) {
+        const float mark_size = MarkSizeOf(*line.tally, font_size);
+        const Vec2 size = TallySize(view, canvas, *line.tally, mark_size);
+        DrawTally(view, canvas, *line.tally, {bounds.center().x - size.x / 2, bounds.min.y},
+                  mark_size);
+        return size.y;
+    }
+    const float y = bounds.min.y + kLabelLineHeight * font_size / 2;
+    const bool is_table_row = !line.cells.empty();
+    DrawWithSubscripts(canvas, {is_table_row ? bounds.min.x : bounds.center().x, y}, line.text,
+                       LabelStyle(line.is_bold, font_size, line.color,
+                                  is_table_row ? Align::kLeft : Align::kCenter));
+    float right = bounds.max.x;
+    for (const float column : metrics.column_widths) right -= column;
+    for (std::size_t i = 0; i < line.cells.size(); ++i) {
+        const Line::Cell& cell = line.cells[i];
+        right += metrics.column_widths[i];
+        canvas.Text({right, y}, cell.text,
+                    LabelStyle(cell.is_bold, font_size, cell.color, Align::kRight));
+    }
+    if (!line.gauge_fraction) return kLabelLineHeight * font_size;
+    const float top = bounds.min.y + kLabelLineHeight * font_size;
+    Rect bar{{bounds.min.x, top}, {bounds.max.x, top + kLabelGaugeHeight * font_size * 0.7F}};
+    FramedRect(canvas, bar, 0, view.theme.track_fill,
+               {view.theme.link_color, view.theme.thin_stroke});
+    bar.max.x = bar.min.x + bar.width() * *line.gauge_fraction;
+    if (*line.gauge_fraction > 0) canvas.FillRect(bar, 0, view.theme.success);
+    return (kLabelLineHeight + kLabelGaugeHeight) * font_size;
+}
+
+// ---- A server's caption: its votes, its lease and its clock ----
+
+// Adds a tally of the servers' answers. Its tooltip is `title`, and who has given which answer.
+void AddTally(const View& view, const raft::Node& node, MarkShape shape, std::string title,
+              const std::function<raft::VoteResponse(raft::NodeId)>& answer_of, RingLabel& label) {
+    label.lines.push_back({.tally = CountAnswers(shape, node.configuration(), answer_of)});
+    label.tooltip_lines = {std::move(title)};
+    for (const raft::VoteResponse answer : {raft::VoteResponse::kYes, raft::VoteResponse::kNo}) {
+        std::vector<raft::NodeId> servers = node.configuration().Members();
+        std::erase_if(servers, [&](raft::NodeId id) {
+            return !node.configuration().IsVoter(id) || answer_of(id) != answer;
+        });
+        if (servers.empty()) continue;
+        const MsgId text = shape == MarkShape::kCircle          ? _("known copies: {servers}")
+                           : answer == raft::VoteResponse::kYes ? _("granted: {servers}")
+                                                                : _("denied: {servers}");
+        label.tooltip_lines.push_back(
+            view.translator.Say(text, {{"servers", view.translator.Servers(servers)}}));
+    }
+}
+
+// The logs and the Members view count the same acknowledgements, and one tally is enough.
+bool HasTallyElsewhere(const View& view) {
+    if (view.figure_panel != nullptr) return view.figure_panel->tally_shown_elsewhere;
+    if (view.InLesson()) return view.Shows(ScreenPart::kLogs);
+    return Shows(view.ui, ViewById("logs")) || Shows(view.ui, ViewById("members"));
+}
+
+// Shows the acknowledgements of an uncommitted entry, or else the votes of a new leader.
+void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) {
+    const raft::Log& log = node.log();
+    const raft::Index last_index = log.last_index();
+    const bool last_is_own_term = log.last().term == node.current_term();
+    const bool only_noop =
+        !last_is_own_term || (last_index >= log.first_index() && log.At(last_index).is_noop());
+    const bool uncommitted =
+        last_index > node.commit_index() && !view.cluster.IsCommitted(log, last_index);
+    if (uncommitted && !only_noop && view.Shows(ScreenPart::kCommit) && !HasTallyElsewhere(view)) {
+        const Placeholders index_values{{"index", std::to_string(last_index)}};
+        label.lines.push_back(
+            {view.translator.Say(_("entry {index}"), index_values), view.theme.text_muted, true});
+        return AddTally(
+            view, node, MarkShape::kCircle,
+            view.translator.Say(_("Acknowledgements of entry {index}"), index_values),
+            [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
+    }
+    const std::vector<raft::NodeId>& votes = node.leading()->elected_by;
+    const bool is_settled =
+        last_is_own_term && node.commit_index() == last_index && !view.InLesson();
+    // Beside a leader that has lost its majority, the old votes would look like a present one.
+    const bool reaches_majority = ReachesMajority(view.cluster, view.cluster.server(node.id()));
+    if (!only_noop || is_settled || !reaches_majority || votes.size() < 2) return;
+    const auto answer_of = [&](raft::NodeId id) {
+        return std::ranges::count(votes, id) > 0 ? raft::VoteResponse::kYes
+                                                 : raft::VoteResponse::kNone;
+    };
+    AddTally(view, node, MarkShape::kSquare, view.translator.Say(_("Votes")), answer_of, label);
+}
+
+void AddVoteLines(const View& view, const raft::Node& node, RingLabel& label) {
+    if (node.leading() != nullptr) return AddLeaderLines(view, node, label);
+    if (node.role() != raft::Role::kFollower) {
+        const bool is_candidate = node.candidate_votes() != nullptr;
+        return AddTally(
+            view, node, is_candidate ? MarkShape::kSquare : MarkShape::kDashedSquare,
+            view.translator.Say(is_candidate ? _("Votes") : _("Pre-votes")),
+            [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
+    }
+    // A vote matters while the election of its term is undecided.
+    const auto term_has = [&](DisplayRole role) {
+        return std::ranges::any_of(view.cluster.servers(), [&](const Server& other) {
+            return RoleOf(other) == role && other.node().current_term() == node.current_term();
+        });
+    };
+    if (!node.voted_for() || !term_has(DisplayRole::kCandidate) || term_has(DisplayRole::kLeader))
+        return;
+    label.spec.is_optional = true;
+    label.lines.push_back(
+        {view.translator.Say(_("voted for {server}"),
+                             {{"server", view.translator.Server(*node.voted_for())}}),
+         view.theme.text_muted, true});
+}
+
+void AddLeaseLine(const View& view, const Server& server, RingLabel& label) {
+    const raft::NodeOptions& options = server.node().options();
+    const bool is_leader = server.node().leading() != nullptr;
+    const Micros time_left = LeaseLeft(view.cluster, server).value_or(0);
+    if (time_left == 0 && !(is_leader && options.HasLeases())) return;
+    const Micros lease_duration =
+        std::max({is_leader ? options.election_timeout_min : options.follower_lease_duration,
+                  time_left, Micros{1}});
+    label.lines.push_back(
+        {.text = time_left == 0 ? view.translator.Say(_("No lease"))
+                                : view.translator.Say(_("Lease: {length}"),
+                                                      {{"length", DurationText(time_left)}}),
+         .color = view.theme.text,
+         .gauge_fraction = static_cast<float>(time_left) / static_cast<float>(lease_duration)});
+}
+
+void AddDiskFaultLines(const View& view, const Server& server, RingLabel& label) {
+    for (std::string& fault : DiskFaultTexts(server.disk(), view.translator))
+        label.lines.push_back({std::move(fault), view.theme.alarm, true});
+}
+
+RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_member) {
+    const Theme& theme = view.theme;
+    const Slot slot = SlotOf(view.cluster, server.id());
+    RingLabel label{{LabelSpec::Kind::kCaption, slot, slot}};
+    if (view.app_state.narration.played_server == server.id())
+        label.lines.push_back({view.translator.Say(_("You", "the server that the student plays")),
+                               theme.accent, true});
+    // A server that has never been a member has no log. It says so in its disc, as does a follower
+    // that knows of its removal.
+    const raft::Node& node = server.node();
+    if (is_non_member && ServerTitle(view, server) != view.Say(_("Non-member")) &&
+        (node.log().last_index() > 0 || node.configuration().IsMember(server.id())))
+        label.lines.push_back({view.translator.Say(_("Not a member")), theme.alarm, true});
+    if (const auto names = view.cluster.real_names(); !names.empty()) {
+        const std::string& name = names[slot];
+        // A figure has the name in the disc, where a long one is hard to read.
+        const bool legible = name.size() <= 10 && name == view.translator.Server(server.id());
+        if (!name.empty() && !legible) label.lines.push_back({name, theme.text});
+        if (const auto last_applied = view.cluster.ReportedLastApplied(server.id()))
+            label.lines.push_back({"lastApplied " + std::to_string(*last_applied), theme.text});
+    }
+    if (server.up() && view.Shows(ScreenPart::kVotes)) AddVoteLines(view, node, label);
+    // A lease matters only to client reads.
+    if (server.up() && view.Shows(ScreenPart::kClients) && view.Shows(ScreenPart::kLeases))
+        AddLeaseLine(view, server, label);
+    if (const auto bytes = node.snapshot_bytes_stored();
+        bytes && server.up() && view.Shows(ScreenPart::kValues)) {
+        label.lines.push_back({view.translator.Say(_("Partial snapshot: {size} B"),
+                                                   {{"size", std::to_string(*bytes)}}),
+                               theme.text, true});
+    }
+    if (!view.Shows(ScreenPart::kDisks)) AddDiskFaultLines(view, server, label);
+    if (server.clock().rate() != raft::kRatioOne) {
+        label.lines.push_back(
+            {view.translator.Say(_("Clock rate: {rate}×"),
+                                 {{"rate", raft::sim::PrintRate(server.clock().rate())}}),
+             theme.text, true});
+    }
+    return label;
+}
+
+// ---- A server's state machine, memory and disk ----
+
+// Adds a table of the server's variables in memory and on disk. Those that a crash would change
+// are emphasized.
+void AddDiskLines(const View& view, const Server& server, RingLabel& label) {
+    const Theme& theme = view.theme;
+    const raft::Node& node = server.node();
+    const raft::DiskState& disk = server.disk().durable();
+    const auto vote = [&](std::optional<raft::NodeId> id) {
+        return id ? view.translator.Server(*id) : "–";
+    };
+    Line header_line;
+    Line memory_line{view.translator.Say(_("Memory")), theme.text_muted};
+    Line disk_line{view.translator.Say(_("Disk")), theme.text_muted};
+    // A lesson has only the columns that it discusses, which leaves room for the paper's names.
+    const bool in_lesson = view.InLesson();
+    const auto add = [&](const char* name, const MsgId& brief, const std::string& memory_value,
+                         const std::string& disk_value, bool differs_from_disk) {
+        header_line.cells.push_back(
+            {in_lesson ? name : view.translator.Say(brief), theme.text_muted});
+        memory_line.cells.push_back({server.up() ? memory_value : "–",
+                                     server.up() && differs_from_disk ? theme.accent : theme.text,
+                                     true});
+        disk_line.cells.push_back({disk_value, theme.text, true});
+    };
+    if (!in_lesson || !view.Shows(ScreenPart::kLogs)) {
+        add("currentTerm", _("term"), std::to_string(node.current_term()),
+            std::to_string(disk.hard_state.term), node.current_term() != disk.hard_state.term);
+        add("votedFor", _("vote", "a column for votedFor"), vote(node.voted_for()),
+            vote(disk.hard_state.voted_for), node.voted_for() != disk.hard_state.voted_for);
+    }
+    if (view.Shows(ScreenPart::kLogs) || !in_lesson) {
+        const auto format_log_range = [&](raft::Index last) {
+            return (in_lesson && last > 1 ? "1–" : "") + std::to_string(last);
+        };
+        add("log", _("log"), format_log_range(node.log().last_index()),
+            format_log_range(disk.log.last_index()), node.log().last() != disk.log.last());
+    }
+    if (view.Shows(ScreenPart::kCommit)) {
+        add("commitIndex", _("commit", "a column for commitIndex"),
+            std::to_string(node.commit_index()), "–", false);
+    }
+    label.lines.insert(label.lines.end(), {header_line, memory_line, disk_line});
+    AddDiskFaultLines(view, server, label);
+    label.tooltip_lines = {
+        view.translator.Say(_("Memory and disk")),
+        view.translator.Say(_("currentTerm, votedFor and the last log index. A crash keeps only "
+                              "what is on disk."))};
+}
+
+// Adds each session's latest serial number and its saved result, such as "Session C1: #1 → 5".
+void AddSessionLines(const View& view, const Server& server, RingLabel& label) {
+    constexpr std::size_t kSessionsMax = 3;
+    std::size_t count = 0;
+    for (const auto& [client, session] : server.state_machine().sessions()) {
+        if (++count > kSessionsMax) return label.lines.push_back({"…", view.theme.text_muted});
+        std::string text =
+            view.translator.Say(_("Session {client}"), {{"client", raft::PrintClient(client)}});
+        if (session.last_serial > 0) text += ":" + SerialSuffix(view, session.last_serial);
+        if (session.last_value) text += " → " + Abbreviated(*session.last_value);
+        label.lines.push_back({std::move(text), view.theme.text});
+    }
+}
+
+RingLabel StateLabel(const View& view, const Server& server) {
+    const Theme& theme = view.theme;
+    const Slot slot = SlotOf(view.cluster, server.id());
+    RingLabel label{
+        {LabelSpec::Kind::kState, slot, slot}, {}, {theme.no_term_hue.outline, theme.thin_stroke}};
+    if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
+    if (!view.Shows(ScreenPart::kValues) || !view.cluster.Knows(Knowledge::kInternals) ||
+        LogsShowStateMachines(view))
+        return label;
+    const std::string values_text = StateMachineText(view, server);
+    const bool has_values = server.up() && !server.state_machine().values().empty();
+    if (!label.lines.empty()) {
+        label.lines.push_back(
+            {view.translator.Say(_("State machine: {values}"), {{"values", values_text}}),
+             theme.text});
+    } else {
+        label.lines = {{view.translator.Say(_("State machine")), theme.text_muted},
+                       {values_text, has_values ? theme.text : theme.text_muted, has_values}};
+    }
+    if (server.up() && view.Shows(ScreenPart::kSessions)) AddSessionLines(view, server, label);
+    return label;
+}
+
+// ---- Clients ----
+
+Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
+    const Theme& theme = view.theme;
+    if (request.waiting()) {
+        if (request.awaits_leader)
+            return {view.translator.Say(_("waiting for a leader")), theme.text_muted, true};
+        if (!request.was_sent)
+            return {view.translator.Say(_("queued", "a request")), theme.text_muted, true};
+        if (request.lost_on) {
+            const bool is_reply = request.lost_on->type == raft::sim::ClientMessageType::kReply;
+            return {view.Say(is_reply ? _("reply lost") : _("request lost")), theme.alarm, true};
+        }
+        if (request.attempt_count <= 1)
+            return {view.translator.Say(_("waiting", "a request")), theme.accent, true};
+        return {
+            view.translator.Say(_("retry {n}"), {{"n", std::to_string(request.attempt_count - 1)}}),
+            theme.accent, true};
+    }
+    if (request.status != raft::sim::RequestStatus::kDone)
+        return {view.translator.Say(StatusTitle(request.status)), theme.alarm, true};
+    const raft::LogCommand* const command =
+        request.payload ? std::get_if<raft::LogCommand>(request.payload.get()) : nullptr;
+    const bool is_increment = command != nullptr &&
+                              command->operation.kind == raft::Operation::Kind::kIncrement &&
+                              request.result_value;
+    if (!request.read_mode && !is_increment)
+        return {view.translator.Say(StatusTitle(request.status)), theme.success, true};
+    const std::string value =
+        "→ " + Abbreviated(request.result_value.value_or(view.translator.Say(_("none"))));
+    if (request.is_stale)
+        return {value + " " + view.translator.Say(_("(stale)")), theme.alarm, true};
+    if (request.violates_linearizability)
+        return {value + " " + view.translator.Say(_("(wrong)")), theme.alarm, true};
+    return {value, theme.success, true};
+}
+
+// Removes each acknowledged put that a later acknowledged put of the same key has replaced.
+void EraseReplacedWrites(std::vector<const raft::sim::Request*>& requests) {
+    std::set<std::string> later_keys;
+    for (auto it = requests.end(); it != requests.begin();) {
+        const raft::sim::Request& request = **--it;
+        const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
+        if (command != nullptr && command->operation.kind == raft::Operation::Kind::kPut &&
+            !request.read_mode && request.status == raft::sim::RequestStatus::kDone &&
+            !later_keys.insert(command->operation.key).second)
+            it = requests.erase(it);
+    }
+}
+
+// `requests` are recent ones of a client, oldest first, and not empty. Those that are waiting have
+// gone to one server. The client stands beside that server, or else the one that answered last.
+RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> requests) {
+    const Theme& theme = view.theme;
+    const auto first_sent = std::ranges::find_if(requests, [](const raft::sim::Request* candidate) {
+        return candidate->waiting() && candidate->was_sent;
+    });
+    const raft::sim::Request& current =
+        first_sent != requests.end() ? **first_sent : *requests.back();
+    const raft::NodeId server = view.cluster.Has(current.last_contacted_server)
+                                    ? current.last_contacted_server
+                                    : view.cluster.leader().value_or(NodeAt(0));
+    RingLabel label{
+        {LabelSpec::Kind::kClient, raft::Number(current.client), SlotOf(view.cluster, server)},
+        {},
+        {current.waiting() ? theme.accent : theme.text_muted, theme.normal_stroke},
+        {},
+        &current};
+    // A lesson or a figure may discuss earlier results; otherwise only unfinished requests matter.
+    const bool is_printed_figure = view.figure_panel != nullptr && !view.figure_panel->is_slide;
+    if (!view.InLesson() && !is_printed_figure)
+        std::erase_if(requests, [&](const auto* candidate) {
+            return candidate != &current && !candidate->waiting();
+        });
+    if (view.InLesson() && !view.OnSlide() && !is_printed_figure) EraseReplacedWrites(requests);
+    const std::size_t request_count = requests.size();
+    const std::size_t max_rows = view.InLesson() || is_printed_figure ? 3 : 2;
+    while (requests.size() > max_rows && requests.front() != &current)
+        requests.erase(requests.begin());
+    const std::size_t listable_count = is_printed_figure ? request_count : requests.size();
+    requests.resize(std::min(requests.size(), max_rows));
+    const std::size_t omitted_count = listable_count - requests.size();
+
+    const std::string name = raft::PrintClient(current.client);
+    if (requests.size() == 1) {
+        const Line::Cell status = StatusOf(view, current);
+        label.lines = {{name + ": " + Abbreviated(RequestText(view, current)) +
+                            SerialSuffix(view, current.serial),
+                        theme.text, true},
+                       {status.text, status.color, true}};
+        return label;
+    }
+    label.lines = {
+        {view.translator.Say(_("Client {client}"), {{"client", name}}), theme.text, true}};
+    for (const raft::sim::Request* request : requests) {
+        std::string command =
+            Abbreviated(RequestText(view, *request)) + SerialSuffix(view, request->serial);
+        if (request->was_sent && request->last_contacted_server != server &&
+            view.cluster.Has(request->last_contacted_server))
+            command += " (" + view.translator.Server(request->last_contacted_server) + ")";
+        label.lines.push_back({command, theme.text, false, {StatusOf(view, *request)}});
+    }
+    if (omitted_count > 0) {
+        label.lines.push_back({view.translator.Say(_("and {n} more", "requests"),
+                                                   {{"n", std::to_string(omitted_count)}}),
+                               theme.text_muted});
+    }
+    return label;
+}
+
+// A client that still waits for one server while it has asked another stands beside both.
+void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> requests,
+                       std::vector<RingLabel>& labels) {
+    const auto last_sent =
+        std::find_if(requests.rbegin(), requests.rend(),
+                     [](const raft::sim::Request* request) { return request->was_sent; });
+    const raft::NodeId latest_server =
+        last_sent == requests.rend() ? raft::NodeId{} : (*last_sent)->last_contacted_server;
+    std::map<raft::NodeId, std::vector<const raft::sim::Request*>> waiting_by_server;
+    std::erase_if(requests, [&](const raft::sim::Request* request) {
+        // Retries try each server in turn, and would put a card beside every crashed one.
+        const bool retries_crashed_server =
+            request->attempt_count > 1 && view.cluster.Has(request->last_contacted_server) &&
+            !view.cluster.server(request->last_contacted_server).up();
+        const bool waits_elsewhere = request->waiting() && request->was_sent &&
+                                     !retries_crashed_server &&
+                                     request->last_contacted_server != latest_server;
+        if (waits_elsewhere) waiting_by_server[request->last_contacted_server].push_back(request);
+        return waits_elsewhere;
+    });
+    labels.push_back(ClientLabel(view, std::move(requests)));
+    for (auto& [server, waiting] : waiting_by_server) {
+        labels.push_back(ClientLabel(view, std::move(waiting)));
+        labels.back().spec.id += std::uint64_t{raft::Number(server)} << 32U;
+    }
+}
+
+// Returns whether a lesson's page may refer to the finished `request`, or needs it as evidence.
+bool PageNeeds(const View& view, const raft::sim::Request& request) {
+    const Narration& page = view.app_state.narration;
+    if (!HasLessonLayout(page.kind) || !page.prompt.empty() || !view.cluster.violations().empty())
+        return true;
+    // A wrong result is wrong only in the light of the earlier writes.
+    if (!request.read_mode &&
+        std::ranges::any_of(view.cluster.requests(), [](const raft::sim::Request& other) {
+            return other.is_stale || other.violates_linearizability;
+        }))
+        return true;
+    return page.IsAbout(ScreenPart::kClients);
+}
+
+// Returns whether `request` finished a while ago, and no text or figure may refer to it.
+bool IsOldNews(const View& view, const raft::sim::Request& request) {
+    constexpr Micros kShownDuration = 500 * raft::sim::kMillisecond;
+    if (request.waiting() || view.figure_panel != nullptr) return false;
+    const raft::sim::Event* const reply = view.app_state.recent_events.Find(request.cause);
+    const Micros finish_time = reply != nullptr ? reply->at : request.created_at;
+    if (const Narration& page = view.app_state.narration; page.state != Narration::State::kInactive)
+        return page.previous_page_time >= finish_time && !PageNeeds(view, request);
+    return request.status == raft::sim::RequestStatus::kDone && !request.is_stale &&
+           !request.violates_linearizability && view.cluster.now() - finish_time > kShownDuration;
+}
+
+// Adds the most recently active clients, and says on the last one how many others there are.
+void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
+    // Under load there can be a thousand requests; older results would not be shown anyway.
+    constexpr std::size_t kScannedMax = 64;
+    constexpr std::size_t kClientsMax = 4;
+    const std::vector<raft::sim::Request>& all_requests = view.cluster.requests();
+    std::map<raft::ClientId, std::vector<const raft::sim::Request*>> requests_by_client;
+    std::set<raft::ClientId> omitted_clients;
+    for (std::size_t age = 0; age < all_requests.size(); ++age) {
+        const raft::sim::Request& request = all_requests[all_requests.size() - 1 - age];
+        if (request.is_implicit_registration ||
+            request.created_at < view.app_state.narration.first_shown_request_time)
+            continue;
+        if (!requests_by_client.contains(request.client) &&
+            requests_by_client.size() == kClientsMax) {
+            omitted_clients.insert(request.client);
+        } else if (auto& client_requests = requests_by_client[request.client];
+                   client_requests.empty() || request.waiting() || view.figure_panel != nullptr ||
+                   age < kScannedMax) {
+            client_requests.push_back(&request);
+        }
+    }
+    const std::size_t old_label_count = labels.size();
+    for (const auto& [client, requests] : requests_by_client)
+        AddLabelsOfClient(view, {requests.rbegin(), requests.rend()}, labels);
+    std::erase_if(labels, [&](const RingLabel& label) {
+        return IsHidden(view, NodeAt(label.spec.server_slot));
+    });
+    if (omitted_clients.empty() || labels.size() == old_label_count) return;
+    labels.back().lines.push_back(
+        {view.translator.Count(omitted_clients.size(), _("{n} more client"), _("{n} more clients")),
+         view.theme.text_muted});
+}
+
+// ---- The sides of a partition ----
+
+// Says whether the servers `slots` can elect a leader and commit. Counts the running voters that
+// the best connected of them can exchange messages with, in that server's configuration. `letter`
+// names the side, and may be empty.
+RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots, const std::string& letter) {
+    const raft::sim::Cluster& cluster = view.cluster;
+    // Servers can disagree on the configuration. A leader or candidate counts in its own; without
+    // one, the server with the most up-to-date log is the most likely to be elected.
+    const Server* representative = &cluster.servers()[slots.front()];
+    for (const Slot slot : slots) {
+        const Server& server = cluster.servers()[slot];
+        const auto rank = [](const Server& candidate) {
+            return std::tuple(candidate.up(), RoleOf(candidate) == DisplayRole::kLeader,
+                              RoleOf(candidate) == DisplayRole::kCandidate,
+                              candidate.node().log().last().term,
+                              candidate.node().log().last_index());
+        };
+        if (rank(server) > rank(*representative)) representative = &server;
+    }
+    const raft::Configuration& configuration = representative->node().configuration();
+    bool has_majority = false;
+    QuorumTally best_tally;
+    std::size_t max_yes_count = 0;
+    for (const Slot slot : slots) {
+        const auto reached = [&](raft::NodeId id) {
+            const bool is_running = Reaches(cluster, NodeAt(slot), NodeAt(slot));
+            return is_running && Reaches(cluster, NodeAt(slot), id) ? raft::VoteResponse::kYes
+                                                                    : raft::VoteResponse::kNo;
+        };
+        QuorumTally tally = CountAnswers(MarkShape::kCircle, configuration, reached);
+        std::size_t yes_count = 0;
+        for (const QuorumTally::Row& row : tally.rows) yes_count += row.votes.granted_count;
+        has_majority =
+            !tally.rows.empty() && raft::TallyVotes(configuration, reached) == raft::Tally::kWon;
+        if (has_majority || yes_count >= max_yes_count) best_tally = std::move(tally);
+        max_yes_count = std::max(max_yes_count, yes_count);
+        if (has_majority) break;
+    }
+    const Color color = has_majority ? view.theme.text : view.theme.text_muted;
+    const std::string verdict = view.Say(has_majority ? _("Majority") : _("No majority"));
+    RingLabel label{{LabelSpec::Kind::kHeading, slots.front(), slots.front()},
+                    {{letter.empty() ? verdict : letter + " · " + verdict, color, true}}};
+    label.spec.is_optional = !has_majority;
+    if (best_tally.rows.empty()) return label;
+    const std::string count = TallyText(view, best_tally);
+    const bool lacks_leader = has_majority && std::ranges::none_of(slots, [&](Slot slot) {
+                                  return RoleOf(cluster.servers()[slot]) == DisplayRole::kLeader;
+                              });
+    label.lines.push_back(
+        {lacks_leader ? view.translator.Say(_("{majority}, no leader"), {{"majority", count}})
+                      : count,
+         color});
+    return label;
+}
+
+void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
+    constexpr std::size_t kSidesMax = 5;
+    // A lesson without votes or terms has not explained majorities yet.
+    if (!ShowsMajorities(view) ||
+        !(view.Shows(ScreenPart::kVotes) || view.Shows(ScreenPart::kTerms)))
+        return;
+    const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
+    std::map<std::size_t, std::vector<Slot>> slots_by_side;
+    for (Slot slot = 0; slot < sides.size(); ++slot) slots_by_side[sides[slot]].push_back(slot);
+    if (slots_by_side.size() > kSidesMax) return;
+    const bool has_letters =
+        SidesInterleave(sides) ||
+        (view.ui.server_arrangement == Arrangement::kCustom && !view.InLesson());
+    const auto first = std::ssize(labels);
+    for (const auto& [side, slots] : slots_by_side) {
+        RingLabel heading = HeadingOf(view, slots, has_letters ? SideLetter(sides, side) : "");
+        // A majority chooses its place first.
+        const auto position = heading.spec.is_optional ? labels.end() : labels.begin() + first;
+        labels.insert(position, std::move(heading));
+    }
+}
+
+// The name of a set stands near a voter that the other set lacks, if there is one.
+void AddAreaNames(const View& view, const std::vector<VoterSet>& sets,
+                  std::vector<RingLabel>& labels) {
+    for (std::size_t i = 0; i < sets.size(); ++i) {
+        const auto is_shared = [&](raft::NodeId id) {
+            return raft::Contains(sets[sets.size() - 1 - i].voters, id);
+        };
+        const raft::NodeId voter = std::ranges::min(sets[i].voters, {}, is_shared);
+        const Color color = VoterSetColor(view.theme, sets[i]);
+        labels.push_back({{LabelSpec::Kind::kAreaName, i,
+                           view.cluster.Has(voter) ? SlotOf(view.cluster, voter) : 0},
+                          {{VoterSetName(view, sets[i]), color, true}},
+                          {color, view.theme.thin_stroke},
+                          VoterSetDescription(view, sets[i])});
+        labels.back().spec.is_optional = true;
+    }
+}
+
+// ---- The card of a message ----
+
+constexpr float kCardIconWidth = 1.9F;
+constexpr float kCardTitleHeight = 1.25F;
+
+// Returns the first commands, and how many others there are: "x=1, y=2, +2".
+std::string CommandsText(const raft::Entries& entries) {
+    constexpr std::size_t kListedMax = 2;
+    std::string text;
+    for (std::size_t i = 0; i < std::min(entries.size(), kListedMax); ++i)
+        text += (i > 0 ? ", " : "") + Abbreviated(raft::sim::PrintEntryContent(entries[i]));
+    if (entries.size() > kListedMax) text += ", +" + std::to_string(entries.size() - kListedMax);
+    return text;
+}
+
+// Adds the fields that a script cannot select, as far as the receiver acts on them.
+void AddExtensionFields(const View& view, const raft::Message& message,
+                        std::vector<std::string>& fields) {
+    const auto add = [&](const char* name, std::uint64_t value) {
+        fields.push_back(name + ("=" + std::to_string(value)));
+    };
+    // Only reads and leases depend on the round that a reply echoes.
+    const auto add_round = [&](raft::NodeId leader, std::uint64_t round) {
+        if (!view.cluster.Has(leader) || view.InLesson()) return;
+        const raft::Node& node = view.cluster.server(leader).node();
+        if (node.options().HasLeases() ||
+            (node.leading() != nullptr && !node.leading()->pending_reads.empty()))
+            add("round", round);
+    };
+    if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
+        add_round(message.from, append->round);
+        if (append->lease_duration > 0)
+            fields.push_back("lease=" + DurationText(append->lease_duration));
+    } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
+        // It tells the leader which request was rejected.
+        if (!reply->success && reply->prev_log_index > 0 &&
+            !LessonOmits(view, raft::sim::RpcField::kPrevLogIndex))
+            add("prevLogIndex", reply->prev_log_index);
+        add_round(message.to, reply->round);
+    } else if (const auto* receipt = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
+        add("lastIncludedIndex", receipt->last_included_index);
+        if (!receipt->done) add("bytesStored", receipt->bytes_stored);
+    } else if (const auto* read = std::get_if<raft::ReadIndexReply>(&message.body)) {
+        add("readIndex", read->read_index);
+    } else if (const auto* request = std::get_if<raft::RequestVote>(&message.body)) {
+        if (request->is_transfer) fields.emplace_back("transfer=true");
+    } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
+        if (vote->has_empty_log) fields.emplace_back("emptyLog=true");
+    }
+}
+
+// Returns the fields that the script has selected, or else all that the receiver acts on.
+std::vector<std::string> CardFields(const View& view, const raft::Message& message) {
+    using enum raft::sim::RpcField;
+    const FigureSettings& script = SettingsOf(view);
+    FigureSettings settings{.hides_commands = script.hides_commands,
+                            .message_fields = script.message_fields};
+    std::vector<raft::sim::RpcField>& selected = settings.message_fields;
+    const bool is_complete = !script.has_explicit_fields;
+    const bool uses_hint =
+        view.cluster.Has(message.to) &&
+        view.cluster.server(message.to).node().options().backoff == raft::Backoff::kFast;
+    if (is_complete) selected.insert(selected.end(), {kOffset, kDone});
+    // Figure 2 does not have this field, but it says what a reply acknowledges.
+    if (std::ranges::count(selected, kSuccess) > 0 &&
+        std::ranges::count(selected, kMatchIndex) == 0 && !LessonOmits(view, kMatchIndex))
+        selected.push_back(kMatchIndex);
+    if (is_complete && uses_hint) selected.insert(selected.end(), {kConflictTerm, kConflictIndex});
+    std::vector<std::string> fields = RpcFieldTexts(message, settings);
+    // The symbol has the terms. Beside prevLogIndex, they would be read as indexes.
+    const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
+    for (std::string& field : fields) {
+        if (append != nullptr && field.starts_with("entries=") && !settings.hides_commands)
+            field = "entries=[" + CommandsText(append->entries) + "]";
+    }
+    if (!selected.empty()) AddExtensionFields(view, message, fields);
+    return fields;
+}
+
+// Joins `fields` into lines of at most `width` pixels. A longer field gets a line of its own.
+std::vector<std::string> FlowFields(Canvas& canvas, const std::vector<std::string>& fields,
+                                    const TextStyle& style, float width) {
+    std::vector<std::string> lines;
+    for (const std::string& field : fields) {
+        const std::string extended_line = lines.empty() ? field : lines.back() + "   " + field;
+        if (lines.empty() || canvas.MeasureText(extended_line, style).x > width) {
+            lines.push_back(field);
+        } else {
+            lines.back() = extended_line;
+        }
+    }
+    return lines;
+}
+
+}  // namespace
+
+std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
+                                    const std::vector<Slot>& outsiders,
+                                    const std::vector<VoterSet>& voter_sets) {
+    constexpr std::size_t kAllLabeledMax = 9;
+    const std::vector<Server>& servers = view.cluster.servers();
+    const bool is_small_cluster = servers.size() <= kAllLabeledMax;
+    const bool keeps_places = is_small_cluster && view.Shows(ScreenPart::kVotes);
+    std::vector<RingLabel> labels;
+    std::vector<RingLabel> state_labels;
+    for (Slot slot = 0; slot < servers.size(); ++slot) {
+        const DisplayRole role = RoleOf(servers[slot]);
+        const bool prominent = role == DisplayRole::kLeader || role == DisplayRole::kCandidate ||
+                               view.ui.selected_target == Target{TargetKind::kServer, slot, 0};
+        if (IsHidden(view, NodeAt(slot)) || !(is_small_cluster || prominent)) continue;
+        RingLabel caption =
+            CaptionLabel(view, servers[slot], std::ranges::count(outsiders, slot) > 0);
+        if (keeps_places || !caption.lines.empty()) labels.push_back(std::move(caption));
+        RingLabel state = StateLabel(view, servers[slot]);
+        if (!state.lines.empty()) state_labels.push_back(std::move(state));
+    }
+    // On a phone, a card fits in so few places that it must choose before the captions.
+    const bool cards_choose_first =
+        view.InLesson() && view.figure_panel == nullptr && HasPhoneWidth(view);
+    labels.insert(cards_choose_first ? labels.begin() : labels.end(), state_labels.begin(),
+                  state_labels.end());
+    if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
+    AddSideHeadings(view, labels);
+    AddAreaNames(view, voter_sets, labels);
+    const float font_size = view.theme.font_size.small;
+    for (RingLabel& label : labels) {
+        // Rounding up keeps most changes of text from changing the layout.
+        const Vec2 size = MeasureLabel(view, canvas, label, font_size).size * (2 / font_size);
+        const bool is_caption = label.spec.kind == LabelSpec::Kind::kCaption;
+        const Vec2 min_size = is_caption ? kCaptionReservedSize : Vec2{};
+        if (is_caption)
+            label.spec.is_optional =
+                label.lines.empty() || (label.spec.is_optional && label.lines.size() == 1);
+        label.spec.size_in_ems = {std::max(std::ceil(size.x) / 2, min_size.x),
+                                  std::max(std::ceil(size.y) / 2, min_size.y)};
+        // The place stays reserved, so that no server moves when the card disappears.
+        if (label.latest_request != nullptr && IsOldNews(view, *label.latest_request))
+            label = {label.spec};
+    }
+    return labels;
+}
+
+Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
+                   const Rect& place, Vec2 server) {
+    if (label.spec.kind == LabelSpec::Kind::kHeading && label.lines.size() > 1 &&
+        place.height() < 2 * font_size)
+        return DrawRingLabel(view, canvas, {label.spec, {label.lines.front()}}, font_size, place,
+                             server);
+    const LabelMetrics metrics = MeasureLabel(view, canvas, label, font_size);
+    const Vec2 half = metrics.size * 0.5F;
+    const Vec2 center = NearestIn({place.min + half, place.max - half}, server);
+    const Rect box{center - half, center + half};
+    Rect bounds = box;
+    if (label.border.width > 0) {
+        FramedRect(canvas, box, view.theme.corner_radius, view.theme.panel_fill, label.border);
+        bounds = {box.min + kCardPadding * font_size, box.max - kCardPadding * font_size};
+    }
+    for (const Line& line : label.lines)
+        bounds.min.y += DrawLabelLine(view, canvas, line, metrics, font_size, bounds);
+    return box;
+}
+
+bool IsProjected(const View& view) {
+    if (view.figure_panel != nullptr) return view.figure_panel->is_slide;
+    return (view.ui.in_present_mode || view.ui.slide) && !view.InLesson();
+}
+
+std::vector<Slot> OutsidersOf(const View& view) {
+    if (!view.cluster.Knows(Knowledge::kInternals)) return {};
+    // After a violation, two sides may each have committed a different configuration.
+    if (view.InLesson() && !view.cluster.violations().empty()) return {};
+    const raft::Configuration& committed = raft::sim::CommittedMembers(view.cluster);
+    const auto leader = view.cluster.leader();
+    std::vector<Slot> outsiders;
+    for (Slot slot = 0; slot < view.cluster.servers().size(); ++slot) {
+        const raft::NodeId id = NodeAt(slot);
+        // A server that an uncommitted entry adds already takes part.
+        const auto is_adding_server = [&](const Server& other) {
+            const raft::Node& node = other.node();
+            const bool counts_quorums =
+                RoleOf(other) == DisplayRole::kLeader || RoleOf(other) == DisplayRole::kCandidate;
+            return (leader ? counts_quorums : other.id() != id) &&
+                   node.configuration().IsMember(id) &&
+                   !node.committed_configuration().IsMember(id);
+        };
+        if (!committed.IsMember(id) &&
+            std::ranges::none_of(view.cluster.servers(), is_adding_server))
+            outsiders.push_back(slot);
+    }
+    if (outsiders.size() == view.cluster.servers().size()) outsiders.clear();
+    return outsiders;
+}
+
+std::string MessageTitle(const View& view, const raft::Message& message,
+                         raft::sim::MessageFate fate) {
+    std::string name = raft::NameOf(raft::TypeOf(message));
+    if (raft::IsReply(raft::TypeOf(message))) {
+        name.resize(name.size() - std::string_view("Reply").size());
+        name = view.translator.Say(_("{rpc} reply"), {{"rpc", name}});
+    } else if (raft::IsHeartbeat(message)) {
+        name = view.translator.Say(_("Heartbeat"));
+    }
+    return view.translator.Say(
+        fate == raft::sim::MessageFate::kLost        ? _("{name}: {from} to {to}, lost")
+        : fate == raft::sim::MessageFate::kDelivered ? _("{name}: {from} to {to}, delivered")
+        : fate == raft::sim::MessageFate::kHeld ? _("{name}: {from} to {to}, not delivered yet")
+                                                : _("{name}: {from} to {to}"),
+        {{"name", name},
+         {"from", view.translator.Server(message.from)},
+         {"to", view.translator.Server(message.to)}});
+}
+
+std::vector<std::string> MessageFields(const View& view, const raft::Message& message,
+                                       const std::string* raw_fields) {
+    std::vector<std::string> fields;
+    if (raw_fields != nullptr) {
+        for (const std::string_view field : raft::SplitWords(*raw_fields))
+            fields.emplace_back(field);
+    } else if (view.cluster.Knows(Knowledge::kInternals)) {
+        fields = CardFields(view, message);
+    }
+    return fields;
+}
+
+MessageCard LayOutMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
+                              const std::string* raw_fields, raft::sim::MessageFate fate,
+                              float font_size, Vec2 max_size) {
+    const std::vector<std::string> fields = MessageFields(view, message, raw_fields);
+    const std::string title = MessageTitle(view, message, fate);
+    const auto name_length = static_cast<std::size_t>(
+        std::ranges::find_if_not(title, [](char c) { return c >= 'A' && c <= 'z'; }) -
+        title.begin());
+    const float min_font_size = IsProjected(view) ? font_size : 0.75F * font_size;
+    for (float size = font_size;; size -= 1) {
+        MessageCard card{.symbol = SymbolOf(view, message, 1), .font_size = size};
+        const float width = max_size.x - 2 * kCardPadding.x * size;
+        const float title_width = width - kCardIconWidth * size;
+        // The name of an RPC is the longest word, and a colon may follow it.
+        const bool splits_word =
+            canvas.MeasureText(title.substr(0, name_length), LabelStyle(true, size)).x +
+                (HasChinese(title) ? size : size / 3) >
+            title_width;
+        for (const std::string_view line :
+             WrapLines(FontOf(view.fonts, FontKind::kSemiBold), size, title, title_width)) {
+            card.title_lines.emplace_back(line);
+            card.size.x =
+                std::max(card.size.x, kCardIconWidth * size +
+                                          canvas.MeasureText(line, LabelStyle(true, size)).x);
+        }
+        card.field_lines = FlowFields(canvas, fields, LabelStyle(false, size), width);
+        for (const std::string& line : card.field_lines)
+            card.size.x =
+                std::max(card.size.x, canvas.MeasureText(line, LabelStyle(false, size)).x);
+        const bool is_too_wide = splits_word || card.size.x > width;
+        const auto line_count =
+            static_cast<float>(card.title_lines.size() + card.field_lines.size());
+        card.size = Vec2{std::min(card.size.x, width), (line_count + kCardTitleHeight - 1) * size} +
+                    kCardPadding * (2 * size);
+        if (size <= min_font_size || (!is_too_wide && card.size.y <= max_size.y)) return card;
+    }
+}
+
+void DrawMessageCard(const View& view, Canvas& canvas, const MessageCard& card, Vec2 center) {
+    const Theme& theme = view.theme;
+    const float size = card.font_size;
+    const Rect box{center - card.size * 0.5F, center + card.size * 0.5F};
+    FramedRect(canvas, box, theme.corner_radius, theme.panel_fill,
+               {theme.text, theme.normal_stroke});
+    Vec2 at = box.min + (kCardPadding + Vec2{0, kCardTitleHeight / 2}) * size;
+    const float aspect_ratio = SizeOf(card.symbol, {.size = 1}).x;
+    DrawMessage(
+        canvas, theme, card.symbol,
+        {.center = at + Vec2{0.7F * size, 0}, .size = std::min(1.2F, 1.7F / aspect_ratio) * size});
+    for (const std::string& line : card.title_lines) {
+        canvas.Text(at + Vec2{kCardIconWidth * size, 0}, line, LabelStyle(true, size, theme.text));
+        at.y += size;
+    }
+    at.y += (kCardTitleHeight - 1) / 2 * size;
+    for (const std::string& line : card.field_lines) {
+        DrawEllipsized(canvas, at, line, LabelStyle(false, size, theme.text),
+                       card.size.x - 2 * kCardPadding.x * size + 1);
+        at.y += size;
+    }
+}
+
+}  // namespace render::views

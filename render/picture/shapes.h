@@ -1,0 +1,121 @@
+// Draws servers and messages, so that they look the same in every view.
+//
+// Each symbol has one meaning: a hue is a term, a solid fill is a leader, a ring is a timer, a
+// dashed outline is an entry not known to be committed, and corner brackets are a selection.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "render/picture/cluster_display.h"
+#include "render/state/view.h"
+
+namespace render::views {
+
+// Draws a filled rectangle with a border.
+void FramedRect(Canvas& canvas, const Rect& rect, float corner_radius, Color fill,
+                const Stroke& border);
+// Returns `style`, made smaller if `text` would be wider than `width`, but not below `min_size`.
+[[nodiscard]] TextStyle FittedStyle(Canvas& canvas, std::string_view text, TextStyle style,
+                                    float width, float min_size);
+// Draws a rounded bar in `track`, filled from the left to `fraction`, which is clamped to [0, 1].
+void DrawProgressBar(Canvas& canvas, const Theme& theme, const Rect& track, float fraction);
+// Fills `rect` with diagonal lines, `spacing` pixels from each other horizontally.
+void Hatch(Canvas& canvas, const Rect& rect, float spacing, const Stroke& stroke);
+// Draws the head of an arrow from `from` to `tip`. `spread` is half its width divided by `length`.
+void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spread, Color color);
+// Adds an invisible item that shows `lines` as a tooltip while hovered.
+void TooltipOver(const View& view, const std::string& id, const Rect& rect,
+                 const std::vector<std::string>& lines);
+
+// Marks `rect` as selected, with a bracket at each corner.
+void DrawSelection(Canvas& canvas, const Theme& theme, const Rect& rect);
+// Marks `target`, which is drawn in `rect`, as selected, or with a cross if it was a wrong answer.
+void DrawSelection(const View& view, Canvas& canvas, const Target& target, const Rect& rect);
+// Draws the icon for a role where its name does not fit: a crown for a leader, a ballot for a
+// candidate, pause bars, or a red cross for a crashed server. Other roles have none.
+void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 center, float size,
+                  Color color);
+
+// ---- Tokens: a server as a small pill in the color of its term ----
+
+// Returns the size needed for the server's name and its role icon.
+[[nodiscard]] Vec2 TokenSize(const View& view, Canvas& canvas, const raft::sim::Server& server);
+
+// Draws a token, truncating the name to fit and selecting it if `highlighted`. It is filled like
+// the server's disc, and has the icon of `DrawRoleIcon`.
+void DrawToken(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& rect,
+               bool highlighted);
+
+enum class TokenClick { kSelects, kOpensMenu };
+
+// Draws an interactive token. A click selects the server. A right click opens its context menu, and
+// so does a left click with `kOpensMenu`.
+void TokenItem(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& rect,
+               TokenClick click);
+
+// ---- A server as a disc, with its role, term and election timer ----
+
+// How much text a disc holds. The more servers share the space, the less.
+enum class DetailLevel {
+    kFull,     // Name, role and term.
+    kCompact,  // Name and term, with the role as an icon.
+    kSmall     // The role icon. The name is outside the disc, if there is space for it.
+};
+
+// The radius including the election timer, divided by the disc radius.
+inline constexpr float kTimerRadiusFactor = 1.2F;
+
+// Where a server is drawn, and how its labels are placed.
+struct ServerPlacement {
+    Vec2 center{};
+    float radius = 0;
+    DetailLevel detail_level = DetailLevel::kFull;
+    Vec2 name_direction{0, -1};  // Unit vector toward the name at `kSmall`.
+    float min_font_size = 0;     // The role and the term are at least this large, if they fit.
+    bool shows_name = true;      // Whether that name is drawn.
+    bool is_faded = false;       // For a server that is not a member.
+};
+
+// Draws `server`'s disc with its text and election timer.
+void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& server,
+                const ServerPlacement& placement);
+
+// Returns the bounds of the name drawn outside the disc at `DetailLevel::kSmall`.
+[[nodiscard]] Rect OuterNameRect(const View& view, Canvas& canvas, const raft::sim::Server& server,
+                                 const ServerPlacement& placement);
+
+// Returns whether a safety violation is attributed to server `id`.
+[[nodiscard]] bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id);
+
+// Returns the protocol event of the given type that `event` wraps, or null.
+template <class Told>
+[[nodiscard]] const Told* RaftEventAs(const raft::sim::Event& event) {
+    const auto* node_event = std::get_if<raft::NodeEvent>(&event.body);
+    return node_event != nullptr ? std::get_if<Told>(node_event) : nullptr;
+}
+
+// ---- Short animations of recent events ----
+
+// `duration_ms` is the duration in real milliseconds. `progress_when_paused` is shown when playback
+// is paused at the exact time of the event.
+struct AnimationSpec {
+    Micros duration_ms = 0;
+    float progress_when_paused = 0;
+};
+
+// Returns the progress, in [0, 1], of the animation for `server`'s latest event that satisfies
+// `matches`. Returns nullopt if none is running or reduced motion is on.
+[[nodiscard]] std::optional<float> AnimationProgress(
+    const View& view, const raft::sim::Server& server, const AnimationSpec& spec,
+    const std::function<bool(const raft::sim::Event&)>& matches);
+
+// Draws question marks from x = `from` to `to`, for an interval missing from an imported trace.
+void DrawUnknownInterval(Canvas& canvas, const Theme& theme, float from, float to, float y);
+
+}  // namespace render::views

@@ -1,0 +1,531 @@
+// Draws a frame: lays out the panels, draws the dock and the stage, then dialogs and overlays.
+#include "render/screen/screen.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "render/actions/actions.h"
+#include "render/actions/cluster_actions.h"
+#include "render/course/definitions.h"
+#include "render/course/large_text.h"
+#include "render/course/lesson.h"
+#include "render/html/html_page.h"
+#include "render/panels/why_not_card.h"
+#include "render/picture/annotations.h"
+#include "render/picture/log_row.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+std::optional<ViewKind> FindViewById(std::string_view id) {
+    // Users' scripts and `render` lines may have these names.
+    if (id == "story") return ViewById("events");
+    if (id == "inspector") return ViewById("server");
+    if (id == "inside") return ViewById("internals");
+    for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
+        if (id == kViewSpecs[i].id) return static_cast<ViewKind>(i);
+    }
+    return std::nullopt;
+}
+
+void PutOnStage(UiState& ui, ViewKind view) {
+    if (view == ui.stage_view) return;
+    const bool docked = DockView(ui) == view;
+    if (docked) ui.dock_view = ui.stage_view;
+    ui.stage_view = view;
+}
+
+Theme ThemeFor(const UiState& ui, Vec2 window) {
+    // Present mode uses the layout of a 960x540 window at any size.
+    const float presentation_scale =
+        std::min(window.x / 960, window.y / 540) / MakeTheme(ui.theme).scale;
+    const bool is_projected = ui.in_present_mode || IsInteractiveSlide(ui);
+    return ThemeWithin(window, ui.theme,
+                       is_projected ? std::max(ui.scale, presentation_scale) : ui.scale);
+}
+
+// ---- The dock, whose tabs overflow into a menu, and the stage ----
+
+namespace {
+
+constexpr float kDockHeaderHeight = 38;
+constexpr float kDockButtonSize = 30;
+constexpr const char* kMoreId = "###more-tabs";
+
+TextStyle TabStyle(const Theme& theme, bool current) {
+    return {current ? theme.accent : theme.text_muted, theme.font_size.body, FontKind::kSemiBold};
+}
+
+float TabWidth(const View& view, Canvas& canvas, const MsgId& name) {
+    return canvas.MeasureText(view.translator.Say(name), TabStyle(view.theme, false)).x +
+           2 * view.theme.spacing.small;
+}
+
+void DrawTab(const View& view, Canvas& canvas, ViewKind kind, const Rect& box) {
+    const Theme& theme = view.theme;
+    const bool current = DockView(view.ui) == kind;
+    ImGui::PushID(RowOf(kind).id);
+    if (InvisibleButtonAt("###tab", box)) view.ui.dock_view = kind;
+    const bool hovered = ImGui::IsItemHovered();
+    TooltipForLastItem(view, view.Say(RowOf(kind).description));
+    ImGui::PopID();
+    TextStyle style = TabStyle(theme, current);
+    if (hovered && !current) style.color = theme.text;
+    const float left = box.min.x + theme.spacing.small;
+    canvas.Text({left, box.center().y}, view.translator.Say(RowOf(kind).name), style);
+    if (!current) return;
+    canvas.FillRect(
+        {{left, box.max.y - theme.thick_stroke}, {box.max.x - theme.spacing.small, box.max.y}}, 1,
+        theme.accent);
+}
+
+// Draws the button and the menu for the views that have no tab.
+void DrawMoreTabs(const View& view, Canvas& canvas, std::span<const ViewKind> tabs,
+                  const Rect& box) {
+    const Theme& theme = view.theme;
+    if (InvisibleButtonAt("###more", box)) ImGui::OpenPopup(kMoreId);
+    TextStyle style = TabStyle(theme, false);
+    if (ImGui::IsItemHovered()) style.color = theme.text;
+    TooltipForLastItem(view, view.Say(_("More views")));
+    const float y = box.center().y;
+    if (box.width() > kDockButtonSize * theme.scale + 1) {
+        canvas.Text({box.min.x + theme.spacing.small, y}, view.Say(_("More")), style);
+    }
+    DrawIcon(canvas, Icon::kCaretDown, {box.max.x - 11 * theme.scale, y}, 10 * theme.scale,
+             style.color);
+    const FontScope font(view, FontKind::kRegular, theme.font_size.body);
+    if (!ImGui::BeginPopup(kMoreId)) return;
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {theme.spacing.large, theme.spacing.medium});
+    for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
+        const auto kind = static_cast<ViewKind>(i);
+        if (Shows(view.ui, kind) || std::ranges::count(tabs, kind) > 0) continue;
+        if (ImGui::Selectable(view.translator.Say(RowOf(kind).name).c_str()))
+            view.ui.dock_view = kind;
+    }
+    if (EscapePressed()) ImGui::CloseCurrentPopup();
+    ImGui::PopStyleVar();
+    ImGui::EndPopup();
+}
+
+// Returns the tabs that fit into `available` pixels. The current view always has one.
+std::vector<ViewKind> TabsWithin(const View& view, Canvas& canvas, float available) {
+    const UiState& ui = view.ui;
+    const ViewKind current = DockView(ui);
+    std::vector<ViewKind> tabs(std::begin(kMainTabs), std::end(kMainTabs));
+    if (ui.layout.is_compact) tabs.insert(tabs.begin(), UpperSideView(ui));
+    std::erase(tabs, ui.stage_view);
+    if (std::ranges::count(tabs, current) == 0) tabs.push_back(current);
+    for (const ViewKind tab : tabs) available -= TabWidth(view, canvas, RowOf(tab).name);
+    for (std::size_t i = tabs.size(); i-- > 0 && available < 0;) {
+        if (tabs[i] == current) continue;
+        available += TabWidth(view, canvas, RowOf(tabs[i]).name);
+        tabs.erase(tabs.begin() + static_cast<std::ptrdiff_t>(i));
+    }
+    return tabs;
+}
+
+void DrawDockTabs(const View& view, const Rect& head) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float button_size = kDockButtonSize * theme.scale;
+    const Vec2 corner{head.max.x - theme.spacing.small - button_size,
+                      head.center().y - button_size / 2};
+    if (IconButton(view, "###to-stage", Icon::kEnlarge,
+                   {corner, corner + Vec2{button_size, button_size}}, {.borderless = true})) {
+        PutOnStage(view.ui, DockView(view.ui));
+    }
+    TooltipForLastItem(view, view.Say(_("Enlarge this view")));
+    float x = head.min.x + theme.spacing.small;
+    const auto take = [&](float width) {
+        x += width;
+        return Rect{{x - width, head.min.y}, {x, head.max.y}};
+    };
+    const std::vector<ViewKind> tabs = TabsWithin(view, canvas, corner.x - button_size - x);
+    for (const ViewKind tab : tabs) {
+        DrawTab(view, canvas, tab, take(TabWidth(view, canvas, RowOf(tab).name)));
+    }
+    const float more_tab_width = TabWidth(view, canvas, _("More")) + 14 * theme.scale;
+    DrawMoreTabs(view, canvas, tabs,
+                 take(x + more_tab_width <= corner.x ? more_tab_width : button_size));
+}
+
+void DrawDockPanel(const View& view, const Rect& area) {
+    const float header_bottom = std::round(area.min.y + kDockHeaderHeight * view.theme.scale);
+    // A click on the tabs takes effect in the next frame, so that no view is drawn twice.
+    RowOf(DockView(view.ui)).draw(view, {{area.min.x, header_bottom}, area.max});
+    const Rect head{area.min, {area.max.x, header_bottom}};
+    BeginPanel("###dock", head, view.theme.panel_fill);
+    DrawDockTabs(view, head);
+    EndPanel();
+}
+
+// Draws the main view. Any view but the cluster gets a heading with a button to close it.
+void DrawStagePanel(const View& view, Rect area) {
+    const Theme& theme = view.theme;
+    UiState& ui = view.ui;
+    DrawExampleStrip(view, area);
+    if (!view.app_state.narration.slide.bullet_points.empty() && DrawSlideContent(view, area))
+        return;
+    if (ui.stage_view == ViewById("ring")) return DrawRing(view, area);
+    const Rect head{area.min,
+                    {area.max.x, std::round(area.min.y + kDockHeaderHeight * theme.scale)}};
+    RowOf(ui.stage_view).draw(view, {{area.min.x, head.max.y}, area.max});
+    BeginPanel("###stage-head", head, theme.panel_fill);
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float y = head.center().y;
+    canvas.Text({head.min.x + theme.spacing.large, y},
+                view.translator.Say(RowOf(ui.stage_view).name),
+                {theme.text, theme.font_size.large, FontKind::kSemiBold});
+    const std::string back_label = view.translator.Say(_("Back to the cluster"));
+    const TextStyle link_style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
+    const float left =
+        head.max.x - theme.spacing.large - canvas.MeasureText(back_label, link_style).x;
+    if (TextLink(view, "###ring-back", back_label, {left, y}, link_style).clicked) {
+        PutOnStage(ui, ViewById("ring"));
+    }
+    EndPanel();
+}
+
+// ---- The whole screen ----
+
+void BeginScreen(const Theme& theme, Vec2 size) {
+    ImGui::SetNextWindowPos({0, 0});
+    ImGui::SetNextWindowSize(ToImgui(size));
+    ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
+    ImGui::PushStyleColor(ImGuiCol_WindowBg, ToImguiVec4(theme.panel_fill));
+    ImGui::Begin("###screen", nullptr, kBareWindowFlags | ImGuiWindowFlags_NoBringToFrontOnFocus);
+    ImGui::PopStyleColor();
+    ImGui::PopStyleVar();
+}
+
+bool IsShown(const Rect& panel) {
+    return panel.width() > 0 && panel.height() > 0;
+}
+
+// Draws the border between two panels. Returns true while it is `movable` and being dragged.
+bool DrawSplitter(const View& view, const char* id, Vec2 from, Vec2 to, bool movable) {
+    const float half = movable ? 3 * view.theme.scale : 1;
+    const bool is_vertical = to.y > from.y;
+    const Vec2 half_thickness = is_vertical ? Vec2{half, 0} : Vec2{0, half};
+    const Rect rect{from - half_thickness, to + half_thickness};
+    BeginPanel(id, rect, Color{0, 0, 0, 0});
+    PointerAreaAt("###grip", rect);
+    const bool active = movable && ImGui::IsItemActive();
+    Stroke stroke{view.theme.border, view.theme.thin_stroke};
+    if (active || (movable && ImGui::IsItemHovered())) {
+        ImGui::SetMouseCursor(is_vertical ? ImGuiMouseCursor_ResizeEW : ImGuiMouseCursor_ResizeNS);
+        stroke = {view.theme.accent, 2};
+    }
+    WindowCanvas(view).Line(from, to, stroke);
+    EndPanel();
+    return active;
+}
+
+void DrawSplitters(const View& view, const ScreenLayout& layout) {
+    const Vec2 pointer = FromImgui(ImGui::GetMousePos());
+    const float scale = view.theme.scale;
+    UiState& ui = view.ui;
+    const Rect& dock = layout.tabbed_panel;
+    const float top =
+        (layout.action_bar.max.x > dock.min.x ? layout.action_bar : layout.top_bar).max.y;
+    if (IsShown(dock) && dock.min.x > 0 &&
+        DrawSplitter(view, "###side-edge", {dock.min.x, top}, {dock.min.x, dock.max.y}, true)) {
+        ui.side_panel_width = std::max((dock.max.x - pointer.x) / scale, 1.0F);
+    }
+    if (IsShown(dock) && dock.min.y > layout.top_bar.max.y &&
+        DrawSplitter(view, "###dock-edge", dock.min, {dock.max.x, dock.min.y},
+                     !layout.is_compact)) {
+        ui.logs_height = std::max((pointer.y - layout.logs.min.y) / scale, 1.0F);
+    }
+}
+
+// Sets `UiState::layout`.
+void LayOut(const View& view, Vec2 size) {
+    UiState& ui = view.ui;
+    LayoutOptions options{
+        .scale = view.theme.scale,
+        .side_panel_width = ui.side_panel_width,
+        .logs_height = ui.logs_height,
+        .server_count = view.cluster.servers().size(),
+        .shows_side_panels = ui.side_panels_open,
+        .has_tall_dock = ui.why_not_goal || ui.why_event_id,
+        .has_long_logs = HasLongLogs(view) && UpperSideView(ui) == ViewById("logs"),
+        .shows_caption = ui.caption_open,
+        .shows_suggestion = ui.shows_suggestions && view.shows_controls &&
+                            !view.cluster.is_read_only() &&
+                            view.app_state.narration.kind == RunKind::kSandbox,
+        .narration_height = NarrationHeight(view),
+        .action_bar_height = [&](float width) { return ActionBarHeight(view, width); }};
+    ui.layout = ui.in_present_mode
+                    ? LayOutPresentation(size, TopBarHeight(size, options.scale), options)
+                    : LayOutScreen(size, options);
+    // The list of milestones takes over the caption, unless that has a button or the list is
+    // covered.
+    if (ui.in_present_mode || !ui.caption_open || options.narration_height > 0 || ui.why_not_goal ||
+        ui.why_event_id || !Shows(ui, ViewById("events")) || DisruptiveServer(view.cluster))
+        return;
+    options.shows_caption = false;
+    ui.layout = LayOutScreen(size, options);
+    ui.layout.has_caption_in_events = true;
+}
+
+void DrawPanels(const View& view, const ScreenLayout& layout) {
+    DrawTopBar(view, layout.top_bar);
+    if (IsShown(layout.logs)) RowOf(UpperSideView(view.ui)).draw(view, layout.logs);
+    if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
+    DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
+    if (!view.ui.captures_frame) DrawPhenomenonNote(view, layout.main_view);
+    DrawWaitingChanges(view, layout.main_view);
+    if (IsShown(layout.suggestion)) DrawSuggestion(view, layout.suggestion);
+    if (IsShown(layout.caption)) {
+        (NarrationHeight(view) > 0 ? DrawNarration : DrawCaption)(view, layout.caption);
+    }
+    if (IsShown(layout.tabbed_panel))
+        (view.ui.why_not_goal ? DrawWhyNotCard : DrawDockPanel)(view, layout.tabbed_panel);
+    if (IsShown(layout.playback_bar)) DrawTransportBar(view, layout.playback_bar);
+    DrawSplitters(view, layout);
+}
+
+// Draws the layout of present mode for a video or a screenshot, with a title instead of controls.
+void DrawSlide(const View& view, Vec2 size) {
+    const Theme& theme = view.theme;
+    const UiState& ui = view.ui;
+    const std::string& title = ui.slide->title;
+    const bool shows_side_panel =
+        !ui.slide->main_view_only && ui.side_panels_open && ui.dock_view != ui.stage_view;
+    // The caption is at the top, because a video player's controls cover the bottom.
+    const float title_height = title.empty() ? 0 : std::round(size.y * 0.11F);
+    ScreenLayout layout =
+        LayOutPresentation(size, title_height + (ui.caption_open ? size.y * 0.15F : 0),
+                           {.scale = theme.scale,
+                            .shows_side_panels = shows_side_panel,
+                            .has_long_logs = HasLongLogs(view) && ui.dock_view == ViewById("logs"),
+                            .shows_caption = false});
+    if (ui.caption_open) layout.caption = {{0, title_height}, layout.top_bar.max};
+    layout.top_bar.max.y = title_height;
+    ImguiCanvas canvas = WindowCanvas(view);
+    if (!title.empty()) {
+        TextStyle style{theme.text, layout.top_bar.height() * 0.58F, FontKind::kSemiBold,
+                        Align::kCenter};
+        const float available = size.x - 2 * theme.spacing.large;
+        style.size *= Clamp(available * 0.97F / canvas.MeasureText(title, style).x, 0.5F, 1.0F);
+        DrawEllipsized(canvas, layout.top_bar.center(), title, style, available);
+    }
+    if (IsShown(layout.caption)) DrawCaption(view, layout.caption);
+    if (shows_side_panel) RowOf(ui.dock_view).draw(view, layout.logs);
+    Rect stage = layout.main_view;
+    DrawExampleStrip(view, stage);
+    if (ui.stage_view != ViewById("ring") && !view.cluster.options().node.bugs.List().empty()) {
+        // The cluster view draws its own bug banner.
+        const Rect head{stage.min, {stage.max.x, stage.min.y + kDockHeaderHeight * theme.scale}};
+        DrawBugBanner(view, canvas, head.Inset(theme.spacing.tight));
+        stage.min.y = head.max.y;
+    }
+    RowOf(ui.stage_view).draw(view, stage);
+}
+
+View WithoutControlsIfBare(View view) {
+    view.shows_controls = view.shows_controls && !IsInteractiveSlide(view.ui);
+    return view;
+}
+
+// Returns the function that draws `dialog`, given the whole screen.
+auto DrawFunctionOf(Dialog dialog) -> void (*)(const View&, Vec2) {
+    switch (dialog) {
+        case Dialog::kPalette:
+            return DrawPalette;
+        case Dialog::kMainMenu:
+        case Dialog::kToolsMenu:
+        case Dialog::kShareMenu:
+            return DrawTopMenu;
+        case Dialog::kSpeedMenu:
+            return DrawSpeedMenu;
+        case Dialog::kOptions:
+            return DrawOptionsDialog;
+        case Dialog::kOpen:
+            return DrawFileBrowser;
+        case Dialog::kSettings:
+            return DrawSettingsDialog;
+        case Dialog::kHelp:
+            return DrawHelpDialog;
+        case Dialog::kLegend:
+            return DrawLegendDialog;
+        case Dialog::kScenarios:
+            return DrawScenarioPicker;
+        case Dialog::kEvidence:
+            return DrawEvidence;
+        case Dialog::kModelChecker:
+            return DrawModelCheckerDialog;
+        case Dialog::kBranches:
+        case Dialog::kRenameBranch:
+            return DrawBranchList;
+        case Dialog::kBookmark:
+        case Dialog::kSave:
+        case Dialog::kHandIn:
+            return DrawPrompt;
+        case Dialog::kExport:
+            return DrawExportDialog;
+        case Dialog::kAuthoring:
+            return DrawAuthoringDialog;
+        case Dialog::kPackage:
+            return DrawPackageDialog;
+        case Dialog::kQrCode:
+            return DrawQrCodeDialog;
+        case Dialog::kAllSlides:
+            return DrawSlideOverview;
+        case Dialog::kDefinition:
+            return DrawDefinition;
+    }
+    RAFT_CHECK(false);
+}
+
+// Lessons and the tools' pages place the toast themselves.
+void DrawScreenToast(const View& view, const ScreenLayout& layout, Vec2 screen) {
+    const UiState& ui = view.ui;
+    if (IsCoursePage(ui.page)) DrawToast(view, {{}, screen});
+    if (ui.page != Page::kSession || view.InLesson()) return;
+    const bool in_dock =
+        IsShown(layout.tabbed_panel) && !ui.slide && DockView(ui) != ViewById("ring");
+    Rect area = in_dock ? layout.tabbed_panel : layout.main_view;
+    // The Events view ends with its explanation, so the toast goes right below the tabs.
+    if (in_dock) area.min.y += 2 * view.theme.spacing.large;
+    DrawToast(view, area, !in_dock || layout.has_caption_in_events);
+}
+
+void DrawDialogs(const View& view, Vec2 screen) {
+    if (view.app_state.damaged_file_error != nullptr) return DrawDamagedFileDialog(view, screen);
+    if (const auto top = view.ui.top_dialog(); top && !view.ViewState<HtmlPage>().has_dialog) {
+        const auto draw = DrawFunctionOf(*top);
+        // The what-if page draws the options itself, for its second run.
+        if (top != Dialog::kOptions || view.ui.page != Page::kWhatIf) draw(view, screen);
+    }
+    DrawJobDialog(view, screen);
+}
+
+// Returns the names that replace S1, S2 and so on. Long real names do not.
+std::vector<std::string> ServerNames(const AppState& app_state) {
+    const raft::sim::Cluster& cluster = app_state.history.cluster();
+    if (const auto* const names = cluster.short_names()) return *names;
+    if (!cluster.real_names().empty()) return {};
+    return app_state.figure_settings != nullptr ? app_state.figure_settings->server_names
+                                                : std::vector<std::string>();
+}
+
+// Notes the input device, and starts the frame of the keyboard focus.
+void BeginInput(UiState& ui) {
+    const ImGuiIO& io = ImGui::GetIO();
+    if (ImGui::IsAnyMouseDown()) ui.is_touch_input = io.MouseSource == ImGuiMouseSource_TouchScreen;
+    if (ImGui::IsKeyPressed(ImGuiKey_Tab)) ui.is_touch_input = false;
+    // The palette, the context menu and the state editor's table have their own use for Tab.
+    const bool is_in_state_editor =
+        ui.dialogs.empty() && (ui.page == Page::kStateEditor || ui.page == Page::kDiskEditor);
+    ui.keyboard_focus.BeginFrame(ui.top_dialog() != Dialog::kPalette && !ui.menu_popup_opened &&
+                                 !is_in_state_editor);
+}
+
+// Counts down until tooltips are hidden. A click shortens the time, a clicker's key ends it, and
+// pointer movement resets it.
+void UpdateTooltipTimer(UiState& ui) {
+    constexpr float kSecondsAfterClick = 1;
+    const ImGuiIO& io = ImGui::GetIO();
+    const bool pointer_moved = std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
+    ui.tooltip_seconds_left =
+        pointer_moved ? kTooltipSeconds : std::max(ui.tooltip_seconds_left - io.DeltaTime, 0.0F);
+    if (ImGui::IsMouseDown(ImGuiMouseButton_Left)) {
+        ui.tooltip_seconds_left = std::min(ui.tooltip_seconds_left, kSecondsAfterClick);
+    }
+    if (ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp))
+        ui.tooltip_seconds_left = 0;
+}
+
+}  // namespace
+
+void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
+                       FigurePanel& panel, DrawView draw, const Rect& area) {
+    std::vector<Intent> intents;
+    const View view{
+        ui_context, app_state.history.cluster(),
+        app_state,  Translator(ui.language, ui.uses_classroom_names, &panel.settings->server_names),
+        ui,         intents,
+        &panel};
+    BeginScreen(ui_context.theme, FromImgui(ImGui::GetIO().DisplaySize));
+    draw(view, area);
+    ImGui::End();
+}
+
+std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_state,
+                               UiState& ui) {
+    const Theme& theme = ui_context.theme;
+    std::vector<Intent> intents;
+    ui.needs_another_frame = false;
+    if (ui.is_screen_blank) {
+        DrawBlankScreen(ui);
+        return intents;
+    }
+    // A copy, because drawing may replace the history's cluster.
+    const std::vector<std::string> names = ServerNames(app_state);
+    View context{ui_context,
+                 app_state.history.cluster(),
+                 app_state,
+                 Translator(ui.language, ui.uses_classroom_names, names.empty() ? nullptr : &names),
+                 ui,
+                 intents};
+    UpdateTooltipTimer(ui);
+    const bool shows_tooltips = ui.tooltip_seconds_left > 0 && !ui.captures_frame;
+    // Panels below a dialog show no tooltips.
+    context.shows_tooltips = shows_tooltips && !IsModalOpen(context);
+    const Vec2 size = FromImgui(ImGui::GetIO().DisplaySize);
+    if (ui.slide && !ui.slide->is_interactive) {
+        context.shows_controls = context.shows_tooltips = false;
+        BeginScreen(theme, size);
+        DrawAnnotated(context, [&](const View& view) {
+            if (view.OnSlide()) return DrawSlidePage(view, size);
+            view.InLesson() && !ui.slide->main_view_only ? DrawLesson(view, size)
+                                                         : DrawSlide(view, size);
+        });
+        ImGui::End();
+        return intents;
+    }
+    FollowWhyNot(context);
+    if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
+        ui.in_present_mode = false;
+    LayOut(context, size);
+    const ScreenLayout layout = ui.layout;
+    BeginInput(ui);
+    ChooseHtmlLayout(context);
+    BeginScreen(theme, size);
+    const bool page_covers_screen = DrawWhatIf(context, size) ||
+                                    DrawExperimentPage(context, size) ||
+                                    DrawStateEditor(context, size);
+    if (!page_covers_screen) DrawMenu(context);
+    const Target hovered_before = ui.hovered_target;
+    ui.hovered_target = {};
+    // A page covers the panels. The web app also shows the start page before their code has loaded.
+    if (!IsCoursePage(ui.page) && !page_covers_screen) {
+        DrawAnnotated(context, [&](const View& view) {
+            if (view.OnSlide()) return DrawSlidePage(WithoutControlsIfBare(view), size);
+            if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
+            if (ui.slide) return DrawSlide(WithoutControlsIfBare(view), size);
+            DrawPanels(view, layout);
+        });
+        DrawPageControls(context);
+    }
+    HandleKeys(context);
+    WriteHtmlPage(context);
+    ImGui::End();
+
+    DrawHoverTooltip(context, hovered_before);
+    context.shows_tooltips = shows_tooltips;
+    DrawStartPage(context, size);
+    DrawDialogs(context, size);
+    DrawHoveredDefinition(context, size);
+    DrawScreenToast(context, layout, size);
+    ui.keyboard_focus.EndFrame(theme);
+    return intents;
+}
+
+}  // namespace render::views

@@ -1,0 +1,37 @@
+// The entry points for drawing the whole screen, or a single view for a figure.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "render/state/view.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+// Returns the theme for a window of this size. Present mode enlarges it for a distant audience.
+[[nodiscard]] Theme ThemeFor(const UiState& ui, Vec2 window);
+
+// Draws one frame over ImGui's whole display and returns the user's intents in order. Hover,
+// scrolling, tabs and open menus change `ui` directly; everything else, including
+// selection, is returned as an intent. REQUIRES: `ApplyStyle` has been called.
+[[nodiscard]] std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_state,
+                                             UiState& ui);
+
+// Draws the indicator for `ui.recording_state` above everything else. It is not part of
+// `DrawScreen`, so that a recording can leave it out. Returns whether it was clicked to stop.
+[[nodiscard]] bool DrawRecordingIndicator(const UiContext& context, const UiState& ui);
+
+// Draws one view for a figure, in its own window. `draw` is a `ViewSpec::draw` or a similar
+// function. REQUIRES: `UiContext::export_canvas` is set.
+void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
+                       FigurePanel& panel, DrawView draw, const Rect& area);
+
+// Returns the view with this `ViewSpec::id`, or nullopt.
+[[nodiscard]] std::optional<ViewKind> FindViewById(std::string_view id);
+
+// Shows `view` on the stage. If it was in the dock, the previous stage view takes its place there.
+void PutOnStage(UiState& ui, ViewKind view);
+
+}  // namespace render::views

@@ -1,0 +1,233 @@
+// The application state that views receive each frame in addition to the cluster.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "raft/course/narration.h"
+#include "raft/course/phenomena.h"
+#include "raft/sim/events/recent_events.h"
+#include "raft/sim/events/translator.h"
+#include "raft/sim/history/history.h"
+#include "raft/sim/history/playback.h"
+#include "render/state/intent.h"
+#include "render/widgets/display_list.h"
+
+namespace raft::course {
+class PageTrack;
+}  // namespace raft::course
+
+namespace raft::sim {
+class WhatIfRun;
+struct Annotation;
+}  // namespace raft::sim
+
+namespace raft::verify {
+class ModelCheckJob;
+class Reconstruction;
+}  // namespace raft::verify
+
+namespace render::views {
+
+using raft::_;  // NOLINT(bugprone-reserved-identifier)
+using raft::Language;
+using raft::Micros;
+using raft::MsgId;
+using raft::course::kPracticePrefix;
+using raft::course::Narration;
+using raft::course::RunKind;
+using raft::course::Scenario;
+using raft::course::Topic;
+using raft::sim::DurationText;
+using raft::sim::GroupDigits;
+using raft::sim::Notice;
+using raft::sim::Placeholders;
+using raft::sim::RecentEvents;
+using raft::sim::TimeText;
+using raft::sim::Tone;
+using raft::sim::Translator;
+
+struct FigureSettings;  // See annotations.h.
+struct SlideContent;    // See course/slide.h.
+struct SlidePicture;
+
+// One field of a JSON object. A string value has no quotes.
+struct JsonField {
+    std::string name{};
+    std::string value{};
+};
+
+// The progress of fuzzing the student's own Raft. Fuzzing stops at the first failure.
+struct FuzzProgress {
+    std::uint32_t total_runs = 0;
+    std::uint32_t completed_runs = 0;
+    bool cancelled = false;
+    bool found_failure = false;
+    // What the failure violates; nullopt for liveness.
+    std::optional<raft::Property> violated_property{};
+    raft::sim::Micros simulated_time = 0;  // Total virtual time of all runs.
+    // The broken rules that the failure depends on.
+    std::vector<raft::Bug> responsible_bugs{};
+
+    [[nodiscard]] bool is_finished() const {
+        return cancelled || completed_runs == total_runs || found_failure;
+    }
+};
+
+// Describes a job that the user waits for. An empty `description` means replaying a saved session.
+struct JobStatus {
+    raft::LocalizedText description{};
+    raft::sim::Micros target_time = 0;  // The virtual time to simulate up to; 0 if unknown.
+    raft::LocalizedText detail{};       // Progress text for a job that does not simulate a cluster.
+};
+
+// The jobs whose results views display. Each is null until the frame after a view requests it.
+struct AnalysisJobs {
+    const raft::verify::ModelCheckJob* model_check = nullptr;
+    // Of `UiState::experiment_arguments`.
+    std::shared_ptr<const raft::verify::ExperimentRunner> experiment{};
+    const raft::verify::Reconstruction* reconstruction = nullptr;
+};
+
+// A rendered figure, or null and the reason why it cannot be rendered.
+struct FigurePreview {
+    std::shared_ptr<const DisplayList> display_list{};
+    raft::LocalizedText error{};
+    std::string alt_text{};
+};
+
+// A student's progress in the `Package` that this program was exported with.
+struct PackageSummary {
+    struct Row {
+        std::string id{};
+        raft::LocalizedText title{};
+        std::string lesson_number{};  // Empty for a scenario.
+        // Of questions and tasks; 0 for a scenario.
+        std::size_t item_count = 0;
+        std::size_t attempted_count = 0;
+        std::size_t right_count = 0;
+
+        [[nodiscard]] bool is_complete() const { return attempted_count == item_count; }
+    };
+
+    std::string title{};  // As in `Package`.
+    // The score goes to a learning platform. Otherwise, students hand in a file for each lesson.
+    bool reports_score = false;
+    std::vector<Row> rows{};
+    std::optional<double> score_percent{};  // nullopt if there is no question or task.
+
+    // Returns `title` or, if that is empty, the title of the only script or a general one.
+    [[nodiscard]] raft::LocalizedText Title() const {
+        if (!title.empty()) return raft::LocalizedText(title);
+        return rows.size() == 1 ? rows.front().title : raft::LocalizedText(_("Raft lessons"));
+    }
+};
+
+// The scrubber of a lesson's page.
+struct ScrubberState {
+    const raft::course::PageTrack* track = nullptr;  // Null if the page has none.
+    float fraction = 1;                              // Of the track, in [0, 1].
+    // The user has moved it back. `AppState::history` then is a copy, at that position.
+    bool is_rewound = false;
+    bool hides_milestones = false;  // They could answer the page's question.
+};
+
+// The input of all views for one frame. Built in app/session/frame.cpp.
+struct AppState {
+    // Not const because queries about the past may re-simulate it. Views never change what
+    // happened.
+    raft::sim::History& history;
+    RecentEvents& recent_events;
+    // Returns any past or future event of the current branch, or null. The pointer stays valid for
+    // about twenty further lookups.
+    std::function<const raft::sim::Event*(raft::sim::EventId)> find_event{};
+    // Opens a file picker on platforms without file paths; empty elsewhere.
+    std::function<void()> choose_file{};
+    // Opens the documentation in the browser; empty if its address is unknown.
+    std::function<void()> open_documentation{};
+    // Returns the non-nested fields of a server, message, event or entry in the external JSON
+    // format.
+    std::function<std::vector<JsonField>(const Target&)> json_fields_of = [](const Target&) {
+        return std::vector<JsonField>();
+    };
+    // Returns the default path for saving this run with the given file extension.
+    std::function<std::string(const std::string&)> default_save_path = [](const std::string&) {
+        return std::string();
+    };
+    // Renders a figure, or the first slides of a deck. REQUIRES: the request is not for a clip.
+    std::function<FigurePreview(const ExportRequest&)> render_figure = [](const ExportRequest&) {
+        return FigurePreview();
+    };
+    // Returns the picture of the slide on screen, with the cluster as it is now; null if that does
+    // not fit the slide.
+    std::function<std::shared_ptr<const SlidePicture>()> slide_picture = [] { return nullptr; };
+    // Returns the slide with this number (from 1) as it is exported; null if it cannot be drawn.
+    std::function<std::shared_ptr<const SlideContent>(std::size_t)> slide_at = [](std::size_t) {
+        return nullptr;
+    };
+    // Returns the commands of the page on screen; empty if there is none that can be edited.
+    std::function<std::vector<raft::sim::Command>()> step_commands = [] {
+        return std::vector<raft::sim::Command>();
+    };
+    // Returns the open script as a part of a package, or nullopt if it cannot be one.
+    std::function<std::optional<PackagedScript>()> packaged_script = [] { return std::nullopt; };
+    const PackageSummary* package = nullptr;  // Null unless this is an exported package.
+    bool has_web_address = false;             // Links begin with the address of a web server.
+    // The script has questions, slide titles or steps added in the window, which saving must keep.
+    bool has_authored_steps = false;
+    bool can_write_pdf = true;
+    bool can_export_clips = true;
+    bool can_show_folders = false;    // Whether `ShowExportFolder` is supported.
+    raft::LocalizedText title{};      // The title of the open script.
+    std::string script_path_or_id{};  // Its file path or scenario id.
+    // Its figure settings; may be null.
+    const FigureSettings* figure_settings = nullptr;
+    std::vector<const raft::sim::Annotation*> annotations{};  // Its notes for this position.
+    bool is_modified = false;          // The user has issued a command since it was opened.
+    bool is_restored_session = false;  // The session was restored from disk.
+    raft::LocalizedText save_error{};  // Why saving currently fails; empty if it works.
+    // The error at which the script stopped before its end; empty if there was none.
+    raft::LocalizedText script_error{};
+
+    // Playback.
+    bool playing = false;
+    bool auto_speed = false;
+    raft::sim::Speed speed = raft::sim::kSpeedDefault;  // With `auto_speed`, the typical one.
+    bool at_end = false;  // No further event will happen without a command.
+    // The event that matters at the current position, which the caption, the Rules panel and the
+    // highlighted message all describe. Null if nothing has happened for a while. See `FocusOf` in
+    // raft/sim/history/moments.h. Valid for the whole frame.
+    const raft::sim::Event* focused_event = nullptr;
+    Notice notice{};
+    Narration narration{};
+    ScrubberState scrubber{};
+    std::optional<raft::course::Phenomenon> phenomenon{};  // The latest that the user has produced.
+    // The commands that undo and redo would affect; empty if there is none.
+    std::string undo_command{};
+    std::string redo_command{};
+    bool has_saved_sandbox = false;  // The user has left a sandbox run and can return to it.
+    // The error in a damaged file and a description of its readable part. Null unless the user has
+    // yet to decide whether to open it.
+    const raft::LocalizedText* damaged_file_error = nullptr;
+    const raft::LocalizedText* readable_part_description = nullptr;
+    // The cluster that a running job simulates, or null. `fuzz_progress` is null unless fuzzing.
+    const raft::sim::Cluster* job_cluster = nullptr;
+    JobStatus job_status{};
+    const FuzzProgress* fuzz_progress = nullptr;
+    std::optional<float> job_progress{};  // `Job::progress` of that job or of fuzzing.
+    AnalysisJobs analyses{};
+    // The runs of the what-if page, or null. Not const, like `history`.
+    raft::sim::WhatIfRun* what_if = nullptr;
+    // All scenarios by name, and their topics in teaching order.
+    std::span<const Scenario> scenarios{};
+    std::span<const Topic> topics{};
+    // The start page's live cluster, which is independent of the session. Null if there is none.
+    const AppState* start_page_demo = nullptr;
+};
+
+}  // namespace render::views

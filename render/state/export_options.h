@@ -1,0 +1,186 @@
+// The options of a screenshot, a figure or a video. `raftarium render` parses them from its flags,
+// and the export dialog sets them with its controls.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/course/narration.h"
+#include "raft/sim/cluster/command_args.h"
+#include "raft/sim/cluster/time.h"
+#include "raft/sim/history/playback.h"
+#include "render/widgets/geometry.h"
+#include "render/widgets/theme.h"
+
+namespace render::views {
+
+enum class ViewKind : std::uint8_t;  // Defined in render/state/views.h.
+enum class Dialog : std::uint8_t;    // Defined in render/state/ui_state.h, like `UiState`.
+struct UiState;
+
+// A point in a run: an event, identified by `kind` and `number` (from 1) or `bookmark_name`, plus
+// `offset`.
+struct TimeSpec {
+    enum class Kind : std::uint8_t {
+        kTime,      // "300ms"
+        kElection,  // "election:2": the second term that has a candidate.
+        kTerm,      // "term:3": when the first server reaches term 3.
+        kCrash,     // "crash:1": the first crash.
+        kBookmark,  // "bookmark:split", on any branch. "bookmarks" (empty `bookmark_name`): all of
+                    // them.
+    };
+
+    raft::sim::Micros offset = 0;  // From the event ("election:2-10ms"); for `kTime`, from time 0.
+    Kind kind = Kind::kTime;
+    std::uint64_t number = 0;
+    std::string bookmark_name{};
+
+    [[nodiscard]] bool is_absolute() const { return kind == Kind::kTime; }
+    bool operator==(const TimeSpec&) const = default;
+};
+
+// An inclusive range.
+struct NumberRange {
+    std::uint64_t first = 0;
+    std::uint64_t last = 0;
+
+    bool operator==(const NumberRange&) const = default;
+};
+
+struct PixelSize {
+    int width = 0;
+    int height = 0;
+
+    bool operator==(const PixelSize&) const = default;
+};
+
+// ---- Figures ----
+
+// A part of a view that a figure can have or lack.
+struct FigureMark {
+    raft::sim::ScreenPart part{};
+    raft::MsgId name{};
+    bool is_default = false;  // Otherwise, the options or the script's `show` must ask for it.
+};
+inline constexpr FigureMark kFigureMarks[] = {
+    {raft::sim::ScreenPart::kLinks, raft::_("Links", "a mark"), true},
+    {raft::sim::ScreenPart::kVotes, raft::_("Votes", "a mark"), true},
+    {raft::sim::ScreenPart::kCommit, raft::_("Commit marks"), true},
+    {raft::sim::ScreenPart::kTimers, raft::_("Timers", "a mark")},
+    {raft::sim::ScreenPart::kProgress, raft::_("nextIndex", "a mark")},
+    {raft::sim::ScreenPart::kClients, raft::_("Client cards")},
+    {raft::sim::ScreenPart::kValues, raft::_("Values", "a mark")},
+    {raft::sim::ScreenPart::kDisks, raft::_("Disks", "a mark")}};
+
+// What a figure shows, and how large it is.
+struct FigureOptions {
+    std::vector<ViewKind> views{ViewKind{0}};  // Default: the cluster.
+    // Each view is drawn at each of these times, in order. Empty: at the session's current time.
+    std::vector<TimeSpec> times{};
+    // The range of views that have a time axis. Default: from the start of the run to the time
+    // drawn; for the time diagram, the last 60 ms.
+    std::optional<TimeSpec> range_start{};
+    std::optional<TimeSpec> range_end{};
+    // Marks to leave out, and marks to add to the default ones. The first list takes precedence.
+    std::vector<raft::sim::ScreenPart> hidden_parts{};
+    std::vector<raft::sim::ScreenPart> added_parts{};
+    // Mark the event in focus: its message's card or its check of a log, and the leader's tally.
+    bool shows_focus = false;
+    bool hides_messages = false;  // Leave the messages in flight out of the cluster view.
+    double width_mm = 180;        // In millimetres.
+    bool use_serif_font = false;
+
+    bool operator==(const FigureOptions&) const = default;
+};
+
+// Returns whether `FigureOptions::range_start` and `range_end` apply to this view.
+[[nodiscard]] bool HasTimeAxis(ViewKind view);
+
+// ---- Videos ----
+
+enum class VideoFormat : std::uint8_t { kGif, kMp4, kWebm };
+
+// Returns the video format for the file extension; nullopt if it is not a video.
+[[nodiscard]] std::optional<VideoFormat> VideoFormatOf(std::string_view path);
+[[nodiscard]] constexpr std::uint32_t DefaultFps(VideoFormat format) {
+    return format == VideoFormat::kGif ? 20 : 30;
+}
+
+// A caption that is shown from `start_time` until the next caption starts.
+struct VideoCaption {
+    TimeSpec start_time{};
+    std::string text{};
+
+    bool operator==(const VideoCaption&) const = default;
+};
+
+// The format, time range, pace and texts of a video or animation.
+struct VideoOptions {
+    VideoFormat format = VideoFormat::kGif;
+    std::optional<TimeSpec> range_start{};  // Default: the start of the script.
+    std::optional<TimeSpec> range_end{};    // Default: the end of the script.
+    // The pace. At most one of the next three is set; with none, the speed is automatic.
+    std::optional<raft::sim::Speed> speed{};
+    // Automatic speed, scaled to this playing time.
+    std::optional<raft::sim::Micros> target_duration{};
+    bool narrated = false;  // Stop at each text of the script, long enough for it to be read.
+    std::optional<NumberRange> page_range{};  // If `narrated`: record only these pages.
+    std::uint32_t fps = 30;
+    std::string title{};
+    std::vector<VideoCaption> captions{};  // Shown instead of the descriptions of events.
+
+    bool operator==(const VideoOptions&) const = default;
+};
+
+// ---- Any export ----
+
+// One --panel flag: opens or closes a panel, a tab or a dialog, whichever of the three is set.
+struct PanelSwitch {
+    bool UiState::*visibility_field = nullptr;
+    bool should_open = false;
+    std::optional<ViewKind> tab{};
+    std::optional<Dialog> dialog{};
+
+    bool operator==(const PanelSwitch&) const = default;
+};
+
+// At most one of `figure` and `video` is set. With neither, the output is a screenshot.
+struct ExportOptions {
+    std::string output_path{};                  // Its extension selects the format.
+    std::optional<TimeSpec> screenshot_time{};  // Default: the end of the script.
+    std::optional<std::uint32_t> page{};        // Show this page of the script (from 1).
+    PixelSize size{1600, 900};
+    ThemeKind theme = ThemeKind::kLight;
+    raft::Language language = raft::Language::kEnglish;
+    raft::course::Target selection{};
+    std::string selected_name{};          // The server to select, if it is given by its name.
+    std::optional<ViewKind> dock_view{};  // The view in the dock.
+    std::optional<ViewKind> main_view{};  // The main view.
+    bool main_view_only = false;          // Draw only the main view.
+    std::vector<PanelSwitch> panel_switches{};
+    // As `UiState::custom_server_positions`. Empty: the servers form a ring.
+    std::vector<Vec2> server_positions{};
+    std::optional<FigureOptions> figure{};
+    bool text_as_paths = false;
+    std::optional<VideoOptions> video{};
+
+    bool operator==(const ExportOptions&) const = default;
+};
+
+// Returns the `raftarium render` command that exports `script_path` with `options`, for a POSIX
+// shell in the folder of both files. REQUIRES: `options` has only what the export dialog sets.
+[[nodiscard]] std::string RenderCommandOf(const ExportOptions& options,
+                                          std::string_view script_path);
+
+// Returns the LaTeX command that includes a figure, which is `width_mm` millimetres wide.
+[[nodiscard]] std::string LatexIncluding(std::string_view path, double width_mm);
+// Returns the Markdown for an image.
+[[nodiscard]] std::string MarkdownIncluding(std::string_view path, std::string_view alt_text);
+// Returns `path` without its folder.
+[[nodiscard]] std::string WithoutFolder(std::string_view path);
+
+}  // namespace render::views

@@ -1,0 +1,512 @@
+// Intents: the user's requests as values, which views return and the app carries out.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <type_traits>
+#include <variant>
+#include <vector>
+
+#include "raft/course/narration.h"
+#include "raft/protocol/bugs.h"
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/given_state.h"
+#include "raft/sim/cluster/goal.h"
+#include "raft/sim/cluster/time.h"
+#include "render/state/export_options.h"
+#include "render/widgets/theme.h"
+
+namespace raft::verify {
+class ExperimentRunner;
+struct ModelCheckQuery;
+enum class TableOrigin : std::uint8_t;
+}  // namespace raft::verify
+
+namespace render::views {
+
+enum class ViewKind : std::uint8_t;  // Defined in render/state/views.h.
+
+// ---- Pointer targets ----
+
+// A zero-based server index: S1 is 0.
+using Slot = std::size_t;
+
+// The slot of a sender that is not a server of the cluster: a client or an injected message.
+inline constexpr Slot kNonServerSlot = static_cast<Slot>(-1);
+
+using raft::course::Target;
+using raft::course::TargetKind;
+
+// ---- Intents ----
+//
+// Every change to the cluster is a command, so a click, a key and a script line take the same path.
+// The other intents control playback, files and what is open.
+//
+// Each intent belongs to one of four groups, by the part of the app that carries it out. That part
+// visits the group's variant, so an intent without a handler does not compile.
+
+// Intents of the same type without fields are equal.
+template <class Empty>
+requires std::is_empty_v<Empty>
+constexpr bool operator==(const Empty& /*one*/, const Empty& /*other*/) {
+    return true;
+}
+
+// ---- Intents for the session (app/session/session_intents.cpp) ----
+
+// Parses and runs one line of the command language.
+struct RunCommandText {
+    std::string text{};  // "crash S3"
+
+    bool operator==(const RunCommandText&) const = default;
+};
+
+struct Play {};
+struct Pause {};
+
+// The Step and Back buttons: pause, and go to the next or previous event that matters (see
+// raft/sim/history/moments.h). `StepBack` exactly reverses `StepForward`.
+struct StepForward {
+    bool key_events_only = false;  // Stop only at key events.
+
+    bool operator==(const StepForward&) const = default;
+};
+struct StepBack {
+    bool key_events_only = false;
+
+    bool operator==(const StepBack&) const = default;
+};
+
+// Advances the simulation by `count` events.
+struct StepEvents {
+    int count = 1;
+
+    bool operator==(const StepEvents&) const = default;
+};
+
+using raft::sim::StepUnit;
+
+// Runs to the next event of this kind. `unit` is neither `kEvent` nor `kStage`.
+struct StepToNext {
+    StepUnit unit = StepUnit::kMessage;
+
+    bool operator==(const StepToNext&) const = default;
+};
+
+// Seeks to a virtual time, as when the playhead is dragged. Stepping back and going to the end, a
+// branch or a bookmark are commands instead.
+struct GoToTime {
+    std::int64_t at_us = 0;
+
+    bool operator==(const GoToTime&) const = default;
+};
+
+// Shows the run at `fraction` of the way to a lesson's page, from 0 to 1. Any other intent for the
+// session returns to the page, as 1 does.
+struct ScrubPage {
+    float fraction = 1;
+
+    bool operator==(const ScrubPage&) const = default;
+};
+
+// Seeks to an event of the current branch.
+struct GoToEvent {
+    std::uint64_t event_id = 0;
+
+    bool operator==(const GoToEvent&) const = default;
+};
+
+// Saves the run up to the current position as a script at `path`. A notice reports the location.
+struct SaveScript {
+    std::string path{};
+
+    bool operator==(const SaveScript&) const = default;
+};
+
+// Answers the damaged-file dialog: opens the readable part if `open_readable_part` is set, else
+// cancels.
+struct ResolveDamagedFile {
+    bool open_readable_part = true;
+
+    bool operator==(const ResolveDamagedFile&) const = default;
+};
+
+// Selects automatic speed; `SetSpeed` selects a fixed one.
+struct SetAutoSpeed {};
+
+struct SetSpeed {
+    double speed = 1;  // Virtual seconds per real second, 0.001 to 10.
+
+    bool operator==(const SetSpeed&) const = default;
+};
+
+struct OpenScenario {
+    std::string path{};           // A file path or a scenario id.
+    std::size_t resume_page = 0;  // The lesson step to resume at; 0 for the first.
+    std::string script_text{};    // If not empty, the script itself; `path` is then only its name.
+    int script_line = 0;  // If not 0, opens a built-in script at the page that shows this line.
+
+    bool operator==(const OpenScenario&) const = default;
+};
+
+// Restarts the current scenario from the beginning.
+struct Restart {};
+
+// Returns to the sandbox run that the user has left; see `AppState::has_saved_sandbox`.
+struct ReturnToSandbox {};
+
+// Returns to the run that was on screen when `UiState::preferences_session_id` was `session_id`,
+// exactly as it was left. A run without any progress is not kept, and `fallback_request` then opens
+// it again.
+struct ReturnToRun {
+    std::size_t session_id = 0;
+    OpenScenario fallback_request{};  // An empty path stands for a new sandbox.
+
+    bool operator==(const ReturnToRun&) const = default;
+};
+
+// Stops the running job and keeps its results so far.
+struct CancelJob {};
+
+// Fuzzes the student's own Raft in the background. A failing run can then be replayed.
+struct StartFuzzing {
+    raft::BugSet student_bugs{};  // The rules that the student's answers break.
+    std::uint32_t run_count = 10'000;
+
+    bool operator==(const StartFuzzing&) const = default;
+};
+
+// Navigates a lesson: next, back, hint, show the solution, retry, begin a side run without an
+// action, return from it, or leave a scene. In a side run, next and back step through that run.
+struct NarratorRequest {
+    enum class Kind : std::uint8_t {
+        kNext,
+        kBack,
+        kHint,
+        kShowSolution,
+        kRetry,
+        kBeginSideRun,
+        kReturn,
+        kLeave
+    };
+    Kind kind = Kind::kNext;
+
+    bool operator==(const NarratorRequest&) const = default;
+};
+
+// Shows the slide with this number, as it is written: 0 for the title slide, or a page from 1.
+struct GoToSlide {
+    std::size_t number = 0;
+
+    bool operator==(const GoToSlide&) const = default;
+};
+
+// Answers the current question with an index into `Narration::choices`.
+struct GiveAnswer {
+    std::size_t choice_index = 0;
+
+    bool operator==(const GiveAnswer&) const = default;
+};
+
+// Plays a model checker counterexample as a scene.
+struct WatchRun {
+    std::vector<raft::sim::Command> commands{};
+    bool from_current_state = true;  // If false, `commands` create their own cluster.
+
+    bool operator==(const WatchRun&) const = default;
+};
+
+// Opens the failing run that the fuzzer found as a scene.
+struct OpenFailingRun {};
+
+// Returns to the question whose answer caused the failure that the fuzzer found.
+struct ChangeAnswer {};
+
+struct Quit {};
+
+// `Command` is a parsed command; `RunCommandText` is one that the user typed.
+using SessionIntent =
+    std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
+                 StepToNext, GoToTime, GoToEvent, SaveScript, ResolveDamagedFile, SetAutoSpeed,
+                 SetSpeed, OpenScenario, Restart, ReturnToSandbox, ReturnToRun, CancelJob,
+                 StartFuzzing, NarratorRequest, GoToSlide, GiveAnswer, WatchRun, OpenFailingRun,
+                 ChangeAnswer, ScrubPage, Quit>;
+
+// ---- Intents for the analyses (app/session/analyses.cpp) ----
+
+// Starts `AnalysisJobs::model_check`, which runs until the model checker dialog is closed.
+struct StartModelCheck {
+    std::shared_ptr<const raft::verify::ModelCheckQuery> query{};  // Not null.
+
+    bool operator==(const StartModelCheck&) const = default;
+};
+struct CancelModelCheck {};
+
+// Starts `AnalysisJobs::reconstruction`, which lasts until the state editor is closed. The fields
+// are the arguments of its constructor.
+struct StartReconstruction {
+    std::vector<raft::sim::GivenServer> goal{};
+    std::vector<std::string> names{};
+    raft::verify::TableOrigin origin{};
+
+    bool operator==(const StartReconstruction&) const = default;
+};
+struct CancelReconstruction {};
+
+using AnalysisIntent =
+    std::variant<StartModelCheck, CancelModelCheck, StartReconstruction, CancelReconstruction>;
+
+// ---- Intents that change only `UiState` (render/state/ui_state.cpp) ----
+
+struct Select {
+    Target target{};  // `kNone` clears the selection.
+
+    bool operator==(const Select&) const = default;
+};
+
+// Opens the "why?" card, which shows the causal chain of an event.
+struct AskWhy {
+    std::uint64_t event_id = 0;
+
+    bool operator==(const AskWhy&) const = default;
+};
+
+// Opens the "why not?" card, which explains why `goal` has not been reached.
+struct ShowWhyNot {
+    raft::sim::Goal goal{};
+
+    bool operator==(const ShowWhyNot&) const = default;
+};
+
+// Open the list of branches, or the what-if page with two named branches.
+struct ShowBranches {};
+struct CompareBranches {
+    std::string left_branch{};  // Empty means the current branch.
+    std::string right_branch{};
+
+    bool operator==(const CompareBranches&) const = default;
+};
+
+// Opens the command palette with `palette_text`, such as "help crash".
+struct Explain {
+    std::string palette_text{};
+
+    bool operator==(const Explain&) const = default;
+};
+
+// Opens the model checker dialog; `query_text` holds the arguments of `explore`.
+struct OpenModelChecker {
+    std::string query_text{};
+
+    bool operator==(const OpenModelChecker&) const = default;
+};
+
+// Opens the experiments page.
+struct ShowExperiment {
+    std::string arguments{};  // Arguments of `experiment`, such as "failover loss 5%".
+
+    bool operator==(const ShowExperiment&) const = default;
+};
+
+// Opens the state editor on the servers' persistent state, at the row of `server_slot`.
+struct EditDisk {
+    Slot server_slot = 0;
+
+    bool operator==(const EditDisk&) const = default;
+};
+
+// Opens the state editor on the state of the cluster, and searches for its history.
+struct ReconstructCluster {};
+
+struct ToggleTheme {};  // Cycles through light, dark and projector.
+
+using UiIntent =
+    std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, CompareBranches, Explain,
+                 OpenModelChecker, ShowExperiment, EditDisk, ReconstructCluster, ToggleTheme>;
+
+// ---- Intents for the app itself: exports and two pages (app/session/frame.cpp) ----
+
+// Saves the student's work in this lesson as a file for the teacher, under the student's
+// `student_name`.
+struct HandIn {
+    std::string student_name{};
+
+    bool operator==(const HandIn&) const = default;
+};
+
+// A point on the current branch that a figure shows as a panel.
+struct FigureMoment {
+    raft::sim::Position position{};
+    std::string name{};  // The heading of its panel, and the name of its bookmark.
+
+    bool operator==(const FigureMoment&) const = default;
+};
+
+// Describes a file to export: normally a figure or a clip of the run, which is drawn from a script
+// that replays the run (app/session/export_script.h).
+struct ExportRequest {
+    ExportOptions options{};
+    // The bookmarks of that script, in order, and with different positions and names.
+    std::vector<FigureMoment> moments{};
+    bool hides_commands = false;  // The script has `hide commands`.
+    // Instead of the run: an experiment's charts, as ".svg", ".pdf" or ".csv".
+    std::shared_ptr<const raft::verify::ExperimentRunner> experiment{};
+    // Or a deck with one slide per step, as ".pdf", ".pptx" or, without an extension, as a folder
+    // of SVG and Markdown files. Needs `AppState::can_write_pdf`.
+    bool is_slide_deck = false;
+
+    bool operator==(const ExportRequest&) const = default;
+};
+
+// Writes `ExportOptions::output_path`. A notice reports the result. A clip takes many frames; see
+// `UiState::clip_progress`.
+struct SaveExport {
+    ExportRequest request{};
+
+    bool operator==(const SaveExport&) const = default;
+};
+// Writes the script from which `request` is drawn.
+struct SaveExportScript {
+    ExportRequest request{};
+    std::string path{};
+
+    bool operator==(const SaveExportScript&) const = default;
+};
+// Stops exporting a clip. Nothing is written.
+struct CancelClip {};
+
+// Opens the folder that contains `UiState::last_export_path`.
+struct ShowExportFolder {};
+
+// Starts or stops recording the window. The platform chooses the format.
+struct RecordVideo {
+    bool starts = false;
+
+    bool operator==(const RecordVideo&) const = default;
+};
+
+// Copies a URL that opens the current position to the clipboard.
+struct CopyLink {};
+// Shows that URL as a QR code.
+struct ShowQrCode {};
+
+// One lesson or scenario of a `Package`.
+struct PackagedScript {
+    std::string id{};    // The id of a built-in script, or a file name without a folder.
+    std::string text{};  // Empty if it is built in.
+
+    bool operator==(const PackagedScript&) const = default;
+};
+
+// The scripts that a teacher gives to students, together with the web app.
+struct Package {
+    std::string title{};  // Empty for the default; see `PackageSummary::Title`.
+    std::vector<PackagedScript> scripts{};
+    bool is_scorm = false;  // It reports to a learning platform. Otherwise it is one HTML file.
+
+    bool operator==(const Package&) const = default;
+};
+
+// Saves a package as a file.
+struct ExportPackage {
+    Package package{};
+
+    bool operator==(const ExportPackage&) const = default;
+};
+
+// Opens a script of the state editor, in such a way that a link to the run contains the script.
+struct OpenState {
+    std::string script_text{};
+    bool starts_playback = false;
+    bool is_story = false;  // It opens at its first caption instead of its end.
+
+    bool operator==(const OpenState&) const = default;
+};
+
+// Changes the open script at the current position, and shows the result.
+struct EditStep {
+    enum class Kind : std::uint8_t {
+        kAdd,      // Adds a page. A note joins the page on screen, if there is one.
+        kReplace,  // Replaces the caption, the first note or the question of the page on screen.
+        kDelete,   // Removes that page.
+    };
+    Kind kind = Kind::kAdd;
+    // A note, a `say`, or an `ask` with its choices. A `slide`, points and speaker notes may
+    // precede the last two, in this order, and replace those of the page.
+    std::vector<raft::sim::Command> commands{};
+
+    bool operator==(const EditStep&) const = default;
+};
+
+// Saves the whole run with its captions, notes and questions as a script, or copies a link to it.
+struct ShareScript {
+    std::string path{};   // Empty for a link.
+    std::string title{};  // Empty to keep the script's own.
+    bool as_lesson = false;
+    std::optional<raft::Language> only_language{};  // If set, the other translations are removed.
+
+    bool operator==(const ShareScript&) const = default;
+};
+
+// Executes a command on `AppState::start_page_demo`.
+struct ActOnDemo {
+    raft::sim::Command command{};
+
+    bool operator==(const ActOnDemo&) const = default;
+};
+
+// Controls `AppState::what_if`; see the methods of `WhatIfRun`.
+struct SteerWhatIf {
+    enum class Kind : std::uint8_t { kBack, kForward, kPlayOrPause, kSeek, kDo };
+    Kind kind = Kind::kDo;
+    std::vector<std::uint64_t> stop_event_ids{};  // For `kBack` and `kForward`: event ids.
+    std::int64_t at_us = 0;                       // For `kSeek`.
+    raft::sim::Command command{};                 // For `kDo`.
+
+    bool operator==(const SteerWhatIf&) const = default;
+};
+
+using AppIntent = std::variant<HandIn, SaveExport, SaveExportScript, CancelClip, ShowExportFolder,
+                               RecordVideo, CopyLink, ShowQrCode, ExportPackage, OpenState,
+                               EditStep, ShareScript, ActOnDemo, SteerWhatIf>;
+
+// ---- Any intent ----
+
+using AnyIntent = std::variant<SessionIntent, AnalysisIntent, UiIntent, AppIntent>;
+
+// Every intent converts to this type. A struct, so that the variants' special members are compiled
+// only once.
+struct Intent : AnyIntent {
+    using AnyIntent::AnyIntent;
+    Intent();
+    Intent(const Intent& other);
+    Intent& operator=(const Intent& other);
+    Intent(Intent&& other) noexcept;
+    Intent& operator=(Intent&& other) noexcept;
+    ~Intent();
+
+    bool operator==(const Intent& other) const;
+
+    // Returns the intent if its type is `One`, and otherwise null.
+    template <class One>
+    [[nodiscard]] const One* As() const {
+        if constexpr (std::is_constructible_v<SessionIntent, One>) {
+            return std::get_if<One>(std::get_if<SessionIntent>(this));
+        } else if constexpr (std::is_constructible_v<AnalysisIntent, One>) {
+            return std::get_if<One>(std::get_if<AnalysisIntent>(this));
+        } else if constexpr (std::is_constructible_v<UiIntent, One>) {
+            return std::get_if<One>(std::get_if<UiIntent>(this));
+        } else {
+            return std::get_if<One>(std::get_if<AppIntent>(this));
+        }
+    }
+    template <class One>
+    [[nodiscard]] bool Is() const {
+        return As<One>() != nullptr;
+    }
+};
+
+}  // namespace render::views

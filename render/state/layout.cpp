@@ -1,0 +1,165 @@
+// Sizes the panels as fractions of the window, within limits. Constants are unscaled pixels.
+#include "render/state/layout.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace render::views {
+
+namespace {
+
+constexpr float kPhoneWidth = 640;
+constexpr float kLowHeight = 600;  // A lower window gets slimmer bars.
+// On a phone: the shares of the dock and, in Present mode, of the logs in the height that they
+// divide with the stage.
+constexpr float kPhoneDockFraction = 0.45F;
+constexpr float kPhoneLogsFraction = 0.4F;
+constexpr float kSideWidthFraction = 0.406F;
+
+constexpr float kLogHeaderHeight = 70;  // The title and the index row.
+constexpr float kLogRowPreferredHeight = 44;
+constexpr float kLogRowMinHeight = 26;
+constexpr float kDockMinHeight = 236;
+constexpr float kSuggestionHeight = 32;
+
+// Remove a strip of this height from the top or bottom of `remaining_area`, and return it.
+Rect CutTop(Rect& remaining_area, float height) {
+    const float top = remaining_area.min.y;
+    remaining_area.min.y = std::min(std::round(top + height), remaining_area.max.y);
+    return {{remaining_area.min.x, top}, {remaining_area.max.x, remaining_area.min.y}};
+}
+Rect CutBottom(Rect& remaining_area, float height) {
+    const float bottom = remaining_area.max.y;
+    remaining_area.max.y = std::max(std::round(bottom - height), remaining_area.min.y);
+    return {{remaining_area.min.x, remaining_area.max.y}, {remaining_area.max.x, bottom}};
+}
+Rect CutRight(Rect& remaining_area, float width) {
+    const float right = remaining_area.max.x;
+    remaining_area.max.x = std::max(std::round(right - width), remaining_area.min.x);
+    return {{remaining_area.max.x, remaining_area.min.y}, {right, remaining_area.max.y}};
+}
+
+// Divides the right column between the logs and the dock.
+void PlaceSide(ScreenLayout& out, Rect column, const LayoutOptions& options) {
+    // Beyond nine servers the logs scroll.
+    const auto rows = static_cast<float>(std::min<std::size_t>(options.server_count, 9));
+    // A small cluster gets the height of four rows, so that the logs are never a mere strip.
+    const float min_height =
+        (kLogHeaderHeight + std::max(rows, 4.0F) * kLogRowMinHeight) * options.scale;
+    const float max_height = column.height() - kDockMinHeight * options.scale;
+    out.is_compact = max_height < min_height;
+    if (!out.is_compact) {
+        const float preferred_height = options.logs_height > 0
+                                           ? options.logs_height
+                                           : kLogHeaderHeight + rows * kLogRowPreferredHeight;
+        out.logs = CutTop(column, options.has_tall_dock ? min_height
+                                                        : Clamp(preferred_height * options.scale,
+                                                                min_height, max_height));
+    }
+    out.tabbed_panel = column;
+}
+
+// With `wide_actions`, the action bar also spans the right column.
+ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_actions = false) {
+    const float scale = options.scale;
+    const bool narrow = IsPhoneWidth(size.x, scale);
+    const bool is_phone = narrow && size.x < size.y;
+    const bool is_low_window = size.y < kLowHeight * scale;
+    ScreenLayout out;
+    Rect remaining_area{{0, 0}, size};
+    out.top_bar = CutTop(remaining_area, TopBarHeight(size, scale));
+    const float playback_bar_height = (is_phone ? 96.0F : is_low_window ? 54.0F : 72.0F) * scale;
+    out.playback_bar = CutBottom(remaining_area, playback_bar_height);
+    if (wide_actions)
+        out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
+    if (options.shows_side_panels && !is_phone) {
+        const float preferred_width =
+            options.side_panel_width > 0
+                ? options.side_panel_width * scale
+                : size.x * (options.has_long_logs ? 0.5F : kSideWidthFraction);
+        PlaceSide(out,
+                  CutRight(remaining_area, Clamp(preferred_width, 240 * scale, size.x * 0.55F)),
+                  options);
+    }
+    if (options.action_bar_height && !wide_actions)
+        out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
+    const float caption_height = options.narration_height > 0 ? options.narration_height
+                                 : options.shows_caption      ? (is_phone        ? 40.0F
+                                                                 : is_low_window ? 46.0F
+                                                                                 : 54.0F) *
+                                                               scale
+                                                         : 0;
+    const float suggestion_height = options.shows_suggestion ? kSuggestionHeight * scale : 0;
+    if (is_phone) {
+        out.is_compact = true;
+        if (options.shows_side_panels) {
+            out.tabbed_panel = CutBottom(
+                remaining_area, (remaining_area.height() - caption_height - suggestion_height) *
+                                    kPhoneDockFraction);
+        }
+    }
+    out.caption = CutBottom(remaining_area, caption_height);
+    out.suggestion = CutBottom(remaining_area, suggestion_height);
+    out.main_view = remaining_area;
+    return out;
+}
+
+}  // namespace
+
+float TopBarHeight(Vec2 window, float scale) {
+    return std::round((window.y < kLowHeight * scale ? 40.0F : 48.0F) * scale);
+}
+
+bool IsPhoneWidth(float width, float scale) {
+    return width < kPhoneWidth * scale;
+}
+
+float SuggestedScale(Vec2 window) {
+    const float size_ratio = std::min(window.x / 1280, window.y / 720);
+    const float scale = 1 + (size_ratio - 1) * 0.5F;
+    return Clamp(std::round(scale * 20) / 20, 1.0F, 4.0F);
+}
+
+Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale) {
+    constexpr float kMinHeight = 240;  // Two bars and a ring of about their height.
+    const Theme theme = MakeTheme(kind, scale);
+    const float max_scale = window.y / kMinHeight;
+    return theme.scale <= max_scale ? theme : MakeTheme(kind, scale * max_scale / theme.scale);
+}
+
+ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
+    const auto has_enough_stage = [&](const ScreenLayout& layout) {
+        return layout.main_view.height() >= size.y / 3;
+    };
+    ScreenLayout out = PlacePanels(size, options);
+    // A phone has no keyboard, so it needs the action bar.
+    if (has_enough_stage(out) || size.x < size.y) return out;
+    // At full width, the bar may need one row instead of two.
+    if (options.action_bar_height) out = PlacePanels(size, options, true);
+    if (has_enough_stage(out)) return out;
+    LayoutOptions reduced_options = options;
+    reduced_options.action_bar_height = nullptr;
+    reduced_options.shows_suggestion = false;
+    out = PlacePanels(size, reduced_options);
+    reduced_options.shows_caption = false;
+    return has_enough_stage(out) ? out : PlacePanels(size, reduced_options);
+}
+
+ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOptions& options) {
+    ScreenLayout out;
+    Rect remaining_area{{0, 0}, size};
+    out.top_bar = CutTop(remaining_area, heading_height);
+    out.caption = CutBottom(remaining_area, options.narration_height > 0 ? options.narration_height
+                                            : options.shows_caption      ? size.y * 0.15F
+                                                                         : 0);
+    if (options.shows_side_panels) {
+        const float logs_fraction = options.has_long_logs ? kLongLogsFraction : 0.44F;
+        out.logs = size.x < size.y
+                       ? CutBottom(remaining_area, remaining_area.height() * kPhoneLogsFraction)
+                       : CutRight(remaining_area, size.x * logs_fraction);
+    }
+    out.main_view = remaining_area;
+    return out;
+}
+
+}  // namespace render::views

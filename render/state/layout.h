@@ -1,0 +1,82 @@
+// Computes the rectangles of the window's panels. See render/picture/ring_layout.h for servers.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+
+#include "render/widgets/geometry.h"
+#include "render/widgets/theme.h"
+
+namespace render::views {
+
+// The smallest window that the layout is designed for, in logical pixels.
+inline constexpr Vec2 kMinWindowSize{1024, 768};
+
+// The fraction of the width that long logs get beside the cluster in lessons, slides and videos.
+inline constexpr float kLongLogsFraction = 0.66F;
+
+// Returns a `UiState::scale` in [1, 4] for this window size. It grows half as fast as the window,
+// so a larger window gets both larger text and more space.
+[[nodiscard]] float SuggestedScale(Vec2 window);
+
+// Returns the theme at `scale`, reduced if the window would otherwise be too low for the ring.
+[[nodiscard]] Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale);
+
+// Returns the height of the top bar in a window of this size.
+[[nodiscard]] float TopBarHeight(Vec2 window, float scale);
+
+// Returns whether a bar of this width is laid out for a phone.
+[[nodiscard]] bool IsPhoneWidth(float width, float scale);
+
+// The input of `LayOutScreen`: which parts are shown, and their preferred sizes.
+struct LayoutOptions {
+    float scale = 1;
+    // Sizes chosen with a splitter, in unscaled pixels; 0 means automatic.
+    float side_panel_width = 0;
+    float logs_height = 0;
+    std::size_t server_count = 5;
+    bool shows_side_panels = true;  // The logs and the tabbed panel.
+    bool has_tall_dock = false;     // The tabbed panel gets all the height that the logs can spare.
+    bool has_long_logs = false;     // The cluster yields some of its width to the logs.
+    bool shows_caption = true;
+    bool shows_suggestion = false;
+    // Height in pixels of the narration strip, which replaces the caption.
+    float narration_height = 0;
+    // Returns the height in pixels of an action bar of this width. Empty for no action bar.
+    std::function<float(float width)> action_bar_height{};
+};
+
+//   +--------------------- top ---------------------+
+//   |          actions          |       logs        |
+//   |           stage           +-------------------+
+//   |          caption          |       dock        |
+//   +---------------------------+-------------------+
+//   |                   transport                   |
+//   +-----------------------------------------------+
+//
+// The rectangles of the window's parts, in pixels. A part that is not shown is empty. On a phone,
+// the dock is below the caption.
+struct ScreenLayout {
+    Rect top_bar{};
+    Rect action_bar{};
+    Rect main_view{};   // The main view, normally the cluster.
+    Rect suggestion{};  // The row below it that suggests what to try next.
+    Rect caption{};     // The caption, or the narration if there is one.
+    Rect logs{};
+    Rect tabbed_panel{};  // The tabbed panel.
+    Rect playback_bar{};
+    bool has_caption_in_events = false;  // The Events view shows the caption. Set by `DrawScreen`.
+    bool is_compact = false;  // There is no room for both logs and dock, so the logs are a tab.
+};
+
+// Lays out a window of `size`. If the stage would be less than a third of the height, omits the
+// action bar and the suggestion, then the caption.
+[[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options);
+
+// Lays out present mode and videos: a heading `heading_height` pixels high, the stage beside the
+// logs, and a caption across the whole width. Uses only `scale`, `shows_side_panels`,
+// `has_long_logs`, `shows_caption` and `narration_height`.
+[[nodiscard]] ScreenLayout LayOutPresentation(Vec2 size, float heading_height,
+                                              const LayoutOptions& options);
+
+}  // namespace render::views

@@ -1,0 +1,136 @@
+// Opens and closes pages and dialogs, and applies the intents that change only UI state.
+#include "render/state/ui_state.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "render/state/views.h"
+
+namespace render::views {
+
+void UiState::Open(Page new_page) {
+    page = new_page;
+    dialogs.clear();
+}
+
+void UiState::Open(Dialog dialog) {
+    Close(dialog);
+    dialogs.push_back(dialog);
+}
+
+void UiState::OpenMenu(const Target& target, Vec2 at) {
+    menu_target = target;
+    menu_position = at;
+    menu_popup_opened = false;
+}
+
+void UiState::Close(Dialog dialog) {
+    std::erase(dialogs, dialog);
+}
+
+bool UiState::CloseTop() {
+    if (!dialogs.empty()) {
+        dialogs.pop_back();
+        return true;
+    }
+    if (page == Page::kSession) return false;
+    page = IsCoursePage(page) && page != Page::kStart ? Page::kStart : Page::kSession;
+    return true;
+}
+
+bool UiState::IsOpen(Dialog dialog) const {
+    return std::ranges::count(dialogs, dialog) > 0;
+}
+
+std::optional<Dialog> UiState::top_dialog() const {
+    return dialogs.empty() ? std::nullopt : std::optional(dialogs.back());
+}
+
+ViewKind UpperSideView(const UiState& ui) {
+    return ui.stage_view == ViewById("logs") ? ViewById("ring") : ViewById("logs");
+}
+
+ViewKind DockView(const UiState& ui) {
+    const ViewKind upper_view = UpperSideView(ui);
+    if (ui.dock_view != ui.stage_view && ui.dock_view != upper_view) return ui.dock_view;
+    if (ui.layout.is_compact) return upper_view;
+    return kMainTabs[0] != ui.stage_view ? kMainTabs[0] : kMainTabs[1];
+}
+
+bool Shows(const UiState& ui, ViewKind view) {
+    if (view == ui.stage_view) return true;
+    if (ui.slide) return ui.side_panels_open && view == ui.dock_view;
+    if (view == UpperSideView(ui) && ui.layout.logs.height() > 0) return true;
+    return view == DockView(ui) && ui.layout.tabbed_panel.height() > 0;
+}
+
+namespace {
+
+// Shows the "why?" card below the event list if that is visible, or else in the inspector.
+void Ask(UiState& ui, std::uint64_t event) {
+    ui.why_event_id = event;
+    ui.why_not_goal.reset();  // That card would cover the answer.
+    if (!Shows(ui, ViewById("server")) && !Shows(ui, ViewById("events"))) {
+        ui.dock_view = ViewById("server");
+    }
+}
+
+struct UiIntentHandler {
+    UiState& ui;
+
+    void operator()(const Select& select) const {
+        ui.selected_target = select.target;
+        // Selecting replaces any earlier "why?" question; selecting an event asks about it.
+        ui.why_event_id.reset();
+        if (select.target.kind == TargetKind::kEvent) Ask(ui, select.target.id);
+        // An entry has no menu, so its fields are the only response to a click.
+        if (select.target.kind == TargetKind::kEntry && !Shows(ui, ViewById("server"))) {
+            ui.dock_view = ViewById("server");
+        }
+    }
+    void operator()(const AskWhy& ask) const {
+        Ask(ui, ask.event_id);
+        ui.lists_events = ui.scroll_to_why_event = true;
+    }
+    void operator()(const ShowWhyNot& show) const {
+        ui.why_not_goal = show.goal;
+        ui.in_present_mode = false;
+    }
+    void operator()(ShowBranches /*intent*/) const { ui.Open(Dialog::kBranches); }
+    void operator()(const CompareBranches& branches) const {
+        ui.compare_left_branch = branches.left_branch;
+        ui.compare_right_branch = branches.right_branch;
+        ui.Open(Page::kWhatIf);
+    }
+    void operator()(const Explain& explain) const {
+        ui.palette_initial_text = explain.palette_text;
+        ui.Open(Dialog::kPalette);
+    }
+    void operator()(const OpenModelChecker& open) const {
+        ui.Open(Dialog::kModelChecker);
+        ui.model_checker_query = open.query_text;
+    }
+    void operator()(ReconstructCluster /*intent*/) const {
+        ui.Open(Page::kStateEditor);
+        ui.reconstructs_cluster = true;
+    }
+    void operator()(const ShowExperiment& show) const {
+        ui.experiment_arguments = show.arguments;
+        ui.Open(Page::kExperiments);
+    }
+    void operator()(const EditDisk& edit) const {
+        ui.edited_disk_slot = edit.server_slot;
+        ui.Open(Page::kDiskEditor);
+    }
+    void operator()(ToggleTheme /*intent*/) const {
+        ui.theme = static_cast<ThemeKind>((static_cast<int>(ui.theme) + 1) % 3);
+    }
+};
+
+}  // namespace
+
+void ApplyToUiState(UiState& ui, const UiIntent& intent) {
+    std::visit(UiIntentHandler{ui}, intent);
+}
+
+}  // namespace render::views

@@ -1,0 +1,311 @@
+// UI state: theme, panels, page and dialogs, selection and partly typed text.
+// Views change hover, menus and scrolling directly; selection,
+// theme and "why" change through intents and `ApplyToUiState`.
+#pragma once
+
+#include <any>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/course/exam.h"
+#include "raft/course/glossary.h"
+#include "raft/protocol/safety.h"
+#include "raft/sim/cluster/goal.h"
+#include "render/state/intent.h"
+#include "render/state/layout.h"
+#include "render/widgets/keyboard_focus.h"
+#include "render/widgets/theme.h"
+
+namespace render::views {
+
+// ---- The stage (the main view) ----
+
+enum class ViewKind : std::uint8_t;  // Defined in render/state/views.h.
+
+// How the ring view positions the servers.
+enum class Arrangement : std::uint8_t {
+    kRing,
+    kCustom  // Dragged by the user; see `UiState::custom_server_positions`.
+};
+
+// ---- Pages and dialogs ----
+
+// What fills the window. Every page but `kSession` hides the session, whose time then stands still.
+enum class Page : std::uint8_t {
+    kSession,  // The sandbox, a scenario or a lesson.
+    kStart,
+    kMockExam,
+    kRealSystems,
+    kWhatIf,
+    kExperiments,
+    kStateEditor,
+    kDiskEditor  // The state editor, showing the disks of the session's cluster.
+};
+
+// Returns whether `page` is the start page, or one from which Escape leads to the start page.
+[[nodiscard]] constexpr bool IsCoursePage(Page page) {
+    return page >= Page::kStart && page <= Page::kRealSystems;
+}
+
+// A window or menu above the page. The dialogs of a running job and of a damaged file are not
+// listed: they follow `AppState`, and cover all others.
+enum class Dialog : std::uint8_t {
+    kPalette,
+    kMainMenu,
+    kToolsMenu,
+    kShareMenu,
+    kSpeedMenu,
+    kOptions,
+    kSettings,
+    kHelp,
+    kLegend,
+    kScenarios,
+    kEvidence,
+    kModelChecker,
+    kBranches,
+    kRenameBranch,  // The list of branches, with a text field for the current branch's name.
+    kBookmark,
+    kOpen,
+    kSave,
+    kHandIn,
+    kExport,
+    kAuthoring,
+    kPackage,
+    kQrCode,
+    kAllSlides,
+    kDefinition
+};
+
+// ---- UI state ----
+
+// A line that the user is dragging across links, which are cut on release.
+struct CutDrag {
+    Vec2 from{};
+    Vec2 to{};
+};
+
+// Holds the private state of views between frames: one value for each C++ type.
+class ViewStateStore {
+  public:
+    // Returns the value of this type, value-initialized on first use. It lives as long as the
+    // store.
+    template <class State>
+    [[nodiscard]] State& Of() {
+        std::any& value = values_[&kTag<State>];
+        if (!value.has_value()) value.emplace<State>();
+        return *std::any_cast<State>(&value);
+    }
+
+  private:
+    template <class State>
+    static constexpr char kTag = 0;
+
+    std::map<const char*, std::any> values_{};
+};
+
+// The presentation layout for screenshots and videos: the stage and large text, without controls.
+struct Slide {
+    std::string title{};
+    // Defaults to the text of the current page, or else to the sandbox's caption.
+    std::optional<std::string> caption{};
+    bool main_view_only = false;  // Show only the main view, even in a lesson.
+    bool is_interactive = false;  // A link's bare view: keys, context menus and dialogs still work.
+};
+
+// The state of the window's video recording. `kSaving`: it has stopped, and is still being encoded.
+enum class Recording : std::uint8_t { kOff, kOn, kSaving };
+
+// A glossary term on the screen.
+struct Definition {
+    const raft::course::GlossaryEntry* entry = nullptr;
+    Rect anchor{};
+};
+
+// A visit to the lesson that explains a term.
+struct Detour {
+    ReturnToRun return_request{};
+    raft::LocalizedText origin_title{};  // Of the run that was left.
+    std::string lesson_id{};             // The id of the visited lesson.
+};
+
+// A square of `width` by `width` modules, without a margin.
+struct QrCode {
+    std::size_t width = 0;
+    std::vector<bool> is_dark{};  // Row by row.
+};
+
+// Seconds for which a tooltip stays after the pointer stops moving.
+constexpr float kTooltipSeconds = 8;
+
+// All state of the UI that lasts longer than a frame. The app owns it.
+struct UiState {
+    // Replaces the page, and closes all dialogs.
+    void Open(Page new_page);
+    // Puts `dialog` on top. If it is already open, it moves there.
+    void Open(Dialog dialog);
+    // Does nothing if `dialog` is not open.
+    void Close(Dialog dialog);
+    // Requests the context menu of `target`, at the screen position `at`.
+    void OpenMenu(const Target& target, Vec2 at);
+    // Closes the top dialog or, if there is none, the page. Returns false if neither was open.
+    bool CloseTop();
+    [[nodiscard]] bool IsOpen(Dialog dialog) const;
+    [[nodiscard]] std::optional<Dialog> top_dialog() const;
+
+    // ---- Persisted across launches (app/session/settings.h) ----
+
+    ThemeKind theme = ThemeKind::kLight;
+    raft::Language language = raft::Language::kEnglish;
+    bool uses_classroom_names = false;  // Use classroom names; see `RelabelForClass`.
+    bool reduced_motion = false;        // Disable animations; only virtual time moves things.
+    float user_ui_scale = 1;            // The user's UI scale, 1 to 3.
+    // Letters, digits and punctuation are shortcuts even without Ctrl (WCAG 2.1.4).
+    bool uses_single_key_shortcuts = true;
+
+    ViewKind stage_view{0};                 // The main view.
+    ViewKind dock_view{1};                  // The selected tab; see `DockView`.
+    bool shows_suggestions = true;          // The sandbox suggests what to try next.
+    bool show_start_page_at_launch = true;  // Open the start page when launched without a file.
+
+    // The id of the unfinished lesson (empty if none), and the step reached.
+    std::string unfinished_lesson_id{};
+    std::size_t unfinished_lesson_page = 0;
+    // Ids of finished lessons and opened scenarios.
+    std::vector<std::string> completed_scenario_ids{};
+    // Answers to exercises, and wrong answers in lessons (raft/course/exercise_scheduler.h).
+    std::vector<std::string> answer_history{};
+    std::vector<std::string> lesson_attempt_lines{};  // See `raft::course::CountRestarts`.
+
+    // The web app's URL, which prefixes shared links; empty: the one configured at build time.
+    std::string link_base_url{};
+
+    // Panel sizes set by dragging a splitter, in unscaled pixels; 0 means automatic.
+    float side_panel_width = 0;
+    float logs_height = 0;
+
+    // For `kCustom`, `custom_server_positions` holds the server positions by slot, as fractions of
+    // the stage.
+    Arrangement server_arrangement = Arrangement::kRing;
+    std::vector<Vec2> custom_server_positions{};
+
+    // The export dialog's choices that depend on the user's document, and not on the run.
+    float figure_width_mm = 180;
+    bool figure_uses_serif = false;
+    std::string figure_extension = ".pdf";
+    std::string clip_extension = ".gif";
+
+    // ---- Not persisted ----
+
+    Page page = Page::kSession;
+    // The open dialogs, oldest first, each at most once. Only the last is drawn and takes input.
+    std::vector<Dialog> dialogs{};
+
+    // What the pages and dialogs show. Each has a meaning only while its page or dialog is open.
+    std::uint8_t real_systems_profile_index = 0;  // Into `Profiles()`, or 0 for the overview.
+    Slot edited_disk_slot = 0;                    // The server at which the disk editor begins.
+    raft::Property evidence_property{};
+    QrCode qr_code{};
+    Definition definition{};
+
+    ViewStateStore view_state{};          // Backs `View::ViewState`.
+    ViewStateStore session_view_state{};  // Backs `View::SessionViewState`; reset for each session.
+
+    // The session whose scenario's UI preferences have been applied, so that they apply only once.
+    std::size_t preferences_session_id = 0;
+    std::size_t recorded_answer_count = 0;  // How many of this session's answers are processed.
+    // The scenario, not the user, set `uses_classroom_names`.
+    bool classroom_names_from_scenario = false;
+
+    float scale = 1;               // Overall scale, such as 2 on a HiDPI display. Set by the app.
+    bool in_present_mode = false;  // Present mode: only the cluster, the logs and a large caption.
+    bool uses_presenter_view = false;    // In Present mode; see `ShowsPresenterView`.
+    bool fullscreen = false;             // The requested state, which the app applies.
+    float pointer_zoom = 1;              // Magnification around the pointer, which the app applies.
+    raft::course::MockExam mock_exam{};  // It has no questions until it is first opened.
+    bool shows_all_panels = false;       // Show all panels while experimenting within a lesson.
+    std::uint32_t today = 0;  // Days since 1970, which seed the mock exam. Set by the app.
+    std::string palette_initial_text{};  // The text with which the palette opens.
+    std::string toast_text{};  // A brief message, such as why a key did nothing; empty if none.
+    bool needs_another_frame = false;              // Set by `DrawScreen` to request another frame.
+    float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
+
+    bool shows_title_slide = false;  // It comes before the first page of a presented lecture.
+    bool is_screen_blank = false;    // The screen is black, and time stands still.
+    Recording recording_state = Recording::kOff;  // Set by the app.
+
+    ScreenLayout layout{};  // The layout of the latest frame. Set by `DrawScreen`.
+
+    // Set by `raftarium render`; `slide` also by a link to a bare view.
+    std::optional<Slide> slide{};  // If set, replaces the normal layout.
+    bool side_panels_open = true;  // Show the logs and the tabbed panel.
+    bool caption_open = true;
+
+    KeyboardFocus keyboard_focus{};
+    // The key that a button of the presenter view has queued. It works without
+    // `uses_single_key_shortcuts` too.
+    ImGuiKey presenter_button_key = ImGuiKey_None;
+    // The latest input was a touch, so texts name no key or mouse button.
+    bool is_touch_input = false;
+    std::optional<Detour> lesson_detour{};
+
+    Target selected_target{};
+    Target hovered_target{};  // The item under the pointer.
+    Target menu_target{};     // The target of the open or requested context menu.
+    Vec2 menu_position{};
+    bool menu_popup_opened = false;                 // False until that menu has been opened.
+    std::optional<std::uint64_t> why_event_id{};    // The event that the "why?" card explains.
+    std::optional<raft::sim::Goal> why_not_goal{};  // Its card replaces the tabbed panel.
+    bool is_screenshot = false;  // Skip animations, and finish incremental work within the frame.
+    std::optional<CutDrag> cut_drag{};
+
+    std::string experiment_arguments =
+        "failover";  // The arguments of the `experiment` command shown.
+
+    bool logs_show_progress = false;    // Mark matchIndex and nextIndex in the logs.
+    bool show_state_machines = false;   // Draw each server's state machine beside it.
+    bool show_disks = false;            // The same for its disk and memory.
+    bool lists_events = false;          // The Events view lists events instead of milestones.
+    bool shows_minor_events = false;    // It lists all events, even minor ones.
+    bool scroll_to_why_event = false;   // Requests a scroll to `why_event_id`.
+    bool reconstructs_cluster = false;  // Requests that the state editor do so.
+    std::string model_checker_query{};  // The query that the model checker should run next.
+
+    std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.
+
+    std::optional<std::string>
+        compare_right_branch{};         // If set, the what-if page shows this branch.
+    std::string compare_left_branch{};  // The branch beside it; empty for the current one.
+    raft::LocalizedText
+        hand_in_confirmation{};      // Says where the lesson was saved; empty if it was not.
+    std::string last_export_path{};  // The file that was exported last, or empty.
+    // While a clip is being exported, the fraction that is done. Set by the app.
+    std::optional<float> clip_progress{};
+    // The next frame has no menu, tooltip or toast. The app saves it, and then clears this.
+    bool captures_frame = false;
+};
+
+// Returns whether `ui` shows a link's bare view.
+[[nodiscard]] inline bool IsInteractiveSlide(const UiState& ui) {
+    return ui.slide && ui.slide->is_interactive;
+}
+// Returns whether the app should show the slide in a second window, and the presenter view in the
+// main one. It clears `uses_presenter_view` if that window cannot be opened or is gone.
+[[nodiscard]] inline bool ShowsPresenterView(const UiState& ui) {
+    return ui.in_present_mode && ui.uses_presenter_view;
+}
+// Returns the view in `ScreenLayout::logs`: the logs, or the cluster while the logs are enlarged.
+[[nodiscard]] ViewKind UpperSideView(const UiState& ui);
+// Returns the view in the tabbed panel: `dock_view`, or the first tab if that is shown elsewhere.
+[[nodiscard]] ViewKind DockView(const UiState& ui);
+// Returns whether `view` is visible in the current layout.
+[[nodiscard]] bool Shows(const UiState& ui, ViewKind view);
+
+void ApplyToUiState(UiState& ui, const UiIntent& intent);
+
+}  // namespace render::views

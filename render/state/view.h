@@ -1,0 +1,140 @@
+// The context passed to every view.
+// A view is a function that draws into a rectangle. It changes only UI state, and reports all other
+// user requests as intents.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/events/milestones.h"
+#include "render/state/app_state.h"
+#include "render/state/figure_panel.h"
+#include "render/state/intent.h"
+#include "render/state/ui_state.h"
+#include "render/widgets/widgets.h"
+
+namespace render::views {
+
+using raft::sim::Knowledge;
+
+// References to everything that a view needs for one frame. `cluster` is normally the history's
+// current cluster, but comparisons substitute a copy.
+struct View : UiContext {
+    const raft::sim::Cluster& cluster;
+    const AppState& app_state;
+    const Translator translator;
+    UiState& ui;
+    std::vector<Intent>& intents;
+    // Set exactly when `export_canvas` is: while drawing a figure.
+    FigurePanel* figure_panel = nullptr;
+    // Set exactly when `annotation_canvas` is; collects only the anchors.
+    FigurePanel* annotation_panel = nullptr;
+
+    // Returns whether `part` is drawn. Lessons hide parts not yet introduced, figures can omit
+    // parts, and the cluster may not know a part. State machines, disks and sessions are drawn only
+    // if the script or the user asks for them.
+    [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const {
+        if (figure_panel != nullptr && std::ranges::count(figure_panel->omitted_parts, part) > 0)
+            return false;
+        using enum raft::sim::ScreenPart;
+        if ((part == kVotes || part == kDisks) && !cluster.Knows(Knowledge::kInternals))
+            return false;
+        if ((part == kTimers || part == kProgress) && !cluster.Knows(Knowledge::kTimersAndProgress))
+            return false;
+        const auto& parts = app_state.narration.visible_parts;
+        const bool is_requested = parts && std::ranges::count(*parts, part) > 0;
+        if (part == kValues) return is_requested || ui.show_state_machines;
+        if (part == kDisks) return is_requested || ui.show_disks;
+        if (part == kCommit && app_state.narration.asks_about_commit) return is_requested;
+        if (part == kSessions) return is_requested;
+        return is_requested || !parts || !InLesson();
+    }
+    // Returns whether a page with a slide title is being presented or exported. It is then drawn
+    // like a page of a lesson.
+    [[nodiscard]] bool OnSlide() const {
+        const Narration& narration = app_state.narration;
+        return !narration.slide.title.empty() && !HasLessonLayout(narration.kind) &&
+               (ui.in_present_mode || ui.slide || figure_panel != nullptr);
+    }
+    // Returns whether the lesson layout is shown instead of the panels.
+    [[nodiscard]] bool InLesson() const {
+        const Narration& narration = app_state.narration;
+        const bool shows_side_run = narration.in_side_run() && !ui.shows_all_panels;
+        if (OnSlide()) return true;
+        return HasLessonLayout(narration.kind) &&
+               (narration.state != Narration::State::kInactive || shows_side_run);
+    }
+    // Returns whether the student controls the cluster and its clock: in a task or a side run.
+    [[nodiscard]] bool StudentHasControl() const {
+        return app_state.narration.state == Narration::State::kTask ||
+               app_state.narration.in_sandbox;
+    }
+    // Returns whether the run is playing for someone who could pause it. Only milestones are then
+    // put into words, and the event in focus is not marked.
+    [[nodiscard]] bool HidesDetails() const {
+        return app_state.playing && (!ui.slide || ui.slide->is_interactive);
+    }
+    // Returns whether a lesson or a slide accepts an action on the cluster now.
+    [[nodiscard]] bool AcceptsActions() const {
+        return StudentHasControl() || app_state.narration.allows_side_run;
+    }
+    // Returns whether a learning platform gets the student's score, so that nothing is handed in.
+    [[nodiscard]] bool ReportsScore() const {
+        return app_state.package != nullptr && app_state.package->reports_score;
+    }
+    // Returns whether a question is waiting for the student to pick a server, entry or message.
+    [[nodiscard]] bool AsksForTarget() const {
+        const Narration& narration = app_state.narration;
+        return narration.state == Narration::State::kQuestion && narration.choices.empty();
+    }
+    // Returns whether it is waiting for an object of this kind.
+    [[nodiscard]] bool AsksFor(TargetKind kind) const {
+        const std::vector<TargetKind>& kinds = app_state.narration.answer_target_kinds;
+        return AsksForTarget() && (kinds.empty() || std::ranges::count(kinds, kind) > 0);
+    }
+    // Returns whether the narration highlights `target` or the student has picked it as an answer.
+    [[nodiscard]] bool IsHighlighted(const Target& target) const;
+    // Returns whether the user has selected `target`, or picked it as an answer. A figure shows no
+    // selection.
+    [[nodiscard]] bool IsSelected(const Target& target) const {
+        return figure_panel == nullptr &&
+               (ui.selected_target == target ||
+                std::ranges::count(app_state.narration.selected_targets, target) > 0);
+    }
+    // Record where a server, entry or message was drawn, for annotations.
+    void AnchorAt(const Rect& box, raft::NodeId server) const;
+    void AnchorAt(const Rect& box, raft::NodeId server, raft::Index index) const;
+    void AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,
+                  raft::NodeId to) const;
+    // Queues `intent` for the app, which handles it after the frame.
+    void PostIntent(Intent intent) const;
+    // Posts a command as an intent, as in `Do(sim::Crash{id})`.
+    void Do(const raft::sim::Command& command) const;
+    // Translates `text` without classroom names. Use `translator` to apply them.
+    [[nodiscard]] const char* Say(const MsgId& text) const { return text.In(ui.language); }
+    // Return a view's private state, which persists between frames and is value-initialized at
+    // first. `SessionViewState` is reset when another session is shown.
+    template <class State>
+    [[nodiscard]] State& ViewState() const {
+        return ui.view_state.Of<State>();
+    }
+    template <class State>
+    [[nodiscard]] State& SessionViewState() const {
+        return ui.session_view_state.Of<State>();
+    }
+};
+
+// Returns the milestones of the branch on screen, up to date.
+[[nodiscard]] const raft::sim::BranchMilestones& MilestonesOf(const View& view);
+
+// Begins the top dialog like `BeginDialog`, with a title and a close button. The button and a click
+// outside close it. Returns the top left corner of the content. Call `EndDialog` afterwards.
+Vec2 BeginTitledDialog(const View& view, const char* id, std::string_view title, Vec2 at,
+                       Vec2 pivot, Vec2 size);
+
+}  // namespace render::views

@@ -1,0 +1,82 @@
+#!/bin/bash
+# Tests that `raftarium test` finds the bugs of bugs.txt, names the property, and blames no wrong rule.
+#
+# Prints the CPU time that each takes, including the build and the shrinking. An ordinary run tries
+# two bugs; with RAFTARIUM_FULL=1 it tries all, or those that are given after the program.
+set -uo pipefail
+. "$(dirname "$0")/common.sh"
+chosen=${*:2}
+is_full || chosen="votes-twice commits-old-term"
+
+# rule_of BUG : prints a pattern for the rule that is named. It matches "" if the rule may be unknown.
+rule_of() {
+    case $1 in
+        votes-twice | vote-cleared-by-heartbeat) echo 'Figure 2, RequestVote, §5.2' ;;
+        stale-vote-counted | half-elects) echo 'Figure 2, Candidates, votes' ;;
+        leader-never-steps-down) echo 'Figure 2, All Servers, terms' ;;
+        no-election-restriction | longer-log-wins) echo 'Figure 2, RequestVote, §5.4.1' ;;
+        stale-leader-accepted) echo 'Figure 2, rule 1 of both RPCs' ;;
+        prev-term-not-checked) echo 'Figure 2, AppendEntries, rule 2' ;;
+        always-truncates | never-truncates) echo '(Figure 2, AppendEntries, rules 3 and 4)?' ;;
+        commit-past-new-entries) echo 'Figure 2, AppendEntries, rule 5' ;;
+        commits-old-term) echo 'Figure 2, Leaders, and Figure 8' ;;
+        minority-commits | stale-append-reply-used | match-index-*) echo '(Figure 2, Leaders, matchIndex)?' ;;
+        wrong-conflict-term | next-index-not-reset) echo '(Figure 2, Leaders, nextIndex)?' ;;
+        applies-concurrently) echo 'Figure 2, All Servers, lastApplied' ;;
+        snapshot-term-not-saved | vote-kept-in-new-term) echo '' ;;
+        *-not-saved | term-saved-before-self-vote | saves-in-background) echo 'Figure 2, persistent state( and RequestVote)?' ;;
+        snapshot-races-commit | entry-after-snapshot) echo '(Figure 2, All Servers, lastApplied|§7 and Figure 13)?' ;;
+        stale-snapshot-installed) echo '§7 and Figure 13' ;;
+        snapshot-*) echo '(§7)?' ;;
+    esac
+}
+
+field() { head -1 said | python3 -c 'import json, sys; print(json.load(sys.stdin)[sys.argv[1]] or "")' "$1"; }
+
+TIMEFORMAT='%U %S'
+while IFS='|' read -r bug _ stage symptoms _; do
+    [[ -z $chosen || " $chosen " == *" $bug "* ]] || continue
+    { time RAFT_BUG=$bug run_test --json --stage "$stage" --seeds 1..1500 -o "$bug.raft" "$lab"; } 2>cpu
+    [ $? = 1 ] || { fail "$bug was not found: $(cat said)" && continue; }
+    name=$(field name) rule=$(field rule) expected=$(rule_of "$bug")
+    printf '%-28s %5.1f s  seed %-4s %2d steps  %-21s %s\n' "$bug" "$(awk '{ print $1 + $2 }' cpu)" \
+        "$(field seed)" "$(field steps)" "$name" "${rule:-unknown}"
+    symptom=$(tr 'A-Z ' 'a-z-' <<<"$name" | sed 's/contents/content/; s/flood/message-flood/')
+    [[ " $symptoms " == *" $symptom "* ]] || fail "$bug cannot cause $name"
+    [[ $rule =~ ^$expected$ ]] || fail "$bug is blamed on '$rule'"
+    [ "$(field reproducible)" = True ] || fail "$bug does not repeat"
+    detail=$(field detail)
+
+    # The saved file plays to the same verdict, and fails again.
+    "$program" run "$bug.raft" >said 2>&1
+    grep -qF -- "$detail" said || fail "$bug.raft does not show '$detail': $(tail -3 said)"
+    [[ $name == *Safety ]] || continue
+    "$program" render "$bug.raft" --size 1280x720 -o "$bug.png" >said 2>&1
+    [ -s "$bug.png" ] || fail "the window does not show $bug.raft: $(cat said)"
+    RAFT_BUG=$bug run_test --replay "$bug.raft" "$lab"
+    grep -qF -- "FAILED. $name: $detail" said || fail "$bug is not replayed: $(cat said)"
+done < <(variants harmful)
+
+if [ -e votes-twice.raft ]; then
+    RAFT_BUG=votes-twice run_test --replay votes-twice.raft "$lab"
+    says '^>> .* receives from S[0-4]: RequestVote \{Term:[0-9]+ CandidateId:'
+    says '^Likely cause, at [0-9.]+ s: S[0-4] voted for both'
+    RAFT_BUG=votes-twice run_test --lang zh --replay votes-twice.raft "$lab"
+    says '可能的原因'
+fi
+if is_full && [ -e votes-twice.raft ]; then
+    run_test --replay votes-twice.raft "$lab" || fail "after the fix: $(cat said)"
+    says 'no longer fail, with 300 different timings'
+    # A RequestVote with an unknown flag could be a pre-vote, which may be granted twice.
+    package=$("$tests/make_layout" 2025 flagged)
+    sed -i 's/^type RequestVoteArgs struct {/&\n\tTrial bool/' "$package"/*.go
+    RAFT_BUG=votes-twice run_test --replay votes-twice.raft "$package"
+    says 'does not show which rule'
+fi
+
+# Every sentence that the harness can say has a text.
+sources=$tests/../../../../app/lab_tester
+while read -r key; do
+    grep -q "{\"$key\"," "$sources/lab_report.cpp" || fail "lab_report.cpp has no text for $key"
+done < <(grep -ohE '(Say:|Say =|Kind:|Rule:|deviate\(|crash\(|reboot\() ?"[a-z-]*[a-z]"' "$sources"/lab/harness/*.go | cut -d'"' -f2 | sort -u)
+exit $((failures > 0))

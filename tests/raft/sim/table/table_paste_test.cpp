@@ -1,0 +1,202 @@
+// Tests pasting into the state editor, with text as spreadsheets, slides, Markdown and LaTeX give
+// it.
+#include "raft/sim/table/table_paste.h"
+
+#include <doctest/doctest.h>
+
+#include <random>
+#include <string>
+#include <vector>
+
+#include "tests/seeds.h"
+
+namespace raft::sim::table_paste_test {
+
+namespace {
+
+// Returns "FIRST_INDEX; name|log|term|vote|commit|role; ...", without blank cells at a row's end.
+std::string TextOf(const StateTable& table) {
+    std::string text = table.first_index;
+    for (const TableRow& row : table.rows) {
+        std::string cells;
+        for (const std::string& cell : row.cells) cells += cell + "|";
+        cells += row.role == Role::kLeader ? "L" : row.role == Role::kCandidate ? "C" : "";
+        text += (text.empty() ? "" : "; ") + cells.substr(0, cells.find_last_not_of('|') + 1);
+    }
+    return text;
+}
+
+// Pastes `text`, and checks the table and that there is one warning for each of `named`.
+void CheckPaste(const std::string& text, const std::string& wanted,
+                const std::vector<std::string>& named = {}, StateTable table = {},
+                TableColumn column = TableColumn::kLog, std::size_t row = 0) {
+    const auto report = PasteIntoTable(table, row, column, text);
+    CAPTURE(text);
+    REQUIRE(report.has_value());
+    CHECK(TextOf(table) == wanted);
+    std::string warnings;
+    for (const LocalizedText& warning : report->warnings) warnings += warning.english() + "\n";
+    CAPTURE(warnings);
+    CHECK(report->warnings.size() == named.size());
+    for (const std::string& part : named) CHECK(warnings.find(part) != std::string::npos);
+}
+
+const StateTable kEarlier{"10", {{{"A", "1 2", "5"}, Role::kLeader}, {{"B", "1"}}, {{"C", "1"}}}};
+
+}  // namespace
+
+TEST_CASE("paste: the usual ways to write logs give the same table") {
+    for (const char* const text : {
+             "S1 1 1 2\nS2 1 _ 2",
+             "S1: [1, 1, 2]\r\nS2: [1, _, 2]\r\n",
+             "S1: 1, 1, 2\rS2: 1, _, 2",
+             "\uFEFF•\tS1: 1 1 2\n•\tS2: 1 _ 2",
+             "- S1: 1 1 2\n- S2: 1 _ 2",
+             "```text\nS1 log = [1 1 2]\nS2 log = [1 _ 2]\n```",
+             "1 2 3\nS1 1 1 2\nS2 1 _ 2",
+             "Server 1 2 3\nS1 1,1,2\nS2 1,,2",
+             "log index 1 2 3\n\nS1： 1，1，2\nS2：1，_，2",
+             "S1\t1\t1\t2\t\nS2\t1\t\t2\t\n",
+             "\t\t1\t2\t3\n\tS1\t1\t1\t2\n\tS2\t1\t\t2\n",
+             "Server\tLog\t\t\nS1\t1\t1\t2\nS2\t1\t\t2",
+             "Node\tLog\t\t\n\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t\t2",
+             "\tIndex 1\tIndex 2\tIndex 3\nS1\t1\t1\t2\nS2\t1\t\t2",
+             "S1,1,1,2\nS2,1,,2",
+             "Server;Log\nS1;1 1 2\nS2;1 _ 2",
+             "Server,Log\nS1,\"1,1,2\"\nS2,\"1,_,2\"",
+             "| | 1 | 2 | 3 |\n|--|:-:|--|--|\n| **S1** | 1 | 1 | `2` |\n| $S_2$ | *1* | | 2 |",
+             "┌────┬───┐\n│ S1 │ 1 │ 1 │ 2 │\n├────┼───┤\n│ S2 │ 1 │   │ 2 │\n└────┴───┘",
+             "S1 & 1 & 1 & 2 \\\\\nS2 & 1 & & 2 \\\\ \\hline",
+             R"(\begin{table}[ht]\centering\caption{Logs in term 2}\label{t:logs}
+                \begin{tabular}{|l|c|c|c|} \toprule % The heading
+                  & \multicolumn{3}{c}{\textbf{Log}} \\ \cmidrule(lr){2-4}
+                  Index & 1 & 2 & 3 \\[2pt] \midrule
+                  $S_1$ & \cellcolor[gray]{0.9}1 & 1 &
+                      \textcolor{red}{2} \\
+                  $S_{2}$ & 1 & \_ & {\bf 2} \\ \bottomrule
+                \end{tabular}\end{table})",
+         })
+        CheckPaste(text, "S1|1 1 2; S2|1 _ 2");
+}
+
+TEST_CASE("paste: headings and labels name the other columns") {
+    const std::string wanted = "S1|1 2|3|S1|2|L; S2|1|4|S2|0|C";
+    for (const char* const text : {
+             "Server\tCurrent term\tVoted for\tLog\tCommit index\tState\n"
+             "S1\t3\tS1\t1 2\t2\tLeader\nS2\t4\tS2\t1\t0\tcandidate",
+             "role,id,current_term,votedFor,commitIndex,log[]\n"
+             "leader,S1,3,S1,2,[1,2]\ncandidate,S2,4,S2,0,[1]",
+             "|Peer|1|2|**Term**|Vote|Commit|\n|-|-|\n|S1 (leader)|1|2|3|S1|2|\n"
+             "|S2 (Candidate)|1||4|S2|0|",
+             "服务器|日志|当前任期|投票|提交索引|角色\nS1|1 2|3|S1|2|领导者\nS2|1|4|S2|0|候选人",
+             "S1 (leader): term=3, votedFor=S1, log=[1,2], commit index 2\n"
+             "S2: candidate, term 4, voted for S2, log: 1 (commitIndex = 0)",
+         })
+        CheckPaste(text, wanted);
+    CheckPaste(
+        "Server Role Current term Log Vote Commit index\nS1 leader 3 1 2 S1 2\n"
+        "S2 candidate 4 1 S2 0",
+        wanted, {"Only spaces"});
+    CheckPaste("日志索引|10|11\nP1|1|2", "10; P1|1 2");
+}
+
+TEST_CASE("paste: names and commands") {
+    CheckPaste("Server 1: 1 2\nServer 2: 1", "Server 1|1 2; Server 2|1");
+    CheckPaste("Node 1 1 2\nNode 2 1\nNode 3", "Node 1|1 2; Node 2|1; Node 3");
+    CheckPaste("1: 1 2\n2: 1", "1|1 2; 2|1");
+    CheckPaste("Server\tLog\n1\t1 2\n2\t1", "1|1 2; 2|1");
+    CheckPaste("\t5\t6\n1\t1\t2\n2\t1", "5; 1|1 2; 2|1");
+    CheckPaste("Log\t5\t6\nP\t1\t2\nQ\t1", "5; P|1 2; Q|1");
+    CheckPaste("Alice 1 1\nBob 1\nCarol", "Alice|1 1; Bob|1; Carol", {"“Carol”"});
+    CheckPaste("leader 1 1\n(a) 1\n(b)", "leader|1 1||||L; (a)|1; (b)");
+    CheckPaste("S1\t\"1\nadd\"\t2 mov\nS2\t1\t\nS3\t\t", "S1|1:add 2:mov; S2|1; S3");
+    CheckPaste("S1 & \\makecell{1\\\\add} & 2 $x\\gets3$\\\\ S2 & -- & 2",
+               "S1|1:add 2:x←3; S2|- 2");
+    CheckPaste("P\"\t3 x：y", "P\"|3:\"x:y\"; B|1; C|1", {}, {"", kEarlier.rows});
+}
+
+TEST_CASE("paste: a line, column or role that is not understood is named") {
+    const std::string wanted = "S1|1 2; S2|1";
+    for (const std::string caption :
+         {"Figure 7", "Fig. 7: the logs of 2 servers", "Quiz 3", "Logs after the crash", "图7",
+          "Leader election", "Term 3", "commitIndex = 2", "nextIndex 3 2", "12"}) {
+        CheckPaste(caption + "\nS1 1 2\nS2 1", wanted, {caption});
+        CheckPaste("S1 1 2\nS2 1\n" + caption, wanted, {caption});
+        CheckPaste(caption + "\t\t\nServer\t1\t2\nS1\t1\t2\nS2\t1\t", wanted, {caption});
+    }
+    CheckPaste("Figure 7\t\t\n1\t1\t2\n1\t1\t", "|1 1 2; |1 1", {"Figure 7"});
+    CheckPaste("S1\t1\t2\nS2\t1\nmatchIndex\t2\t1", wanted, {"matchIndex"});
+    CheckPaste("Server\t1\t2\tnextIndex\nS1\t1\t2\t3\nS2\t1\t\t2", wanted, {"“nextIndex”"});
+    CheckPaste("S1\t5\t1 2\nS2\t6\t1", wanted, {"“5”"});
+    CheckPaste("Server|Log|Term|Term\nS1|1|2|3", "S1|1|2", {"“Term”"});
+    CheckPaste("Server|Log|Role\nS1|1 2|Crashed\nS2|1|follower", wanted, {"“Crashed”"});
+    CheckPaste("Server|Log\nS1|1 2\nS2|1\n\nServer|Log\nS3|1", wanted, {"second table"});
+    CheckPaste("||1|2|\n|S1|1|2|\n|S2|1|\n||1|2|\n|S3|1|", wanted, {"second table"});
+    CheckPaste("S1 1 1 | 2\nS2 t=3 | 1", "S1 1 1|2; S2 t=3|1", {"“S1 1 1”", "“S2 t=3”"});
+    CheckPaste("S1\n1\n2\nS2\n3", "S1; S2; ; ; ", {"“1”", "“2”", "“3”"});
+    CheckPaste("1 2 3\n1 2", "|1 2 3; |1 2", {"“1 2 3” was read as a log"});
+    CheckPaste("1\t1\t1\n2\t1", "|1 1 1; |2 1", {"first column"});
+    std::string rows;
+    for (std::size_t i = 1; i <= kTableRowsMax + 1; ++i) rows += "P" + std::to_string(i) + " 1\n";
+    StateTable table;
+    CHECK(PasteIntoTable(table, 0, TableColumn::kLog, rows)->warnings.size() == 1);
+    CHECK(table.rows.size() == kTableRowsMax);
+}
+
+TEST_CASE("paste: the headings and side labels of lecture notes and slides") {
+    for (const std::string label : {"<- log entry #", "← index", "(log index)"})
+        CheckPaste("    10 11 12  " + label + "\nS1:  3\nS2:  3  3  4", "10; S1|3; S2|3 3 4");
+    CheckPaste("leader for term 7 1 1 4\npossible\nfollowers\n(a) 1 1\nMissing\n(b) 1\nExtraneous",
+               "leader|1 1 4|7|||L; (a)|1 1; (b)|1",
+               {"“possible” was left out", "“followers” was left out", "“Missing” was left out",
+                "“Extraneous” was left out"});
+    CheckPaste("Alice 1 1\nMissing\nBob 1", "Alice|1 1; Missing; Bob|1",
+               {"“Missing” was read as a server"});
+}
+
+TEST_CASE("paste: a table that cannot be read changes nothing") {
+    const std::string before = TextOf(kEarlier);
+    CheckPaste("Index\tS1\tS2\n1\t1\t1\n2\t1\t2", before, {"“Index”", "“S1”", "“S2”"}, kEarlier);
+    CheckPaste("\tS1\tS2\nterm\t3\t3\nlog\t1 2\t1", before, {"term 3 3", "log 1 2 1"}, kEarlier);
+    CheckPaste("Server\t1\t2\t4\nS1\t1\t1\t2", before, {"“4”"}, kEarlier);
+    CheckPaste("Server Log lastApplied\nS1 1 1 2", before, {"“lastApplied”"}, kEarlier);
+    CheckPaste("index 1 2\nterm 1 1\n", before, {"term 1 1"}, kEarlier);
+}
+
+TEST_CASE("paste: a second table keeps nothing of the first, and a part changes only its cells") {
+    CheckPaste("S1 1 1\nS2 1", "S1|1 1; S2|1", {}, kEarlier);
+    CheckPaste("1 1\n1", "|1 1; |1", {}, kEarlier);
+    CheckPaste("index 5 6\nS1 1 1", "5; S1|1 1", {}, kEarlier, TableColumn::kVote, 2);
+    CheckPaste("D 3 3", "10; D|3 3; B|1; C|1", {}, kEarlier);
+    CheckPaste("3\n4\n", "10; A|1 2|3|||L; B|1|4; C|1", {}, kEarlier, TableColumn::kTerm);
+    CheckPaste("3\tB\n4\tC", "10; A|1 2|5|||L; B|1|3|B; C|1|4|C", {}, kEarlier, TableColumn::kTerm,
+               1);
+    CheckPaste("Commit index\n10\n9", "10; A|1 2|5||10|L; B|1|||9; C|1", {}, kEarlier);
+    CheckPaste("P\nQ", "10; P|1 2|5|||L; Q|1; C|1", {}, kEarlier, TableColumn::kName);
+    StateTable table = kEarlier;
+    for (const char* const cell : {"", "1 1 1 4 4 5\n", "1:\"a|b\" 2", "Server 1", "[1, 2]"})
+        CHECK_FALSE(PasteIntoTable(table, 0, TableColumn::kLog, cell));
+    CHECK(table == kEarlier);
+}
+
+TEST_CASE("paste: any text leaves a table that can be parsed") {
+    constexpr const char* kPieces[] = {
+        "\n", "\n", "\n",     "\t",   "\t",     " ",     " ",     "|",  ",",       " & ",
+        "1",  "2",  "S1",     "Log",  "Server", "term",  "index", "\"", "leader",  "\\\\",
+        "{",  "}",  "[",      ":",    "=",      "-",     "(",     "\\", "\\begin", "\\multicolumn",
+        "$",  "%",  "Figure", "\xE4", "*",      "commit"};
+    std::mt19937_64 random(1);
+    for (std::uint64_t round = 0; round < Scaled(5000); ++round) {
+        std::string text;
+        for (auto count = random() % 24; count > 0; --count)
+            text += kPieces[random() % std::size(kPieces)];
+        CAPTURE(text);
+        StateTable table = kEarlier;
+        const auto column = static_cast<TableColumn>(random() % kTableColumnCount);
+        (void)PasteIntoTable(table, random() % 4, column, text);
+        REQUIRE_FALSE(table.rows.empty());
+        CHECK(ParseTable(table).servers.size() == table.rows.size());
+    }
+}
+
+}  // namespace raft::sim::table_paste_test

@@ -1,0 +1,562 @@
+// Tests the action bar and the menus: targets, reasons, and the sandbox's simple client behavior.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "imgui_internal.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/script.h"
+#include "render/actions/menu_content.h"
+#include "render/picture/cluster_display.h"
+#include "tests/render/find_item.h"
+#include "tests/render/recording_canvas.h"
+
+namespace render::views::menu_test {
+
+namespace {
+
+constexpr Rect kWholeScreen{{0, 0}, {1280, 720}};
+constexpr Target kCluster{TargetKind::kRing, 0, 0};
+
+constexpr Target Server(std::uint64_t slot) {
+    return {TargetKind::kServer, slot, 0};
+}
+
+void Open(HeadlessScreen& screen, const Target& target, MenuPage page = MenuPage::kMain) {
+    screen.ui.view_state.Of<ClusterMenuRequest>().page = page;
+    screen.ui.menu_target = target;
+    screen.ui.menu_position = {300, 60};
+    screen.ui.menu_popup_opened = false;
+    screen.Frame();
+    screen.Frame();
+}
+
+// A sandbox in which S1 leads.
+struct Sandbox : HeadlessScreen {
+    explicit Sandbox(Vec2 size = {1280, 720}) : HeadlessScreen(size) {
+        Play("cluster 5 simple\ntimeout S1\nrun until leader S1\nrun 100ms\n");
+        Frame();
+    }
+    // Executes the commands among `intents`, and returns their text.
+    std::string Run(const std::vector<Intent>& intents) {
+        std::string text;
+        for (const Intent& intent : intents) {
+            const auto* const command = intent.As<raft::sim::Command>();
+            if (command == nullptr) continue;
+            REQUIRE(history.Do(*command).ok());
+            text += Print(*command);
+        }
+        return text;
+    }
+    std::string Key(ImGuiKey key) { return Run(Press(key)); }
+    std::string Button(const char* id) { return Run(ClickItem(*this, Layout().action_bar, {id})); }
+    std::string Row(const char* label) { return Run(ClickItem(*this, kWholeScreen, {label})); }
+    // Clicks a row of the Members menu.
+    std::string Member(const std::string& label) {
+        Button("###members");
+        Frame();
+        return Row(label.c_str());
+    }
+    void OpenOptions(const char* tab) {
+        Button("###options");
+        Frame();
+        Row(tab);
+    }
+    const raft::sim::Request& Request(std::size_t index) {
+        return history.cluster().requests().at(index);
+    }
+    std::string Leader() { return raft::PrintServer(history.cluster().leader().value()); }
+};
+
+}  // namespace
+
+TEST_CASE("sandbox: a write to an isolated leader waits, and the next goes to the new leader") {
+    Sandbox box;
+    box.Key(ImGuiKey_X);
+    CHECK(box.Key(ImGuiKey_Enter) == "isolate S1");
+    box.Play("run 1s\n");
+    REQUIRE(box.Leader() != "S1");
+    CHECK(box.Key(ImGuiKey_P) == "put x 1 to S1");
+    CHECK(box.ShowsText("Press Play or Step"));
+    box.Play("run 2s\n");
+    CHECK(box.Key(ImGuiKey_P) == "put x 2 to " + box.Leader() + " as C2");
+    box.Play("run 1s\n");
+    CHECK(box.Request(0).waiting());
+    CHECK(box.Request(1).status == raft::sim::RequestStatus::kDone);
+    // Two no-op entries and one write: no session entry, and no copy of the first write.
+    const raft::sim::Cluster& cluster = box.history.cluster();
+    CHECK(cluster.server(*cluster.leader()).node().log().last_index() == 3);
+
+    CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C2");
+    box.Play("run 1s\n");
+    CHECK(box.Request(2).waiting());
+    box.OpenOptions("Clients");
+    CHECK(box.Row("Read mode: leader's local state") == "set default-read leader");
+    box.Press(ImGuiKey_Escape);
+    CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C3");
+    box.Play("run 100ms\n");
+    CHECK(box.Request(3).is_stale);
+}
+
+TEST_CASE("sandbox: retries and sessions are off only if asked, also for typed commands") {
+    const auto after = [](const std::string& setup) {
+        HeadlessScreen screen;
+        screen.Play(setup + "\ntimeout S1\nrun 100ms\nisolate S1\nput x 1\nrun 2s\n");
+        const auto& requests = screen.history.cluster().requests();
+        return std::to_string(requests.size()) +
+               (requests.front().waiting() ? " waiting" : " done");
+    };
+    CHECK(after("cluster 5 simple") == "1 waiting");
+    CHECK(after("cluster 5 simple\nset client-retry on") == "1 done");
+    CHECK(after("cluster 5") == "2 done");
+}
+
+TEST_CASE("sandbox: a saved script keeps the simple settings") {
+    const Sandbox box;
+    CHECK(std::ranges::count(ScriptTo(box.history, box.history.cursor()), "cluster 5 simple") == 1);
+}
+
+TEST_CASE("action bar: the main actions need no selection, on a desktop and on a phone") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
+        Sandbox box(size);
+        CHECK(box.ShowsText("to S1"));
+        CHECK_FALSE(box.ShowsText("Heal"));
+        CHECK(box.Key(ImGuiKey_H).empty());
+        CHECK(box.ui.toast_text == "No link is cut.");
+        CHECK(box.Button("###snapshot") == "snapshot S1");
+        CHECK(box.Member("Add S6") == "add S6");
+        CHECK_FALSE(box.ShowsText("Restart"));
+        CHECK(box.Button("###crash") == "crash S1");
+        CHECK(box.Button("###crash") == "crash S2");
+        CHECK(box.Button("###restart-server") == "restart S1");
+        box.Play("isolate S3\n");
+        CHECK(box.Button("###heal") == "heal");
+    }
+}
+
+TEST_CASE("action bar: Crash remains available while the selected server is down") {
+    Sandbox box;
+    box.ui.selected_target = Server(3);
+    CHECK(box.Button("###crash") == "crash S4");
+    CHECK(box.Button("###crash") == "crash S1");
+    CHECK(box.Button("###restart-server") == "restart S4");
+    box.Play("crash S2\ncrash S3\ncrash S4\ncrash S5\n");
+    CHECK(box.Button("###crash").empty());
+    CHECK(box.ui.toast_text == "All servers have crashed.");
+}
+
+TEST_CASE("action bar: Propose works before the first election, and waits for the leader") {
+    Sandbox box;
+    box.Play("cluster 5 simple\n");
+    CHECK(box.Button("###propose") == "put x 1");
+    box.Play("run 1ms\n");
+    box.Frame();
+    CHECK(box.ShowsText("C1 will send \"put x 1\" as soon as one is elected."));
+    box.Play("run 1s\n");
+    CHECK(box.Request(0).status == raft::sim::RequestStatus::kDone);
+}
+
+TEST_CASE("partition menu: fits the window, and no row moves while it is open") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{1024, 768}, Vec2{390, 844}, Vec2{844, 390}}) {
+        INFO(size.x, "x", size.y);
+        Sandbox box(size);
+        box.Key(ImGuiKey_X);
+        const auto menu = [&] {
+            for (int i = 0; i < 2; ++i) box.Frame();
+            REQUIRE(box.ui.menu_popup_opened);
+            const ImGuiWindow& window = *ImGui::GetCurrentContext()->OpenPopupStack[0].Window;
+            return std::pair{window.Rect(), window.ContentSize.y};
+        };
+        const auto [place, height] = menu();
+        CHECK((place.Max.x <= size.x && place.Max.y <= size.y));
+        if (size.y > 700) CHECK(box.ShowsText("drag a line"));
+        for (const char* change : {"crash S1\n", "run until leader\n", "run 100ms\nremove S1\n"}) {
+            box.Play(change);
+            CHECK(menu().first.Min.x == place.Min.x);
+            CHECK(menu().first.Max.x == place.Max.x);
+            CHECK(menu().second == height);
+        }
+    }
+}
+
+TEST_CASE("partition menu: Enter isolates the selected server, and a drag cuts at once") {
+    Sandbox box;
+    box.ui.selected_target = Server(2);
+    box.Key(ImGuiKey_X);
+    CHECK(box.Key(ImGuiKey_Enter) == "isolate S3");
+    box.Play("heal\n");
+    box.Key(ImGuiKey_X);
+    box.Frame();
+    const Vec2 middle = Lerp(box.Ring().node_centers[3], box.Ring().node_centers[4], 0.5F);
+    REQUIRE(box.ui.menu_popup_opened);
+    const Vec2 outward =
+        (middle - Lerp(box.Ring().node_centers[2], box.Ring().node_centers[0], 0.5F)) * 0.1F;
+    CHECK(box.Run(box.Drag(middle + outward, middle - outward)) == "cut S4 S5");
+}
+
+TEST_CASE("menu: read modes are radio buttons, and choosing leases makes them work") {
+    Sandbox box;
+    box.OpenOptions("Clients");
+    CHECK(box.Row("Read mode: lease") == "set checkquorum onset default-read lease");
+    box.Draw([&](const View& view) {
+        const auto rows = MenuOf(view, kCluster, {.page = MenuPage::kClientOptions}).rows;
+        CHECK(std::ranges::count_if(rows, &MenuRow::is_radio_button) == 4);
+        for (const MenuRow& row : rows) {
+            if (row.is_radio_button) CHECK(row.checked == (row.label == "Read mode: lease"));
+        }
+    });
+    box.Press(ImGuiKey_Escape);
+    box.Play("run 100ms\n");
+    CHECK(box.Key(ImGuiKey_R) == "get x from S1");
+    box.Play("run 100ms\n");
+    CHECK(box.Request(0).read_mode == raft::ReadMode::kLease);
+    CHECK(box.Request(0).status == raft::sim::RequestStatus::kDone);
+}
+
+TEST_CASE("caption: names a removed server from its first election until it is shut down") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
+        Sandbox box(size);
+        box.Play("remove S3\nrun 100ms\n");
+        CHECK_FALSE(DisruptiveServer(box.history.cluster()));
+        box.Play("run until S3 candidate\n");
+        box.Frame();
+        CHECK(box.ShowsText("S3 is a disruptive server"));
+        for (int i = 0; i < 50; ++i) {
+            box.Play("run 20ms\n");
+            CHECK(DisruptiveServer(box.history.cluster()) == NodeAt(2));
+        }
+        CHECK(box.Run(ClickItem(box, box.Layout().caption, {"###shut-down"})) == "stop S3");
+        box.Play("run 1s\ncrash S5\n");
+        box.Frame();
+        CHECK(box.history.cluster().leader());
+        CHECK_FALSE(box.ShowsText("disrupt"));
+        CHECK(box.Button("###restart-server") == "restart S5");
+    }
+}
+
+TEST_CASE("caption: does not blame a candidate that is a member, or that disrupts nothing") {
+    for (const char* script :
+         {"timeout S3\n", "set prevote on\nremove S3\nrun 1s\n", "remove S1\nrun 1s\n",
+          "set checkquorum on\nremove S3\nrun 1s\n", "isolate S3\nremove S3\nrun 1s\n"}) {
+        CAPTURE(std::string(script));
+        Sandbox box;
+        box.Play(script);
+        CHECK_FALSE(DisruptiveServer(box.history.cluster()));
+    }
+}
+
+TEST_CASE("action bar: a click on a server opens its menu, which blocks neither bar nor keys") {
+    Sandbox box;
+    const Vec2 crash = FindItem(box, box.Layout().action_bar, {"###crash"}).value();
+    box.Click(box.Ring().node_centers[2]);
+    box.Frame();
+    CHECK(box.ShowsText("Force an election timeout"));
+    CHECK_FALSE(box.ShowsText("Demote to learner"));
+    CHECK(box.Run(box.Click(crash)) == "crash S3");
+    box.Click(box.Ring().node_centers[2]);
+    REQUIRE(box.ui.menu_popup_opened);
+    CHECK(box.Key(ImGuiKey_C) == "restart S3");
+    box.Click(box.Ring().node_centers[2], ImGuiMouseButton_Right);
+    CHECK(box.ShowsText("Demote to learner"));
+    Open(box, Server(2));
+    box.Press(ImGuiKey_UpArrow);
+    box.Press(ImGuiKey_Enter);
+    CHECK(box.ShowsText("Demote to learner"));
+}
+
+TEST_CASE("action bar: a second click on Members closes its menu") {
+    Sandbox box;
+    const Vec2 button = FindItem(box, box.Layout().action_bar, {"###members"}).value();
+    for (const bool open : {true, false, true}) {
+        box.Click(button);
+        CHECK(box.ui.menu_popup_opened == open);
+    }
+}
+
+TEST_CASE("menu: groups are chosen by keyboard, for a partition and for joint consensus") {
+    Sandbox box;
+    Open(box, kCluster, MenuPage::kMembers);
+    for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_7}) box.Press(key);
+    CHECK(box.Key(ImGuiKey_Enter).empty());
+    CHECK(box.ui.toast_text == "Add new servers in numerical order.");
+    box.Press(ImGuiKey_6);
+    CHECK(box.Key(ImGuiKey_Enter) == "change {S1 S3 S4 S5 S6 S7}");
+    for (const ImGuiKey key : {ImGuiKey_X, ImGuiKey_4, ImGuiKey_2}) box.Press(key);
+    CHECK(box.Key(ImGuiKey_Enter) == "partition {S2 S4} {S1 S3 S5 S6 S7}");
+}
+
+TEST_CASE("menu: the palette finds partition and joint consensus") {
+    for (const auto& [query, title] : {std::pair{"partition", "Partition the network"},
+                                       std::pair{"joint consensus", "Change membership"}}) {
+        Sandbox box;
+        box.Press(ImGuiKey_K, false, true);
+        box.Type(query);
+        CHECK(box.ShowsText(title));
+    }
+}
+
+TEST_CASE("menu: in every state, each enabled row's command succeeds") {
+    const std::string led =
+        "cluster 3 learners 1 spare 1\ntimeout S1\nrun until leader S1\nrun 100ms\n";
+    std::size_t commands = 0;
+    for (const std::string state : {"", "crash S2\n", "crash S4\n", "pause S1\n", "pause S2\n",
+                                    "crash S1\n", "isolate S1\n", "transfer S2\n", "remove S3\n",
+                                    "set persist manual\nset apply manual\nset clock manual\n",
+                                    "hold S1 -> S2\nheartbeat S1\nrun 1ms\ncut S1 S2\n"}) {
+        CAPTURE(state);
+        HeadlessScreen screen;
+        screen.Play(led + state);
+        const raft::sim::Cluster& cluster = screen.history.cluster();
+        std::vector<MenuRow> rows;
+        screen.Draw([&](const View& view) {
+            const auto add = [&](const Target& target, MenuPage page) {
+                for (const MenuRow& row :
+                     MenuOf(view, target, {page, {NodeAt(0), NodeAt(1)}}).rows) {
+                    rows.push_back(row);
+                    rows.insert(rows.end(), row.values.begin(), row.values.end());
+                }
+            };
+            for (Slot slot = 0; slot < 5; ++slot) add(Server(slot), MenuPage::kAll);
+            for (const auto* flight : cluster.network().InFlight())
+                add({TargetKind::kMessage, flight->id, 0}, MenuPage::kAll);
+            add({TargetKind::kLink, 0, 1}, MenuPage::kAll);
+            for (int page = 0; page <= static_cast<int>(MenuPage::kBugs); ++page)
+                add(kCluster, static_cast<MenuPage>(page));
+        });
+        for (const MenuRow& row : rows) {
+            const auto* const command = row.intent.As<raft::sim::Command>();
+            if (command == nullptr || row.submenu_page || !row.values.empty() ||
+                !row.disabled_reason.empty())
+                continue;
+            raft::sim::Cluster copy = cluster;
+            screen.Draw([&](const View& view) {
+                DoClusterCommand(view, *command);
+                CHECK_MESSAGE(copy.Do(*view.intents.back().As<raft::sim::Command>()).ok(),
+                              row.label);
+            });
+            commands += 1;
+        }
+    }
+    CHECK(commands > 500);
+}
+
+TEST_CASE("menu: a disabled row shows its reason and stays open") {
+    Sandbox box;
+    box.Play("crash S1\n");
+    Open(box, Server(1), MenuPage::kAll);
+    CHECK(box.Row("Transfer leadership here").empty());
+    CHECK(box.ui.toast_text == "There is no leader.");
+    CHECK(box.ui.menu_popup_opened);
+}
+
+TEST_CASE("options: a network slider posts one command when it is released") {
+    Sandbox box;
+    box.OpenOptions("Cluster");
+    const Vec2 knob = FindItem(box, kWholeScreen, {"Message loss"}).value();
+    CHECK(box.Run(box.Drag(knob, knob + Vec2{400, 0})) == "set loss 75%");
+}
+
+TEST_CASE("options: a network slider shows a value that lies between its steps") {
+    Sandbox box;
+    box.Play("set loss 37%\n");
+    box.OpenOptions("Cluster");
+    CHECK_FALSE(box.ShowsText("50%"));
+    CHECK(box.ShowsText("37%"));
+}
+
+TEST_CASE("options: the mouse sets the timers, the size and a bug, on a desktop and a phone") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 664}}) {
+        Sandbox box(size);
+        box.OpenOptions("Cluster");
+        const auto drag = [&](const char* slider, float distance) {
+            const Vec2 knob = FindItem(box, WindowRect("###options-sheet"), {slider}).value();
+            return box.Run(box.Drag(knob, knob + Vec2{distance, 0}));
+        };
+        CHECK(drag("Election timeout", 400) == "set election-timeout 1s..2s");
+        CHECK(box.history.cluster().options().node.election_timeout_min == raft::kSecond);
+        CHECK(drag("Election timeout", 400).empty());
+        CHECK(drag("Heartbeat interval", -400) == "set heartbeat 10ms");
+        CHECK(box.Row("###value-7") == "cluster 7 simple");
+        box.Row("Bugs");
+        CHECK(box.Row("vote-without-log-check") == "break vote-without-log-check");
+        CHECK(box.ui.IsOpen(Dialog::kOptions));
+    }
+}
+
+TEST_CASE("options: Tab and the arrow keys reach a slider and move it by one step") {
+    Sandbox box;
+    box.HeadlessScreen::Run("Options…");
+    const ImGuiID slider = [&] {
+        box.MoveTo(FindItem(box, kWholeScreen, {"Election timeout"}).value());
+        return ImGui::GetCurrentContext()->HoveredId;
+    }();
+    for (int i = 0; box.ui.keyboard_focus.current() != slider; ++i) {
+        REQUIRE(i < 20);
+        box.Press(ImGuiKey_Tab);
+    }
+    std::string commands = box.Key(ImGuiKey_RightArrow);
+    commands += box.Run(box.Frame());
+    CHECK(commands == "set election-timeout 300ms..600ms");
+}
+
+TEST_CASE("menu: a server's pages are short, and together have all of its actions") {
+    Sandbox box;
+    box.Play("crash S3\n");
+    box.Draw([&](const View& view) {
+        for (Slot slot = 0; slot < 3; ++slot) {
+            std::vector<std::string> labels;
+            for (const MenuPage page : {MenuPage::kMain, MenuPage::kMore, MenuPage::kFaults}) {
+                const Menu menu = MenuOf(view, Server(slot), {.page = page});
+                CHECK(menu.rows.size() <= 12);
+                for (const MenuRow& row : menu.rows) labels.push_back(row.label);
+            }
+            for (const MenuRow& row : MenuOf(view, Server(slot), {.page = MenuPage::kAll}).rows)
+                CHECK_MESSAGE(std::ranges::count(labels, row.label) > 0, row.label);
+        }
+    });
+}
+
+TEST_CASE("sandbox: cluster actions are disabled in an imported trace") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\nrecorded\n");
+    screen.Frame();
+    CHECK(screen.Press(ImGuiKey_C).empty());
+    CHECK(screen.ui.toast_text == "An imported trace cannot be changed.");
+}
+
+TEST_CASE("menu: a drawing offers no commands, since it would refuse them") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\ngiven S1 term 1 draw-only\n");
+    screen.Draw([&](const View& view) { CHECK(MenuOf(view, kCluster, {}).rows.empty()); });
+}
+
+TEST_CASE("sandbox: an imported trace without terms shows none, and does not claim safety") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\nrecorded\nseen S2 leader term 0 \"S2 leads.\"\nrun 5s\n");
+    screen.Frame();
+    CHECK_FALSE(screen.ShowsText("term 0"));
+    CHECK_FALSE(screen.ShowsText("Election Safety holds"));
+    CHECK(screen.ShowsText("No violation seen"));
+}
+
+TEST_CASE("menu: an event's menu shows its causes") {
+    Sandbox box;
+    Open(box, {TargetKind::kEvent, 5, 0});
+    box.Press(ImGuiKey_DownArrow);
+    CHECK(box.Press(ImGuiKey_Enter) == std::vector<Intent>{AskWhy{5}});
+}
+
+TEST_CASE("menu: Escape closes it and does nothing else") {
+    HeadlessScreen screen;
+    screen.ui.selected_target = Server(0);
+    Open(screen, Server(1));
+    REQUIRE(screen.ui.menu_popup_opened);
+    CHECK(screen.Press(ImGuiKey_Escape).empty());
+    screen.Frame();
+    CHECK_FALSE(screen.ui.menu_popup_opened);
+    CHECK(screen.ui.menu_target == raft::course::Target{});
+    CHECK(screen.ui.selected_target == Server(0));
+}
+
+TEST_CASE("menu: Escape closes the panel's More menu") {
+    Sandbox box;
+    ClickItem(box, box.Layout().tabbed_panel, {"###more"});
+    REQUIRE(ImGui::GetCurrentContext()->OpenPopupStack.Size == 1);
+    box.Press(ImGuiKey_Escape);
+    CHECK(ImGui::GetCurrentContext()->OpenPopupStack.empty());
+}
+
+TEST_CASE("sandbox: with retries on, requests still go to a selected leader") {
+    Sandbox box;
+    box.Play("set client-retry on\n");
+    CHECK(box.Key(ImGuiKey_P) == "put x 1");
+    box.Play("run 100ms\n");
+    box.ui.selected_target = Server(0);
+    CHECK(box.Key(ImGuiKey_P) == "put x 2 to S1");
+    box.Play("run 100ms\n");
+    box.ui.selected_target = Server(2);
+    CHECK(box.Key(ImGuiKey_R) == "get x");
+}
+
+TEST_CASE("action bar: with a follower selected, Propose and Read both go to the leader") {
+    Sandbox box;
+    box.ui.selected_target = Server(4);
+    CHECK(box.Key(ImGuiKey_P) == "put x 1 to S1");
+    CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C2");
+}
+
+TEST_CASE("action bar: a promotion that a leader change interrupted is explained and offered") {
+    Sandbox box;
+    box.Play("add S6\ncut S1 S6\n");
+    box.Frame();
+    CHECK(box.ShowsTextOnStage("Joining"));
+    box.Play("run 30ms\ncrash S1\nrun 2s\n");
+    box.Frame();
+    CHECK(box.ShowsText("S6 is still a learner: the leader that added it"));
+    CHECK(box.Member("Promote S6 to voter") == "promote S6");
+    box.Play("run 1s\n");
+    box.Frame();
+    CHECK_FALSE(box.ShowsText("still a learner"));
+}
+
+TEST_CASE("ring: a server that is in no configuration is not called a follower") {
+    Sandbox box;
+    box.Play("add S6\ncrash S1\n");
+    box.Frame();
+    CHECK(box.ShowsTextOnStage("Non-member"));
+}
+
+TEST_CASE("action bar: a change that cannot start yet waits, and the caption says why") {
+    Sandbox box;
+    box.Play("cluster 5 simple\ntimeout S1\n");
+    CHECK(box.Member("Add S6") == "add S6 when-ready");
+    box.Frame();
+    CHECK(box.ShowsTextOnStage("An election is under way."));
+    box.Play("run until leader S1\n");
+    box.Play("remove S2 when-ready\n");
+    box.Frame();
+    CHECK(box.ShowsText("an entry of its term. \"remove S2\" will start as soon as it can."));
+    box.Button("###snapshot");
+    CHECK(box.ui.toast_text.starts_with("Wait until an entry is committed"));
+}
+
+TEST_CASE("action bar: Remove takes the selected server, or a crashed one, and the leader last") {
+    Sandbox box;
+    box.Play("crash S2\n");
+    CHECK(box.Member("Remove S2") == "remove S2");
+    box.ui.selected_target = Server(3);
+    for (const std::string server : {"S4", "S5", "S3"})
+        CHECK(box.Member("Remove " + server) == "remove " + server + " when-ready");
+    CHECK(box.Member("Remove S1").empty());
+    CHECK(box.ui.toast_text == "At least one voter must remain.");
+}
+
+TEST_CASE("action bar: a tooltip covers no button") {
+    Sandbox box;
+    box.MoveTo(FindItem(box, box.Layout().action_bar, {"###propose"}).value());
+    for (int i = 0; i < 3; ++i) box.Frame();
+    const ImGuiWindow* const tooltip = ImGui::FindWindowByName("##Tooltip_00");
+    REQUIRE(tooltip != nullptr);
+    CHECK(tooltip->Pos.y >= box.Layout().action_bar.max.y - 1);
+    CHECK(tooltip->Pos.x >= 0);
+}
+
+TEST_CASE("sandbox: a stale local read is explained by the caption, the badge and the rules") {
+    Sandbox box;
+    box.Play("isolate S1\nrun 1s\nput x 1 to S1\nrun 10ms\n");
+    box.Play("put x 2 to " + box.Leader() + " as C2\nrun 200ms\nget x from S1 as C3 mode local\n");
+    while (box.Request(2).waiting()) box.Play("step\n");
+    box.Frame();
+    CHECK(box.ShowsText("A local read is not guaranteed to be linearizable."));
+    CHECK(box.ShowsText("Stale read"));
+    RecordingCanvas paper;
+    box.DrawOn(paper, [](const View& view) { DrawRules(view, kWholeScreen); });
+    CHECK(std::ranges::any_of(paper.shapes(), [](const Shape& shape) {
+        return shape.text.starts_with("A local read skips all of these steps");
+    }));
+}
+
+}  // namespace render::views::menu_test

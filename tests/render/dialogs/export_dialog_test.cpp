@@ -1,0 +1,111 @@
+// Tests the figure export dialog and display lists.
+//
+// The preview and the saved file must match the selection and show a single point in time. A
+// display list must replay identically at any size.
+#include <doctest/doctest.h>
+
+#include <array>
+
+#include "render/state/views.h"
+#include "render/widgets/display_list.h"
+#include "render/widgets/svg_canvas.h"
+#include "tests/render/find_item.h"
+#include "tests/render/headless.h"
+#include "tests/render/recording_canvas.h"
+
+namespace render::views::figure_test {
+
+using Intents = std::vector<Intent>;
+
+TEST_CASE("figures: the selection is previewed, then saved") {
+    HeadlessScreen screen;
+    std::vector<ExportRequest> shown;
+    screen.app_state.default_save_path = [](const std::string& ending) {
+        return "/tmp/a" + ending;
+    };
+    screen.app_state.render_figure = [&](const ExportRequest& request) {
+        shown.push_back(request);
+        return FigurePreview();
+    };
+    const auto save_of_preview = [&](const std::string& path) {
+        ExportRequest request = shown.back();
+        request.options.output_path = path;
+        return Intents{SaveExport{request}};
+    };
+    screen.Frame();
+    screen.Run("Export a figure, clip or slides");
+    REQUIRE_FALSE(shown.empty());
+    CHECK(shown.back().options.figure->views == std::vector{ViewById("ring"), ViewById("logs")});
+    CHECK(screen.Press(ImGuiKey_Enter) == save_of_preview("/tmp/a.pdf"));
+
+    const Rect dialog = WindowRect("###export-sheet");
+    const auto click = [&](const char* id) { return ClickItem(screen, dialog, {id, "###offer"}); };
+    for (const char* const id : {"ring", "Column", "PNG"}) click(id);
+    CHECK(shown.back().options.figure->views == std::vector{ViewById("logs")});
+    CHECK(shown.back().options.figure->width_mm == 88.9);
+    CHECK(ClickItem(screen, dialog, {"###save"}) == save_of_preview("/tmp/a.png"));
+    click("Slides");
+    click("PPTX");
+    CHECK(shown.back().is_slide_deck);
+    CHECK(ClickItem(screen, dialog, {"###save"}) == save_of_preview("/tmp/a.pptx"));
+    CHECK(screen.ui.IsOpen(Dialog::kExport));
+    screen.Press(ImGuiKey_Escape);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kExport));
+}
+
+TEST_CASE("figures: the web app offers only the formats that it can write") {
+    HeadlessScreen screen;
+    screen.app_state.can_write_pdf = screen.app_state.can_export_clips = false;
+    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    screen.Frame();
+    screen.Run("Export a figure, clip or slides");
+    const Intents intents = screen.Press(ImGuiKey_Enter);
+    CHECK(intents.at(0).As<SaveExport>()->request.options.output_path == "/a.svg");
+    for (const char* const id : {"PDF", "Clip", "Slides"})
+        CHECK_FALSE(FindItem(screen, WindowRect("###export-sheet"), {id, "###offer"}));
+}
+
+TEST_CASE("figures: file names are quoted in the command and in Markdown") {
+    CHECK(RenderCommandOf({.output_path = "/a/it's.png"}, "/a/-b.raft") ==
+          R"(raftarium render ./-b.raft -o 'it'\''s.png')");
+    CHECK(MarkdownIncluding("a b.svg", "log [1]") == R"(![log \[1\]](<a b.svg>))");
+}
+
+TEST_CASE("figures: opening the dialog pauses playback") {
+    HeadlessScreen screen;
+    screen.app_state.playing = true;
+    screen.Frame();
+    CHECK(screen.Run("Export a figure, clip or slides") == Intents{Pause{}});
+}
+
+TEST_CASE("figures: a display list replays identically, also at twice the size") {
+    const auto draw = [](Canvas& canvas, float by) {
+        const Stroke line{{1, 2, 3}, 2 * by, 3 * by, 4 * by};
+        const std::array<Vec2, 3> points{Vec2{0, 0} * by, Vec2{5, 0} * by, Vec2{5, 5} * by};
+        canvas.PushClip({{0, 0}, Vec2{90, 90} * by});
+        canvas.Disc(Vec2{10, 20} * by, 5 * by, {1, 2, 3});
+        canvas.Arc(Vec2{10, 20} * by, 5 * by, {0, 0.5F}, line);
+        canvas.Line(Vec2{1, 2} * by, Vec2{3, 4} * by, line);
+        canvas.Polyline(points, line);
+        canvas.Polygon(points, {4, 5, 6});
+        canvas.FillRect({Vec2{1, 1} * by, Vec2{8, 9} * by}, 2 * by, {7, 8, 9});
+        canvas.StrokeRect({Vec2{1, 1} * by, Vec2{8, 9} * by}, 2 * by, line);
+        canvas.BeginRotation(Vec2{4, 4} * by, 0.1F);
+        canvas.Text(Vec2{30, 40} * by, "S1 & S2", {{1, 1, 1}, 14 * by});
+        canvas.EndRotation();
+        canvas.PopClip();
+    };
+    RecordingCanvas metrics;
+    DisplayList sketch(metrics);
+    draw(sketch, 1);
+    for (const float by : {1.0F, 2.0F}) {
+        SvgCanvas straight(metrics);
+        SvgCanvas again(metrics);
+        draw(straight, by);
+        sketch.DrawOn(again, {}, by);
+        const Rect area{{0, 0}, {200, 200}};
+        CHECK(again.File(area, 50, "", "") == straight.File(area, 50, "", ""));
+    }
+}
+
+}  // namespace render::views::figure_test

@@ -1,0 +1,317 @@
+// Tests the ring layout for all arrangements, server counts and sizes.
+//
+// Servers must be in bounds and not overlap, no link may cross a server, and messages must travel
+// from edge to edge.
+#include "render/picture/ring_layout.h"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+#include "render/state/layout.h"
+
+namespace render::views::ring_layout_test {
+
+namespace {
+
+constexpr Rect kStage{{240, 92}, {820, 440}};
+
+RingLayout Arranged(Arrangement arrangement, std::size_t servers, const Rect& area = kStage,
+                    std::vector<Vec2> places = {}) {
+    return LayOutRing({area, servers, 1, arrangement, std::move(places)});
+}
+
+RingLayout Circle(const Rect& area, std::size_t servers) {
+    return Arranged(Arrangement::kRing, servers, area);
+}
+
+// Servers that the user has dragged into one row, with room above it for curved links.
+RingLayout Row(std::size_t servers) {
+    std::vector<Vec2> places;
+    for (std::size_t i = 0; i < servers; ++i)
+        places.push_back({(static_cast<float>(i) + 0.5F) / static_cast<float>(servers), 0.75F});
+    return Arranged(Arrangement::kCustom, servers, kStage, std::move(places));
+}
+
+}  // namespace
+
+TEST_CASE("arrangement: any number of servers fit the stage without overlap") {
+    const Rect dock{{800, 100}, {1250, 330}};
+    const Rect compact{{20, 90}, {320, 340}};
+    for (const Rect& area : {kStage, dock, compact}) {
+        for (const std::size_t servers : {1U, 2U, 3U, 5U, 7U, 9U, 15U, 51U}) {
+            CAPTURE(area.min.x);
+            CAPTURE(servers);
+            const RingLayout ring = Circle(area, servers);
+            REQUIRE(ring.node_centers.size() == servers);
+            REQUIRE(ring.outward_directions.size() == servers);
+            CHECK(ring.node_radius > 3);
+            const float reach = ring.node_radius * 1.2F;
+            for (std::size_t i = 0; i < servers; ++i) {
+                CHECK(area.Inset(reach).Contains(ring.node_centers[i]));
+                CHECK(Distance({}, ring.outward_directions[i]) == doctest::Approx(1));
+                for (std::size_t j = i + 1; j < servers; ++j) {
+                    CHECK(Distance(ring.node_centers[i], ring.node_centers[j]) >
+                          2.3F * ring.node_radius);
+                }
+            }
+        }
+    }
+}
+
+TEST_CASE("arrangement: 51 servers fill a wide stage, so that discs can be told apart") {
+    CHECK(Arranged(Arrangement::kRing, 51).node_radius > 7.5F);
+    CHECK(Arranged(Arrangement::kRing, 51).detail_level == DetailLevel::kSmall);
+    CHECK(Arranged(Arrangement::kRing, 15).node_radius > 20);
+}
+
+TEST_CASE("arrangement: the ring is round in a wide and in a tall area") {
+    for (const Rect& area : {Rect{{0, 0}, {760, 440}}, Rect{{0, 0}, {440, 760}}}) {
+        for (std::size_t servers = 3; servers <= 9; ++servers) {
+            CAPTURE(servers);
+            const std::vector<Vec2> centers = Circle(area, servers).node_centers;
+            Vec2 middle{};
+            for (const Vec2 p : centers) middle = middle + p * (1 / static_cast<float>(servers));
+            for (const Vec2 p : centers)
+                CHECK(Distance(p, middle) ==
+                      doctest::Approx(Distance(centers[0], middle)).epsilon(0.001));
+        }
+    }
+}
+
+TEST_CASE("row: links and messages curve around the servers in between") {
+    const RingLayout line = Row(5);
+    for (Slot i = 1; i < 5; ++i)
+        CHECK(line.node_centers[i].y == doctest::Approx(line.node_centers[0].y));
+    CHECK(LinkOf(line, 0, 1).midpoint_offset == 0);
+    for (Slot a = 0; a < 5; ++a) {
+        for (Slot b = a + 2; b < 5; ++b) {
+            const Lane link = LinkOf(line, a, b);
+            REQUIRE(link.midpoint_offset != 0);
+            const LanePoints points = PointsOf(link);
+            const LanePoints way = PointsOf(LaneOf(line, b, a));
+            for (Slot c = a + 1; c < b; ++c) {
+                for (const LanePoints& all : {points, way}) {
+                    for (const Vec2 p : all) {
+                        CHECK(Distance(p, line.node_centers[c]) > line.node_radius * 1.05F);
+                        CHECK(kStage.Contains(p));
+                    }
+                }
+            }
+        }
+    }
+    // The arcs have different heights, so that they do not overlap.
+    CHECK(LinkOf(line, 0, 2).midpoint_offset !=
+          doctest::Approx(LinkOf(line, 0, 4).midpoint_offset));
+}
+
+TEST_CASE("row: a cut across arcs cuts them") {
+    const RingLayout line = Row(3);
+    const Vec2 peak = PointOn(LinkOf(line, 0, 2), 0.5F);
+    const auto cuts = [&](Slot a, Slot b) {
+        return Crosses(LinkOf(line, a, b), peak - Vec2{3, 20}, peak + Vec2{-3, 10});
+    };
+    CHECK(cuts(0, 2));
+    CHECK_FALSE(cuts(0, 1));
+    CHECK_FALSE(cuts(1, 2));
+}
+
+TEST_CASE("custom arrangement: servers stay where they were put, within the stage") {
+    const RingLayout ring = Arranged(Arrangement::kRing, 3);
+    RingLayout dragged = ring;
+    const Vec2 to{400, 250};
+    MoveServer(dragged, 1, to);
+    const RingLayout moved = Arranged(Arrangement::kCustom, 3, kStage, ManualPositions(dragged));
+    CHECK(Distance(moved.node_centers[1], to) < 1);
+    CHECK(Distance(moved.node_centers[0], ring.node_centers[0]) < 1);
+
+    const RingLayout wild =
+        Arranged(Arrangement::kCustom, 3, kStage, {{-3, 0.5F}, {9, 9}, {0.5F, -1}});
+    for (const Vec2 node : wild.node_centers) CHECK(kStage.Contains(node));
+    // A list with fewer positions than servers is accepted.
+    CHECK(Arranged(Arrangement::kCustom, 3, kStage, {{0.5F, 0.5F}}).node_centers.size() == 3);
+}
+
+TEST_CASE("custom arrangement: a link curves around a server that lies on it") {
+    RingLayout ring = Arranged(Arrangement::kRing, 3);
+    MoveServer(ring, 2, Lerp(ring.node_centers[0], ring.node_centers[1], 0.5F));
+    const RingLayout moved = Arranged(Arrangement::kCustom, 3, kStage, ManualPositions(ring));
+    CHECK(LinkOf(moved, 0, 1).midpoint_offset != 0);
+    CHECK(LinkOf(moved, 0, 2).midpoint_offset == 0);
+}
+
+TEST_CASE("lane: a curved lane joins the two discs, apart from the opposite lane") {
+    const RingLayout line = Row(3);
+    const Lane there = LaneOf(line, 0, 2);
+    const Lane back = LaneOf(line, 2, 0);
+    CHECK(Distance(there.from, line.node_centers[0]) < line.node_radius * 1.6F);
+    CHECK(Distance(there.to, line.node_centers[2]) < line.node_radius * 1.6F);
+    CHECK(Distance(PointOn(there, 0.5F), PointOn(back, 0.5F)) > line.node_radius * 0.3F);
+    CHECK(DirectionOn(there, 0.1F).y < 0);
+    CHECK(DirectionOn(there, 0.9F).y > 0);
+}
+
+TEST_CASE("ring: S1 is at the top, the others follow clockwise, and none overlap") {
+    for (const Vec2 window : std::array{kMinWindowSize, Vec2{1280, 720}, Vec2{2560, 1440}}) {
+        for (std::size_t servers = 1; servers <= 51; ++servers) {
+            CAPTURE(window.x);
+            CAPTURE(servers);
+            LayoutOptions options;
+            options.server_count = servers;
+            const Rect area = LayOutScreen(window, options).main_view;
+            const RingLayout ring = Circle(area, servers);
+            REQUIRE(ring.node_centers.size() == servers);
+            CHECK(ring.node_radius > 5);
+            for (std::size_t i = 0; i < servers; ++i) {
+                const Vec2 node = ring.node_centers[i];
+                const float reach = ring.node_radius * kTimerRadiusFactor;
+                CHECK(node.x - reach >= area.min.x);
+                CHECK(node.x + reach <= area.max.x);
+                CHECK(node.y - reach >= area.min.y);
+                CHECK(node.y + reach <= area.max.y);
+                CHECK(ring.node_centers[0].y <= node.y + 0.01F);
+                for (std::size_t j = i + 1; j < servers; ++j) {
+                    CHECK(Distance(node, ring.node_centers[j]) > 2.3F * ring.node_radius);
+                }
+            }
+            if (servers > 2) CHECK(ring.node_centers[1].x > ring.node_centers[servers - 1].x);
+        }
+    }
+}
+
+TEST_CASE("lane: from rim to rim, and two that meet pass each other") {
+    const RingLayout ring = Circle({{0, 0}, {600, 600}}, 5);
+    const Lane there = LaneOf(ring, 0, 2);
+    const Lane back = LaneOf(ring, 2, 0);
+    CHECK(Distance(there.from, ring.node_centers[0]) >= ring.node_radius);
+    CHECK(Distance(there.to, ring.node_centers[2]) >= ring.node_radius);
+    CHECK(Distance(Lerp(there.from, there.to, 0.5F), Lerp(back.from, back.to, 0.5F)) >
+          ring.node_radius * 0.3F);
+}
+
+TEST_CASE("lane: progress moves a message steadily forwards") {
+    const RingLayout ring = Circle({{0, 0}, {600, 600}}, 5);
+    const Lane lane = LaneOf(ring, 0, 2);
+    float before = -1;
+    for (int percent = 0; percent <= 100; ++percent) {
+        const float progress = static_cast<float>(percent) / 100;
+        const float gone = Distance(lane.from, PointOn(lane, EasedProgress(progress)));
+        CHECK(gone > before);
+        before = gone;
+    }
+    CHECK(before == doctest::Approx(Distance(lane.from, lane.to)));
+}
+
+TEST_CASE("lane: an external sender is drawn beside the receiver, inside the area") {
+    const Rect area = LayOutScreen({1280, 720}, {}).main_view;
+    const RingLayout ring = Circle(area, 5);
+    for (Slot to = 0; to < 5; ++to) {
+        const Lane lane = LaneOf(ring, kNonServerSlot, to);
+        CHECK(Distance(lane.from, ring.node_centers[to]) > 2 * ring.node_radius);
+        CHECK(area.Contains(lane.from));
+        CHECK(Distance(lane.to, ring.node_centers[to]) < 2 * ring.node_radius);
+        CHECK(Distance(LaneOf(ring, to, kNonServerSlot).to, lane.from) < ring.node_radius / 2);
+    }
+}
+
+TEST_CASE("lane: a lone server's clients are outside it, too") {
+    const RingLayout ring = Circle({{0, 0}, {600, 600}}, 1);
+    CHECK(Distance(LaneOf(ring, kNonServerSlot, 0).from, ring.node_centers[0]) > ring.node_radius);
+}
+
+TEST_CASE(
+    "partition: no server moves, and a cut lies between any two sides but touches no server") {
+    using Sides = std::vector<std::size_t>;
+    for (const Sides& sides : {Sides{0, 1}, Sides{0, 0, 2}, Sides{0, 1, 1, 1, 1},
+                               Sides{0, 0, 2, 2, 2}, Sides{0, 1, 0, 1, 1}, Sides{0, 1, 2, 1, 0},
+                               Sides{0, 1, 2, 3, 4}, Sides{0, 1, 1, 0, 4, 1, 4, 1, 0}}) {
+        for (const Rect& area : {kStage, Rect{{0, 0}, {390, 700}}}) {
+            const RingLayout ring =
+                LayOutRing({.area = area, .server_count = sides.size(), .partition_sides = sides});
+            const std::vector<Vec2>& centers = ring.node_centers;
+            CHECK(centers == Circle(area, sides.size()).node_centers);
+            for (Slot a = 0; a < sides.size(); ++a) {
+                for (const Lane& cut : ring.cuts)
+                    CHECK(DistanceTo(cut, centers[a]) > ring.node_radius * kTimerRadiusFactor);
+                for (Slot b = a + 2; b < sides.size() - (a == 0 ? 1 : 0); ++b) {
+                    const bool is_cut = std::ranges::any_of(ring.cuts, [&](const Lane& cut) {
+                        return Crosses(cut, centers[a], centers[b]);
+                    });
+                    CHECK((is_cut || sides[a] == sides[b]));
+                }
+            }
+        }
+    }
+}
+
+TEST_CASE("partition: two sides of neighbors need one line, and any others need letters") {
+    const auto lay_out = [](std::vector<std::size_t> sides) {
+        return LayOutRing({.area = kStage, .server_count = 5, .partition_sides = std::move(sides)});
+    };
+    CHECK(lay_out({0, 1, 1, 0, 0}).cuts.size() == 1);
+    CHECK_FALSE(lay_out({0, 1, 1, 0, 0}).needs_side_letters);
+    CHECK(lay_out({0, 1, 0, 1, 1}).cuts.size() == 2);
+    CHECK(lay_out({0, 1, 0, 1, 1}).needs_side_letters);
+}
+
+TEST_CASE("areas: any set of voters is enclosed, and no other server is touched") {
+    const auto check = [](const RingLayout& ring, std::size_t area, const std::vector<Slot>& set) {
+        for (Slot slot = 0; slot < ring.node_centers.size(); ++slot) {
+            int enclosed_count = 0;
+            for (int i = 0; i < 12; ++i) {
+                const Vec2 center = ring.node_centers[slot];
+                const Vec2 rim =
+                    Rotated(center + Vec2{ring.node_radius, 0}, center, static_cast<float>(i) / 12);
+                enclosed_count += std::ranges::any_of(
+                    ring.areas[area], [&](const Outline& one) { return Encloses(one, rim); });
+            }
+            CHECK(enclosed_count == (std::ranges::count(set, slot) > 0 ? 12 : 0));
+        }
+    };
+    for (std::size_t count = 2; count <= 9; ++count) {
+        const RingLayout phone = Circle({{0, 0}, {390, 150}}, count);
+        for (unsigned bits = 1; bits < 1U << count; ++bits) {
+            CAPTURE(count);
+            CAPTURE(bits);
+            std::vector<Slot> set;
+            for (Slot slot = 0; slot < count; ++slot) {
+                if ((bits >> slot & 1U) != 0) set.push_back(slot);
+            }
+            for (RingLayout ring :
+                 {Circle(kStage, count), phone, Row(std::min<std::size_t>(count, 5))}) {
+                if (ring.node_centers.size() != count) continue;
+                PlaceAreas(ring, {.server_count = count, .voter_sets = {set, set}});
+                check(ring, 0, set);
+                check(ring, 1, set);
+            }
+        }
+    }
+}
+
+TEST_CASE("areas: an outline bends around the servers between its members") {
+    const RingLayout ring =
+        LayOutRing({.area = kStage, .server_count = 9, .voter_sets = {{0, 2, 3, 5, 7}}});
+    CHECK(ring.areas.at(0).size() == 1);
+}
+
+TEST_CASE("areas: a side has one if its servers are neighbors, and no cut runs through it") {
+    using Sides = std::vector<std::size_t>;
+    const auto lay_out = [](const Sides& sides) {
+        return LayOutRing({.area = kStage,
+                           .server_count = sides.size(),
+                           .partition_sides = sides,
+                           .has_areas = true});
+    };
+    for (const Sides& sides : {Sides{0, 0, 2, 2, 2}, Sides{0, 1, 1, 1, 1}, Sides{0, 0, 2}}) {
+        const RingLayout ring = lay_out(sides);
+        const Outline& outline = ring.areas.at(sides[1]).at(0);
+        for (Slot slot = 0; slot < sides.size(); ++slot)
+            CHECK(Encloses(outline, ring.node_centers[slot]) == (sides[slot] == sides[1]));
+        for (const Vec2 point : PointsOf(ring.cuts.at(0))) CHECK_FALSE(Encloses(outline, point));
+    }
+    CHECK(lay_out({0, 1, 0, 1, 1}).areas.empty());
+}
+
+}  // namespace render::views::ring_layout_test

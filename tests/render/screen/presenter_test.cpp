@@ -1,0 +1,149 @@
+// Tests the presenter's caption and present mode.
+#include <doctest/doctest.h>
+
+#include <string>
+#include <vector>
+
+#include "render/screen/screen.h"
+#include "tests/render/find_item.h"
+
+namespace render::views::presenter_test {
+
+namespace {
+
+void Frames(HeadlessScreen& screen, int count) {
+    for (int i = 0; i < count; ++i) screen.Frame();
+}
+
+// Runs `script` and returns the caption that follows it.
+std::string CaptionAfter(HeadlessScreen& screen, const char* script) {
+    screen.Play(script);
+    std::string text;
+    screen.Draw([&](const View& view) { text = CaptionText(view); });
+    return text;
+}
+
+}  // namespace
+
+TEST_CASE("caption: shows the event in focus, without requesting more frames") {
+    HeadlessScreen screen;
+    screen.Play("timeout S1\nrun until leader\n");
+    screen.ui.side_panels_open = false;
+    Frames(screen, 3);
+    CHECK(screen.ShowsText(raft::sim::Translator().Describe(*screen.app_state.focused_event).text));
+    CHECK_FALSE(screen.ui.needs_another_frame);
+}
+
+TEST_CASE("caption: summarizes the state when nothing has happened for a while") {
+    HeadlessScreen screen;
+    CHECK(CaptionAfter(screen, "run 1ms") == "There is no leader. Election timers are running.");
+    CHECK(CaptionAfter(screen, "timeout S1\nrun 400ms") == "S1 is the leader of term 1.");
+    CHECK(CaptionAfter(screen, "isolate S1\nrun 110ms") ==
+          "S1 is the leader of term 1, but cannot reach a majority.");
+    CHECK(CaptionAfter(screen, "timeout S2\nrun 400ms") ==
+          "S2 is the leader of term 2. S1 still considers itself the leader of term 1.");
+}
+
+TEST_CASE("caption: describes commands in sentences") {
+    HeadlessScreen screen;
+    CHECK(CaptionAfter(screen, "run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
+          "The network was partitioned: {S1 S2} {S3 S4 S5}.");
+    CHECK(CaptionAfter(screen, "heal") == "The network was healed.");
+    CHECK(CaptionAfter(screen, "isolate S2") == "S2 was cut off from all other servers.");
+    CHECK(CaptionAfter(screen, "break forget-vote")
+              .starts_with("The bug forget-vote was injected. Servers"));
+}
+
+TEST_CASE("caption: a long error is shown in full on a phone, and also without the caption") {
+    HeadlessScreen screen({390, 844});
+    std::string text;
+    for (int i = 0; i < 25; ++i) text += "word" + std::to_string(i) + " ";
+    screen.app_state.notice = {raft::LocalizedText(text), Tone::kBad, true};
+    for (const bool open : {true, false}) {
+        screen.ui.caption_open = open;
+        screen.app_state.notice.is_outdated = false;
+        Frames(screen, 3);
+        CHECK(screen.ShowsText("word0"));
+        CHECK(screen.ShowsText("word24"));
+        screen.app_state.notice.is_outdated = true;
+        Frames(screen, 1);
+        CHECK_FALSE(screen.ShowsText("word0"));
+    }
+}
+
+TEST_CASE("speed control: offers automatic and fixed speeds, and closes after a choice") {
+    HeadlessScreen screen;
+    Frames(screen, 2);
+    const auto choose = [&](const char* id) {
+        ClickItem(screen, screen.Layout().playback_bar, {"###speed"});
+        Frames(screen, 2);
+        return ClickItem(screen, WindowRect("###speed-menu"), {id});
+    };
+    CHECK(choose("###speed-auto") == std::vector<Intent>{SetAutoSpeed{}});
+    CHECK(choose("###speed-1000") == std::vector<Intent>{SetSpeed{1}});
+}
+
+TEST_CASE("a bare view scales like present mode, its keys work, and Escape leaves it") {
+    HeadlessScreen screen;
+    screen.Play("timeout S1\nrun until leader\n");
+    screen.Frame();
+    screen.ui.slide = Slide{.is_interactive = true};
+    Frames(screen, 2);
+    CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
+    CHECK(screen.Press(ImGuiKey_RightArrow) ==
+          std::vector<Intent>{StepForward{.key_events_only = true}});
+    screen.Press(ImGuiKey_3);
+    CHECK(screen.Press(ImGuiKey_C).size() == 1);
+    screen.Press(ImGuiKey_Escape);
+    CHECK_FALSE(screen.ui.slide.has_value());
+}
+
+TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leaves") {
+    HeadlessScreen screen;
+    screen.Play("timeout S1\nrun until leader\n");
+    screen.Frame();
+    const auto forward = screen.Press(ImGuiKey_RightArrow);
+    const auto back = screen.Press(ImGuiKey_LeftArrow);
+    CHECK(forward == std::vector<Intent>{StepForward{.key_events_only = false}});
+    CHECK(back == std::vector<Intent>{StepBack{.key_events_only = false}});
+    ClickItem(screen, screen.Layout().top_bar, {"###present"});
+    Frames(screen, 2);
+    REQUIRE(screen.ui.in_present_mode);
+    const ScreenLayout layout = screen.Layout();
+    CHECK(layout.logs.height() == layout.main_view.height());
+    CHECK(layout.caption.width() == 1280);
+    CHECK(layout.tabbed_panel.height() == 0);
+    CHECK(layout.playback_bar.height() == 0);
+    CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
+    CHECK_FALSE(screen.ui.needs_another_frame);
+
+    for (const ImGuiKey key : {ImGuiKey_PageDown, ImGuiKey_DownArrow, ImGuiKey_RightArrow})
+        CHECK(screen.Press(key) == std::vector<Intent>{StepForward{.key_events_only = true}});
+    for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_UpArrow, ImGuiKey_LeftArrow})
+        CHECK(screen.Press(key) == std::vector<Intent>{StepBack{.key_events_only = true}});
+    CHECK(screen.Press(ImGuiKey_RightArrow, true) == forward);
+    screen.Press(ImGuiKey_3);
+    CHECK(screen.Press(ImGuiKey_C).size() == 1);
+    screen.Press(ImGuiKey_Escape);
+    screen.Press(ImGuiKey_Escape);
+    CHECK_FALSE(screen.ui.in_present_mode);
+}
+
+TEST_CASE("speed control: Escape closes the menu and keeps the selection") {
+    HeadlessScreen screen;
+    Frames(screen, 2);
+    ClickItem(screen, screen.Layout().playback_bar, {"###speed"});
+    REQUIRE(screen.ui.IsOpen(Dialog::kSpeedMenu));
+    screen.ui.selected_target = {TargetKind::kServer, 1, 0};
+    screen.Press(ImGuiKey_Escape);
+    CHECK_FALSE(screen.ui.IsOpen(Dialog::kSpeedMenu));
+    CHECK(screen.ui.selected_target.kind == TargetKind::kServer);
+}
+
+TEST_CASE("caption: a command that opens a session is described by its request") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\nput x 3\n");
+    screen.Draw([](const View& view) { CHECK(CaptionText(view).starts_with("C1 sent")); });
+}
+
+}  // namespace render::views::presenter_test

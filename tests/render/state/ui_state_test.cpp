@@ -1,0 +1,84 @@
+// Tests that UI intents change the UI state, and that Escape closes dialogs and pages in order.
+#include "render/state/ui_state.h"
+
+#include <doctest/doctest.h>
+
+#include <vector>
+
+#include "raft/base/random.h"
+#include "tests/render/headless.h"
+
+namespace render::views::ui_state_test {
+
+TEST_CASE("UI state: handles select, ask and toggle") {
+    UiState ui;
+    ApplyToUiState(ui, Select{{raft::course::TargetKind::kServer, 2, 0}});
+    CHECK(ui.selected_target == raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
+    CHECK_FALSE(ui.why_event_id.has_value());
+    ApplyToUiState(ui, AskWhy{42});
+    CHECK(ui.why_event_id == 42);
+    CHECK(ui.scroll_to_why_event);
+    ApplyToUiState(ui, ToggleTheme{});
+    CHECK(ui.theme == ThemeKind::kDark);
+    ApplyToUiState(ui, ToggleTheme{});
+    CHECK(ui.theme == ThemeKind::kProjector);
+    ApplyToUiState(ui, ToggleTheme{});
+    CHECK(ui.theme == ThemeKind::kLight);
+}
+
+TEST_CASE("UI state: selecting an event asks why") {
+    UiState ui;
+    ApplyToUiState(ui, Select{{raft::course::TargetKind::kEvent, 7, 0}});
+    CHECK(ui.why_event_id == 7);
+}
+
+TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and then the page") {
+    constexpr auto kPageCount = static_cast<std::size_t>(Page::kDiskEditor) + 1;
+    constexpr auto kDialogCount = static_cast<std::size_t>(Dialog::kDefinition) + 1;
+    HeadlessScreen screen;
+    screen.Play("cluster 3\nrun until leader\n");
+    UiState& ui = screen.ui;
+    ui.definition.entry = &raft::course::Glossary().front();
+    raft::Rng rng(1);
+    for (int round = 0; round < 30; ++round) {
+        CAPTURE(round);
+        Page page = Page::kSession;
+        std::vector<Dialog> dialogs;
+        for (int step = 0; step < 6; ++step) {
+            if (step == 0 || rng.Below(6) == 0) {
+                ui.Open(page = static_cast<Page>(rng.Below(kPageCount)));
+                dialogs.clear();
+            } else {
+                const auto dialog = static_cast<Dialog>(rng.Below(kDialogCount));
+                ui.Open(dialog);
+                std::erase(dialogs, dialog);
+                dialogs.push_back(dialog);
+            }
+            // A text field takes the keyboard in its third frame.
+            for (int frame = 0; frame < 3; ++frame) screen.Frame();
+        }
+        for (; !dialogs.empty(); dialogs.pop_back()) {
+            REQUIRE(ui.dialogs == dialogs);
+            screen.Press(ImGuiKey_Escape);
+        }
+        REQUIRE(ui.dialogs.empty());
+        REQUIRE(ui.page == page);
+        if (page == Page::kMockExam || page == Page::kRealSystems) {
+            screen.Press(ImGuiKey_Escape);
+            REQUIRE(ui.page == Page::kStart);
+        }
+        screen.Press(ImGuiKey_Escape);
+        REQUIRE(ui.page == Page::kSession);
+    }
+}
+
+TEST_CASE("UI state: the palette opens above a dialog, and a click outside returns to it") {
+    HeadlessScreen screen;
+    screen.Run("Settings");
+    screen.Press(ImGuiKey_K, false, true);
+    CHECK(screen.ui.dialogs == std::vector{Dialog::kSettings, Dialog::kPalette});
+    screen.Click({10, 400});
+    CHECK(screen.ui.dialogs == std::vector{Dialog::kSettings});
+}
+
+}  // namespace render::views::ui_state_test
