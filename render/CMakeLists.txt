@@ -6,6 +6,7 @@ raftarium_library(render_views
     state/html_writer.cpp
     state/intent.cpp
     state/layout.cpp
+    state/picture_style.cpp
     state/ui_state.cpp
     state/view.cpp
     picture/annotations.cpp

@@ -411,7 +411,7 @@ class FigureLayout {
         panel.settings = hides_messages ? &shot.settings_without_messages : &shot.settings;
         panel.tally_shown_elsewhere =
             HasLogs() || std::ranges::count(options_.views, views::ViewById("members")) > 0;
-        panel.is_slide = drawing_slides_;
+        panel.is_slide = panel.names_groups_inside = drawing_slides_;
         // The rules are those of the event in focus.
         panel.hides_focus = !drawing_slides_ && !options_.shows_focus && draw != &views::DrawRules;
         panel.annotations = AnnotationsIn(shot.annotations);

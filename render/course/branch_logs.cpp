@@ -40,7 +40,7 @@ const Cluster& FirstRunOf(const View& view) {
 void DrawBranchLogs(const View& view, const Rect& area) {
     BeginPanel("###branch-logs", area, view.theme.stage_fill);
     // Side by side, or stacked on a phone.
-    const bool is_stacked = IsNarrow(area, view.theme);
+    const bool is_stacked = IsPhoneWidth(area.width(), view.theme.scale);
     const Vec2 middle = area.center();
     const Vec2 end_of_first = is_stacked ? Vec2{area.max.x, middle.y} : Vec2{middle.x, area.max.y};
     const Vec2 start_of_second =

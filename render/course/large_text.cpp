@@ -19,11 +19,6 @@ struct ScrollingText {
 
 }  // namespace
 
-bool UsesLargeText(const View& view) {
-    return view.ui.user_ui_scale > 1 && view.shows_controls && !view.ui.slide &&
-           !view.ui.in_present_mode;
-}
-
 float UnzoomedScale(const View& view) {
     if (!UsesLargeText(view)) return view.theme.scale;
     return std::min(MakeTheme(view.ui.theme, view.ui.scale / view.ui.user_ui_scale).scale,
@@ -31,13 +26,10 @@ float UnzoomedScale(const View& view) {
 }
 
 std::optional<LargeTextLayout> LayOutLargeText(const View& view) {
-    constexpr Vec2 kUsualSizeMin{800, 560};  // What the usual layout needs, in unscaled pixels.
     constexpr float kPictureFraction = 0.48F;
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
     const float scale = view.theme.scale;
-    if (!UsesLargeText(view) || !view.InLesson() ||
-        (screen.x >= kUsualSizeMin.x * scale && screen.y >= kUsualSizeMin.y * scale))
-        return std::nullopt;
+    if (!NeedsLargeTextLayout(view)) return std::nullopt;
     if (HtmlLayoutOf(view) == HtmlLayout::kLesson) return LargeTextLayout{.picture = {{}, screen}};
     const float top = std::round(32 * scale);
     Rect picture{{0, top}, screen};
@@ -81,7 +73,7 @@ View WithTheme(const View& view, const Theme& theme) {
             view.ui,
             view.intents,
             view.figure_panel,
-            view.annotation_panel};
+            view.report};
 }
 
 void BeginScrollingText(const View& view, const char* id, const Rect& rect,

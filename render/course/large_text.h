@@ -9,9 +9,6 @@
 
 namespace render::views {
 
-// Returns whether the user has zoomed in. Always false for videos and presentations, which nobody
-// can scroll.
-[[nodiscard]] bool UsesLargeText(const View& view);
 // Returns what `Theme::scale` would be at a zoom of 100%.
 [[nodiscard]] float UnzoomedScale(const View& view);
 
@@ -24,7 +21,7 @@ struct LargeTextLayout {
     Rect picture{};
     Rect text{};
 };
-// Returns the layout if the zoom leaves too little room for the usual one, and otherwise nullopt.
+// Returns the layout if `NeedsLargeTextLayout`, and otherwise nullopt.
 // The text is beside the picture, or below it in a window in portrait orientation. Where it is
 // HTML, the picture has the whole canvas.
 [[nodiscard]] std::optional<LargeTextLayout> LayOutLargeText(const View& view);

@@ -106,7 +106,7 @@ class NarrationStrip {
           narration_(view.app_state.narration),
           area_(area.Inset(view.theme.spacing.medium)),
           scrolls_(UsesLargeText(view)),
-          choices_(ChoicesOf(narration_, IsNarrow(area_, theme_))),
+          choices_(ChoicesOf(narration_, IsPhoneWidth(area_.width(), theme_.scale))),
           texts_(Texts()) {
         const float height_limit = std::max(max_height - 2 * theme_.spacing.medium, area_.height());
         const bool is_compact =
@@ -164,8 +164,7 @@ class NarrationStrip {
         const float spare_height =
             std::max(footer_top - area_.min.y - TextHeight() - ChoicesHeight(), 0.0F);
         // Every page starts at the same place, except in a video, where it is a centered caption.
-        const float margin =
-            IsNarrow(area_, theme_) ? 0 : std::min(spare_height / 2, theme_.spacing.medium);
+        const float margin = IsNarrow() ? 0 : std::min(spare_height / 2, theme_.spacing.medium);
         const float bottom =
             DrawTexts(area_.min.y + (view_.shows_controls ? margin : spare_height / 2));
         DrawChoices(bottom + std::min(spare_height / 2, theme_.spacing.tight));
@@ -192,10 +191,10 @@ class NarrationStrip {
           choices_(ChoicesOf(narration_, false)),
           texts_(Texts()) {}
 
+    [[nodiscard]] bool IsNarrow() const { return IsPhoneWidth(area_.width(), theme_.scale); }
     // Returns whether the strip is as narrow as a phone, and not only because of large text.
     [[nodiscard]] bool IsOnPhone() const {
-        return scrolls_ ? ImGui::GetIO().DisplaySize.x < 640 * UnzoomedScale(view_)
-                        : IsNarrow(area_, theme_);
+        return scrolls_ ? IsPhoneWidth(WindowSize().x, UnzoomedScale(view_)) : IsNarrow();
     }
 
     // Returns a value that changes when there is new text to read from its beginning.
@@ -301,7 +300,7 @@ class NarrationStrip {
                                         {"question", narration_.next_lesson_teaser}}),
                 theme_.accent, kMinorFontScale, FontKind::kRegular);
             // A wider screen has the result above the illustration.
-            if ((IsNarrow(area_, theme_) || scrolls_) && view_.shows_controls)
+            if ((IsNarrow() || scrolls_) && view_.shows_controls)
                 Add(texts, ResultText(narration_.score), theme_.text_muted, kMinorFontScale,
                     FontKind::kRegular);
             Add(texts, view_.ui.hand_in_confirmation, theme_.success, kMinorFontScale);
@@ -429,9 +428,8 @@ class NarrationStrip {
         if (narration_.state != State::kTask || permanent_height > height_limit || scrolls_)
             return TextHeight() + controls_height;
         // The reminder comes unasked, and so must not displace what the student is reading.
-        const float reminder_height = (IsNarrow(area_, theme_) ? 2.0F : 1.0F) *
-                                      theme_.font_size.title * font_scale_ * kMinorFontScale *
-                                      kLineSpacing;
+        const float reminder_height = (IsNarrow() ? 2.0F : 1.0F) * theme_.font_size.title *
+                                      font_scale_ * kMinorFontScale * kLineSpacing;
         const float available_height = Clamp(permanent_height + reminder_height + ParagraphGap(),
                                              area_.height(), height_limit);
         while (TextHeight() + controls_height > available_height + 1) {
@@ -513,7 +511,7 @@ class NarrationStrip {
 
     // Returns whether keys are named on the controls. A phone has no keyboard.
     [[nodiscard]] bool ShowsKeyHints() const {
-        return view_.shows_controls && !view_.ui.is_touch_input && !IsNarrow(area_, theme_);
+        return view_.shows_controls && !view_.ui.is_touch_input && !IsNarrow();
     }
 
     // Returns whether every choice fits on one line if `columns` of them share a row.
@@ -531,7 +529,7 @@ class NarrationStrip {
     // Returns how many choices share a row. On a phone, each further row shrinks the illustration.
     [[nodiscard]] std::size_t ChoiceColumns() const {
         const std::size_t count = std::max<std::size_t>(choices_.size(), 1);
-        if (!IsNarrow(area_, theme_) || ChoicesFitIn(count)) return count;
+        if (!IsNarrow() || ChoicesFitIn(count)) return count;
         return count > 2 && ChoicesFitIn(2) ? 2 : 1;
     }
 
@@ -812,7 +810,7 @@ class NarrationStrip {
                 canvas_->MeasureText(back_label, link_style).x + theme_.spacing.medium;
         }
         // A phone has no room for this link at the right end.
-        if (narration_.in_sandbox && IsNarrow(area_, theme_) && !scrolls_) {
+        if (narration_.in_sandbox && IsNarrow() && !scrolls_) {
             const LinkResult link = TextLink(view_, "###tell-sandbox", view_.Say(_("Sandbox")),
                                              {footer.min.x, y}, link_style);
             if (link.clicked) view_.ui.shows_all_panels = true;
@@ -875,7 +873,7 @@ class NarrationStrip {
                 min_x = area_.min.x;
             }
             left = end - Vec2{width, 0};
-            end.x = left.x - (IsNarrow(area_, theme_) ? theme_.spacing.large : theme_.spacing.huge);
+            end.x = left.x - (IsNarrow() ? theme_.spacing.large : theme_.spacing.huge);
             if (TextLink(view_, link.id, text, left, style).clicked) Follow(view_, link);
         }
         return left;
@@ -887,7 +885,7 @@ class NarrationStrip {
         const auto link = [&](const char* id, const MsgId& label, const Intent& intent) {
             links.push_back({id, label, intent});
         };
-        const bool narrow = IsNarrow(area_, theme_) && !scrolls_;
+        const bool narrow = IsNarrow() && !scrolls_;
         const auto clock_link = [&] {
             const bool playing = view_.app_state.playing;
             const MsgId with_key = playing ? _("Pause (Space)") : _("Play (Space)");
@@ -969,7 +967,7 @@ float DrawLessonBarControls(const View& view, const Rect& bar) {
     if (link("###lesson-language", raft::sim::kLanguageName.In(next_language)))
         view.ui.language = next_language;
     if (narration.is_scene) return at.x;
-    const bool narrow = IsNarrow(bar, theme);
+    const bool narrow = IsPhoneWidth(bar.width(), theme.scale);
     for (const PageLink& one : TitleBarLinks(view, narrow)) {
         if (link(one.id, view.Say(one.label))) Follow(view, one);
     }
@@ -1005,8 +1003,10 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     const std::string title = LessonTitle(view);
     const float left = at.x + logo_size + theme.spacing.medium;
     const float right = view.shows_controls ? DrawLessonBarControls(view, bar) : bar.max.x;
-    TextStyle style{theme.text, IsNarrow(bar, theme) ? theme.font_size.body : theme.font_size.large,
-                    FontKind::kSemiBold};
+    TextStyle style{
+        theme.text,
+        IsPhoneWidth(bar.width(), theme.scale) ? theme.font_size.body : theme.font_size.large,
+        FontKind::kSemiBold};
     if (canvas.MeasureText(title, style).x > right - left) style.size = theme.font_size.small;
     const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, title, right - left);
     if (lines.size() == 2 && 2.4F * style.size < bar.height()) {
@@ -1184,7 +1184,8 @@ void DrawStatusRow(const View& view, Rect& area) {
     const auto width_of = [&](const StatusNote& note) {
         return canvas.MeasureText(note.text, style).x + style.size * (note.icon ? 2.0F : 0.8F);
     };
-    const std::vector<StatusNote> notes = StatusNotes(view, IsNarrow(strip, theme));
+    const std::vector<StatusNote> notes =
+        StatusNotes(view, IsPhoneWidth(strip.width(), theme.scale));
     float notes_width = 1;
     for (const StatusNote& note : notes) notes_width += width_of(note);
     style.size *= Clamp((row.width() - label_width) / notes_width, 0.5F, 1.0F);
@@ -1234,7 +1235,8 @@ std::optional<float> StackedRingHeight(const View& view, float height, float usu
 void DrawPicture(const View& view, Rect area, float usual_bottom) {
     const bool plays_server = view.app_state.narration.played_server.has_value();
     // On a phone, the cards of the played server need the whole picture to be legible.
-    const bool shows_ring = plays_server ? !IsNarrow(area, view.theme) : view.Shows(Part::kRing);
+    const bool shows_ring =
+        plays_server ? !IsPhoneWidth(area.width(), view.theme.scale) : view.Shows(Part::kRing);
     const bool shows_slider = view.app_state.narration.visible_parts && view.Shows(Part::kWaiting);
     const bool shows_logs = view.Shows(Part::kLogs) || plays_server || shows_slider;
     BeginPanel("###lesson-stage", area, view.theme.stage_fill);
@@ -1372,24 +1374,6 @@ bool IsLogChoice(std::string_view text) {
             std::isalpha(static_cast<unsigned char>(text[open_bracket - 1])) == 0);
 }
 
-bool HasPhoneWidth(const View& view) {
-    return IsNarrow({{}, FromImgui(ImGui::GetIO().DisplaySize)}, view.theme);
-}
-
-bool LogsShowStateMachines(const View& view) {
-    return HasPhoneWidth(view) && view.InLesson() && !view.OnSlide() &&
-           view.figure_panel == nullptr && view.Shows(Part::kValues) && view.Shows(Part::kLogs) &&
-           view.Shows(Part::kRing) && !view.Shows(Part::kSessions) &&
-           view.cluster.Knows(Knowledge::kInternals);
-}
-
-float LessonMagnification(const View& view) {
-    if (!view.InLesson() || view.OnSlide() || !view.shows_controls) return 1;
-    const ImVec2 window = ImGui::GetIO().DisplaySize;
-    const float window_scale = std::min(window.x / 1280, window.y / 720);
-    return Clamp(window_scale * view.ui.user_ui_scale / view.ui.scale, 1.0F, 1.25F);
-}
-
 std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices) {
     constexpr int kLastDigit = 9;
     std::vector<int> digits;
@@ -1500,7 +1484,7 @@ void DrawLesson(const View& view, Vec2 screen) {
     if (const auto layout = LayOutLargeText(view)) return DrawLargeTextLesson(view, *layout);
     // The page around a bare view has its own title.
     const float bar_height = IsInteractiveSlide(view.ui) ? 0 : 48 * view.theme.scale;
-    const bool narrow = IsNarrow({{0, 0}, screen}, view.theme);
+    const bool narrow = IsPhoneWidth(screen.x, view.theme.scale);
     // Most pages fit this height, so the illustration rarely moves. A video has no row of buttons.
     const float preferred_height = (!view.shows_controls ? 164.0F
                                     : narrow             ? 284.0F

@@ -14,24 +14,7 @@ namespace render::views {
 // Screen positions from the last frame, used to place menus and the "Show solution" pointer.
 struct LessonLayout {
     Rect illustration_area{};
-    std::vector<Vec2> server_centers{};  // Centers by slot; empty if no ring is shown.
     std::vector<Vec2> choice_centers{};
-};
-
-// What the last frame has drawn around the servers of the ring. A pointer keeps off all of it.
-struct PictureBoxes {
-    std::vector<Rect> labels{};    // With the card of a message.
-    std::vector<Rect> messages{};  // Those between servers.
-    std::vector<Rect> notes{};     // The texts of the script's annotations.
-};
-
-// Where the targets of the page's requested action have been drawn in this frame.
-struct ActionMarks {
-    struct Mark {
-        Target target{};
-        Rect box{};
-    };
-    std::vector<Mark> marks{};
 };
 
 // ---- What a page says and offers, for both the drawn strip and the web app's HTML ----
@@ -88,33 +71,14 @@ struct StatusNote {
 
 // ---- Drawing ----
 
-// Returns the action that the page asks for; null if there is none, in a figure or a video, and
-// while the scrubber shows an earlier state.
-[[nodiscard]] const Narration::RequestedAction* RequestedActionOf(const View& view);
-[[nodiscard]] bool IsActionTarget(const View& view, const Target& target);
-// Has `box` marked if `target` is one of that action's, unless another view has already drawn it.
-void MarkIfActionTarget(const View& view, const Target& target, const Rect& box);
-// Posts the commands of one drag, or else the page's action if they amount to it.
-void DoLinkChanges(const View& view, const std::vector<raft::sim::Command>& commands);
-// Draws those marks, each of which opens its target's menu, and the way back from a side run on a
-// slide. Call it after the views.
+// Draws the `ActionMarks`, each of which opens its target's menu, and the way back from a side run
+// on a slide. Call it after the views.
 void DrawPageControls(const View& view);
 // Draws a mouse pointer.
 void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color);
 // Returns the label of the button that calls `LeaveSideRun`, which returns to the page.
 [[nodiscard]] MsgId ReturnLabel(const Narration& narration);
 void LeaveSideRun(const View& view);
-
-// Returns whether `area` is as narrow as a phone in portrait orientation.
-[[nodiscard]] inline bool IsNarrow(const Rect& area, const Theme& theme) {
-    return area.width() < 640 * theme.scale;
-}
-
-// Returns whether the whole window `IsNarrow`.
-[[nodiscard]] bool HasPhoneWidth(const View& view);
-// Returns whether each state machine follows its server's log instead of standing beside its disc.
-// A phone has no room for these cards around the ring.
-[[nodiscard]] bool LogsShowStateMachines(const View& view);
 
 // Returns `text`, with "tap" for "click" if the user has a touch screen.
 [[nodiscard]] std::string ForPointingDevice(const View& view, std::string text);
@@ -137,9 +101,5 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area);
 // Animates the pointer and the menu for "Show solution". REQUIRES: `Narration::solution_step` is
 // set.
 void DrawShownStep(const View& view);
-
-// Returns the factor, 1 or more, by which a lesson enlarges its text in a large window. The picture
-// grows with the window, and the rest of the interface only half as fast.
-[[nodiscard]] float LessonMagnification(const View& view);
 
 }  // namespace render::views

@@ -237,7 +237,7 @@ class ExamSheet {
     void DrawResultRow(std::size_t index) {
         const Question& question = exam_.questions[index];
         const bool is_correct = exam_.IsRight(index);
-        const bool are_links_inline = !IsNarrow({cursor_, cursor_ + Vec2{width_, 0}}, theme_);
+        const bool are_links_inline = !IsPhoneWidth(width_, theme_.scale);
         const float indent = 26 * theme_.scale;
         const Rect row{
             cursor_, cursor_ + Vec2{are_links_inline ? width_ * 0.6F : width_, 38 * theme_.scale}};

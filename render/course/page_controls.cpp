@@ -7,10 +7,10 @@
 #include <string>
 #include <utility>
 
-#include "raft/course/requested_action.h"
 #include "render/course/large_text.h"
 #include "render/course/lesson.h"
-#include "render/picture/ring_layout.h"
+#include "render/picture/picture.h"
+#include "render/picture/ring_stage.h"
 #include "render/state/views.h"
 
 namespace render::views {
@@ -134,33 +134,6 @@ void DrawReturnButton(const View& view) {
 }
 
 }  // namespace
-
-const Narration::RequestedAction* RequestedActionOf(const View& view) {
-    const auto& action = view.app_state.narration.requested_action;
-    const bool is_export =
-        view.figure_panel != nullptr || (view.ui.slide && !view.ui.slide->is_interactive);
-    return action && !is_export && !view.app_state.scrubber.is_rewound ? &*action : nullptr;
-}
-
-bool IsActionTarget(const View& view, const Target& target) {
-    const Narration::RequestedAction* const action = RequestedActionOf(view);
-    return action != nullptr && std::ranges::count(action->targets, target) > 0;
-}
-
-void MarkIfActionTarget(const View& view, const Target& target, const Rect& box) {
-    auto& marks = view.ViewState<ActionMarks>().marks;
-    if (IsActionTarget(view, target) &&
-        std::ranges::count(marks, target, &ActionMarks::Mark::target) == 0)
-        marks.push_back({target, box});
-}
-
-void DoLinkChanges(const View& view, const std::vector<raft::sim::Command>& commands) {
-    const Narration::RequestedAction* const action = RequestedActionOf(view);
-    if (action != nullptr && !commands.empty() &&
-        raft::course::ChangeSameLinks(commands, action->command, view.cluster))
-        return view.Do(action->command);
-    for (const raft::sim::Command& command : commands) view.Do(command);
-}
 
 void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color) {
     const std::array corners{tip, tip + Vec2{21, 19} * theme.scale, tip + Vec2{0, 28} * theme.scale,

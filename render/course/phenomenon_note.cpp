@@ -31,7 +31,7 @@ void DrawPhenomenonNote(const View& view, const Rect& stage) {
     const Theme& theme = view.theme;
     const float pad = theme.spacing.small;
     const float button_size = 28 * theme.scale;
-    const bool is_narrow = IsNarrow(stage, theme);
+    const bool is_narrow = IsPhoneWidth(stage.width(), theme.scale);
     const float width = is_narrow ? stage.width() - 2 * pad : 250 * theme.scale;
     if (shown_seconds >= kNoteSeconds || lesson == app_state.scenarios.end() ||
         width < 4 * button_size)

@@ -15,6 +15,7 @@
 #include "render/course/slide.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
+#include "render/picture/picture.h"
 #include "render/screen/screen.h"
 #include "render/state/views.h"
 
@@ -351,13 +352,13 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     const Rect overlay_area = on_screen(
         Rect{{layout.picture_box.min.x, layout.picture_box.min.y - kExampleLabelHeight / 2},
              {layout.caption_box.max.x, layout.picture_box.max.y}});
-    LessonLayout& positions = view.ViewState<LessonLayout>() = {overlay_area};
+    view.ViewState<LessonLayout>() = {overlay_area};
     for (HitArea& hit_area : slide.picture.hit_areas) {
         for (Vec2* const point : {&hit_area.from, &hit_area.to})
             *point = on_screen(layout.picture_origin + *point * layout.picture_scale);
         hit_area.radius *= layout.picture_scale * on_screen.scale;
         if (hit_area.target.kind != TargetKind::kServer) continue;
-        std::vector<Vec2>& centers = positions.server_centers;
+        std::vector<Vec2>& centers = view.ViewState<PictureBoxes>().server_centers;
         centers.resize(std::max<std::size_t>(centers.size(), hit_area.target.id + 1));
         centers[hit_area.target.id] = hit_area.from;
     }
@@ -385,7 +386,7 @@ void DrawSlideOverview(const View& view, Vec2 screen) {
     OverviewState& state = view.ViewState<OverviewState>();
     // The titles in the small slides may not be legible.
     std::string heading = view.Say(_("All slides"));
-    const bool names_slide = view.OnSlide() && !IsNarrow({{}, screen}, theme);
+    const bool names_slide = view.OnSlide() && !IsPhoneWidth(screen.x, theme.scale);
     if (const auto slide = names_slide ? view.app_state.slide_at(state.selected_number) : nullptr)
         heading += " · " + std::to_string(slide->number) + " " + slide->title;
     const Vec2 corner = BeginTitledDialog(view, "###all-slides", heading, {}, {}, screen);
@@ -428,15 +429,6 @@ void DrawSlideOverview(const View& view, Vec2 screen) {
     if (!chosen_number) return;
     view.ui.Close(Dialog::kAllSlides);
     view.PostIntent(GoToSlide{*chosen_number});
-}
-
-void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area) {
-    const Theme& theme = view.theme;
-    BeginPanel(id, area, theme.panel_fill);
-    const Rect inner = area.Inset(theme.spacing.large);
-    DrawWrappedText(view, inner.min, view.Say(_("Hidden, because it would answer the question.")),
-                    FontKind::kRegular, theme.font_size.body, theme.text_muted, inner.width());
-    EndPanel();
 }
 
 }  // namespace render::views

@@ -802,7 +802,7 @@ void DrawStartBody(const View& view, const Rect& body) {
     StartPage& page = view.ViewState<StartPage>();
     Rect demo_area = body;
     Rect list_area = body;
-    const bool stacked = body.width() < body.height() || IsNarrow(body, theme);
+    const bool stacked = body.width() < body.height() || IsPhoneWidth(body.width(), theme.scale);
     if (stacked) {
         // Search results need the space that an on-screen keyboard leaves.
         const bool demo_fits = body.height() > 560 * theme.scale && page.list.field_text[0] == '\0';

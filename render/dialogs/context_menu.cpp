@@ -17,6 +17,7 @@
 #include "render/actions/menu_content.h"
 #include "render/course/lesson.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
 #include "render/state/views.h"
 
 namespace render::views {
@@ -378,9 +379,9 @@ struct ShownMenu {
 };
 
 ShownMenu MenuWith(const View& view, const sim::Command& command) {
-    const LessonLayout& lesson_layout = view.ViewState<LessonLayout>();
-    for (Slot a = 0; a < lesson_layout.server_centers.size(); ++a) {
-        for (Slot b = a; b < lesson_layout.server_centers.size(); ++b) {
+    const std::vector<Vec2>& centers = view.ViewState<PictureBoxes>().server_centers;
+    for (Slot a = 0; a < centers.size(); ++a) {
+        for (Slot b = a; b < centers.size(); ++b) {
             Menu menu = LessonMenuOf(
                 view, a == b ? Target{TargetKind::kServer, a, 0} : Target{TargetKind::kLink, a, b});
             for (std::size_t row = 0; row < menu.rows.size(); ++row) {
@@ -392,9 +393,7 @@ ShownMenu MenuWith(const View& view, const sim::Command& command) {
                 if (!is_same_request && row_command != command) continue;
                 if (const auto* const put = command.As<sim::ClientCommand>())
                     menu.rows[row].label = ProposeLabel(view, *put);
-                return {
-                    Lerp(lesson_layout.server_centers[a], lesson_layout.server_centers[b], 0.5F),
-                    menu, row};
+                return {Lerp(centers[a], centers[b], 0.5F), menu, row};
             }
         }
     }

@@ -14,6 +14,7 @@
 #include "render/picture/log_row.h"
 #include "render/picture/log_rules.h"
 #include "render/picture/ring_labels.h"
+#include "render/picture/ring_stage.h"
 #include "render/picture/shapes.h"
 #include "render/state/views.h"
 

@@ -13,6 +13,7 @@
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/course/definitions.h"
+#include "render/picture/cluster_display.h"
 #include "render/state/views.h"
 #include "render/widgets/canvas.h"
 #include "render/widgets/icons.h"

@@ -97,12 +97,6 @@ void DrawAnswer(const View& view, const raft::sim::WhyNotResult& analysis, const
 
 }  // namespace
 
-void OpenWhyNot(const View& view, const raft::sim::Goal& goal) {
-    if (view.InLesson()) return;
-    view.ui.why_not_goal = goal;
-    view.ui.in_present_mode = false;
-}
-
 void FollowWhyNot(const View& view) {
     auto& state = view.SessionViewState<WhyNotState>();
     const auto& narrated_goal = view.app_state.narration.why_not_goal;

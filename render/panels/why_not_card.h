@@ -9,8 +9,6 @@
 
 namespace render::views {
 
-// Opens the card for `goal`. Does nothing in a lesson, where it would give away the answers.
-void OpenWhyNot(const View& view, const raft::sim::Goal& goal);
 // Opens or closes the card as the current narration step requests. Call before layout.
 void FollowWhyNot(const View& view);
 // REQUIRES: `UiState::why_not_goal` is set.

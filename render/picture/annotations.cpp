@@ -15,8 +15,8 @@
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/trace_commands.h"
-#include "render/course/large_text.h"
-#include "render/course/lesson.h"
+#include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
 #include "render/picture/shapes.h"
 
 namespace render::views {
@@ -88,9 +88,7 @@ static bool FilterCovers(const raft::sim::MessageFilter& filter,
 
 const FigureSettings& SettingsOf(const View& view) {
     static const FigureSettings default_settings = FigureSettingsOf({}, raft::Language::kEnglish);
-    if (view.figure_panel != nullptr) return *view.figure_panel->settings;
-    return view.app_state.figure_settings != nullptr ? *view.app_state.figure_settings
-                                                     : default_settings;
+    return view.style.settings != nullptr ? *view.style.settings : default_settings;
 }
 
 bool IsHidden(const View& view, raft::NodeId server) {
@@ -104,11 +102,19 @@ bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from, raft:
            });
 }
 
+std::vector<Slot> ShownSlots(const View& view) {
+    std::vector<Slot> slots;
+    for (Slot slot = 0; slot < view.cluster.servers().size(); ++slot) {
+        if (!IsHidden(view, NodeAt(slot))) slots.push_back(slot);
+    }
+    return slots;
+}
+
 // ---- RPC fields ----
 
-bool LessonOmits(const View& view, raft::sim::RpcField field) {
+bool OmitsField(const View& view, raft::sim::RpcField field) {
     const FigureSettings& settings = SettingsOf(view);
-    return view.InLesson() && settings.has_explicit_fields &&
+    return !view.style.shows_all_fields && settings.has_explicit_fields &&
            std::ranges::count(settings.message_fields, field) == 0;
 }
 
@@ -374,12 +380,12 @@ Vec2 EdgeTowards(const Rect& box, Vec2 point) {
 }
 
 // Returns the free rectangle of `size` whose leader lines to `targets` are shortest and cross the
-// least. `occupied_boxes` are occupied. Its top left corner is in `corner_range`, and is their
-// first if no rectangle is free. The search tries places that are `step` apart.
+// least. Its top left corner is within `corner_range`, and at the start of that range if every
+// place overlaps `occupied_boxes`. The search tries places that are `step` apart.
 Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes, float step,
                   Vec2 size, std::span<const Rect> targets) {
-    constexpr float kCrossingCost = 30;         // The cost of a crossing, in pixels of length.
-    constexpr float kLeaderLineLengthMin = 12;  // Minimum length of a leader line.
+    constexpr float kCrossingCost = 30;  // In pixels of length.
+    constexpr float kLeaderLineLengthMin = 12;
     Rect best_rect{corner_range.min, corner_range.min + size};
     float min_cost = std::numeric_limits<float>::max();
     // Align the search grid so that one row is level with the first target.
@@ -540,7 +546,7 @@ class Annotator {
         std::vector<Rect> targets{};  // Where its leader lines end.
         float width_max = 0;
         std::optional<Color> group_color{};  // That of its group, if it names one.
-        std::vector<Vec2> group_outline{};   // On a slide, the outline around its group's discs.
+        std::vector<Vec2> group_outline{};   // If not empty, the text goes within it.
     };
 
     // Writes a group's name in the middle of the free space within its outline, as large as fits.
@@ -622,7 +628,7 @@ class Annotator {
         std::vector<Vec2> outline;
         std::vector<Rect> label_targets =
             ShadeDiscs(group.targets.servers, nesting_level, color, outline);
-        if (!panel_.is_slide) outline.clear();
+        if (!panel_.names_groups_inside) outline.clear();
         if (!IsDisc(*AnchorsOf(group.targets, panel_).front())) {
             label_targets.clear();
             for (const Rect& rows : GroupsOf(group, panel_)) {
@@ -783,8 +789,9 @@ class Annotator {
         return {begin, Lerp(begin, bend, 2.0F / 3), Lerp(end, bend, 2.0F / 3), end};
     }
 
-    // Draws an arrow, curved so that it differs from messages and links. `ends_are_servers` says
-    // that its ends are servers. Returns its midpoint, as an empty rectangle.
+    // Draws an arrow, curved so that it differs from messages and links. Returns its midpoint, as
+    // an
+    // empty rectangle.
     Rect DrawArrow(const Rect& from, const Rect& to, bool ends_are_servers) {
         constexpr int kSteps = 16;
         constexpr float kHeadLength = 7;
@@ -822,7 +829,7 @@ class Annotator {
 std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float width) {
     std::vector<Rect> areas;
     for (const BraceBelow& brace :
-         LayOutBracesBelow(view, canvas, *view.figure_panel, width, view.ui.language))
+         LayOutBracesBelow(view, canvas, *view.report, width, view.ui.language))
         areas.push_back(Union(brace.brace, brace.text_box));
     return areas;
 }
@@ -830,9 +837,9 @@ std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float wid
 float WidthOfSideBraces(const View& view, Canvas& canvas) {
     std::map<raft::NodeId, float> widths;  // Braces that share a server stand side by side.
     float max_width = 0;
-    for (const Annotation* annotation : view.figure_panel->annotations) {
+    for (const Annotation* annotation : view.report->annotations) {
         if (!IsSideBrace(*annotation) && annotation->kind != Annotation::Kind::kGroup) continue;
-        const std::string text = AnnotationText(*annotation, *view.figure_panel, view.ui.language);
+        const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
         const float brace_size = kBraceDepth + view.theme.spacing.medium +
                                  WrapNote(view, canvas, text, kSideTextWidthMax).size.x;
         for (const raft::NodeId id : annotation->targets.servers)
@@ -855,7 +862,7 @@ std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList
     return omitted_annotations;
 }
 
-void DrawAnnotated(const View& view, const std::function<void(const View&)>& draw) {
+void DrawAnnotated(const View& view, Theme theme, const std::function<void(const View&)>& draw) {
     view.ViewState<PictureBoxes>() = {};
     if (view.app_state.annotations.empty()) return draw(view);
     ImguiCanvas measuring_canvas(*ImGui::GetWindowDrawList(), view.fonts);
@@ -863,7 +870,7 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
     FigurePanel panel{.settings = &SettingsOf(view)};
     View recording_view = view;
     recording_view.annotation_canvas = &display_list;
-    recording_view.annotation_panel = &panel;
+    recording_view.report = &panel;
     draw(recording_view);
     if (!panel.bounds) return;
     display_list.ForgetShapes();
@@ -888,17 +895,15 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
         if (copy.kind == Annotation::Kind::kBrace) copy.kind = Annotation::Kind::kBox;
     }
     for (const Annotation& annotation : annotations) panel.annotations.push_back(&annotation);
-    Theme theme = PictureTheme(view);
-    theme.font_size.tiny = HasPhoneWidth(view) ? theme.font_size.small : theme.font_size.large;
-    // In a lesson, a note names the subject of the page, so it is as large as the page's text.
-    if (view.InLesson() && !LayOutLargeText(view) &&
-        ImGui::GetIO().DisplaySize.x >= 1000 * theme.scale) {
-        theme.font_size.tiny = theme.font_size.title * 1.15F * LessonMagnification(view);
+    const PictureStyle& style = view.style;
+    theme.font_size.tiny =
+        style.has_small_annotations ? theme.font_size.small : theme.font_size.large;
+    if (style.annotation_font_size > 0) {
+        theme.font_size.tiny = style.annotation_font_size;
         // Notes wrap at a width that is proportional to the scale.
         theme.scale = theme.font_size.tiny / FontSizes().body;
     }
-    // In a lesson, red would be read as a failed check or a violation.
-    if (view.InLesson() && !view.OnSlide()) theme.alarm = theme.text;
+    if (!style.has_red_annotations) theme.alarm = theme.text;
     // A target that is scrolled out of view or in a closed panel is no error here.
     const UiContext ui_context{theme, view.fonts};
     Annotator annotator(ui_context, display_list, panel.bounds->max.x, panel, view.ui.language,

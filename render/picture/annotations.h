@@ -44,20 +44,22 @@ struct FigureSettings {
 [[nodiscard]] bool IsHidden(const View& view, raft::NodeId server);
 [[nodiscard]] bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from,
                             raft::NodeId to);
+// Returns the slots of the servers that it does not hide, in order.
+[[nodiscard]] std::vector<Slot> ShownSlots(const View& view);
 
-// Returns whether a lesson leaves out `field`, and the marks that refer to it, because it has
+// Returns whether `field`, and the marks that refer to it, are left out because the script has
 // selected other fields.
-[[nodiscard]] bool LessonOmits(const View& view, raft::sim::RpcField field);
+[[nodiscard]] bool OmitsField(const View& view, raft::sim::RpcField field);
 
 // Returns "prevLogIndex=4" and so on, for each of `settings.message_fields` that `message` has.
 [[nodiscard]] std::vector<std::string> RpcFieldTexts(const raft::Message& message,
                                                      const FigureSettings& settings);
 
 // Returns the areas that the braces below entries or time ranges will cover, with their texts.
-// Considers only targets that the view has anchored so far. REQUIRES: `view.figure_panel` is set.
+// Considers only targets that the view has anchored so far. REQUIRES: `view.report` is set.
 [[nodiscard]] std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float width);
 // Returns the width that braces and labels of groups need on the right of servers.
-// REQUIRES: `view.figure_panel` is set.
+// REQUIRES: `view.report` is set.
 [[nodiscard]] float WidthOfSideBraces(const View& view, Canvas& canvas);
 
 // Adds `panel.annotations` to `display_list`, which holds one panel of `cluster` that is `width`
@@ -68,6 +70,7 @@ struct FigureSettings {
     const raft::sim::Cluster& cluster, raft::Language language);
 
 // Calls `draw`, and draws `AppState::annotations` over what it has drawn into the current window.
-void DrawAnnotated(const View& view, const std::function<void(const View&)>& draw);
+// `theme` is that of the picture, which large text may have made smaller than `view.theme`.
+void DrawAnnotated(const View& view, Theme theme, const std::function<void(const View&)>& draw);
 
 }  // namespace render::views

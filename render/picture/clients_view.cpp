@@ -9,11 +9,10 @@
 #include <vector>
 
 #include "raft/sim/script/script.h"
-#include "render/panels/why_not_card.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
 #include "render/picture/shapes.h"
 #include "render/picture/time_axis.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -24,7 +23,7 @@ using sim::Micros;
 using sim::RequestStatus;
 using sim::RequestStep;
 
-constexpr float kNameColumnWidthMax = 120;  // Maximum width of the name column.
+constexpr float kNameColumnWidthMax = 120;
 constexpr float kClientsRowHeight = 34;
 constexpr float kClientsBarHeight = 20;
 constexpr float kClientsAxisHeight = 22;
@@ -34,12 +33,12 @@ constexpr double kSpanMin = 2'000;
 constexpr double kSpanMax = 600'000'000;
 
 struct ClientsState {
-    double visible_duration = sim::kSecond / 2.0;  // The visible duration in microseconds.
+    double visible_duration = sim::kSecond / 2.0;  // In microseconds.
     std::optional<double> range_end{};             // The right end; nullopt follows the clock.
-    sim::RequestId hovered_request_id = 0;         // The hovered operation, or 0.
+    sim::RequestId hovered_request_id = 0;         // 0 if there is none.
 };
 
-// ---- Operations, reconstructed from the story's events ----
+// ---- Operations, reconstructed from the recent events ----
 
 struct Operation {
     sim::RequestId id = 0;
@@ -50,11 +49,11 @@ struct Operation {
     std::optional<raft::NodeId> server{};  // The first server contacted.
     RequestStatus status = RequestStatus::kWaiting;
     Micros sent_at = 0;
-    Micros ended_at = 0;                    // The current time while pending.
-    std::vector<Micros> retry_times{};      // Times of retries and redirects.
-    std::vector<Micros> loss_times{};       // When its request or a reply was lost.
-    sim::EventId last_event_id = 0;         // Its response, or its latest step.
-    bool violates_linearizability = false;  // Part of a linearizability violation.
+    Micros ended_at = 0;                // The current time while pending.
+    std::vector<Micros> retry_times{};  // Times of retries and redirects.
+    std::vector<Micros> loss_times{};   // When its request or a reply was lost.
+    sim::EventId last_event_id = 0;     // Its response, or its latest step.
+    bool violates_linearizability = false;
     bool stale = false;
     std::size_t row = 0;  // Concurrent operations go in different rows.
 };
@@ -106,12 +105,12 @@ std::map<sim::RequestId, Operation> AllOperations(const View& view) {
             TakeStep(event, *step, view.translator, operations[step->request_id]);
         }
         const auto* violation = std::get_if<sim::ViolationEvent>(&event.body);
-        if (violation == nullptr) continue;
-        if (violation->property != raft::Property::kLinearizability) continue;
+        if (violation == nullptr || violation->property != raft::Property::kLinearizability)
+            continue;
         violating_events.push_back(event.cause);
         violating_events.push_back(violation->conflicting_event);
     }
-    // A request has no event until it is sent, and the story drops its oldest events.
+    // A request has no event until it is sent, and only recent events are kept.
     for (const sim::Request& request : view.cluster.requests()) {
         if (!request.waiting() || operations.contains(request.id)) continue;
         operations[request.id] = {.id = request.id,
@@ -123,8 +122,7 @@ std::map<sim::RequestId, Operation> AllOperations(const View& view) {
     for (auto& [id, operation] : operations) {
         if (operation.status == RequestStatus::kWaiting) operation.ended_at = view.cluster.now();
         operation.violates_linearizability =
-            std::find(violating_events.begin(), violating_events.end(), operation.last_event_id) !=
-            violating_events.end();
+            std::ranges::count(violating_events, operation.last_event_id) > 0;
     }
     return operations;
 }
@@ -237,7 +235,7 @@ struct ClientsFrame {
     ClientsState& state;
     double from = 0;  // The visible range in microseconds.
     double to = 0;
-    Rect plot_area{};  // The plot area, right of the names.
+    Rect plot_area{};  // Right of the names.
 
     [[nodiscard]] float X(double at) const {
         const double fraction = (at - from) / std::max(to - from, 1.0);
@@ -265,7 +263,7 @@ void DrawClientsAxis(const ClientsFrame& frame, Canvas& canvas, float y, float b
         canvas.Text({x, y}, text, style);
     }
     const float now_x = frame.X(frame.view.cluster.now());
-    if (frame.view.export_canvas == nullptr && now_x >= frame.plot_area.min.x &&
+    if (frame.view.style.shows_now_line && now_x >= frame.plot_area.min.x &&
         now_x <= frame.plot_area.max.x) {
         canvas.Line({now_x, y + kClientsAxisHeight * theme.scale / 2}, {now_x, bottom},
                     {theme.accent, theme.normal_stroke});
@@ -274,7 +272,7 @@ void DrawClientsAxis(const ClientsFrame& frame, Canvas& canvas, float y, float b
 
 // ---- Operations ----
 
-Color OperationInk(const Theme& theme, RequestStatus status) {
+Color OperationColor(const Theme& theme, RequestStatus status) {
     if (status == RequestStatus::kWaiting) return theme.accent;
     return status == RequestStatus::kDone ? theme.success : theme.text_muted;
 }
@@ -309,7 +307,7 @@ Rect DrawOperation(const ClientsFrame& frame, Canvas& canvas, const Operation& o
     const Rect box{{left, y - half}, {right, y + half}};
     const bool succeeded = operation.status == RequestStatus::kDone;
     const Color color =
-        operation.violates_linearizability ? theme.alarm : OperationInk(theme, operation.status);
+        operation.violates_linearizability ? theme.alarm : OperationColor(theme, operation.status);
     const float corner_radius = operation.read_mode ? half : theme.corner_radius_small / 2;
     canvas.FillRect(box, corner_radius,
                     operation.violates_linearizability            ? theme.alarm_soft
@@ -358,7 +356,7 @@ void DrawOperationLabel(const ClientsFrame& frame, Canvas& canvas, const Operati
         canvas.Text({x, box.center().y}, label, style);
         return;
     }
-    if (frame.view.figure_panel != nullptr) frame.view.figure_panel->omitted_label_count += 1;
+    frame.view.ReportOmittedLabels(1);
 }
 
 // Returns the x at which the row's next operation begins, or the lane ends.
@@ -462,7 +460,7 @@ void DrawClientLanes(const ClientsFrame& frame, const std::vector<ClientLane>& l
 }
 
 // Draws as much of the legend as fits.
-void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
+void DrawClientsKey(const View& view, Canvas& canvas, Vec2 at, float right) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.text_muted, theme.font_size.tiny};
     const auto sample = [&](const MsgId& text, bool is_read, RequestStatus status, bool has_retry) {
@@ -472,7 +470,7 @@ void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
         if (at.x + needed_width > right) return;
         const float half = 6 * theme.scale;
         const Rect box{at - Vec2{0, half}, at + Vec2{width, half}};
-        const Color color = OperationInk(theme, status);
+        const Color color = OperationColor(theme, status);
         canvas.StrokeRect(box, is_read ? half : theme.corner_radius_small / 2,
                           {color, theme.normal_stroke});
         if (has_retry) {
@@ -538,14 +536,14 @@ void DrawLeases(const ClientsFrame& frame, Canvas& canvas,
 ClientsFrame FrameOf(const View& view) {
     constexpr double kLookaheadFraction = 0.06;
     ClientsState& state = view.ViewState<ClientsState>();
-    if (const FigurePanel* const panel = view.figure_panel) {
+    if (const std::optional<TimeRange>& range = view.style.time_range) {
         const auto& requests = view.cluster.requests();
-        const bool shows_all_requests = !panel->has_explicit_start && !requests.empty();
-        const auto from = static_cast<double>(shows_all_requests ? requests.front().created_at
-                                                                 : panel->start_time);
+        const bool shows_all_requests = !range->has_explicit_start && !requests.empty();
+        const auto from =
+            static_cast<double>(shows_all_requests ? requests.front().created_at : range->start);
         // Leave space for the last operation's label.
         return {view, state, from,
-                from + std::max(static_cast<double>(panel->end_time) - from, 1e3) * 1.25};
+                from + std::max(static_cast<double>(range->end) - from, 1e3) * 1.25};
     }
     const double lookahead_time =
         static_cast<double>(view.cluster.now()) + state.visible_duration * kLookaheadFraction;
@@ -576,18 +574,17 @@ void DrawClients(const View& view, const Rect& area) {
     if (lanes.empty()) {
         DrawWrappedText(
             view, area.min + Vec2{theme.spacing.large, theme.spacing.large},
-            view.Say(view.cluster.requests().empty() && view.shows_controls
+            view.Say(view.cluster.requests().empty() && view.style.shows_controls
                          ? _("No client has sent a request yet. Use Propose to send a command.")
                          : _("There are no client requests in this time range.")),
             FontKind::kRegular, theme.font_size.small, theme.text_muted,
             area.width() - 2 * theme.spacing.large);
     } else {
         DrawClientsAxis(frame, canvas, area.min.y + kClientsAxisHeight * scale / 2, bottom);
-        if (footer_height > 0 &&
-            (view.figure_panel == nullptr || view.figure_panel->shows_legend)) {
-            DrawClientsFoot(view, canvas,
-                            {area.min.x + theme.spacing.large, area.max.y - footer_height / 2},
-                            area.max.x - theme.spacing.small);
+        if (footer_height > 0 && view.style.shows_key) {
+            DrawClientsKey(view, canvas,
+                           {area.min.x + theme.spacing.large, area.max.y - footer_height / 2},
+                           area.max.x - theme.spacing.small);
         }
         DrawClientLanes(frame, lanes, {{area.min.x, top}, {area.max.x, bottom}});
     }

@@ -83,27 +83,13 @@ raft::NodeId NodeAt(std::uint64_t slot) {
     return static_cast<raft::NodeId>(slot + 1);
 }
 
-static DisplayRole DisplayRoleFor(raft::Role role) {
-    switch (role) {
-        case raft::Role::kFollower:
-            return DisplayRole::kFollower;
-        case raft::Role::kPreCandidate:
-            return DisplayRole::kPreCandidate;
-        case raft::Role::kCandidate:
-            return DisplayRole::kCandidate;
-        case raft::Role::kLeader:
-            return DisplayRole::kLeader;
-    }
-    RAFT_CHECK(false);
-}
-
 DisplayRole RoleOf(const raft::sim::Server& server) {
     if (!server.up()) return DisplayRole::kDown;
     if (!server.is_state_known()) return DisplayRole::kUnknown;
     const raft::Node& node = server.node();
-    if (node.role() != raft::Role::kFollower) {
-        return DisplayRoleFor(node.role());
-    }
+    if (node.role() == raft::Role::kLeader) return DisplayRole::kLeader;
+    if (node.role() == raft::Role::kCandidate) return DisplayRole::kCandidate;
+    if (node.role() == raft::Role::kPreCandidate) return DisplayRole::kPreCandidate;
     const auto& configuration = node.configuration();
     const bool is_learner =
         configuration.IsLearner(server.id()) && !configuration.IsVoter(server.id());
@@ -144,18 +130,21 @@ bool IsNonVoter(const raft::sim::Cluster& cluster, const raft::sim::Server& serv
            !raft::sim::CommittedMembers(cluster).IsVoter(server.id());
 }
 
+bool IsTitledNonMember(const raft::sim::Cluster& cluster, const raft::sim::Server& server) {
+    const auto leader = cluster.leader();
+    return DisplayRoleOf(server) == DisplayRole::kFollower && IsNonVoter(cluster, server) &&
+           !raft::sim::CommittedMembers(cluster).IsLearner(server.id()) &&
+           !(leader && cluster.server(*leader).node().configuration().IsMember(server.id()));
+}
+
 std::string ServerTitle(const View& view, const raft::sim::Server& server) {
-    const raft::sim::Cluster& cluster = view.cluster;
     const DisplayRole role = DisplayRoleOf(server);
-    if (role != DisplayRole::kFollower || !IsNonVoter(cluster, server))
+    if (role != DisplayRole::kFollower || !IsNonVoter(view.cluster, server))
         return RoleTitle(role, view.translator);
     // The entry that adds a learner can be committed before that server has it.
-    if (raft::sim::CommittedMembers(cluster).IsLearner(server.id()))
+    if (raft::sim::CommittedMembers(view.cluster).IsLearner(server.id()))
         return RoleTitle(DisplayRole::kLearner, view.translator);
-    const auto leader = cluster.leader();
-    const bool is_joining =
-        leader && cluster.server(*leader).node().configuration().IsMember(server.id());
-    return view.Say(is_joining ? _("Joining") : _("Non-member"));
+    return view.Say(IsTitledNonMember(view.cluster, server) ? _("Non-member") : _("Joining"));
 }
 
 std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster) {
@@ -175,8 +164,7 @@ std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster) {
             std::replace(side_of.begin(), side_of.end(), std::size_t{high}, std::size_t{low});
         }
     }
-    const bool is_connected =
-        std::all_of(side_of.begin(), side_of.end(), [](std::size_t p) { return p == 0; });
+    const bool is_connected = std::ranges::max(side_of) == 0;
     return is_connected ? std::vector<std::size_t>{} : side_of;
 }
 
@@ -218,17 +206,26 @@ std::string TermNumber(const View& view, raft::Term term) {
     return term == 0 && !view.cluster.Knows(Knowledge::kInternals) ? "?" : std::to_string(term);
 }
 
+// Draws `text` in place of a view.
+static void DrawPlaceholder(const View& view, const char* id, const Rect& area, const MsgId& text) {
+    const Theme& theme = view.theme;
+    const Rect bounds = area.Inset(theme.spacing.large);
+    BeginPanel(id, area, theme.panel_fill);
+    DrawWrappedText(view, bounds.min, view.Say(text), FontKind::kRegular, theme.font_size.body,
+                    theme.text_muted, bounds.width());
+    EndPanel();
+}
+
 bool DrawNotRecorded(const View& view, const Rect& area, Knowledge needed) {
     if (view.cluster.Knows(needed)) return false;
     const MsgId explanation = _("The imported trace does not contain the data for this view.");
-    if (view.figure_panel != nullptr) view.figure_panel->fit_error = explanation;
-    const Theme& theme = view.theme;
-    const Rect bounds = area.Inset(theme.spacing.large);
-    BeginPanel("###not-recorded", area, theme.panel_fill);
-    DrawWrappedText(view, bounds.min, view.Say(explanation), FontKind::kRegular,
-                    theme.font_size.body, theme.text_muted, bounds.width());
-    EndPanel();
+    if (view.report != nullptr) view.report->fit_error = explanation;
+    DrawPlaceholder(view, "###not-recorded", area, explanation);
     return true;
+}
+
+void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area) {
+    DrawPlaceholder(view, id, area, _("Hidden, because it would answer the question."));
 }
 
 std::string RoleTitle(DisplayRole role, const Translator& translator) {
@@ -330,7 +327,7 @@ std::string StateMachineText(const View& view, const raft::sim::Server& server) 
 }
 
 std::string RequestText(const View& view, const raft::sim::Request& request) {
-    if (!view.InLesson() || view.OnSlide()) return request.command();
+    if (!view.style.says_read_and_write) return request.command();
     if (request.read_mode)
         return view.translator.Say(_("read {key}"), {{"key", raft::sim::PrintValue(request.key)}});
     const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
@@ -362,16 +359,11 @@ EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     EntryCell cell = CellOf(view, node.log().At(index));
     cell.is_known_committed = index <= node.commit_index();
     const bool is_saved = index <= node.saved_index();
-    cell.is_durable = is_saved || !ShowsDiskWrites(view);
+    cell.is_durable = is_saved || !view.style.shows_disk_writes;
     cell.was_skipped = server.WhySkipped(index).has_value();
     cell.is_damaged =
         is_saved && std::ranges::binary_search(server.disk().damaged_indexes(), index);
     return cell;
-}
-
-bool ShowsDiskWrites(const View& view) {
-    return view.figure_panel == nullptr || !view.figure_panel->hides_focus ||
-           view.Shows(raft::sim::ScreenPart::kDisks);
 }
 
 std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk, const Translator& translator) {

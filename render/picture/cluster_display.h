@@ -48,6 +48,9 @@ struct EntryCell {
 [[nodiscard]] bool IsNonVoter(const raft::sim::Cluster& cluster, const raft::sim::Server& server);
 // Returns the title of the server's role. A non-voter is "Joining", "Learner" or "Non-member".
 [[nodiscard]] std::string ServerTitle(const View& view, const raft::sim::Server& server);
+// Returns whether that title is "Non-member".
+[[nodiscard]] bool IsTitledNonMember(const raft::sim::Cluster& cluster,
+                                     const raft::sim::Server& server);
 // Returns each slot's side of a network partition, as the lowest slot that it is connected to,
 // directly or not. Returns an empty vector if there is only one side.
 [[nodiscard]] std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster);
@@ -69,10 +72,8 @@ struct EntryCell {
 [[nodiscard]] std::string StateMachineText(const raft::StateMachine& machine);
 // The same for that of `server`, with words for an empty one and for one that a crash has erased.
 [[nodiscard]] std::string StateMachineText(const View& view, const raft::sim::Server& server);
-// Returns the command of `request`: "put x 1", or in a lesson, which says "write", "write x=1".
+// Returns the command of `request`: "put x 1" or, if the style says so, "write x=1".
 [[nodiscard]] std::string RequestText(const View& view, const raft::sim::Request& request);
-// Returns whether a write in progress is marked. A figure needs the disks or the focus for that.
-[[nodiscard]] bool ShowsDiskWrites(const View& view);
 // Names each fault of `disk` in a few words, such as "Disk full". Empty if it has none.
 [[nodiscard]] std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk,
                                                       const Translator& translator);
@@ -122,5 +123,7 @@ struct StatusLook {
 [[nodiscard]] std::string TermNumber(const View& view, raft::Term term);
 // If the cluster lacks what a view needs, draws an explanation in `area` and returns true.
 bool DrawNotRecorded(const View& view, const Rect& area, Knowledge needed);
+// Says, in place of a view, that it would answer the open question.
+void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area);
 
 }  // namespace render::views

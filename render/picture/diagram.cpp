@@ -1,6 +1,5 @@
 // The sequence diagram: a lane for each server with its role and term, and an arrow for each
-// message.
-// It shows the recent past, or a figure's range. A figure also shows the fields of each RPC.
+// message. It shows the recent past, or a fixed range with the fields of each RPC.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -15,9 +14,9 @@
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/lanes.h"
+#include "render/picture/picture.h"
 #include "render/picture/shapes.h"
 #include "render/picture/time_axis.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -28,12 +27,11 @@ using raft::MessageType;
 using sim::EventId;
 using sim::Micros;
 
-constexpr float kNameColumnWidthMin = 46;  // Minimum width of the name column.
-constexpr std::size_t kArrowsMax = 400;    // More would be unreadable.
-constexpr float kFigurePitch = 62;         // The minimum distance between lanes in a figure.
-constexpr std::size_t kKeyLinesMax = 30;   // For distinct messages, and for footnotes.
+constexpr float kNameColumnWidthMin = 46;
+constexpr std::size_t kArrowsMax = 400;   // More would be unreadable.
+constexpr float kFigurePitch = 62;        // The minimum distance between lanes in a figure.
+constexpr std::size_t kKeyLinesMax = 30;  // For distinct messages, and for footnotes.
 
-// How the messages are labeled.
 enum class ArrowLabels : std::uint8_t {
     kBrief,    // With a word.
     kFields,   // With a card that lists the RPC's fields.
@@ -49,7 +47,7 @@ struct Arrow {
     MessageType type{};
     bool is_heartbeat_or_rejection = false;  // A heartbeat, or a reply that rejects.
     bool lost = false;
-    bool in_flight = false;             // Still in flight.
+    bool in_flight = false;
     std::vector<std::string> fields{};  // "term=2" and so on; only in figures.
 };
 
@@ -116,14 +114,12 @@ std::vector<Arrow> ArrowsWithin(const View& view, const AxisRange& range) {
         add(in_flight_message->cause, in_flight_message->sent_at, in_flight_message->due_at,
             *send_event.summary);
     }
-    std::sort(arrows.begin(), arrows.end(),
-              [](const Arrow& a, const Arrow& b) { return a.send_event_id < b.send_event_id; });
+    std::ranges::sort(arrows, {}, &Arrow::send_event_id);
     if (arrows.size() <= kArrowsMax) return arrows;
-    if (view.figure_panel != nullptr) {
-        view.figure_panel->fit_error =
-            raft::FormatText(_("the diagram would have {n} messages, but the "
-                               "limit is {most}; choose a shorter time range"),
-                             {{"n", arrows.size()}, {"most", kArrowsMax}});
+    if (view.report != nullptr) {
+        view.report->fit_error = raft::FormatText(_("the diagram would have {n} messages, but the "
+                                                    "limit is {most}; choose a shorter time range"),
+                                                  {{"n", arrows.size()}, {"most", kArrowsMax}});
     }
     arrows.erase(arrows.begin(), arrows.end() - kArrowsMax);
     return arrows;
@@ -141,14 +137,13 @@ class Diagram {
             lane_rows_.push_back(count);
             if (IsHidden(view, server.id())) continue;
             count += 1;
-            if (view.figure_panel == nullptr) continue;
+            if (!view.style.widens_name_column) continue;
             const float name_width =
                 canvas.MeasureText(view.translator.Server(server.id()), NameStyle()).x;
             names_width = std::max(names_width,
                                    std::min(name_width + theme_.spacing.medium, area.width() / 3));
         }
-        const float right_margin =
-            view.figure_panel != nullptr ? WidthOfSideBraces(view, canvas) : 0;
+        const float right_margin = view.style.time_range ? WidthOfSideBraces(view, canvas) : 0;
         lanes_area_ = {
             {area.min.x + names_width, area.min.y + theme_.spacing.large},
             {area.max.x - theme_.spacing.large - std::min(right_margin, area.width() / 3),
@@ -165,13 +160,15 @@ class Diagram {
         DrawAxis();
         DrawNames();
         DrawBands();
-        if (view_.figure_panel != nullptr) {
-            view_.figure_panel->time_axis_rect = lanes_area_;
+        // Annotations and footnotes refer to times within a fixed range.
+        const std::optional<TimeRange>& fixed_range = view_.style.time_range;
+        if (fixed_range) {
+            view_.report->time_axis_rect = lanes_area_;
             for (const Rect& brace : AreasOfBracesBelow(view_, canvas_, area_.width()))
                 occupied_rects_.push_back(brace);
         }
         for (const Arrow& arrow : arrows) DrawArrow(arrow);
-        if (view_.figure_panel != nullptr) MarkFootnotes();
+        if (fixed_range) MarkFootnotes(*fixed_range);
         if (!view_.cluster.Knows(Knowledge::kInternals)) DrawCuts();
         for (const auto& [at, text] : event_labels_) LabelEvent(at, text);
         std::size_t unlabeled_count = 0;
@@ -319,9 +316,8 @@ class Diagram {
     // Returns where an arrow meets `lane`: on its line, or at the edge of a band drawn there.
     [[nodiscard]] Vec2 Foot(Micros at, std::size_t lane, std::size_t other_lane) const {
         const Vec2 point{X(at), Y(lane)};
-        const bool is_inside_band =
-            std::any_of(band_boxes_.begin(), band_boxes_.end(),
-                        [&](const Rect& box) { return box.Inset(-0.5F).Contains(point); });
+        const bool is_inside_band = std::ranges::any_of(
+            band_boxes_, [&](const Rect& box) { return box.Inset(-0.5F).Contains(point); });
         if (!is_inside_band) return point;
         return point + Vec2{0, other_lane > lane ? HalfBand() : -HalfBand()};
     }
@@ -434,14 +430,13 @@ class Diagram {
         }
     }
 
-    void MarkFootnotes() {
-        for (const sim::Footnote& footnote : view_.figure_panel->settings->footnotes) {
-            if (footnote.at < view_.figure_panel->start_time ||
-                footnote.at > view_.figure_panel->end_time || !view_.cluster.Has(footnote.server) ||
-                IsHidden(view_, footnote.server))
+    void MarkFootnotes(const TimeRange& range) {
+        for (const sim::Footnote& footnote : SettingsOf(view_).footnotes) {
+            if (footnote.at < range.start || footnote.at > range.end ||
+                !view_.cluster.Has(footnote.server) || IsHidden(view_, footnote.server))
                 continue;
             if (key_lines_.size() >= kKeyLinesMax || !MarkFootnote(footnote))
-                view_.figure_panel->omitted_label_count += 1;
+                view_.ReportOmittedLabels(1);
         }
     }
 
@@ -484,8 +479,7 @@ class Diagram {
             for (const float x : {preferred_x_offset, -preferred_x_offset, 0.0F})
                 candidate_centers.push_back(at + Vec2{x, y});
         }
-        if (!Write(candidate_centers, text) && view_.figure_panel != nullptr)
-            view_.figure_panel->omitted_label_count += 1;
+        if (!Write(candidate_centers, text)) view_.ReportOmittedLabels(1);
     }
 
     // Returns a short label for a message; empty for heartbeats and plain acknowledgements.
@@ -509,7 +503,8 @@ class Diagram {
             message == nullptr ? nullptr : std::get_if<raft::AppendEntries>(&message->body);
         if (message != nullptr && sim::HasStatedSize(*message))
             return sim::PrintSize(sim::PayloadSize(*message));
-        if (append == nullptr || append->entries.empty() || view_.figure_panel != nullptr)
+        if (append == nullptr || append->entries.empty() ||
+            !view_.style.labels_arrows_with_commands)
             return raft::NameOf(arrow.type);
         if (append->entries.size() == 1) return sim::PrintEntryContent(append->entries[0]);
         return view_.translator.Say(_("{n} entries"),
@@ -596,38 +591,34 @@ class Diagram {
     std::vector<float> lane_rows_{};  // The position of each lane, not counting hidden ones.
     float pitch_ = 0;
     float margin_ = 0;  // Above the first lane and below the last.
-    float axis_y_ = 0;  // The y of the time axis.
+    float axis_y_ = 0;
     float key_top_ = 0;
     std::vector<KeyLine> key_lines_{};
-    std::vector<Rect> occupied_rects_{};                        // Areas that labels must avoid.
-    std::vector<std::pair<Vec2, Vec2>> arrow_segments_{};       // The arrows drawn.
+    std::vector<Rect> occupied_rects_{};  // Areas that labels must avoid.
+    std::vector<std::pair<Vec2, Vec2>> arrow_segments_{};
     std::vector<std::pair<Vec2, std::string>> event_labels_{};  // Timeouts, crashes and pauses.
     std::vector<Rect> band_boxes_{};                            // Bands of candidates and leaders.
 };
 
 // Draws the fields of each message on its arrow, with the lanes as far apart as that requires.
 // Failing that, the arrows get numbers, and if there are too many for a key, brief labels.
-void DrawDiagramInFigure(const View& view, Canvas& canvas, const Rect& area) {
+void DrawDiagramWithFields(const View& view, Canvas& canvas, const Rect& area,
+                           const AxisRange& range) {
     constexpr float kPitchMax = 170;
     constexpr float kLanesHeightMax = 340;
-    FigurePanel& panel = *view.figure_panel;
-    const AxisRange range{static_cast<double>(panel.start_time),
-                          static_cast<double>(panel.end_time)};
+    FigurePanel& panel = *view.report;
     std::vector<Arrow> arrows = ArrowsWithin(view, range);
     if (!panel.fit_error.empty()) return;
     const bool shows_fields =
-        !panel.settings->message_fields.empty() && view.cluster.Knows(Knowledge::kInternals);
+        !SettingsOf(view).message_fields.empty() && view.cluster.Knows(Knowledge::kInternals);
     std::set<std::string> distinct_messages;
     for (Arrow& arrow : arrows) {
         if (!shows_fields || distinct_messages.size() > kKeyLinesMax) break;
         if (const raft::Message* const message = MessageOf(view, arrow))
-            arrow.fields = RpcFieldTexts(*message, *panel.settings);
+            arrow.fields = RpcFieldTexts(*message, SettingsOf(view));
         distinct_messages.insert(KeyTextOf(arrow));
     }
-    const auto lane_gap_count = static_cast<float>(
-        std::ranges::count_if(view.cluster.servers(),
-                              [&](const auto& server) { return !IsHidden(view, server.id()); }) -
-        1);
+    const float lane_gap_count = static_cast<float>(ShownSlots(view).size()) - 1;
     const float pitch_max =
         Clamp(kLanesHeightMax / std::max(lane_gap_count, 1.0F), kFigurePitch, kPitchMax);
     const auto draw = [&](Canvas& target_canvas, ArrowLabels labels, float pitch) {
@@ -661,8 +652,9 @@ void DrawDiagramInFigure(const View& view, Canvas& canvas, const Rect& area) {
 void DrawDiagram(const View& view, const Rect& area) {
     BeginPanel("###diagram", area, view.theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
-    if (view.figure_panel != nullptr) {
-        DrawDiagramInFigure(view, canvas, area);
+    if (const std::optional<TimeRange>& fixed = view.style.time_range) {
+        DrawDiagramWithFields(view, canvas, area,
+                              {static_cast<double>(fixed->start), static_cast<double>(fixed->end)});
     } else {
         const AxisRange range = RangeInView(view);
         Diagram(view, canvas, area, range).Draw(ArrowsWithin(view, range), ArrowLabels::kBrief);

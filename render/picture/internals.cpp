@@ -1,4 +1,4 @@
-// The inside view: how one server processes an input, stage by stage.
+// The Internals view: how one server processes an input, stage by stage.
 #include <algorithm>
 #include <array>
 #include <span>
@@ -10,8 +10,8 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -26,17 +26,16 @@ using raft::sim::Server;
 using raft::sim::Stage;
 
 constexpr std::size_t kInternalsStageCount = 6;
-constexpr std::size_t kInternalsLinesMax = 12;  // Maximum lines per card.
+constexpr std::size_t kInternalsLinesMax = 12;  // Per card.
 constexpr std::size_t kInternalsChipsMax = 24;
 
-// The texts for one `Stage`.
-struct InternalsStage {
+struct StageTexts {
     MsgId description;
     MsgId rationale;  // Answers "Why this order?"
     MsgId citation;
-    MsgId crash_label;  // The label of the crash button.
+    MsgId crash_label;
 };
-InternalsStage WordsOf(Stage stage) {
+StageTexts WordsOf(Stage stage) {
     switch (stage) {
         case Stage::kTake:
             return {_("The server takes the next input from its queue."),
@@ -140,8 +139,7 @@ const raft::Ready& ReadyOf(const Server& server) {
 // Returns null if the cluster no longer stores the request.
 const Request* RequestAt(const Cluster& cluster, raft::sim::RequestId id) {
     const auto& requests = cluster.requests();
-    const auto found = std::partition_point(
-        requests.begin(), requests.end(), [&](const Request& request) { return request.id < id; });
+    const auto found = std::ranges::lower_bound(requests, id, {}, &Request::id);
     return found != requests.end() && found->id == id ? &*found : nullptr;
 }
 
@@ -149,7 +147,7 @@ const Request* RequestAt(const Cluster& cluster, raft::sim::RequestId id) {
 
 // A rectangle is empty if there is no space for it. Less important parts are dropped first.
 struct InternalsLayout {
-    bool is_block_diagram = false;  // The block diagram, with arrows, queue title and color legend.
+    bool is_block_diagram = false;  // With arrows, queue title and color legend.
     Rect title{};
     Rect queue{};
     Rect input_legend{};
@@ -167,9 +165,9 @@ struct InternalsLayout {
 };
 
 constexpr float kInternalsGap = 8;
-constexpr float kInternalsCardHeightMin = 74;  // The minimum height of a two-line card.
+constexpr float kInternalsCardHeightMin = 74;  // Enough for two lines.
 
-InternalsLayout InternalsAsDrawing(const Rect& area, float scale) {
+InternalsLayout InternalsAsBlockDiagram(const Rect& area, float scale) {
     InternalsLayout out;
     out.is_block_diagram = true;
     const Rect content_area = area.Inset(18 * scale);
@@ -347,8 +345,8 @@ class InternalsServer {
           ready_(ReadyOf(server_)) {
         const float scale = theme_.scale;
         const bool fits_block_diagram = area.width() >= 740 * scale && area.height() >= 470 * scale;
-        layout_ =
-            fits_block_diagram ? InternalsAsDrawing(area, scale) : InternalsAsColumn(area, scale);
+        layout_ = fits_block_diagram ? InternalsAsBlockDiagram(area, scale)
+                                     : InternalsAsColumn(area, scale);
         if (server_.current_input() != nullptr) input_stage_ = server_.next_stage();
         if (server_.up() && !server_.paused()) next_stage_ = server_.next_stage();
     }
@@ -363,7 +361,7 @@ class InternalsServer {
         const InternalsCard network = NetworkCard();
         const InternalsCard apply = ApplyCard();
         if (layout_.is_block_diagram) {
-            DrawKinds();
+            DrawInputLegend();
             DrawArrows(next_stage_ == Stage::kTake || node.highlighted, disk.highlighted,
                        network.highlighted, apply.highlighted);
         }
@@ -374,7 +372,7 @@ class InternalsServer {
         DrawCard("###box-apply", apply, layout_.apply);
         DrawCard("###box-machine", MachineCard(), layout_.machine);
         DrawCard("###box-client", ClientCard(), layout_.client);
-        if (layout_.rationale.height() > 0) DrawWhy();
+        if (layout_.rationale.height() > 0) DrawRationale();
         DrawButtons();
     }
 
@@ -466,7 +464,7 @@ class InternalsServer {
         }
     }
 
-    void DrawWhy() {
+    void DrawRationale() {
         const Rect& rect = layout_.rationale;
         FramedRect(canvas_, rect, theme_.corner_radius_large, theme_.accent_soft,
                    {theme_.accent_border, theme_.thin_stroke});
@@ -582,8 +580,7 @@ class InternalsServer {
         return width;
     }
 
-    // Draws the legend for the input colors.
-    void DrawKinds() {
+    void DrawInputLegend() {
         const Rect& rect = layout_.input_legend;
         const std::array kinds{&kInternalsTick, &kInternalsMessage, &kInternalsRequest};
         const TextStyle name_style{theme_.text, theme_.font_size.small, FontKind::kSemiBold};
@@ -830,12 +827,9 @@ class InternalsServer {
                                   .short_text = Say(_("to {server}", "a message"),
                                                     {{"server", NameOf(deferred.message.to)}})});
         }
-        const auto messages_in_flight = view_.cluster.network().InFlight();
         const auto outgoing_count =
-            std::count_if(messages_in_flight.begin(), messages_in_flight.end(),
-                          [&](const auto* in_flight_message) {
-                              return in_flight_message->message.from == server_.id();
-                          });
+            std::ranges::count(view_.cluster.network().InFlight(), server_.id(),
+                               [](const auto* one) { return one->message.from; });
         if (outgoing_count > 0)
             card.footer = Say(_("{n} in flight"), {{"n", std::to_string(outgoing_count)}});
         return card;
@@ -996,7 +990,7 @@ class InternalsServer {
 
     // With only one row, shows the first of each pair: next stage and crash.
     void DrawButtons() {
-        if (!view_.shows_controls) return;
+        if (!view_.style.shows_controls) return;
         const Rect& rect = layout_.buttons;
         const bool has_two_rows = layout_.button_rows == 2;
         const float gap = 6 * theme_.scale;
@@ -1134,7 +1128,7 @@ class InternalsServer {
     const raft::Node& node_;
     const raft::Ready& ready_;
     InternalsLayout layout_{};
-    std::optional<Stage> next_stage_{};   // The next stage; nullopt if the server cannot run.
+    std::optional<Stage> next_stage_{};   // nullopt if the server cannot run.
     std::optional<Stage> input_stage_{};  // The current input's next stage; nullopt if idle.
 };
 

@@ -6,7 +6,6 @@
 #include <cmath>
 #include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "render/picture/annotations.h"
@@ -136,7 +135,7 @@ float SnapshotArrival(const View& view, const raft::Node& node) {
         const auto* const judged = RaftEventAs<raft::SnapshotJudged>(event);
         return judged != nullptr && judged->verdict == raft::SnapshotVerdict::kInstalled;
     };
-    if (view.figure_panel != nullptr || &view.cluster != &view.app_state.history.cluster())
+    if (!view.style.animates_snapshots || &view.cluster != &view.app_state.history.cluster())
         return 1;
     return AnimationProgress(view, view.cluster.server(node.id()), kArrivalAnimation,
                              is_installation)
@@ -166,7 +165,7 @@ void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
     const float cell_width = last_shown_index == block.last_included.index ? last_cell.width() : 0;
     TextStyle style{
         {}, std::min(std::max(layout.fonts.command, theme.font_size.tiny), layout.cell_height)};
-    if (view.InLesson()) {
+    if (view.style.stretches_entries) {
         // Enlarge the label, as far as the block allows.
         const float width = std::max({canvas.MeasureText(block.name, style).x,
                                       canvas.MeasureText(block.values, style).x, 1.0F});
@@ -313,19 +312,6 @@ void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block
     DrawCellText(canvas, theme, cell, {{label_area.max.x, box.min.y}, box.max}, fonts);
 }
 
-bool TeachesConfigurations(const View& view, Index first, Index last) {
-    if (!view.InLesson()) return false;
-    for (const raft::sim::Server& server : view.cluster.servers()) {
-        if (IsHidden(view, server.id())) continue;
-        const raft::Log& log = server.node().log();
-        for (Index index = std::max(first, log.first_index());
-             index <= std::min(last, log.last_index()); ++index) {
-            if (log.At(index).configuration() != nullptr) return true;
-        }
-    }
-    return false;
-}
-
 void FitCommands(LogRowLayout& layout, float min_font_size) {
     const float height = layout.cell_height;
     const float size = std::min({height * 0.31F, layout.column_pitch * 0.31F,
@@ -350,8 +336,7 @@ bool HasLongLogs(const View& view) {
 }
 
 bool HidesCommitment(const View& view) {
-    if (view.app_state.narration.played_server) return true;
-    return !view.Shows(raft::sim::ScreenPart::kCommit);
+    return view.app_state.narration.played_server || !view.Shows(raft::sim::ScreenPart::kCommit);
 }
 
 bool IsDashed(const View& view, const raft::Node& node, raft::Index index) {
@@ -378,19 +363,15 @@ Rect CellRect(const Theme& theme, const LogRowLayout& layout, Index index) {
 }
 
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
-                    const LogRowLayout& layout) {
-    const float left = CellRect(view.theme, layout, layout.first_index).min.x;
-    return DrawLog(view, canvas, node, layout, left);
-}
-
-std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
-                    const LogRowLayout& layout, float snapshot_left) {
+                    const LogRowLayout& layout, std::optional<float> snapshot_left) {
     const Theme& theme = view.theme;
     const raft::Log& log = node.log();
     const Index end = layout.first_index + layout.column_count;
     if (layout.column_count == 0) return 0;
     if (log.base().index >= layout.first_index)
-        DrawSnapshotInLog(view, canvas, node, layout, snapshot_left);
+        DrawSnapshotInLog(
+            view, canvas, node, layout,
+            snapshot_left.value_or(CellRect(theme, layout, layout.first_index).min.x));
     // Otherwise a log that has scrolled out of view would look empty.
     if (log.last_index() > 0 && log.last_index() < layout.first_index) {
         const Vec2 at = layout.top_left + Vec2{theme.spacing.small, layout.cell_height / 2};
@@ -513,9 +494,7 @@ void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedL
         corner.y = band.max.y;
         if (band.width() <= 0) continue;
         DrawBandPart(canvas, view.theme, band);
-        for (FigurePanel* const panel : {view.figure_panel, view.annotation_panel}) {
-            if (panel != nullptr) panel->background_rects.push_back(band);
-        }
+        view.ReportBackground(band);
     }
 }
 

@@ -42,9 +42,9 @@ struct LogRowLayout {
     Vec2 top_left{};              // Top left of the first column.
     raft::Index first_index = 1;  // The log index of that column.
     raft::Index column_count = 1;
-    float column_pitch = 0;  // Distance between columns.
-    float row_pitch = 0;     // Distance between rows.
-    float cell_height = 0;   // Height of a cell.
+    float column_pitch = 0;
+    float row_pitch = 0;
+    float cell_height = 0;
     CellFonts fonts{};
     // While commitIndex is animated: its old value, and the progress in [0, 1].
     raft::Index previous_commit_index = 0;
@@ -63,12 +63,10 @@ struct PlacedLog {
 // Draws what `node` knows of its log. An entry shows its term and its command. It is dashed until
 // this server's commitIndex, a bar, reaches it, and pale until it is on this server's disk. A
 // configuration entry has cut corners, and a snapshot is one gray block. What the disk has lost is
-// crossed out. Returns how many commands were shortened or omitted for lack of space.
+// crossed out. Returns how many commands were shortened or omitted for lack of space. With
+// `snapshot_left`, the block of a snapshot begins at that x, to cover folded entries too.
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
-                    const LogRowLayout& layout);
-// The same, but the block of a snapshot begins at x = `snapshot_left`, to cover folded entries too.
-std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
-                    const LogRowLayout& layout, float snapshot_left);
+                    const LogRowLayout& layout, std::optional<float> snapshot_left = std::nullopt);
 
 // Summarizes the entries of `node` before index `end` in `box`, as at most `max_blocks` blocks such
 // as "term 2 ×6". The first block combines the terms for which there is no room.
@@ -90,8 +88,6 @@ void DrawAllLogs(const View& view, Canvas& canvas, LogRowLayout row, float left,
 
 // Draws a part of the band of committed columns: a tint, and a line at its right end.
 void DrawBandPart(Canvas& canvas, const Theme& theme, const Rect& part);
-// Returns whether a lesson or a slide has a configuration entry in the columns `first` to `last`.
-[[nodiscard]] bool TeachesConfigurations(const View& view, raft::Index first, raft::Index last);
 // Returns whether the example starts with logs that need more width than the cluster picture.
 [[nodiscard]] bool HasLongLogs(const View& view);
 // Returns whether entries are drawn without an outline, so that they do not say what is committed.

@@ -20,7 +20,7 @@ using raft::sim::Event;
 using raft::sim::EventId;
 using raft::sim::Server;
 
-// The feedback on an answer keeps the question's picture.
+// Also true during the feedback on an answer, so that the picture stays as it was.
 bool AsksQuestion(const View& view) {
     const Narration& narration = view.app_state.narration;
     return narration.is_open_question || narration.state == Narration::State::kQuestion ||
@@ -282,8 +282,7 @@ void DrawDeleted(const View& view, Canvas& canvas, const LogComparison& comparis
 bool CountsAcknowledgements(const View& view, const Server& server) {
     const raft::Node& node = server.node();
     const raft::Log& log = node.log();
-    // The tally changes with each reply, so a figure has it only together with the latest event.
-    if (view.figure_panel != nullptr && view.figure_panel->hides_focus) return false;
+    if (!view.style.shows_log_tally) return false;
     return node.leading() != nullptr && view.Shows(raft::sim::ScreenPart::kCommit) &&
            !AsksQuestion(view) && log.last_index() > node.commit_index() &&
            !view.cluster.IsCommitted(log, log.last_index());
@@ -334,16 +333,14 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
         &cluster != &view.app_state.history.cluster() || !focus->server ||
         !cluster.Has(*focus->server) || IsHidden(view, *focus->server))
         return std::nullopt;
-    // Only the sandbox has a caption that would explain an event from a while ago.
-    const bool lacks_caption = view.InLesson() || view.figure_panel != nullptr;
-    if (lacks_caption && cluster.now() - focus->at > cluster.options().latency.high)
+    if (!view.style.shows_past_checks && cluster.now() - focus->at > cluster.options().latency.high)
         return std::nullopt;
-    const bool hides_checks = view.HidesDetails() && !lacks_caption;
+    const bool hides_checks = !view.style.shows_all_checks;
     const Server& receiver = cluster.server(*focus->server);
     const std::vector<const Event*> events = EventsOfInput(view.app_state.recent_events, *focus);
     for (const Event* event : events) {
         const auto* const append = RaftEventAs<raft::AppendJudged>(*event);
-        if (append != nullptr && !LessonOmits(view, raft::sim::RpcField::kPrevLogIndex)) {
+        if (append != nullptr && !OmitsField(view, raft::sim::RpcField::kPrevLogIndex)) {
             auto comparison = ComparisonOf(view, receiver, *append, events);
             // Entries that are overwritten are a milestone.
             const bool has_deleted = comparison && comparison->first_deleted_index > 0;
@@ -351,7 +348,7 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
         }
         const auto* const vote = RaftEventAs<raft::VoteJudged>(*event);
         if (vote != nullptr && !hides_checks &&
-            !LessonOmits(view, raft::sim::RpcField::kLastLogTerm))
+            !OmitsField(view, raft::sim::RpcField::kLastLogTerm))
             return ComparisonOf(view, receiver, *vote, event->bugs);
     }
     return std::nullopt;
@@ -368,10 +365,11 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
     const auto receiver = log_of(comparison.receiver);
     if (receiver == logs.end()) return;
     const LogRowLayout& row = receiver->row_layout;
-    // On screen, the top row has less space above it than the others.
-    const bool is_top_row_on_screen = receiver == logs.begin() && view.figure_panel == nullptr;
+    // Where the rows scroll, the top one has less space above it than the others.
+    const bool has_less_space =
+        receiver == logs.begin() && view.style.shared_log_columns == nullptr;
     DrawDeleted(view, canvas, comparison, *receiver,
-                is_top_row_on_screen ? std::min(gap, index_zero_width / 2) : gap, background);
+                has_less_space ? std::min(gap, index_zero_width / 2) : gap, background);
     const auto to = OutlineOf(theme, *receiver, comparison.receiver_log_index, index_zero_width);
     if (!to) return;
     const auto from =

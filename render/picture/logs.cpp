@@ -11,15 +11,13 @@
 #include <utility>
 #include <vector>
 
-#include "render/course/lesson.h"
-#include "render/panels/why_not_card.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
 #include "render/picture/log_rules.h"
+#include "render/picture/picture.h"
 #include "render/picture/shapes.h"
 #include "render/picture/symbols.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -60,7 +58,7 @@ struct LogsLayout {
     bool is_about_progress = false;  // Whether they are the subject, and so are large.
     bool shows_notes = true;         // Whether tallies and votes follow the logs.
     bool is_paper_style = false;     // Only names and entries, as in the figures of the Raft paper.
-    Color background{};
+    bool scrolls = false;  // Otherwise all entries are drawn, and annotations may use the slots.
     std::vector<PlacedLog> logs{};  // From top to bottom.
 
     // The free height between two rows.
@@ -74,11 +72,6 @@ struct LogsLayout {
         return progress_strip_height >= font_size * kLabeledStripHeight;
     }
 };
-
-// Returns whether the script asks for entries that show only their terms.
-bool HidesCommands(const View& view) {
-    return SettingsOf(view).hides_commands;
-}
 
 // Returns what the leader knows about `follower`; null if there is no leader, or it knows nothing.
 const raft::Progress* LeaderProgressOf(const View& view, raft::NodeId follower) {
@@ -94,18 +87,10 @@ bool AsksForProgress(const View& view) {
 }
 
 // Returns the first column that `log` needs. Its compacted entries share one, unless the script has
-// left them out. In a lesson, a few keep their columns, in which the snapshot shows its contents.
+// left them out, or they are few enough to keep theirs, where the snapshot shows its contents.
 Index FirstColumnOf(const View& view, const raft::Log& log) {
-    constexpr Index kKeptColumnsMax = 8;
-    const bool keeps_columns = view.InLesson() && log.base().index <= kKeptColumnsMax &&
-                               (!view.OnSlide() || view.Shows(Part::kValues));
+    const bool keeps_columns = log.base().index <= view.style.snapshot_columns_max;
     return std::max(keeps_columns ? 1 : log.base().index, view.cluster.omitted_entry_count() + 1);
-}
-
-std::size_t ShownLogCount(const View& view) {
-    return static_cast<std::size_t>(
-        std::ranges::count_if(view.cluster.servers(),
-                              [&](const Server& server) { return !IsHidden(view, server.id()); }));
 }
 
 // Divides `height` among `rows` rows, with cells from `min_height` to `max_height` high. The
@@ -147,9 +132,8 @@ float PitchForTerms(const View& view, Canvas& canvas, const LogRowLayout& row) {
 // Stacks the rows of the servers that are shown, always in the order of their numbers.
 void PlaceLogs(const View& view, LogsLayout& layout) {
     LogRowLayout row = layout.row;
-    for (const Server& server : view.cluster.servers()) {
-        if (IsHidden(view, server.id())) continue;
-        layout.logs.push_back({&server, row});
+    for (const Slot slot : ShownSlots(view)) {
+        layout.logs.push_back({&view.cluster.servers()[slot], row});
         row.top_left.y += row.row_pitch;
     }
 }
@@ -186,10 +170,9 @@ std::string HeadTermText(const View& view, const LogsLayout& layout, bool stacke
 float RowHeadWidth(const View& view, Canvas& canvas, const LogsLayout& layout) {
     const RowHeadStyle style = HeadStyleOf(view, layout);
     float name_width = 0;
-    for (const Server& server : view.cluster.servers()) {
-        if (IsHidden(view, server.id())) continue;
+    for (const Slot slot : ShownSlots(view)) {
         name_width = std::max(
-            name_width, canvas.MeasureText(view.translator.Server(server.id()), style.name).x);
+            name_width, canvas.MeasureText(view.translator.Server(NodeAt(slot)), style.name).x);
     }
     name_width += style.name.size * (style.stacked ? 0.9F : 1.1F);  // The role icon.
     const std::string widest_term(std::to_string(view.cluster.highest_term()).size(), '0');
@@ -199,11 +182,10 @@ float RowHeadWidth(const View& view, Canvas& canvas, const LogsLayout& layout) {
            2 * style.padding;
 }
 
-// Returns the extra gap after the heads for the letters of a partition's sides. The sandbox always
-// has it, so that a partition moves nothing.
+// Returns the extra gap after the heads for the letters of a partition's sides.
 float SideBadgeRoom(const View& view, const LogsLayout& layout) {
-    const bool has_room = (view.figure_panel == nullptr && !view.InLesson()) ||
-                          SidesInterleave(PartitionSidesOf(view.cluster));
+    const bool has_room =
+        view.style.reserves_side_letters || SidesInterleave(PartitionSidesOf(view.cluster));
     return has_room && !layout.is_paper_style ? layout.font_size * kNameGap / 2 : 0;
 }
 
@@ -212,8 +194,7 @@ void MarkTarget(const View& view, Canvas& canvas, const Target& target, const Re
     const Theme& theme = view.theme;
     const bool is_picked =
         std::ranges::count(view.app_state.narration.selected_targets, target) > 0;
-    if (view.figure_panel == nullptr && (is_picked || view.ui.selected_target == target))
-        DrawSelection(view, canvas, target, box.Inset(-2 * theme.scale));
+    if (view.IsSelected(target)) DrawSelection(view, canvas, target, box.Inset(-2 * theme.scale));
     if (target.kind == TargetKind::kEntry && !is_picked && view.IsHighlighted(target)) {
         DrawHighlight(
             canvas, theme, box.Inset(-theme.normal_stroke),
@@ -228,8 +209,8 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
     const Server& server = *log.server;
     RowHeadStyle style = HeadStyleOf(view, layout);
     const raft::Term current_term = server.node().current_term();
-    // An exercise hides a server's state by leaving the server crashed and empty.
-    const bool hides_term = view.InLesson() && !server.up() && current_term == 0;
+    const bool hides_term =
+        !view.style.shows_term_of_blank_servers && !server.up() && current_term == 0;
     const std::string term =
         hides_term ? "" : HeadTermText(view, layout, style.stacked, TermNumber(view, current_term));
     const bool two_lines = style.stacked && !term.empty();
@@ -237,9 +218,9 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
     const float half = std::min(log.row_layout.cell_height,
                                 style.name.size + style.term.size + 2 * style.padding) /
                        2;
-    // On screen, that room comes from the left margin, not from the entries.
+    // Logs that scroll take that room from their left margin, not from the entries.
     const float badge_room = SideBadgeRoom(view, layout);
-    const Rect box{{layout.left - (view.figure_panel == nullptr ? badge_room : 0), y - half},
+    const Rect box{{layout.left - (layout.scrolls ? badge_room : 0), y - half},
                    {layout.entries_left() - badge_room -
                         layout.font_size * (layout.is_paper_style ? 0 : kNameGap),
                     y + half}};
@@ -353,9 +334,8 @@ void DrawLabeledProgress(const View& view, Canvas& canvas, const LogsLayout& lay
     canvas.Text({next_left, mark_y + size * 0.85F}, next, next_style);
 }
 
-// Draws the leader's matchIndex and nextIndex for a server below its log. A figure also outlines
-// the slot at nextIndex. Column `crossed_index` has no label, because the line of a comparison runs
-// there.
+// Draws the leader's matchIndex and nextIndex for a server below its log. Column `crossed_index`
+// has no label, because the line of a comparison runs there.
 void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, const PlacedLog& log,
                   std::optional<Index> crossed_index) {
     const Theme& theme = view.theme;
@@ -385,7 +365,7 @@ void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, co
         }
     };
     const Index next_index = progress->next_index;
-    if (view.figure_panel != nullptr && next_index >= row.first_index &&
+    if (view.style.outlines_next_index && next_index >= row.first_index &&
         next_index < row.first_index + row.column_count) {
         const bool is_empty_slot = next_index > log.server->node().log().last_index();
         canvas.StrokeRect(CellRect(theme, row, next_index).Inset(is_empty_slot ? 0.5F : -1),
@@ -393,7 +373,7 @@ void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, co
                           {theme.accent, is_empty_slot ? theme.thin_stroke : theme.normal_stroke});
     }
     // Index 0 has no column, so its mark stands below the server's name.
-    if (progress->match_index == 0 && view.InLesson() &&
+    if (progress->match_index == 0 && view.style.shows_match_index_zero &&
         layout.progress_strip_height >= layout.font_size * 0.9F) {
         const float icon_width = 12 * theme.scale;
         const TextStyle style{theme.success, layout.font_size, FontKind::kSemiBold};
@@ -408,15 +388,15 @@ void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, co
 }
 
 // Anchors a server at its row, and the slots of that row that hold no entry.
-void AnchorRow(const View& view, const PlacedLog& placed_log, const Rect& line) {
+void AnchorRow(const View& view, const LogsLayout& layout, const PlacedLog& placed_log,
+               const Rect& line) {
     const raft::Log& log = placed_log.server->node().log();
     const LogRowLayout& row = placed_log.row_layout;
     view.AnchorAt(line, placed_log.server->id());
     for (Index index = row.first_index; index < row.first_index + row.column_count; ++index) {
         if (index >= log.first_index() && index <= log.last_index()) continue;
         view.AnchorAt(CellRect(view.theme, row, index), placed_log.server->id(), index);
-        if (view.figure_panel != nullptr)
-            view.figure_panel->anchors.back().is_empty_slot = index > log.last_index();
+        if (!layout.scrolls) view.report->anchors.back().is_empty_slot = index > log.last_index();
     }
 }
 
@@ -430,11 +410,10 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
     const Index after_log = Clamp(node.log().last_index() + 1, row.first_index, end);
     const Rect line{{layout.left, row.top_left.y},
                     {ColumnLeftX(row, after_log), row.top_left.y + row.cell_height}};
-    if (layout.shows_progress && view.figure_panel != nullptr) {
-        // This keeps braces below the marks.
-        view.figure_panel->background_rects.push_back(
+    // This keeps braces below the marks.
+    if (layout.shows_progress && !layout.scrolls)
+        view.ReportBackground(
             {line.min, {layout.right, line.max.y + layout.progress_strip_height}});
-    }
     // A snapshot that reaches into the columns is one block, which also covers the folded entries.
     const bool spans_fold = layout.fold_width > 0 && node.log().base().index >= row.first_index;
     if (layout.fold_width > 0 && !spans_fold) {
@@ -444,7 +423,7 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
                           layout.font_size);
     }
     DrawRowHead(view, canvas, layout, placed_log);
-    AnchorRow(view, placed_log, line);
+    AnchorRow(view, layout, placed_log, line);
     // While the columns scroll, the first one is partly hidden.
     const bool scrolling = row.top_left.x < layout.row.top_left.x;
     if (scrolling) {
@@ -452,10 +431,9 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
         canvas.PushClip({{left, row.top_left.y - row.row_pitch},
                          {layout.right, row.top_left.y + row.row_pitch}});
     }
-    const std::size_t truncated_count =
-        spans_fold
-            ? DrawLog(view, canvas, node, row, layout.entries_left() + theme.spacing.hairline)
-            : DrawLog(view, canvas, node, row);
+    const std::size_t truncated_count = DrawLog(
+        view, canvas, node, row,
+        spans_fold ? std::optional(layout.entries_left() + theme.spacing.hairline) : std::nullopt);
     if (layout.shows_progress) DrawProgress(view, canvas, layout, placed_log, crossed_index);
     for (Index index = std::max(row.first_index, node.log().first_index()); index < after_log;
          ++index) {
@@ -536,15 +514,15 @@ std::size_t DrawLogRows(const View& view, Canvas& canvas, const LogsLayout& layo
     DrawSidesOfRows(view, canvas, layout);
     if (comparison) {
         DrawComparison(view, canvas, *comparison, layout.logs, layout.gap(),
-                       layout.font_size * kNameGap, layout.background);
+                       layout.font_size * kNameGap, view.style.log_background);
     }
     return truncated_count;
 }
 
-// Draws the key to the marks in `used_marks`, at font size `size`. Items beyond `right` wrap in a
-// figure and are omitted on screen.
+// Draws the key to the marks in `used_marks`, at font size `size`. Items beyond `right` go to the
+// next line if it `wraps`, and are otherwise omitted.
 void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, float size,
-                 const LogColumns& used_marks) {
+                 const LogColumns& used_marks, bool wraps) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.text_muted, size};
     Vec2 at = start;
@@ -554,17 +532,17 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
         if (!is_used) return std::nullopt;
         const float width = canvas.MeasureText(text, style).x;
         if (at.x + label_offset + width > right) {
-            if (view.export_canvas == nullptr) return std::nullopt;
+            if (!wraps) return std::nullopt;
             if (at != start) at = {start.x, at.y + style.size * 1.3F};
         }
         canvas.Text(at + Vec2{label_offset, 0}, text, style);
         return std::exchange(at, at + Vec2{label_offset + width + theme.spacing.large, 0});
     };
-    // The key of a printed figure explains only the marks that occur in it.
-    const bool is_printed = view.figure_panel != nullptr && !view.figure_panel->is_slide;
-    const bool has_match_marks = used_marks.has_progress_marks &&
-                                 (used_marks.has_match_marks || !is_printed || view.InLesson());
-    // What does not fit on screen is omitted, and these marks are the hardest to guess.
+    const bool has_unused_marks = view.style.key_has_unused_marks;
+    const bool has_match_marks =
+        used_marks.has_progress_marks &&
+        (used_marks.has_match_marks || has_unused_marks || view.style.shows_match_index_zero);
+    // These marks are the hardest to guess, so they come first if items may be omitted.
     const auto write_progress_marks = [&] {
         if (const auto mark = write(has_match_marks, "matchIndex", theme.spacing.small))
             DrawMatch(canvas, theme, *mark, 8 * theme.scale);
@@ -572,12 +550,13 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
                 write(used_marks.has_progress_marks, "nextIndex", theme.spacing.small))
             DrawNext(canvas, theme, *mark, 8 * theme.scale);
     };
-    if (view.export_canvas == nullptr) write_progress_marks();
+    if (!wraps) write_progress_marks();
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
-    write(used_marks.has_outlines && (!is_printed || used_marks.has_dashed_entries),
-          view.translator.Say(is_printed ? _("dashed: this server does not know it is committed")
-                                         : _("solid: this server knows it is committed")),
+    write(used_marks.has_outlines && (has_unused_marks || used_marks.has_dashed_entries),
+          view.translator.Say(has_unused_marks
+                                  ? _("solid: this server knows it is committed")
+                                  : _("dashed: this server does not know it is committed")),
           0);
     write(used_marks.has_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("number in entry: term")), 0);
@@ -592,22 +571,22 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
         DrawBandPart(canvas, theme,
                      {*mark - Vec2{0, size * 0.45F}, *mark + Vec2{size * 0.9F, size * 0.45F}});
     }
-    if (view.export_canvas != nullptr) write_progress_marks();
+    if (wraps) write_progress_marks();
 }
 
-// ---- In a figure: all entries, or an error if they do not fit ----
+// ---- All entries in the shared columns of a figure, or an error if they do not fit ----
 
 constexpr float kPrintedCellHeight = 34;  // Enough for a term above a command.
 
 // Returns whether a figure is in the compact style of the Raft paper.
 bool IsBareFigure(const View& view) {
-    return HidesCommands(view) && view.figure_panel->log_columns.slide_size.x == 0;
+    return SettingsOf(view).hides_commands && view.style.shared_log_columns->slide_size.x == 0;
 }
 
 // Returns whether a figure draws comparisons, tallies and votes. They would compete with the
 // script's own annotations.
 bool ShowsRulesInFigure(const View& view) {
-    return view.figure_panel->annotations.empty() && !IsBareFigure(view);
+    return view.report->annotations.empty() && !IsBareFigure(view);
 }
 
 // Extends the figure's shared columns to cover this cluster's logs.
@@ -647,9 +626,9 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
             log_columns.has_skipped_entries |= cell.was_skipped;
         }
     }
-    log_columns.row_count = std::max(log_columns.row_count, ShownLogCount(view));
+    log_columns.row_count = std::max(log_columns.row_count, ShownSlots(view).size());
     // Annotations may refer to empty slots beyond all logs.
-    for (const raft::sim::Annotation* annotation : view.figure_panel->annotations) {
+    for (const raft::sim::Annotation* annotation : view.report->annotations) {
         if (annotation->kind == raft::sim::Annotation::Kind::kArrow &&
             annotation->arrow_targets.empty())
             log_columns.margin_right = std::max(log_columns.margin_right, kMessageArrowWidth);
@@ -674,11 +653,10 @@ float FigurePitch(const View& view, const LogsLayout& layout, float available, f
     constexpr float kTermPitchPreferred = 17;
     constexpr float kNoteWidth = 64;
     constexpr float kPitchMax = 190;  // Wider cells would no longer look like entries.
-    FigurePanel& panel = *view.figure_panel;
-    const LogColumns& log_columns = panel.log_columns;
+    const LogColumns& log_columns = *view.style.shared_log_columns;
     const float height = layout.row.cell_height;
     const float spare_width = available - kTermPitchPreferred * count;
-    panel.is_crowded = spare_width < log_columns.margin_right;
+    view.report->is_crowded = spare_width < log_columns.margin_right;
     const float annotation_width = Clamp(spare_width, 0.0F, log_columns.margin_right);
     const float full_pitch =
         layout.is_paper_style
@@ -687,7 +665,7 @@ float FigurePitch(const View& view, const LogsLayout& layout, float available, f
     const float reserved_width =
         std::max(annotation_width, Clamp(spare_width, 0.0F, log_columns.note_width));
     if (log_columns.slide_size.x == 0) {
-        panel.is_crowded |= full_pitch * count > available - reserved_width;
+        view.report->is_crowded |= full_pitch * count > available - reserved_width;
         const float wanted_width = std::max(reserved_width, log_columns.has_notes ? kNoteWidth : 0);
         const float filling_pitch = std::min((available - wanted_width) / count, kPitchMax);
         return full_pitch * count <= available - annotation_width
@@ -706,8 +684,7 @@ float FigurePitch(const View& view, const LogsLayout& layout, float available, f
 // Lays out the columns and the sizes of the rows. Returns nullopt if not even the terms fit.
 std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, const Rect& area) {
     const Theme& theme = view.theme;
-    FigurePanel& panel = *view.figure_panel;
-    LogColumns& log_columns = panel.log_columns;
+    LogColumns& log_columns = *view.style.shared_log_columns;
     WidenColumns(view, canvas, log_columns);
     const float font_size = theme.font_size.tiny;
     LogsLayout layout{
@@ -716,12 +693,11 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
         .shows_progress = log_columns.has_progress_marks,
         .is_about_progress = log_columns.has_progress_marks && log_columns.slide_size.x > 0,
         .shows_notes = ShowsRulesInFigure(view),
-        .is_paper_style = IsBareFigure(view),
-        .background = theme.panel_fill};
+        .is_paper_style = IsBareFigure(view)};
     LogRowLayout& row = layout.row;
     row.first_index = std::min(log_columns.first_index, log_columns.last_index);
     row.column_count = log_columns.last_index - row.first_index + 1;
-    row.fonts.command = HidesCommands(view) ? 0 : font_size;
+    row.fonts.command = SettingsOf(view).hides_commands ? 0 : font_size;
     if (log_columns.slide_size.x > 0) {
         row.fonts.min_term = font_size * kProjectedDigitSize;
         // The line below the rows describes a comparison.
@@ -749,7 +725,8 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
         area.min.y + font_size * (layout.is_paper_style ? 1.3F : kIndexRowHeight)};
     const float available = area.max.x - row.top_left.x - theme.spacing.hairline;
     row.column_pitch = FigurePitch(view, layout, available, static_cast<float>(row.column_count));
-    if (log_columns.slide_size.x > 0 && !HidesCommands(view)) FitCommands(row, font_size);
+    if (log_columns.slide_size.x > 0 && !SettingsOf(view).hides_commands)
+        FitCommands(row, font_size);
     layout.right = std::min(ColumnLeftX(row, log_columns.last_index + 1) + log_columns.note_width +
                                 theme.spacing.hairline,
                             area.max.x);
@@ -757,7 +734,7 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
     const float min_pitch =
         canvas.MeasureText(std::to_string(view.cluster.highest_term()), style).x + 4;
     if (row.column_pitch >= min_pitch) return layout;
-    panel.fit_error = raft::FormatText(
+    view.report->fit_error = raft::FormatText(
         _("the logs need {needed} columns, but only {room} fit at this width; choose a wider "
           "figure or an earlier time"),
         {{"needed", row.column_count},
@@ -767,15 +744,14 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
 
 // Moves rows down to make room for the braces below the rows above them.
 void MakeRoomForBraces(const View& view, Canvas& canvas, LogsLayout& layout, float width) {
-    std::vector<float>& margins_below = view.figure_panel->log_columns.margin_below;
+    std::vector<float>& margins_below = view.style.shared_log_columns->margin_below;
     margins_below.resize(std::max(margins_below.size(), view.cluster.servers().size()));
     // A brace is placed at the anchors of its row, which only drawing that row records.
     DisplayList scratch_canvas(canvas);
     float shift = 0;
     for (PlacedLog& log : layout.logs) {
         log.row_layout.top_left.y += shift;
-        if (!view.figure_panel->annotations.empty())
-            DrawLogRow(view, scratch_canvas, layout, log, {});
+        if (!view.report->annotations.empty()) DrawLogRow(view, scratch_canvas, layout, log, {});
         const float next_row_y = log.row_layout.top_left.y + log.row_layout.row_pitch;
         float& extra_margin = margins_below[SlotOf(view.cluster, log.server->id())];
         for (const Rect& brace : AreasOfBracesBelow(view, canvas, width))
@@ -785,13 +761,11 @@ void MakeRoomForBraces(const View& view, Canvas& canvas, LogsLayout& layout, flo
     }
 }
 
-void DrawLogsInFigure(const View& view, const Rect& area) {
-    FigurePanel& panel = *view.figure_panel;
+void DrawWholeLogs(const View& view, const Rect& area, LogColumns& columns) {
+    FigurePanel& panel = *view.report;
     ImguiCanvas canvas = WindowCanvas(view);
     const auto comparison = ShowsRulesInFigure(view) ? ComparisonInFocus(view) : std::nullopt;
-    if (comparison)
-        panel.log_columns.last_index =
-            std::max(panel.log_columns.last_index, comparison->LastIndex());
+    if (comparison) columns.last_index = std::max(columns.last_index, comparison->LastIndex());
     auto layout = FigureLogsLayout(view, canvas, area);
     if (!layout) return;
     PlaceLogs(view, *layout);
@@ -804,25 +778,24 @@ void DrawLogsInFigure(const View& view, const Rect& area) {
     MakeRoomForBraces(view, canvas, *layout, area.width());
     forget_anchors();
     const Vec2 corner{layout->row.top_left.x, std::round(area.min.y + layout->font_size)};
-    DrawLogHeader(view, canvas, layout->row, panel.log_columns.last_index, {area.min, corner},
+    DrawLogHeader(view, canvas, layout->row, columns.last_index, {area.min, corner},
                   {corner.x, corner.x}, layout->font_size);
     DrawCommittedBand(view, canvas, layout->logs, corner);
     const std::size_t truncated_count =
-        DrawLogRows(view, canvas, *layout, panel.log_columns.last_index, comparison);
-    if (!HidesCommands(view)) panel.omitted_label_count = truncated_count;
+        DrawLogRows(view, canvas, *layout, columns.last_index, comparison);
+    if (!SettingsOf(view).hides_commands) panel.omitted_label_count = truncated_count;
     if (!comparison || layout->logs.empty()) return;
     const float y = layout->logs.back().row_layout.top_left.y + layout->row.row_pitch +
                     layout->font_size * 0.6F;
     // Many rows can fill a slide down to its key.
-    if (panel.log_columns.slide_size.x > 0 && y > area.min.y + panel.log_columns.slide_size.y)
-        return;
-    const float right = panel.log_columns.slide_size.x > 0
-                            ? std::max(layout->right, area.min.x + panel.log_columns.slide_size.x)
+    if (columns.slide_size.x > 0 && y > area.min.y + columns.slide_size.y) return;
+    const float right = columns.slide_size.x > 0
+                            ? std::max(layout->right, area.min.x + columns.slide_size.x)
                             : area.max.x;
     DrawComparisonText(view, canvas, *comparison, {layout->left, y}, right, layout->font_size);
 }
 
-// ---- On screen ----
+// ---- Logs that scroll ----
 
 // What the logs on screen remember between frames.
 struct LogsState {
@@ -845,7 +818,7 @@ struct LogsState {
     // The values that glide to their targets, as of frame `last_drawn_frame`.
     int last_drawn_frame = -1;
     Rect area{};
-    std::uint64_t history_beginnings = 0;
+    std::uint64_t restart_count = 0;
     float cell_height = 0;
     float row_pitch = 0;
     float column_pitch = 0;
@@ -862,19 +835,19 @@ class LogsWindow {
   public:
     LogsWindow(const View& view, const Rect& area)
         : view_(view),
+          style_(view.style),
           theme_(view.theme),
           state_(view.SessionViewState<LogsState>()),
           area_(area),
           comparison_(ComparisonInFocus(view)) {
         layout_.is_about_progress = AsksForProgress(view);
         layout_.shows_progress =
-            layout_.is_about_progress ||
-            (view.Shows(Part::kProgress) && view.ui.logs_show_progress && !view.InLesson());
+            layout_.is_about_progress || (view.Shows(Part::kProgress) && style_.shows_progress);
         // The outline of a group would run through the notes.
         layout_.shows_notes = std::ranges::none_of(view.app_state.annotations, [](const auto* one) {
             return one->kind == raft::sim::Annotation::Kind::kGroup;
         });
-        layout_.background = view.InLesson() ? theme_.stage_fill : theme_.panel_fill;
+        layout_.scrolls = true;
         for (const Server& server : view.cluster.servers()) {
             if (IsHidden(view, server.id())) continue;
             last_index_ = std::max(last_index_, server.node().log().last_index());
@@ -883,13 +856,13 @@ class LogsWindow {
         if (comparison_) last_index_ = std::max(last_index_, comparison_->LastIndex());
         oldest_index_ =
             std::min(oldest_index_, std::max(last_index_, view.cluster.omitted_entry_count() + 1));
-        const std::uint64_t history_beginnings = view.app_state.history.restart_count();
-        animates_ = !view.ui.reduced_motion && !view.ui.is_screenshot && state_.area == area &&
+        const std::uint64_t restart_count = view.app_state.history.restart_count();
+        animates_ = style_.glides && state_.area == area &&
                     state_.last_drawn_frame == ImGui::GetFrameCount() - 1 &&
-                    state_.history_beginnings == history_beginnings;
+                    state_.restart_count == restart_count;
         state_.last_drawn_frame = ImGui::GetFrameCount();
         state_.area = area;
-        state_.history_beginnings = history_beginnings;
+        state_.restart_count = restart_count;
         ImguiCanvas canvas = WindowCanvas(view);
         LayOutRows();
         LayOutColumns(canvas);
@@ -916,7 +889,7 @@ class LogsWindow {
         }
         DrawRows();
         // Annotations may also use the margins above and below the rows.
-        if (FigurePanel* const panel = view_.annotation_panel; panel != nullptr && panel->bounds)
+        if (FigurePanel* const panel = view_.report; panel != nullptr && panel->bounds)
             panel->bounds = Union(*panel->bounds, area_);
         if (footer_height_ == 0) return;
         const float y = body_.max.y + footer_height_ / 2;
@@ -925,17 +898,29 @@ class LogsWindow {
         const Vec2 start{Clamp(right - 42 * layout_.font_size, area_.min.x + theme_.spacing.medium,
                                layout_.left),
                          y};
-        if (comparison_ && (!view_.HidesDetails() || view_.InLesson()))
+        if (comparison_ && style_.shows_all_checks)
             return DrawComparisonText(view_, canvas, *comparison_, start, right, layout_.font_size);
         DrawLogsKey(view_, canvas, start, right, layout_.font_size,
                     {.has_entries = last_index_ > 0 && view_.Shows(Part::kTerms),
                      .has_commit_mark = last_index_ > 0 && view_.Shows(Part::kCommit),
                      .has_progress_marks = layout_.shows_progress && !layout_.labels_progress(),
                      .has_outlines = last_index_ > 0 && !HidesCommitment(view_),
-                     .has_skipped_entries = ShowsSkippedEntry()});
+                     .has_skipped_entries = ShowsSkippedEntry()},
+                    /*wraps=*/false);
     }
 
   private:
+    [[nodiscard]] bool HasConfiguration() const {
+        for (const Slot slot : ShownSlots(view_)) {
+            const raft::Log& log = view_.cluster.servers()[slot].node().log();
+            for (Index index = std::max(oldest_index_, log.first_index());
+                 index <= log.last_index(); ++index) {
+                if (log.At(index).configuration() != nullptr) return true;
+            }
+        }
+        return false;
+    }
+
     [[nodiscard]] bool ShowsSkippedEntry() const {
         const LogRowLayout& row = layout_.row;
         for (const PlacedLog& log : layout_.logs) {
@@ -962,69 +947,46 @@ class LogsWindow {
         return last_index_ + (layout_.shows_progress ? 1 : 0);
     }
 
-    // Returns whether the columns have a fixed width. A lesson's few columns fill the page instead.
-    [[nodiscard]] bool HasGrid() const { return !view_.InLesson(); }
-
-    // Returns how much a cell may exceed its legible size. A video has no use for spare columns.
-    [[nodiscard]] float Roominess() const { return HasGrid() && !view_.shows_controls ? 1.12F : 1; }
-
-    [[nodiscard]] bool IsProjected() const { return view_.ui.in_present_mode || view_.ui.slide; }
-
-    // Returns the font size at which `line_count` lines fill the height of a projected screen.
-    [[nodiscard]] float ProjectedFontSize(float line_count) const {
-        const Vec2 display_size = FromImgui(ImGui::GetIO().DisplaySize);
-        return std::max(theme_.font_size.tiny,
-                        std::ceil(std::min(display_size.y, display_size.x * 0.75F) / line_count));
-    }
-
-    // Returns the font size from which the sizes of the entries follow.
-    [[nodiscard]] float EntryFontSize() const {
-        if (IsProjected()) return ProjectedFontSize(40);
-        return view_.InLesson() ? std::round(theme_.font_size.small * LessonMagnification(view_))
-                                : theme_.font_size.tiny;
-    }
-
     void LayOutRows() {
-        const bool is_projected = IsProjected();
-        const float font_size = layout_.font_size = EntryFontSize();
-        const auto rows = static_cast<float>(std::max<std::size_t>(ShownLogCount(view_), 1));
+        const float font_size = layout_.font_size = style_.log_font_size;
+        const auto rows = static_cast<float>(std::max<std::size_t>(ShownSlots(view_).size(), 1));
         const float header_height = layout_.font_size * (kIndexRowHeight + 0.25F);
-        // Give up the foot if that saves the rows from scrolling, or if the panel is very low.
+        // Give up the footer if that saves the rows from scrolling, or if the panel is very low.
         const float footer_height =
-            std::max(layout_.font_size * 1.5F, view_.shows_controls ? 26 * theme_.scale : 0);
+            std::max(layout_.font_size * 1.5F, style_.shows_controls ? 26 * theme_.scale : 0);
         const float spare_height =
             area_.height() - header_height - rows * (1 + kRowGapMin) * font_size * kCellHeightMin;
         const bool needs_room = spare_height >= 0 || area_.height() < 5 * footer_height;
         footer_height_ = needs_room && spare_height < footer_height && !view_.ui.logs_show_progress
                              ? 0
                              : footer_height;
-        // Elsewhere, a tab or a heading names the logs.
         const float title_height = theme_.font_size.body * 1.4F;
-        const bool has_title = HasGrid() && !is_projected && area_ == view_.ui.layout.logs &&
-                               spare_height >= footer_height + title_height;
+        const bool has_title =
+            style_.shows_log_title && spare_height >= footer_height + title_height;
         title_height_ = has_title ? title_height : 0;
         const float height = area_.height() - title_height_ - header_height - footer_height_;
-        // A video cannot scroll.
-        const float min_height = font_size * kCellHeightMin * (view_.shows_controls ? 1 : 0.7F);
+        // Rows that nobody can scroll may be lower.
+        const float min_height = font_size * kCellHeightMin * (style_.shows_controls ? 1 : 0.7F);
         const float max_height =
-            Clamp(area_.width() / (HasGrid() ? 10 : 6.5F),
-                  font_size * kProjectedCellHeight * Roominess(), font_size * 7);
+            Clamp(area_.width() / (style_.stretches_entries ? 6.5F : 10),
+                  font_size * kProjectedCellHeight * style_.log_cell_scale, font_size * 7);
         FitRows(layout_, height, rows, min_height,
-                font_size * (is_projected ? kProjectedCellHeight : kNormalCellHeight), max_height);
+                font_size * (style_.has_large_terms ? kProjectedCellHeight : kNormalCellHeight),
+                max_height);
         LogRowLayout& row = layout_.row;
-        row.fonts.min_term = is_projected ? font_size * kProjectedDigitSize : 0;
+        row.fonts.min_term = style_.has_large_terms ? font_size * kProjectedDigitSize : 0;
         row.cell_height = EaseToward(state_.cell_height, row.cell_height, 0.3F);
         row.row_pitch = EaseToward(state_.row_pitch, row.row_pitch, 0.1F);
         rows_height_ = row.row_pitch * rows;
         const float vertical_margin =
-            is_projected || view_.InLesson() ? std::max(height - rows_height_, 0.0F) / 2 : 0;
+            style_.centers_log_rows ? std::max(height - rows_height_, 0.0F) / 2 : 0;
         body_ = {
             {area_.min.x, std::round(area_.min.y + title_height_ + vertical_margin +
                                      layout_.font_size * (kIndexRowHeight - 0.25F))},
             {area_.max.x - theme_.spacing.tight, area_.max.y - vertical_margin - footer_height_}};
         layout_.left = area_.min.x + theme_.spacing.medium;
         layout_.right = area_.max.x - theme_.spacing.medium;
-        if (!LogsShowStateMachines(view_)) return;
+        if (!style_.logs_show_state_machines) return;
         state_machines_left_ = body_.max.x - kStateMachineWidth * font_size;
         layout_.left = area_.min.x + theme_.spacing.small;
         layout_.right = *state_machines_left_ - theme_.spacing.tight;
@@ -1034,8 +996,8 @@ class LogsWindow {
     // Lessons, videos and examples refer to entries that nobody would scroll to.
     [[nodiscard]] bool PrefersAllColumns(float count) const {
         constexpr float kShortCountMax = 13;  // Figure 7, and a column for nextIndex.
-        if (view_.InLesson()) return true;
-        if (!view_.shows_controls) return count <= 2 * kShortCountMax;
+        if (style_.stretches_entries) return true;
+        if (!style_.shows_controls) return count <= 2 * kShortCountMax;
         const bool is_example = SettingsOf(view_).given_log_length > 0 ||
                                 view_.app_state.narration.state != Narration::State::kInactive;
         return is_example && count <= kShortCountMax;
@@ -1044,10 +1006,10 @@ class LogsWindow {
     // Returns the pitch at which a term and a short command are readable.
     [[nodiscard]] float LegiblePitch(Canvas& canvas) const {
         const LogRowLayout& row = layout_.row;
-        const float font_size = EntryFontSize();
+        const float font_size = layout_.font_size;
         const float pitch =
             std::max(font_size * kCommandPitchMin, PitchForTerms(view_, canvas, row));
-        if (!HasGrid()) return pitch;
+        if (style_.stretches_entries) return pitch;
         const bool is_low = row.cell_height < font_size * 2.3F;
         return std::max(pitch, is_low ? row.cell_height + font_size * 2.9F
                                       : std::min(area_.width() / 10, row.cell_height * 1.5F));
@@ -1074,8 +1036,8 @@ class LogsWindow {
 
     // Returns the width that is wanted after the logs: for their notes, or for the names of groups.
     [[nodiscard]] float WantedNoteWidth(Canvas& canvas) const {
-        if (!layout_.shows_notes && view_.InLesson() && HasPhoneWidth(view_))
-            return 8.5F * layout_.font_size;
+        if (!layout_.shows_notes && style_.group_name_width > 0)
+            return style_.group_name_width * layout_.font_size;
         if (!view_.Shows(Part::kCommit) && !view_.Shows(Part::kVotes)) return 0;
         return LogNoteWidth(view_, canvas, layout_.font_size) + layout_.font_size / 3;
     }
@@ -1083,8 +1045,9 @@ class LogsWindow {
     // Without a grid, widens the columns until they fill the width or are much wider than high. If
     // they do not fit, the oldest are folded.
     void LayOutColumns(Canvas& canvas) {
+        const bool has_grid = !style_.stretches_entries;
         LogRowLayout& row = layout_.row;
-        const float font_size = EntryFontSize();
+        const float font_size = layout_.font_size;
         row.top_left.x = layout_.left + layout_.font_size * kNameGap +
                          EaseToward(state_.head_width, RowHeadWidth(view_, canvas, layout_), 0.3F);
         const auto count =
@@ -1094,9 +1057,9 @@ class LogsWindow {
         const bool shows_all = count * 15 * theme_.scale <= available && PrefersAllColumns(count);
         // The notes get what these columns leave. A lesson's text names the commands, and may refer
         // to the notes, which keep their room if the commands cannot have theirs.
-        const float commands_width = HasGrid() ? 0 : count * PitchForCommands(canvas);
+        const float commands_width = has_grid ? 0 : count * PitchForCommands(canvas);
         const float needed_width =
-            std::max({shows_all ? count * 22 * theme_.scale : 0, HasGrid() ? 5 * legible_pitch : 0,
+            std::max({shows_all ? count * 22 * theme_.scale : 0, has_grid ? 5 * legible_pitch : 0,
                       commands_width * 0.85F <= available ? commands_width : 0});
         const float note_width = Clamp(available - needed_width, 0.0F, WantedNoteWidth(canvas));
         available -= note_width;
@@ -1109,38 +1072,38 @@ class LogsWindow {
             row.top_left.x += layout_.fold_width;
             available = std::max(available - layout_.fold_width, 1.0F);
         }
-        const float grid_pitch = legible_pitch * (shows_all ? Roominess() : 1);
+        const float grid_pitch = legible_pitch * (shows_all ? style_.log_cell_scale : 1);
         const float slots = std::max(std::floor(available / grid_pitch + 0.01F), 1.0F);
         const float columns = shows_all ? count : std::min(slots, count);
-        layout_.slot_count = HasGrid() ? static_cast<Index>(std::max(slots, columns)) : 0;
-        const float max_aspect_ratio =
-            shows_all && TeachesConfigurations(view_, oldest_index_, last_index_) ? 3.4F
-            : layout_.labels_progress()                                           ? 2.4F
-                                                                                  : 1.5F;
+        layout_.slot_count = has_grid ? static_cast<Index>(std::max(slots, columns)) : 0;
+        const float max_aspect_ratio = shows_all && !has_grid && HasConfiguration() ? 3.4F
+                                       : layout_.labels_progress()                  ? 2.4F
+                                                                                    : 1.5F;
         const float max_pitch =
-            HasGrid()
-                ? grid_pitch
-                : std::max({row.cell_height * max_aspect_ratio, font_size * 6, legible_pitch});
+            has_grid ? grid_pitch
+                     : std::max({row.cell_height * max_aspect_ratio, font_size * 6, legible_pitch});
         row.column_pitch =
             EaseToward(state_.column_pitch, std::min(available / columns, max_pitch), 0.1F);
         row.column_count = static_cast<Index>(columns);
-        if (!HasGrid() && !state_machines_left_) Center(columns, note_width);
+        if (!has_grid && !state_machines_left_) Center(columns, note_width);
         row.cell_height = std::min(
             row.cell_height, std::max(row.column_pitch * 1.6F, font_size * kProjectedCellHeight));
-        if (HidesCommands(view_)) return;
+        if (SettingsOf(view_).hides_commands) return;
         FitCommands(row, font_size);
-        if (Roominess() > 1) row.fonts.command = font_size;  // The extra room is for margins.
+        if (style_.log_cell_scale > 1)
+            row.fonts.command = font_size;  // The extra room is for margins.
         const bool is_cramped = row.cell_height < font_size * kNormalCellHeight &&
                                 row.column_pitch < row.cell_height + font_size * kCommandPitchMin;
-        if (view_.InLesson() && is_cramped) ShrinkCommands(canvas);
+        if (style_.shrinks_commands && is_cramped) ShrinkCommands(canvas);
     }
 
-    // Returns the pitch at which the commands of a lesson fit beside their terms in a small font; 0
+    // Returns the pitch at which the commands fit beside their terms in a small font; 0
     // if the cells are high enough for two lines.
     [[nodiscard]] float PitchForCommands(Canvas& canvas) const {
         constexpr Index kMeasuredMax = 12;  // No phone has room for more.
         const float height = layout_.row.cell_height;
-        if (HidesCommands(view_) || height >= layout_.font_size * kNormalCellHeight) return 0;
+        if (SettingsOf(view_).hides_commands || height >= layout_.font_size * kNormalCellHeight)
+            return 0;
         const TextStyle style{{}, BesideFontSize()};
         float width = height + 2 * style.size;
         for (const Server& server : view_.cluster.servers()) {
@@ -1162,8 +1125,7 @@ class LogsWindow {
         return std::max(layout_.font_size * 0.8F, layout_.row.cell_height / 2.25F);
     }
 
-    // A lesson's text names the commands, so on a phone they shrink before they are omitted. They
-    // stay beside their terms for as long as they fit there.
+    // The commands stay beside their terms for as long as they fit there.
     void ShrinkCommands(Canvas& canvas) {
         LogRowLayout& row = layout_.row;
         const float font_size = layout_.font_size;
@@ -1253,7 +1215,7 @@ class LogsWindow {
     }
 
     void DrawRows() {
-        BeginPanel("###log-rows", body_, layout_.background, true);
+        BeginPanel("###log-rows", body_, style_.log_background, true);
         layout_.row.top_left.y = ImGui::GetCursorScreenPos().y + layout_.font_size / 2;
         // Without the last gap, so that rounding does not add a scrollbar.
         const float height = layout_.font_size / 2 + rows_height_ - 2;
@@ -1267,7 +1229,7 @@ class LogsWindow {
             AnimateArrival(log, state);
             AnimateCommit(log, state);
         }
-        if (view_.InLesson() && view_.shows_controls) AddTabStops();
+        if (style_.has_all_tab_stops && style_.shows_controls) AddTabStops();
         std::erase_if(layout_.logs, [&](const PlacedLog& log) {
             return log.row_layout.top_left.y + log.row_layout.row_pitch < body_.min.y ||
                    log.row_layout.top_left.y > body_.max.y;
@@ -1278,10 +1240,11 @@ class LogsWindow {
             DrawLogRows(view_, canvas, layout_, last_index_, comparison_) > 0;
         if (state_machines_left_) DrawStateMachines(canvas);
         EndPanel();
-        if (omits_commands && view_.InLesson() && !HidesCommands(view_)) DrawHoveredCommand();
+        if (omits_commands && style_.shrinks_commands && !SettingsOf(view_).hides_commands)
+            DrawHoveredCommand();
     }
 
-    // A lesson has no tooltip for an entry, because it could give an answer away.
+    // Shows only the command, because an entry's usual tooltip could give an answer away.
     void DrawHoveredCommand() const {
         const Target& target = view_.ui.hovered_target;
         if (!view_.shows_tooltips || target.kind != TargetKind::kEntry) return;
@@ -1293,13 +1256,14 @@ class LogsWindow {
     // Picks the server as an answer or, if the page accepts actions, opens its menu at `at`.
     void ActivateRowHead(Slot slot, Vec2 at) const {
         const Target target{TargetKind::kServer, slot, 0};
-        if (!view_.InLesson() || !view_.AcceptsActions()) return view_.PostIntent(Select{target});
+        if (style_.selects_on_click || !style_.accepts_actions)
+            return view_.PostIntent(Select{target});
         view_.ui.OpenMenu(target, at);
     }
 
     // Lets the keyboard pick entries, and also servers if the cluster is not shown.
     void AddTabStops() const {
-        const bool picks_servers = view_.AsksFor(TargetKind::kServer) || view_.AcceptsActions();
+        const bool picks_servers = view_.AsksFor(TargetKind::kServer) || style_.accepts_actions;
         for (const PlacedLog& placed_log : layout_.logs) {
             const LogRowLayout& row = placed_log.row_layout;
             const Slot slot = SlotOf(view_.cluster, placed_log.server->id());
@@ -1398,7 +1362,7 @@ class LogsWindow {
 
     // Draws the scroll buttons and the links, ending at `right`. Returns their left x.
     float DrawTools(Canvas& canvas, Vec2 right) {
-        if (!view_.shows_controls) return right.x;
+        if (!style_.shows_controls) return right.x;
         const auto button = [&](const char* id, Icon icon, bool enabled) {
             const float side = footer_height_ - theme_.spacing.hairline;
             const Rect box{right - Vec2{side, side / 2}, right + Vec2{0, side / 2}};
@@ -1420,9 +1384,7 @@ class LogsWindow {
         }
         if (state_.scrolled_first_index && link("###log-newest", _("Latest", "log entries")))
             state_.scrolled_first_index.reset();
-        const bool offers_progress_link =
-            !view_.InLesson() && view_.Shows(Part::kProgress) && !view_.ui.in_present_mode;
-        if (offers_progress_link &&
+        if (style_.shows_detail_links && view_.Shows(Part::kProgress) &&
             link("###log-progress",
                  view_.ui.logs_show_progress ? _("Hide nextIndex") : _("Show nextIndex")))
             view_.ui.logs_show_progress = !view_.ui.logs_show_progress;
@@ -1430,16 +1392,17 @@ class LogsWindow {
     }
 
     const View& view_;
+    const PictureStyle& style_;
     const Theme& theme_;
     LogsState& state_;
     const Rect area_;
     const std::optional<LogComparison> comparison_;
     bool animates_ = false;  // Whether this frame continues the previous one.
     LogsLayout layout_{};
-    Rect body_{};              // The part of `area_` in which the rows scroll.
-    float rows_height_ = 0;    // The height of all rows.
+    Rect body_{};  // The part of `area_` in which the rows scroll.
+    float rows_height_ = 0;
     float title_height_ = 0;   // 0 if there is no title.
-    float footer_height_ = 0;  // The height of the foot; 0 if there is none.
+    float footer_height_ = 0;  // 0 if there is no footer.
     Index last_index_ = 0;     // The highest index in any log or in the comparison.
     std::optional<float> state_machines_left_{};  // The x of their column, if there is one.
     // The first column. The entries that every server has compacted share it.
@@ -1450,20 +1413,24 @@ class LogsWindow {
 
 void DrawLogs(const View& view, const Rect& area) {
     if (DrawNotRecorded(view, area, Knowledge::kLogs)) return;
-    BeginPanel("###logs", area, view.InLesson() ? view.theme.stage_fill : view.theme.panel_fill);
-    view.figure_panel != nullptr ? DrawLogsInFigure(view, area) : LogsWindow(view, area).Draw();
+    BeginPanel("###logs", area, view.style.log_background);
+    if (LogColumns* const columns = view.style.shared_log_columns) {
+        DrawWholeLogs(view, area, *columns);
+    } else {
+        LogsWindow(view, area).Draw();
+    }
     EndPanel();
 }
 
 void DrawLogsLegend(const View& view, const Rect& area) {
     const Vec2 start = area.min + Vec2{view.theme.spacing.small, view.theme.font_size.tiny};
-    LogColumns used_marks = view.figure_panel->log_columns;
+    LogColumns used_marks = *view.style.shared_log_columns;
     // Other slides of the same cluster may have marks that this one omits.
     used_marks.has_outlines = used_marks.has_outlines && !HidesCommitment(view);
     used_marks.has_progress_marks = used_marks.has_progress_marks && view.Shows(Part::kProgress);
     used_marks.has_commit_mark = used_marks.has_commit_mark && view.Shows(Part::kCommit);
-    DrawLogsKey(view, *view.export_canvas, start, area.max.x, view.theme.font_size.tiny,
-                used_marks);
+    DrawLogsKey(view, *view.export_canvas, start, area.max.x, view.theme.font_size.tiny, used_marks,
+                /*wraps=*/true);
 }
 
 }  // namespace render::views

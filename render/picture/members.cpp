@@ -1,12 +1,13 @@
-// The members view: the configuration's quorums, who has voted or replicated, and pending changes.
+// The Membership view: the configuration's quorums, who has voted or replicated, and pending
+// changes.
 #include <algorithm>
 #include <string>
 #include <tuple>
 
 #include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
 #include "render/picture/shapes.h"
 #include "render/picture/symbols.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -19,9 +20,9 @@ using raft::NodeId;
 using raft::VoteResponse;
 using raft::sim::Server;
 
-constexpr float kHeaderHeight = 24;         // Height of a quorum box's header with name and count.
-constexpr float kMemberRowHeight = 27;      // Height of a row of servers.
-constexpr float kAnswerIconWidth = 16;      // Width of the answer icon after a server.
+constexpr float kHeaderHeight = 24;
+constexpr float kMemberRowHeight = 27;
+constexpr float kAnswerIconWidth = 16;
 constexpr float kWideLayoutMinWidth = 640;  // From this width, notes are beside the boxes.
 
 // A rule and its citation, shown in a tooltip.
@@ -73,7 +74,7 @@ std::string Text(std::uint64_t number) {
 // Returns whether a majority of the leader's voters have a higher term, so it can commit nothing.
 bool IsSuperseded(const raft::sim::Cluster& cluster, const Node& leader) {
     const std::vector<NodeId>& voters = leader.configuration().voters;
-    const auto higher_term_count = std::count_if(voters.begin(), voters.end(), [&](NodeId id) {
+    const auto higher_term_count = std::ranges::count_if(voters, [&](NodeId id) {
         return cluster.Has(id) && cluster.server(id).node().current_term() > leader.current_term();
     });
     return static_cast<std::size_t>(higher_term_count) >= raft::MajorityOf(voters.size());
@@ -321,13 +322,13 @@ class Notes {
 
     void Draw() {
         cursor_ = FromImgui(ImGui::GetCursorScreenPos());
-        AboutDeciding();
+        AboutDisjointMajorities();
         AboutJoint();
         AboutUnapplied();
         AboutLeader();
         AboutLearners();
-        for (const Server& server : view_.cluster.servers()) AboutOwnView(server);
-        if (note_count_ > 0 || !view_.shows_controls) return;
+        for (const Server& server : view_.cluster.servers()) AboutOtherConfiguration(server);
+        if (note_count_ > 0 || !view_.style.shows_controls) return;
         DrawWrappedText(
             view_, cursor_, view_.translator.Say(_("Click a server to see its actions.")),
             FontKind::kRegular, view_.theme.font_size.tiny, view_.theme.text_muted, width_);
@@ -381,7 +382,7 @@ class Notes {
     }
 
     // Warns if two configurations in use have disjoint majorities, which joint consensus prevents.
-    void AboutDeciding() {
+    void AboutDisjointMajorities() {
         for (const Server& server : view_.cluster.servers()) {
             const Configuration& a = server.node().configuration();
             for (const Server& other : view_.cluster.servers()) {
@@ -467,7 +468,7 @@ class Notes {
     }
 
     // Adds a note if `server` uses a different configuration than the one shown.
-    void AboutOwnView(const Server& server) {
+    void AboutOtherConfiguration(const Server& server) {
         const Node& node = server.node();
         const Configuration& configuration = node.configuration();
         const Configuration& shown_configuration = node_.configuration();

@@ -1,12 +1,10 @@
 // The cluster picture: servers, links, clients and messages in flight, and their mouse interaction.
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <limits>
 #include <map>
 #include <optional>
 #include <set>
-#include <span>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -17,16 +15,14 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/script.h"
-#include "render/course/lesson.h"
-#include "render/panels/why_not_card.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
 #include "render/picture/ring_areas.h"
 #include "render/picture/ring_labels.h"
 #include "render/picture/ring_layout.h"
 #include "render/picture/ring_stage.h"
 #include "render/picture/symbols.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -39,12 +35,11 @@ constexpr float kDragStart = 6;
 // A message dragged this many times its size off its path is dropped on release.
 constexpr float kDropDistance = 1.4F;
 
-// The state of a mouse drag.
 struct RingDrag {
-    Target pressed_target{};                           // The item under the button press.
-    std::optional<Slot> server_slot{};                 // The dragged server, if any.
-    std::optional<raft::sim::MessageId> message_id{};  // The dragged message, if any.
-    Vec2 pointer{};                                    // The pointer position.
+    Target pressed_target{};
+    std::optional<Slot> server_slot{};
+    std::optional<raft::sim::MessageId> message_id{};
+    Vec2 pointer{};
 };
 
 // The card that was last placed, and what its shape and place depend on.
@@ -85,47 +80,6 @@ float ProgressOf(Micros from, Micros to, Micros now) {
     return Clamp(static_cast<float>(now - from) / static_cast<float>(to - from), 0.0F, 1.0F);
 }
 
-// Returns whether the page highlights servers or entries, but neither end of `message`.
-bool PageIsAboutOthers(const View& view, const raft::Message& message) {
-    const raft::sim::ScreenTargets& focus = view.app_state.narration.highlighted_targets;
-    std::vector<NodeId> servers = focus.servers;
-    for (const auto& entry : focus.entries) servers.push_back(entry.server);
-    return !servers.empty() && std::ranges::count(servers, message.from) == 0 &&
-           std::ranges::count(servers, message.to) == 0;
-}
-
-}  // namespace
-
-const raft::sim::Event* FocusedMessageEvent(const View& view) {
-    const raft::sim::Event* const focus = view.app_state.focused_event;
-    // During Play, the picture shows only the present, and a message ends when it arrives.
-    if (view.app_state.playing) return nullptr;
-    // A comparison draws other clusters than the one that the focus belongs to.
-    if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
-    // A slide has no room for a message's card.
-    if (view.OnSlide() && view.figure_panel != nullptr) return nullptr;
-    // A lesson has no caption that would explain a lost message, or one delivered a while ago.
-    const auto* const message_event =
-        focus != nullptr ? std::get_if<raft::sim::MessageEvent>(&focus->body) : nullptr;
-    if (message_event != nullptr && view.InLesson() &&
-        message_event->fate == raft::sim::MessageFate::kLost)
-        return nullptr;
-    if (focus != nullptr && view.InLesson() &&
-        view.cluster.now() - focus->at > view.cluster.options().latency.high)
-        return nullptr;
-    for (const auto* event = focus; event != nullptr && event->at == focus->at;
-         event = view.app_state.recent_events.Find(event->cause)) {
-        if (const auto* const about = std::get_if<raft::sim::MessageEvent>(&event->body))
-            return PageIsAboutOthers(view, about->message) ? nullptr : event;
-        if (std::holds_alternative<raft::sim::TimerFired>(event->body) ||
-            std::holds_alternative<raft::sim::CommandEvent>(event->body))
-            break;
-    }
-    return nullptr;
-}
-
-namespace {
-
 // Adds clients' requests and replies in flight, and those for which a client waits in vain.
 void AddClientMessages(const View& view, std::vector<ShownMessage>& messages) {
     constexpr std::size_t kShownMax = 40;
@@ -143,11 +97,9 @@ void AddClientMessages(const View& view, std::vector<ShownMessage>& messages) {
         if (request.waiting() && request.lost_on)
             add(*request.lost_on, {.progress = 0.5F, .loss_fade_progress = 0, .has_ended = true});
     }
-    // In a printed figure, the client's card says enough about a message that is on its way.
-    const bool is_printed = view.figure_panel != nullptr && !view.figure_panel->is_slide;
     for (const raft::sim::ClientMessage& one : cluster.simulation().clients.message_slots()) {
         const bool held = !one.arrival_time();
-        if (one.id == 0 || (is_printed && !one.held)) continue;
+        if (one.id == 0 || !(one.held || view.style.shows_client_messages)) continue;
         add(one.hop, {.id = one.id,
                       .progress = held ? 0.4F : ProgressOf(one.sent_at, one.due_at, cluster.now()),
                       .held = held});
@@ -181,12 +133,8 @@ void AddLostMessages(const View& view, std::vector<ShownMessage>& messages) {
     const Micros now = view.cluster.now();
     const Micros fade_duration = std::max<Micros>(kFadeMs * view.app_state.speed, 1);
     const auto& losses = view.app_state.recent_events.lost_messages();
-    // A default figure omits them, unless it has annotations, which may point at them.
-    const FigurePanel* const panel = view.figure_panel;
-    const bool shows_losses =
-        panel == nullptr || !panel->hides_focus || !panel->annotations.empty();
-    for (auto loss = losses.rbegin();
-         shows_losses && loss != losses.rend() && now - loss->at <= fade_duration; ++loss) {
+    for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= fade_duration;
+         ++loss) {
         const auto& event = loss->message;
         const float loss_fraction =
             event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldFraction;
@@ -239,7 +187,7 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     LineUp(view.cluster.network(), messages);
     const auto* const focused_event =
         focus != nullptr ? &std::get<raft::sim::MessageEvent>(focus->body) : nullptr;
-    AddLostMessages(view, messages);
+    if (view.style.shows_lost_messages) AddLostMessages(view, messages);
     if (focused_event != nullptr && focused_event->fate == raft::sim::MessageFate::kDelivered)
         messages.push_back({.message = &focused_event->message,
                             .id = focused_event->id,
@@ -253,8 +201,8 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     std::set<std::pair<NodeId, NodeId>> cut_links;
     std::erase_if(messages, [&](const ShownMessage& one) {
         const bool is_focused = focused_event != nullptr && focused_event->id == one.id;
-        return one.has_ended && one.link_is_cut && view.figure_panel == nullptr && !is_focused &&
-               !cut_links.emplace(one.from(), one.to()).second;
+        return one.has_ended && one.link_is_cut && view.style.merges_messages_at_cuts &&
+               !is_focused && !cut_links.emplace(one.from(), one.to()).second;
     });
     std::stable_partition(messages.begin(), messages.end(),
                           [](const ShownMessage& one) { return IsRoutine(*one.message); });
@@ -262,47 +210,16 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     return messages;
 }
 
-}  // namespace
-
-bool IsHeld(const Network& network, NodeId from, NodeId to) {
-    return std::any_of(network.hold_filters().begin(), network.hold_filters().end(),
-                       [&](const auto& hold) {
-                           return !hold.client_type && (!hold.from || *hold.from == from) &&
-                                  (!hold.to || *hold.to == to);
-                       });
-}
-
-std::string LinkNote(const View& view, NodeId a, NodeId b) {
-    for (const auto& link_setting : view.cluster.network().link_settings()) {
-        if (std::minmax(link_setting.from, link_setting.to) != std::minmax(a, b)) continue;
-        std::string note;
-        if (link_setting.loss_rate) {
-            note = view.translator.Say(
-                _("{share} loss"), {{"share", raft::sim::PrintPercent(*link_setting.loss_rate)}});
-        }
-        if (link_setting.latency) {
-            if (!note.empty()) note += view.translator.Say(_(", "));
-            note += raft::sim::PrintRange(*link_setting.latency);
-        }
-        if (link_setting.bandwidth.value_or(0) != 0) {
-            if (!note.empty()) note += view.translator.Say(_(", "));
-            note += raft::sim::PrintBandwidth(*link_setting.bandwidth);
-        }
-        if (!note.empty()) return note;
-    }
-    return {};
-}
-
-namespace {
-
 class Ring {
   public:
     Ring(const View& view, Canvas& canvas, const Rect& area)
         : view_(view),
+          style_(view.style),
           theme_(view.theme),
           ui_(view.ui),
           network_(view.cluster.network()),
           servers_(view.cluster.servers()),
+          shown_slots_(ShownSlots(view)),
           canvas_(canvas),
           drag_(view.ViewState<RingDrag>()),
           boxes_(view.ViewState<PictureBoxes>()),
@@ -319,24 +236,23 @@ class Ring {
         SpreadMessages(std::nullopt);
     }
 
-    [[nodiscard]] const RingLayout& home() const { return base_layout_; }
-
     // Adds the buttons. Call this before adding the ImGui item that covers the ring, so that they
     // get the pointer.
     void AddButtons() {
-        if (!view_.shows_controls) return;
+        if (!style_.shows_controls) return;
         AddTabStops();
-        if (view_.OnSlide()) return;
-        if (CornerLink("###legend", _("Legend"), 0)) ui_.Open(Dialog::kLegend);
-        if (view_.InLesson() || view_.cluster.is_draw_only()) return;
-        if (view_.cluster.Knows(Knowledge::kInternals) && !ui_.in_present_mode &&
+        if (style_.shows_legend_link && CornerLink("###legend", _("Legend"), 0))
+            ui_.Open(Dialog::kLegend);
+        if (view_.cluster.is_draw_only()) return;
+        if (style_.shows_detail_links && view_.cluster.Knows(Knowledge::kInternals) &&
             !RunningLeader(view_.cluster)) {
             if (CornerLink("###why-no-leader", _("Why no leader?"), 1)) OpenWhyNot(view_, {});
-        } else if (ui_.server_arrangement == Arrangement::kCustom &&
+        } else if (motion_.spec.arrangement == Arrangement::kCustom &&
                    CornerLink("###as-ring", _("Reset layout"), 1)) {
             ui_.server_arrangement = Arrangement::kRing;
             ui_.custom_server_positions.clear();
         }
+        if (!style_.selects_on_click) return;
         for (std::size_t i = 0; i < labels_.size(); ++i) {
             if (labels_[i].latest_request != nullptr && ring_layout_.label_boxes[i])
                 AddClientButton(labels_[i], *ring_layout_.label_boxes[i]);
@@ -347,8 +263,8 @@ class Ring {
     // it, dragging a message pulls it off its path, and any other drag cuts links.
     void HandlePointer() {
         const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
-        const bool in_lesson = view_.InLesson();
-        if (in_lesson && !view_.AcceptsActions()) {
+        const bool selects = style_.selects_on_click;
+        if (!style_.accepts_actions) {
             // A press that answers the question must not open a menu on the next page.
             drag_.pressed_target = {TargetKind::kRing, 0, 0};
             return HandleAnswerPointer(pointer);
@@ -356,30 +272,28 @@ class Ring {
         const bool dragging = ui_.cut_drag || drag_.server_slot || drag_.message_id;
         if (ImGui::IsItemHovered() && !dragging) {
             const Target target = TargetAt(pointer);
-            if (!in_lesson || target.kind != TargetKind::kRing) ui_.hovered_target = target;
-            if (in_lesson && target.kind != TargetKind::kRing)
+            if (selects || target.kind != TargetKind::kRing) ui_.hovered_target = target;
+            if (!selects && target.kind != TargetKind::kRing)
                 ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         }
         if (ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
             ImGui::IsMouseClicked(ImGuiMouseButton_Right) &&
-            (!in_lesson || TargetAt(pointer).kind != TargetKind::kRing))
+            (selects || TargetAt(pointer).kind != TargetKind::kRing))
             ui_.OpenMenu(TargetAt(pointer), pointer);
         const Vec2 press_position = FromImgui(ImGui::GetIO().MouseClickedPos[0]);
         if (ImGui::IsItemActivated()) {
             drag_.pressed_target = TargetAt(press_position);
-            if (drag_.pressed_target.kind != TargetKind::kRing && !in_lesson)
+            if (drag_.pressed_target.kind != TargetKind::kRing && selects)
                 view_.PostIntent(Select{drag_.pressed_target});
         }
         const bool active = ImGui::IsItemActive();
-        // Without controls, only a lesson's menus could reverse a drag.
-        if (active && (view_.shows_controls || in_lesson) &&
+        if (active && style_.can_drag &&
             ImGui::IsMouseDragging(ImGuiMouseButton_Left, kDragStart)) {
             drag_.pointer = pointer;
             if (drag_.pressed_target.kind == TargetKind::kMessage) {
                 drag_.message_id = drag_.pressed_target.id;
             } else if (drag_.pressed_target.kind == TargetKind::kServer) {
-                // A lesson's servers keep their places, except to change sides.
-                if (!in_lesson || !partition_sides_.empty())
+                if (style_.can_move_servers || !partition_sides_.empty())
                     drag_.server_slot = drag_.pressed_target.id;
             } else {
                 ui_.cut_drag = {press_position, pointer};
@@ -413,6 +327,7 @@ class Ring {
         DrawRequestedLink();
         const ShownMessage* const described =
             focused != nullptr && focused->message != nullptr ? focused : nullptr;
+        boxes_.server_centers = base_layout_.node_centers;
         boxes_.labels.clear();
         boxes_.messages.clear();
         const std::optional<MessageCard> card =
@@ -433,7 +348,7 @@ class Ring {
         for (const ShownLink& link : links) DrawLinkNote(link);
         DrawMessages(focused);
         MarkActionTargets();
-        if (view_.figure_panel != nullptr) AddHitAreas(view_.figure_panel->hit_areas);
+        if (view_.report != nullptr) AddHitAreas(view_.report->hit_areas);
         DrawHeaderAndCard(card);
         if (ui_.cut_drag) {
             canvas_.Line(ui_.cut_drag->from, ui_.cut_drag->to,
@@ -450,31 +365,28 @@ class Ring {
 
     // Lets the keyboard reach whatever a click would select or open a menu for.
     void AddTabStops() {
-        const bool has_menus = !view_.InLesson() || view_.AcceptsActions();
+        const bool has_menus = style_.accepts_actions;
         if (!has_menus && !view_.AsksForTarget()) return;
         const auto add = [&](const std::string& id, const Target& target, Vec2 at, float radius) {
             if (!has_menus && !view_.AsksFor(target.kind)) return;
             const FocusResult focus = AddTabStop(id.c_str(), Rect{at, at}.Inset(-radius));
             if (focus.focused) keyboard_target_ = target;
             if (!focus.activated) return;
-            if (!view_.InLesson() || !has_menus) view_.PostIntent(Select{target});
-            if (!has_menus) return;
-            ui_.OpenMenu(target, at);
+            if (style_.selects_on_click || !has_menus) view_.PostIntent(Select{target});
+            if (has_menus) ui_.OpenMenu(target, at);
         };
-        for (Slot slot = 0; slot < servers_.size(); ++slot) {
-            if (IsHidden(view_, NodeAt(slot))) continue;
+        for (const Slot slot : shown_slots_) {
             add("###server-" + std::to_string(slot + 1), {TargetKind::kServer, slot, 0},
                 base_layout_.node_centers[slot], base_layout_.node_radius);
         }
-        // The sandbox has too many links and messages for that, and commands to act on them.
-        if (!view_.InLesson()) return;
+        if (!style_.has_all_tab_stops) return;
         for (const ShownMessage& shown_message : shown_messages_) {
             if (shown_message.has_ended) continue;
             add("###message-" + std::to_string(shown_message.id),
                 {TargetKind::kMessage, shown_message.id, 0}, PlaceOf(shown_message).center,
                 MessageSize() * 0.6F);
         }
-        if (!view_.StudentHasControl()) return;
+        if (!style_.can_pick_any_link) return;
         for (const auto& [a, b] : Links()) {
             add("###link-" + std::to_string(a + 1) + "-" + std::to_string(b + 1),
                 {TargetKind::kLink, a, b}, PointOn(LinkOf(base_layout_, a, b), 0.5F),
@@ -491,7 +403,7 @@ class Ring {
                 placement.size * 0.6F};
     }
 
-    // Records where the messages and the links of a figure are, in the order of `TargetAt`.
+    // Records where the messages and the links are, in the order of `TargetAt`.
     void AddHitAreas(std::vector<HitArea>& areas) const {
         for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
             if (!one->has_ended) areas.push_back(HitAreaOf(*one));
@@ -507,7 +419,7 @@ class Ring {
         }
     }
 
-    // On a lesson's page that accepts no action, a click can only answer a question.
+    // Lets a click answer the open question, if there is one.
     void HandleAnswerPointer(Vec2 pointer) {
         if (ImGui::IsItemActive()) {  // A task may have ended during a drag.
             ui_.cut_drag.reset();
@@ -527,10 +439,8 @@ class Ring {
             view_.PostIntent(Select{target});
     }
 
-    // Returns whether a click can reach the link. On a lesson's page, only one that is drawn.
     [[nodiscard]] bool IsLinkClickable(Slot a, Slot b) const {
-        if (!view_.InLesson() || view_.StudentHasControl()) return true;
-        return IsActionTarget(view_, {TargetKind::kLink, a, b}) ||
+        return style_.can_pick_any_link || IsActionTarget(view_, {TargetKind::kLink, a, b}) ||
                std::ranges::any_of(
                    ShownLinks(), [&](const ShownLink& link) { return link.a == a && link.b == b; });
     }
@@ -539,16 +449,15 @@ class Ring {
     [[nodiscard]] Target TargetAt(Vec2 p) const {
         const float touch_radius = ui_.is_touch_input ? 14 * theme_.scale : 0;
         const auto server_within = [&](float radius) -> std::optional<Target> {
-            for (Slot slot = 0; slot < servers_.size(); ++slot) {
-                if (!IsHidden(view_, NodeAt(slot)) &&
-                    Distance(base_layout_.node_centers[slot], p) <= radius)
+            for (const Slot slot : shown_slots_) {
+                if (Distance(base_layout_.node_centers[slot], p) <= radius)
                     return Target{TargetKind::kServer, slot, 0};
             }
             return std::nullopt;
         };
         const float r = base_layout_.node_radius;
-        // In a lesson, time may stand still while a message covers a server.
-        if (const auto server = server_within(0.8F * r); server && view_.InLesson()) return *server;
+        if (const auto server = server_within(0.8F * r); server && style_.picks_servers_first)
+            return *server;
         for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
             if (one->has_ended) continue;
             const HitArea area = HitAreaOf(*one);
@@ -570,8 +479,8 @@ class Ring {
     }
 
     void HandleRelease(Vec2 pointer) {
-        // A lesson's server does not follow the pointer, but leaving it is no click either.
-        const bool has_left_server = view_.InLesson() &&
+        // Leaving a server is no click, even if it does not follow the pointer.
+        const bool has_left_server = !style_.can_move_servers &&
                                      drag_.pressed_target.kind == TargetKind::kServer &&
                                      TargetAt(pointer) != drag_.pressed_target;
         const bool dragged =
@@ -638,8 +547,8 @@ class Ring {
 
     // Returns the dragged message, or null if there is none or it is no longer in flight.
     [[nodiscard]] const ShownMessage* DraggedMessage() const {
-        const auto found = std::find_if(
-            shown_messages_.begin(), shown_messages_.end(), [&](const ShownMessage& shown_message) {
+        const auto found =
+            std::ranges::find_if(shown_messages_, [&](const ShownMessage& shown_message) {
                 return drag_.message_id == shown_message.id && !shown_message.has_ended;
             });
         return found == shown_messages_.end() ? nullptr : &*found;
@@ -656,9 +565,9 @@ class Ring {
 
     // Draws a link in the lower right corner, `row` rows up. Returns whether it was clicked.
     bool CornerLink(const char* id, const MsgId& label, int row) {
-        const TextStyle style{theme_.accent,
-                              ui_.in_present_mode ? areas_.min_font_size : theme_.font_size.small,
-                              FontKind::kSemiBold};
+        const TextStyle style{
+            theme_.accent, style_.has_large_links ? areas_.min_font_size : theme_.font_size.small,
+            FontKind::kSemiBold};
         const char* const text = view_.Say(label);
         const Vec2 size = canvas_.MeasureText(text, style);
         const Vec2 at = areas_.hyperlink_area.max -
@@ -705,8 +614,7 @@ class Ring {
         }
     }
 
-    // A lesson's text may name a client that has no room beside its server. Its card then takes the
-    // place of a message's card.
+    // Draws the first client that has no room beside its server in the place of a message's card.
     void DrawOmittedClient() {
         for (std::size_t i = 0; i < labels_.size(); ++i) {
             if (labels_[i].latest_request == nullptr || ring_layout_.label_boxes[i]) continue;
@@ -721,17 +629,18 @@ class Ring {
     }
 
     void DrawHeaderAndCard(const std::optional<MessageCard>& card) {
-        if (view_.InLesson() && view_.figure_panel == nullptr && !card) DrawOmittedClient();
+        if (style_.labels_share_card_area && !card) DrawOmittedClient();
         DrawStageHeader(view_, canvas_, areas_);
-        if (view_.figure_panel != nullptr)
-            view_.figure_panel->omitted_label_count += omitted_label_count_;
+        view_.ReportOmittedLabels(omitted_label_count_);
         if (card) {
             ring_layout_.card_box = boxes_.labels.emplace_back(view_.ViewState<PlacedCard>().box);
             DrawMessageCard(view_, canvas_, *card, ring_layout_.card_box.center());
         }
-        if (omitted_label_count_ > 0 && ring_layout_.detail_level != DetailLevel::kSmall &&
-            view_.figure_panel == nullptr)
-            DrawOmission();
+        if (omitted_label_count_ > 0 && CountsOmittedLabels()) DrawOmission();
+    }
+
+    [[nodiscard]] bool CountsOmittedLabels() const {
+        return style_.counts_omitted_labels && ring_layout_.detail_level != DetailLevel::kSmall;
     }
 
     // Says how many labels have no room: in the corner of the card's area, or the nearest free
@@ -769,7 +678,7 @@ class Ring {
         };
         Rect reserved = areas_.message_card_area;
         if (!HasAllLabels(ring_layout_, motion_.spec) && !areas_.has_card_column &&
-            ring_layout_.detail_level != DetailLevel::kSmall && view_.figure_panel == nullptr)
+            CountsOmittedLabels())
             reserved.max.x -= canvas_.MeasureText(OmissionText(10), OmissionStyle()).x;
         // The card stays in place while its message moves.
         const Vec2 anchor =
@@ -789,10 +698,7 @@ class Ring {
             const Vec2 half = card.size * 0.5F;
             const Vec2 center = NearestIn({reserved.min + half, reserved.max - half}, anchor);
             placed = {key, reserved_size, {center - half, center + half}};
-            // In a figure or on a projector, the card is always in the same place.
-            float distance = view_.figure_panel == nullptr && !IsProjected(view_)
-                                 ? std::numeric_limits<float>::max()
-                                 : 0;
+            float distance = style_.card_follows_message ? std::numeric_limits<float>::max() : 0;
             const float em = areas_.min_font_size;
             for (const Vec2 max_size :
                  {reserved_size, Vec2{15, 12} * em, Vec2{10, 12} * em, Vec2{8, 7} * em}) {
@@ -807,8 +713,7 @@ class Ring {
                 distance = ApparentDistance(ring_layout_, anchor, *place);
                 placed = {key, max_size, *place};
             }
-            // In the sandbox, labels would jump with every event, and away from their buttons.
-            if (distance == std::numeric_limits<float>::max() && view_.InLesson())
+            if (distance == std::numeric_limits<float>::max() && style_.labels_share_card_area)
                 ClearPlaceForCard(placed, lay_out);
         }
         if (placed.label_boxes) ring_layout_.label_boxes = *placed.label_boxes;
@@ -882,26 +787,22 @@ class Ring {
         if (!ring_layout_.needs_side_letters || ring_layout_.detail_level == DetailLevel::kSmall)
             return;
         const Vec2 offset = Vec2{-0.86F, -0.86F} * ring_layout_.node_radius;
-        for (Slot slot = 0; slot < servers_.size(); ++slot) {
-            if (IsHidden(view_, NodeAt(slot))) continue;
+        for (const Slot slot : shown_slots_) {
             DrawSideBadge(canvas_, theme_, SideLetter(partition_sides_, slot),
                           ring_layout_.node_centers[slot] + offset,
                           ring_layout_.label_font_size * 1.1F);
         }
     }
 
-    // The border between two sides stands for all links across it.
-    [[nodiscard]] bool HasLink(Slot a, Slot b) const {
-        return !IsHidden(view_, NodeAt(a)) && !IsHidden(view_, NodeAt(b)) &&
-               (partition_sides_.empty() || partition_sides_[a] == partition_sides_[b]);
-    }
-
-    // Returns the pairs of servers (a < b) that have a link, in order.
+    // Returns the pairs of servers (a < b) that have a link, in order. The border between two sides
+    // stands for all links across it.
     [[nodiscard]] std::vector<std::pair<Slot, Slot>> Links() const {
         std::vector<std::pair<Slot, Slot>> links;
-        for (Slot a = 0; a < servers_.size(); ++a) {
-            for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (HasLink(a, b)) links.emplace_back(a, b);
+        for (const Slot a : shown_slots_) {
+            for (const Slot b : shown_slots_) {
+                if (a < b &&
+                    (partition_sides_.empty() || partition_sides_[a] == partition_sides_[b]))
+                    links.emplace_back(a, b);
             }
         }
         return links;
@@ -972,8 +873,11 @@ class Ring {
     }
 
     void DrawLane(const Lane& lane, const Stroke& stroke) {
-        lane.midpoint_offset == 0 ? canvas_.Line(lane.from, lane.to, stroke)
-                                  : canvas_.Polyline(PointsOf(lane), stroke);
+        if (lane.midpoint_offset == 0) {
+            canvas_.Line(lane.from, lane.to, stroke);
+        } else {
+            canvas_.Polyline(PointsOf(lane), stroke);
+        }
     }
 
     void DrawLink(const ShownLink& link) {
@@ -1037,9 +941,8 @@ class Ring {
 
     // Writes the link's latency and loss on the link, avoiding the sign in its middle.
     void DrawLinkNote(const ShownLink& link) {
-        // On a page, a slow link is mere staging. In a side run, it explains what happens.
-        if (link.note.empty() || ring_layout_.detail_level == DetailLevel::kSmall ||
-            (view_.InLesson() && !view_.app_state.narration.in_side_run()))
+        if (!style_.shows_link_notes || link.note.empty() ||
+            ring_layout_.detail_level == DetailLevel::kSmall)
             return;
         const TextStyle style{theme_.text_muted, motion_.spec.min_font_size, FontKind::kRegular,
                               Align::kCenter};
@@ -1082,9 +985,9 @@ class Ring {
     // Draws a halo behind the server at which the event in focus happened.
     void DrawFocusedServer() {
         const raft::sim::Event* const focus = view_.app_state.focused_event;
-        if (focus == nullptr || view_.figure_panel != nullptr || view_.InLesson() ||
-            view_.HidesDetails() || &view_.cluster != &view_.app_state.history.cluster() ||
-            !focus->server || !view_.cluster.Has(*focus->server) || IsHidden(view_, *focus->server))
+        if (focus == nullptr || !style_.shows_focused_server ||
+            &view_.cluster != &view_.app_state.history.cluster() || !focus->server ||
+            !view_.cluster.Has(*focus->server) || IsHidden(view_, *focus->server))
             return;
         NoteShown(view_, LegendMark::kFocusedServer);
         canvas_.Disc(ring_layout_.node_centers[SlotOf(view_.cluster, *focus->server)],
@@ -1104,8 +1007,8 @@ class Ring {
         }
         if (!outsiders_.empty()) NoteShown(view_, LegendMark::kFadedServer);
         if (ring_layout_.detail_level == DetailLevel::kSmall) ChooseNames(placements);
-        for (Slot slot = 0; slot < placements.size(); ++slot) {
-            if (drag_.server_slot != slot && !IsHidden(view_, NodeAt(slot)))
+        for (const Slot slot : shown_slots_) {
+            if (drag_.server_slot != slot)
                 DrawServer(view_, canvas_, servers_[slot], placements[slot]);
         }
         // The dragged server is on top.
@@ -1116,9 +1019,8 @@ class Ring {
     }
 
     void MarkActionTargets() const {
-        for (Slot slot = 0; slot < servers_.size(); ++slot) {
+        for (const Slot slot : shown_slots_) {
             const Vec2 center = ring_layout_.node_centers[slot];
-            if (IsHidden(view_, NodeAt(slot))) continue;
             MarkIfActionTarget(view_, {TargetKind::kServer, slot, 0},
                                Rect{center, center}.Inset(-ring_layout_.node_radius * 1.3F));
         }
@@ -1144,15 +1046,15 @@ class Ring {
         return std::round(std::max(ring_layout_.node_radius * 0.54F, minimum * motion_.spec.scale));
     }
 
-    // Returns the gap between a symbol and its highlight. A phone has little room for it.
+    // Returns the gap between a symbol and its highlight.
     [[nodiscard]] float HighlightMargin() const {
-        return MessageSize() * (areas_.has_card_column && HasPhoneWidth(view_) ? 0.16F : 0.3F);
+        return MessageSize() * (areas_.has_card_column ? style_.card_column_highlight : 0.3F);
     }
 
     // Returns the font size of the commands in a message; 0 if the servers leave no room for them.
     [[nodiscard]] float CommandFontSize() const {
         if (ring_layout_.detail_level != DetailLevel::kFull || areas_.has_card_column) return 0;
-        return IsProjected(view_)
+        return style_.keeps_ring_font
                    ? areas_.min_font_size
                    : std::max(theme_.font_size.tiny, std::round(MessageSize() * 0.55F));
     }
@@ -1284,12 +1186,10 @@ class Ring {
         return placement;
     }
 
-    // A lesson stops time, so a message that passes another would hide it for a whole page.
+    // Moves the symbols off each other, the servers, the labels and `card`.
     void SpreadMessages(const std::optional<Rect>& card) {
         constexpr std::size_t kSpreadMax = 24;
-        if (!view_.InLesson() || view_.OnSlide() || view_.figure_panel != nullptr ||
-            shown_messages_.size() > kSpreadMax)
-            return;
+        if (!style_.spreads_messages || shown_messages_.size() > kSpreadMax) return;
         std::vector<Rect> boxes;
         std::vector<ShownMessage*> messages;
         for (ShownMessage& one : shown_messages_) {
@@ -1353,7 +1253,8 @@ class Ring {
     // Draws every symbol. Those that are not in focus recede, and the one in focus is on top.
     void DrawMessages(const ShownMessage* focused) {
         constexpr float kUnfocusedFade = 0.35F;
-        // A layer of their own tells the terms on entries, which may cross anything, from text.
+        // Symbols may cross anything. Their own ImGui window lets tests tell their text from
+        // labels.
         ImGui::SetCursorScreenPos(ToImgui(areas_.stage_area.min));
         ImGui::BeginChild("###symbols", ToImgui(areas_.stage_area.max - areas_.stage_area.min), 0,
                           ImGuiWindowFlags_NoInputs | ImGuiWindowFlags_NoBackground);
@@ -1434,10 +1335,12 @@ class Ring {
     }
 
     const View& view_;
+    const PictureStyle& style_;
     const Theme& theme_;
     UiState& ui_;
     const Network& network_;
     const std::vector<raft::sim::Server>& servers_;
+    const std::vector<Slot> shown_slots_;
     Canvas& canvas_;
     RingDrag& drag_;
     PictureBoxes& boxes_;
@@ -1449,10 +1352,10 @@ class Ring {
     const std::vector<RingLabel> labels_;
     RingMotion& motion_;
     const std::vector<std::size_t>& partition_sides_;
-    const RingLayout base_layout_;         // The layout without the drag.
-    RingLayout ring_layout_;               // The layout with the dragged server under the pointer.
-    Target keyboard_target_{};             // The object that has the keyboard focus.
-    std::size_t omitted_label_count_ = 0;  // The number of labels for which there is no room.
+    const RingLayout base_layout_;  // The layout without the drag.
+    RingLayout ring_layout_;        // The layout with the dragged server under the pointer.
+    Target keyboard_target_{};      // The object that has the keyboard focus.
+    std::size_t omitted_label_count_ = 0;
 };
 
 }  // namespace
@@ -1461,7 +1364,6 @@ void DrawRing(const View& view, const Rect& area) {
     BeginPanel("###stage", area, view.theme.stage_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     Ring ring(view, canvas, area);
-    if (view.InLesson()) view.ViewState<LessonLayout>().server_centers = ring.home().node_centers;
     ring.AddButtons();
     PointerAreaAt("###ring", area);
     ring.HandlePointer();

@@ -52,35 +52,22 @@ void DrawArea(const View& view, Canvas& canvas, const std::vector<Outline>& outl
         if (fill.a > 0) canvas.Polygon(outline, fill);
         outline.push_back(outline.front());
         if (stroke.width > 0) canvas.Polyline(outline, stroke);
-        for (FigurePanel* const panel : {view.figure_panel, view.annotation_panel}) {
-            if (panel != nullptr) panel->background_rects.push_back(BoundsOf(outline));
-        }
+        view.ReportBackground(BoundsOf(outline));
     }
 }
 
 }  // namespace
 
-bool ShowsMajorities(const View& view) {
-    const Narration& narration = view.app_state.narration;
-    return narration.state != Narration::State::kQuestion && !narration.is_open_question &&
-           narration.kind != RunKind::kExercise && view.cluster.Knows(Knowledge::kInternals);
-}
-
 bool ShowsAreas(const View& view) {
-    const auto is_group = [](const raft::sim::Annotation* annotation) {
-        return annotation->kind == raft::sim::Annotation::Kind::kGroup;
-    };
-    return SettingsOf(view).hidden_servers.empty() &&
-           std::ranges::none_of(view.app_state.annotations, is_group) &&
-           (view.figure_panel == nullptr ||
-            std::ranges::none_of(view.figure_panel->annotations, is_group));
+    return view.style.shows_areas && SettingsOf(view).hidden_servers.empty();
 }
 
 std::vector<VoterSet> VoterSetsOf(const View& view) {
     using enum VoterSet::State;
     const raft::sim::Cluster& cluster = view.cluster;
     // After a violation, two sides may each have committed a different configuration.
-    if (!ShowsMajorities(view) || !ShowsAreas(view) || !cluster.violations().empty()) return {};
+    if (!view.style.shows_majorities || !ShowsAreas(view) || !cluster.violations().empty())
+        return {};
     const raft::Node& node = LeaderOrMostUpToDate(cluster);
     const raft::Configuration& current = node.configuration();
     const raft::Index index = node.configuration_index();

@@ -33,9 +33,7 @@ struct VoterSet {
 [[nodiscard]] std::vector<std::string> VoterSetDescription(const View& view, const VoterSet& set);
 [[nodiscard]] Color VoterSetColor(const Theme& theme, const VoterSet& set);
 
-// Whether the picture may say which servers form a majority. A question may ask exactly that.
-[[nodiscard]] bool ShowsMajorities(const View& view);
-// Whether the picture may have areas. A script's own groups take their place.
+// Whether the picture may have areas. An area would give away a hidden server.
 [[nodiscard]] bool ShowsAreas(const View& view);
 
 // Draws the areas of `ring`, which was laid out for `spec`. `sets` is the result of `VoterSetsOf`.

@@ -1,4 +1,4 @@
-// Words, measures and draws the text of the cluster picture.
+// Composes, measures and draws the text of the cluster picture.
 #include "render/picture/ring_labels.h"
 
 #include <algorithm>
@@ -12,12 +12,10 @@
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/script.h"
-#include "render/course/lesson.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -134,13 +132,6 @@ void AddTally(const View& view, const raft::Node& node, MarkShape shape, std::st
     }
 }
 
-// The logs and the Members view count the same acknowledgements, and one tally is enough.
-bool HasTallyElsewhere(const View& view) {
-    if (view.figure_panel != nullptr) return view.figure_panel->tally_shown_elsewhere;
-    if (view.InLesson()) return view.Shows(ScreenPart::kLogs);
-    return Shows(view.ui, ViewById("logs")) || Shows(view.ui, ViewById("members"));
-}
-
 // Shows the acknowledgements of an uncommitted entry, or else the votes of a new leader.
 void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) {
     const raft::Log& log = node.log();
@@ -150,7 +141,8 @@ void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) 
         !last_is_own_term || (last_index >= log.first_index() && log.At(last_index).is_noop());
     const bool uncommitted =
         last_index > node.commit_index() && !view.cluster.IsCommitted(log, last_index);
-    if (uncommitted && !only_noop && view.Shows(ScreenPart::kCommit) && !HasTallyElsewhere(view)) {
+    if (uncommitted && !only_noop && view.Shows(ScreenPart::kCommit) &&
+        view.style.shows_acknowledgements) {
         const Placeholders index_values{{"index", std::to_string(last_index)}};
         label.lines.push_back(
             {view.translator.Say(_("entry {index}"), index_values), view.theme.text_muted, true});
@@ -161,8 +153,8 @@ void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) 
     }
     const std::vector<raft::NodeId>& votes = node.leading()->elected_by;
     const bool is_settled =
-        last_is_own_term && node.commit_index() == last_index && !view.InLesson();
-    // Beside a leader that has lost its majority, the old votes would look like a present one.
+        last_is_own_term && node.commit_index() == last_index && !view.style.keeps_votes_of_leader;
+    // The old votes of a leader that has lost its majority would suggest that it still has one.
     const bool reaches_majority = ReachesMajority(view.cluster, view.cluster.server(node.id()));
     if (!only_noop || is_settled || !reaches_majority || votes.size() < 2) return;
     const auto answer_of = [&](raft::NodeId id) {
@@ -224,10 +216,9 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
     if (view.app_state.narration.played_server == server.id())
         label.lines.push_back({view.translator.Say(_("You", "the server that the student plays")),
                                theme.accent, true});
-    // A server that has never been a member has no log. It says so in its disc, as does a follower
-    // that knows of its removal.
+    // The line is for a removed server whose disc does not say so. A new server has no log.
     const raft::Node& node = server.node();
-    if (is_non_member && ServerTitle(view, server) != view.Say(_("Non-member")) &&
+    if (is_non_member && !IsTitledNonMember(view.cluster, server) &&
         (node.log().last_index() > 0 || node.configuration().IsMember(server.id())))
         label.lines.push_back({view.translator.Say(_("Not a member")), theme.alarm, true});
     if (const auto names = view.cluster.real_names(); !names.empty()) {
@@ -272,26 +263,25 @@ void AddDiskLines(const View& view, const Server& server, RingLabel& label) {
     Line header_line;
     Line memory_line{view.translator.Say(_("Memory")), theme.text_muted};
     Line disk_line{view.translator.Say(_("Disk")), theme.text_muted};
-    // A lesson has only the columns that it discusses, which leaves room for the paper's names.
-    const bool in_lesson = view.InLesson();
+    const bool is_brief = view.style.abbreviates_disk_table;
     const auto add = [&](const char* name, const MsgId& brief, const std::string& memory_value,
                          const std::string& disk_value, bool differs_from_disk) {
         header_line.cells.push_back(
-            {in_lesson ? name : view.translator.Say(brief), theme.text_muted});
+            {is_brief ? view.translator.Say(brief) : name, theme.text_muted});
         memory_line.cells.push_back({server.up() ? memory_value : "–",
                                      server.up() && differs_from_disk ? theme.accent : theme.text,
                                      true});
         disk_line.cells.push_back({disk_value, theme.text, true});
     };
-    if (!in_lesson || !view.Shows(ScreenPart::kLogs)) {
+    if (is_brief || !view.Shows(ScreenPart::kLogs)) {
         add("currentTerm", _("term"), std::to_string(node.current_term()),
             std::to_string(disk.hard_state.term), node.current_term() != disk.hard_state.term);
         add("votedFor", _("vote", "a column for votedFor"), vote(node.voted_for()),
             vote(disk.hard_state.voted_for), node.voted_for() != disk.hard_state.voted_for);
     }
-    if (view.Shows(ScreenPart::kLogs) || !in_lesson) {
+    if (view.Shows(ScreenPart::kLogs) || is_brief) {
         const auto format_log_range = [&](raft::Index last) {
-            return (in_lesson && last > 1 ? "1–" : "") + std::to_string(last);
+            return (!is_brief && last > 1 ? "1–" : "") + std::to_string(last);
         };
         add("log", _("log"), format_log_range(node.log().last_index()),
             format_log_range(disk.log.last_index()), node.log().last() != disk.log.last());
@@ -313,7 +303,10 @@ void AddSessionLines(const View& view, const Server& server, RingLabel& label) {
     constexpr std::size_t kSessionsMax = 3;
     std::size_t count = 0;
     for (const auto& [client, session] : server.state_machine().sessions()) {
-        if (++count > kSessionsMax) return label.lines.push_back({"…", view.theme.text_muted});
+        if (++count > kSessionsMax) {
+            label.lines.push_back({"…", view.theme.text_muted});
+            break;
+        }
         std::string text =
             view.translator.Say(_("Session {client}"), {{"client", raft::PrintClient(client)}});
         if (session.last_serial > 0) text += ":" + SerialSuffix(view, session.last_serial);
@@ -329,7 +322,7 @@ RingLabel StateLabel(const View& view, const Server& server) {
         {LabelSpec::Kind::kState, slot, slot}, {}, {theme.no_term_hue.outline, theme.thin_stroke}};
     if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
     if (!view.Shows(ScreenPart::kValues) || !view.cluster.Knows(Knowledge::kInternals) ||
-        LogsShowStateMachines(view))
+        view.style.logs_show_state_machines)
         return label;
     const std::string values_text = StateMachineText(view, server);
     const bool has_values = server.up() && !server.state_machine().values().empty();
@@ -413,18 +406,18 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
         {current.waiting() ? theme.accent : theme.text_muted, theme.normal_stroke},
         {},
         &current};
-    // A lesson or a figure may discuss earlier results; otherwise only unfinished requests matter.
-    const bool is_printed_figure = view.figure_panel != nullptr && !view.figure_panel->is_slide;
-    if (!view.InLesson() && !is_printed_figure)
+    const PictureStyle& style = view.style;
+    if (!style.lists_finished_requests)
         std::erase_if(requests, [&](const auto* candidate) {
             return candidate != &current && !candidate->waiting();
         });
-    if (view.InLesson() && !view.OnSlide() && !is_printed_figure) EraseReplacedWrites(requests);
+    if (!style.lists_replaced_writes) EraseReplacedWrites(requests);
     const std::size_t request_count = requests.size();
-    const std::size_t max_rows = view.InLesson() || is_printed_figure ? 3 : 2;
+    const std::size_t max_rows = style.lists_finished_requests ? 3 : 2;
     while (requests.size() > max_rows && requests.front() != &current)
         requests.erase(requests.begin());
-    const std::size_t listable_count = is_printed_figure ? request_count : requests.size();
+    const std::size_t listable_count =
+        style.counts_unlisted_requests ? request_count : requests.size();
     requests.resize(std::min(requests.size(), max_rows));
     const std::size_t omitted_count = listable_count - requests.size();
 
@@ -484,22 +477,19 @@ void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> 
 
 // Returns whether a lesson's page may refer to the finished `request`, or needs it as evidence.
 bool PageNeeds(const View& view, const raft::sim::Request& request) {
-    const Narration& page = view.app_state.narration;
-    if (!HasLessonLayout(page.kind) || !page.prompt.empty() || !view.cluster.violations().empty())
+    if (view.style.keeps_clients_of_earlier_pages || !view.cluster.violations().empty())
         return true;
     // A wrong result is wrong only in the light of the earlier writes.
-    if (!request.read_mode &&
-        std::ranges::any_of(view.cluster.requests(), [](const raft::sim::Request& other) {
-            return other.is_stale || other.violates_linearizability;
-        }))
-        return true;
-    return page.IsAbout(ScreenPart::kClients);
+    return !request.read_mode &&
+           std::ranges::any_of(view.cluster.requests(), [](const raft::sim::Request& other) {
+               return other.is_stale || other.violates_linearizability;
+           });
 }
 
 // Returns whether `request` finished a while ago, and no text or figure may refer to it.
-bool IsOldNews(const View& view, const raft::sim::Request& request) {
+bool HasExpired(const View& view, const raft::sim::Request& request) {
     constexpr Micros kShownDuration = 500 * raft::sim::kMillisecond;
-    if (request.waiting() || view.figure_panel != nullptr) return false;
+    if (request.waiting() || view.style.keeps_idle_clients) return false;
     const raft::sim::Event* const reply = view.app_state.recent_events.Find(request.cause);
     const Micros finish_time = reply != nullptr ? reply->at : request.created_at;
     if (const Narration& page = view.app_state.narration; page.state != Narration::State::kInactive)
@@ -525,7 +515,7 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
             requests_by_client.size() == kClientsMax) {
             omitted_clients.insert(request.client);
         } else if (auto& client_requests = requests_by_client[request.client];
-                   client_requests.empty() || request.waiting() || view.figure_panel != nullptr ||
+                   client_requests.empty() || request.waiting() || view.style.keeps_idle_clients ||
                    age < kScannedMax) {
             client_requests.push_back(&request);
         }
@@ -601,7 +591,7 @@ RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots, const std:
 void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     constexpr std::size_t kSidesMax = 5;
     // A lesson without votes or terms has not explained majorities yet.
-    if (!ShowsMajorities(view) ||
+    if (!view.style.shows_majorities ||
         !(view.Shows(ScreenPart::kVotes) || view.Shows(ScreenPart::kTerms)))
         return;
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
@@ -610,7 +600,7 @@ void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     if (slots_by_side.size() > kSidesMax) return;
     const bool has_letters =
         SidesInterleave(sides) ||
-        (view.ui.server_arrangement == Arrangement::kCustom && !view.InLesson());
+        (view.ui.server_arrangement == Arrangement::kCustom && view.style.can_move_servers);
     const auto first = std::ssize(labels);
     for (const auto& [side, slots] : slots_by_side) {
         RingLabel heading = HeadingOf(view, slots, has_letters ? SideLetter(sides, side) : "");
@@ -661,7 +651,7 @@ void AddExtensionFields(const View& view, const raft::Message& message,
     };
     // Only reads and leases depend on the round that a reply echoes.
     const auto add_round = [&](raft::NodeId leader, std::uint64_t round) {
-        if (!view.cluster.Has(leader) || view.InLesson()) return;
+        if (!view.cluster.Has(leader) || !view.style.shows_all_fields) return;
         const raft::Node& node = view.cluster.server(leader).node();
         if (node.options().HasLeases() ||
             (node.leading() != nullptr && !node.leading()->pending_reads.empty()))
@@ -674,7 +664,7 @@ void AddExtensionFields(const View& view, const raft::Message& message,
     } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
         // It tells the leader which request was rejected.
         if (!reply->success && reply->prev_log_index > 0 &&
-            !LessonOmits(view, raft::sim::RpcField::kPrevLogIndex))
+            !OmitsField(view, raft::sim::RpcField::kPrevLogIndex))
             add("prevLogIndex", reply->prev_log_index);
         add_round(message.to, reply->round);
     } else if (const auto* receipt = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
@@ -703,11 +693,11 @@ std::vector<std::string> CardFields(const View& view, const raft::Message& messa
     if (is_complete) selected.insert(selected.end(), {kOffset, kDone});
     // Figure 2 does not have this field, but it says what a reply acknowledges.
     if (std::ranges::count(selected, kSuccess) > 0 &&
-        std::ranges::count(selected, kMatchIndex) == 0 && !LessonOmits(view, kMatchIndex))
+        std::ranges::count(selected, kMatchIndex) == 0 && !OmitsField(view, kMatchIndex))
         selected.push_back(kMatchIndex);
     if (is_complete && uses_hint) selected.insert(selected.end(), {kConflictTerm, kConflictIndex});
     std::vector<std::string> fields = RpcFieldTexts(message, settings);
-    // The symbol has the terms. Beside prevLogIndex, they would be read as indexes.
+    // Lists only the commands: beside prevLogIndex, the entries' terms would be read as indexes.
     const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
     for (std::string& field : fields) {
         if (append != nullptr && field.starts_with("entries=") && !settings.hides_commands)
@@ -732,6 +722,15 @@ std::vector<std::string> FlowFields(Canvas& canvas, const std::vector<std::strin
     return lines;
 }
 
+// Returns whether the page highlights servers or entries, but neither end of `message`.
+bool PageIsAboutOthers(const View& view, const raft::Message& message) {
+    const raft::sim::ScreenTargets& focus = view.app_state.narration.highlighted_targets;
+    std::vector<raft::NodeId> servers = focus.servers;
+    for (const auto& entry : focus.entries) servers.push_back(entry.server);
+    return !servers.empty() && std::ranges::count(servers, message.from) == 0 &&
+           std::ranges::count(servers, message.to) == 0;
+}
+
 }  // namespace
 
 std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
@@ -743,22 +742,19 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
     const bool keeps_places = is_small_cluster && view.Shows(ScreenPart::kVotes);
     std::vector<RingLabel> labels;
     std::vector<RingLabel> state_labels;
-    for (Slot slot = 0; slot < servers.size(); ++slot) {
+    for (const Slot slot : ShownSlots(view)) {
         const DisplayRole role = RoleOf(servers[slot]);
         const bool prominent = role == DisplayRole::kLeader || role == DisplayRole::kCandidate ||
                                view.ui.selected_target == Target{TargetKind::kServer, slot, 0};
-        if (IsHidden(view, NodeAt(slot)) || !(is_small_cluster || prominent)) continue;
+        if (!is_small_cluster && !prominent) continue;
         RingLabel caption =
             CaptionLabel(view, servers[slot], std::ranges::count(outsiders, slot) > 0);
         if (keeps_places || !caption.lines.empty()) labels.push_back(std::move(caption));
         RingLabel state = StateLabel(view, servers[slot]);
         if (!state.lines.empty()) state_labels.push_back(std::move(state));
     }
-    // On a phone, a card fits in so few places that it must choose before the captions.
-    const bool cards_choose_first =
-        view.InLesson() && view.figure_panel == nullptr && HasPhoneWidth(view);
-    labels.insert(cards_choose_first ? labels.begin() : labels.end(), state_labels.begin(),
-                  state_labels.end());
+    labels.insert(view.style.places_state_cards_first ? labels.begin() : labels.end(),
+                  state_labels.begin(), state_labels.end());
     if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
     AddSideHeadings(view, labels);
     AddAreaNames(view, voter_sets, labels);
@@ -774,7 +770,7 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
         label.spec.size_in_ems = {std::max(std::ceil(size.x) / 2, min_size.x),
                                   std::max(std::ceil(size.y) / 2, min_size.y)};
         // The place stays reserved, so that no server moves when the card disappears.
-        if (label.latest_request != nullptr && IsOldNews(view, *label.latest_request))
+        if (label.latest_request != nullptr && HasExpired(view, *label.latest_request))
             label = {label.spec};
     }
     return labels;
@@ -800,15 +796,8 @@ Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
     return box;
 }
 
-bool IsProjected(const View& view) {
-    if (view.figure_panel != nullptr) return view.figure_panel->is_slide;
-    return (view.ui.in_present_mode || view.ui.slide) && !view.InLesson();
-}
-
 std::vector<Slot> OutsidersOf(const View& view) {
-    if (!view.cluster.Knows(Knowledge::kInternals)) return {};
-    // After a violation, two sides may each have committed a different configuration.
-    if (view.InLesson() && !view.cluster.violations().empty()) return {};
+    if (!view.cluster.Knows(Knowledge::kInternals) || !view.style.fades_non_members) return {};
     const raft::Configuration& committed = raft::sim::CommittedMembers(view.cluster);
     const auto leader = view.cluster.leader();
     std::vector<Slot> outsiders;
@@ -862,6 +851,57 @@ std::vector<std::string> MessageFields(const View& view, const raft::Message& me
     return fields;
 }
 
+const raft::sim::Event* FocusedMessageEvent(const View& view) {
+    const raft::sim::Event* const focus = view.app_state.focused_event;
+    // During Play, the picture shows only the present, and a message ends when it arrives.
+    if (view.app_state.playing) return nullptr;
+    // A comparison draws other clusters than the one that the focus belongs to.
+    if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
+    if (focus == nullptr || !view.style.shows_focused_message) return nullptr;
+    const auto* const message_event = std::get_if<raft::sim::MessageEvent>(&focus->body);
+    const bool is_past =
+        (message_event != nullptr && message_event->fate == raft::sim::MessageFate::kLost) ||
+        view.cluster.now() - focus->at > view.cluster.options().latency.high;
+    if (is_past && !view.style.focuses_past_messages) return nullptr;
+    for (const auto* event = focus; event != nullptr && event->at == focus->at;
+         event = view.app_state.recent_events.Find(event->cause)) {
+        if (const auto* const about = std::get_if<raft::sim::MessageEvent>(&event->body))
+            return PageIsAboutOthers(view, about->message) ? nullptr : event;
+        if (std::holds_alternative<raft::sim::TimerFired>(event->body) ||
+            std::holds_alternative<raft::sim::CommandEvent>(event->body))
+            break;
+    }
+    return nullptr;
+}
+
+bool IsHeld(const raft::sim::Network& network, raft::NodeId from, raft::NodeId to) {
+    return std::ranges::any_of(network.hold_filters(), [&](const auto& hold) {
+        return !hold.client_type && (!hold.from || *hold.from == from) &&
+               (!hold.to || *hold.to == to);
+    });
+}
+
+std::string LinkNote(const View& view, raft::NodeId a, raft::NodeId b) {
+    for (const auto& link_setting : view.cluster.network().link_settings()) {
+        if (std::minmax(link_setting.from, link_setting.to) != std::minmax(a, b)) continue;
+        std::string note;
+        if (link_setting.loss_rate) {
+            note = view.translator.Say(
+                _("{share} loss"), {{"share", raft::sim::PrintPercent(*link_setting.loss_rate)}});
+        }
+        if (link_setting.latency) {
+            if (!note.empty()) note += view.translator.Say(_(", "));
+            note += raft::sim::PrintRange(*link_setting.latency);
+        }
+        if (link_setting.bandwidth.value_or(0) != 0) {
+            if (!note.empty()) note += view.translator.Say(_(", "));
+            note += raft::sim::PrintBandwidth(*link_setting.bandwidth);
+        }
+        if (!note.empty()) return note;
+    }
+    return {};
+}
+
 MessageCard LayOutMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
                               const std::string* raw_fields, raft::sim::MessageFate fate,
                               float font_size, Vec2 max_size) {
@@ -870,7 +910,7 @@ MessageCard LayOutMessageCard(const View& view, Canvas& canvas, const raft::Mess
     const auto name_length = static_cast<std::size_t>(
         std::ranges::find_if_not(title, [](char c) { return c >= 'A' && c <= 'z'; }) -
         title.begin());
-    const float min_font_size = IsProjected(view) ? font_size : 0.75F * font_size;
+    const float min_font_size = view.style.keeps_ring_font ? font_size : 0.75F * font_size;
     for (float size = font_size;; size -= 1) {
         MessageCard card{.symbol = SymbolOf(view, message, 1), .font_size = size};
         const float width = max_size.x - 2 * kCardPadding.x * size;

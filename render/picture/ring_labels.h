@@ -35,7 +35,7 @@ struct RingLabel {
 
     LabelSpec spec{};
     std::vector<Line> lines{};  // Empty if the label only keeps its place free.
-    Stroke border{.width = 0};  // A card has one, and so does the line to its server.
+    Stroke border{.width = 0};  // Of a card and of its line to the server; else without width.
     std::vector<std::string> tooltip_lines{};
     const raft::sim::Request* latest_request = nullptr;  // For a client: its latest request.
 };
@@ -47,13 +47,8 @@ struct RingLabel {
                                                   const std::vector<Slot>& outsiders,
                                                   const std::vector<VoterSet>& voter_sets);
 // Draws `label` in the part of `place` that is closest to `server`, and returns that part.
-// `font_size` is the font size.
 Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
                    const Rect& place, Vec2 server);
-
-// Whether a class must be able to read the picture from the back: in Present mode, on a slide or in
-// a video. A lesson has a layout of its own.
-[[nodiscard]] bool IsProjected(const View& view);
 
 // Returns the slots of the servers that are in neither the committed configuration nor a leader's.
 [[nodiscard]] std::vector<Slot> OutsidersOf(const View& view);
@@ -70,8 +65,6 @@ Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
 // Returns a label such as "loss 10%, 20..40ms" for a link with its own settings. Shows one
 // direction only, since both are usually the same.
 [[nodiscard]] std::string LinkNote(const View& view, raft::NodeId a, raft::NodeId b);
-// Names the modes in which the cluster does not run by itself, and any limit on the bandwidth.
-[[nodiscard]] std::string ModesText(const View& view);
 
 // The symbol, name and fields of a message, laid out.
 struct MessageCard {

@@ -17,6 +17,7 @@ constexpr float kFullDetailRadiusMin = 26;
 constexpr float kCompactDetailRadiusMin = 16;
 constexpr float kOuterNameMargin = 30;  // The space for a name outside a smaller disc.
 constexpr float kRadiusForFont = 2.3F;  // The radius that text needs, divided by its font size.
+constexpr float kCrampedWidth = 400;    // Of the area, in unscaled pixels.
 // With more servers, curved links would be unreadable.
 constexpr std::size_t kCurvedLinkServersMax = 16;
 // The radius of the first area around a server, and how much larger the second is, divided by the
@@ -112,10 +113,10 @@ float ReadableRadius(const RingSpec& spec) {
 
 enum class RingShape { kCircle, kEllipse };
 
-// Returns whether the area is as small as on a phone.
+// Returns whether the servers have so little room that labels must stay close to them.
 bool IsCramped(const RingSpec& spec) {
     return spec.card_column_width > 0 ||
-           (spec.area.width() < 400 * spec.scale && !spec.is_projected);
+           (spec.area.width() < kCrampedWidth * spec.scale && !spec.keeps_font_size);
 }
 
 // Returns the least distance between the centers of two servers. Messages need room between the
@@ -132,7 +133,7 @@ float SpacingOf(const RingLayout& ring, const RingSpec& spec, RingShape shape, b
         return (just_holds_role ? 3.1F : 3.6F) * r;
     const float tight_radius =
         std::max(1.15F * kFullDetailRadiusMin * spec.scale,
-                 spec.is_projected ? 1.06F * kRadiusForFont * spec.min_font_size : 0);
+                 spec.keeps_font_size ? 1.06F * kRadiusForFont * spec.min_font_size : 0);
     return (r > tight_radius ? 3.5F : 2.9F) * r;
 }
 
@@ -146,7 +147,7 @@ bool PlaceServers(RingLayout& ring, const RingSpec& spec, RingShape shape, Vec2 
     const float spacing = SpacingOf(ring, spec, shape, squeeze != Vec2{});
     const Rect bounds{ring.area.min, ring.area.max - Vec2{spec.card_column_width, 0}};
     // A slide is so low that any more than the room for its areas would cost roles and labels.
-    const float padding = spec.is_projected && spec.voter_sets.empty()
+    const float padding = spec.keeps_font_size && spec.voter_sets.empty()
                               ? std::max(0.12F * r, 6 * spec.scale)
                               : std::max(0.32F * r, 5 * spec.scale);
     const float margin =
@@ -209,7 +210,7 @@ RingShape PlaceLargestServers(RingLayout& ring, const RingSpec& spec) {
     };
     float min_round_radius =
         std::max({0.7F * readable_radius, 1.16F * kFullDetailRadiusMin * spec.scale,
-                  (spec.is_projected ? 1 : 0.8F) * kRadiusForFont * spec.min_font_size});
+                  (spec.keeps_font_size ? 1 : 0.8F) * kRadiusForFont * spec.min_font_size});
     if (IsCramped(spec)) min_round_radius = kFullDetailRadiusMin * spec.scale;
     if (spec.card_column_width > 0) min_round_radius = kCompactDetailRadiusMin * spec.scale;
     const bool has_cards =
@@ -448,8 +449,8 @@ class LabelPlacer {
           avoids_links_(avoids_links),
           cuts_(avoids_links ? SegmentsOfCuts(ring) : Segments()) {}
 
-    // Returns whether all that are not spare found a place, and with `requires_optional` those as
-    // well. Unless `allow_partial`, stops at the first that does not.
+    // Returns whether all that are not optional found a place, and with `requires_optional` those
+    // as well. Unless `allow_partial`, stops at the first that does not.
     bool PlaceAll(bool requires_optional, bool allow_partial = false) {
         const std::vector<LabelSpec>& labels = spec_.labels;
         ring_.label_boxes.assign(labels.size(), std::nullopt);
@@ -567,7 +568,7 @@ Vec2 AwayFromCards(const RingLayout& ring, const RingSpec& spec) {
 
 // What an attempt to place the labels insists on.
 struct Attempt {
-    bool requires_optional = false;  // Spare labels get a place too.
+    bool requires_optional = false;  // Optional labels get a place too.
     bool avoids_links = false;       // No label lies on a link.
     float radius_factor = 1;         // The fraction of the largest radius.
     float font_factor = 1;           // The fraction of the usual font size.
@@ -641,7 +642,7 @@ RingLayout MakeRoomForLabels(const RingSpec& spec) {
     };
     for (Attempt attempt : kAttempts) {
         attempt.font_factor = 1;
-        if (spec.is_projected && largest_layout.detail_level == DetailLevel::kFull &&
+        if (spec.keeps_font_size && largest_layout.detail_level == DetailLevel::kFull &&
             succeeds(attempt, kRadiusForFont * spec.min_font_size))
             return ring;
     }
@@ -817,7 +818,10 @@ void PlaceAreas(RingLayout& ring, const RingSpec& spec) {
     for (Slot side = 0; side < spec.partition_sides.size(); ++side) {
         add_area(kAreaRadiusFactor * r,
                  [&](Slot slot) { return spec.partition_sides[slot] == side; });
-        if (ring.areas.back().size() > 1) return ring.areas.clear();
+        if (ring.areas.back().size() > 1) {
+            ring.areas.clear();
+            break;
+        }
     }
 }
 
@@ -849,7 +853,7 @@ std::vector<Vec2> SpreadBoxes(const RingLayout& ring, std::span<const Rect> boxe
     constexpr float kGap = 2;
     // Returns how far `a` must move, straight away from the center of `b`, to leave it.
     const auto way_out = [](const Rect& a, const Rect& b) {
-        // The addend parts boxes that coincide.
+        // The small offset gives boxes with the same center a direction.
         const Vec2 apart = a.center() - b.center() + Vec2{0.02F, 0.01F};
         const float share =
             std::max({std::abs(apart.x) / ((a.width() + b.width()) / 2 + kGap),

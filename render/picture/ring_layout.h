@@ -43,14 +43,14 @@ struct RingSpec {
     Arrangement arrangement = Arrangement::kRing;
     std::vector<Vec2> custom_positions{};        // For `kCustom`: fractions of the area, by slot.
     std::vector<std::size_t> partition_sides{};  // See `PartitionSidesOf`.
-    bool prefers_large_discs = false;            // Prefer larger discs, for a projector.
+    bool prefers_large_discs = false;
     float min_font_size = 14;         // The smallest font size, unless the labels would not fit.
-    bool is_projected = false;        // Give up anything else before that font size.
+    bool keeps_font_size = false;     // Anything else is given up before that font shrinks.
     std::vector<LabelSpec> labels{};  // In the order in which they choose their places.
     bool has_areas = false;           // Whether `voter_sets`, or else the sides, get areas.
     std::vector<std::vector<Slot>> voter_sets{};  // C_old and C_new, as far as they are shown.
-    // On a phone: the width at the right that the servers leave to a message's card, and the place
-    // of the links there, which nothing may cover.
+    // In a low area: the width at the right that the servers leave to a message's card, and the
+    // place of the links there, which nothing may cover.
     float card_column_width = 0;
     Rect hyperlink_area{};
 
@@ -68,7 +68,7 @@ struct Lane {
 struct RingLayout {
     Rect area{};
     float node_radius = 0;
-    float label_font_size = 0;  // The font size of labels.
+    float label_font_size = 0;
     DetailLevel detail_level = DetailLevel::kFull;
     std::vector<Vec2> node_centers{};  // Centers by slot. On a ring, clockwise from S1 at the top.
     std::vector<Vec2> outward_directions{};  // By slot: a unit vector pointing away from the ring.
@@ -117,9 +117,6 @@ void PlaceAreas(RingLayout& ring, const RingSpec& spec);
 void MoveServer(RingLayout& ring, Slot slot, Vec2 to);
 // Returns the `RingSpec::custom_positions` that keep every server where it is.
 [[nodiscard]] std::vector<Vec2> ManualPositions(const RingLayout& ring);
-
-// Returns the layout that the cluster picture had when it was last drawn. Empty before that.
-[[nodiscard]] const RingLayout& LastRingLayout(UiState& ui);
 
 // ---- Paths ----
 

@@ -7,11 +7,8 @@
 #include <utility>
 
 #include "raft/sim/script/bug_table.h"
-#include "render/course/large_text.h"
-#include "render/course/lesson.h"
 #include "render/picture/cluster_display.h"
-#include "render/picture/ring_labels.h"
-#include "render/state/views.h"
+#include "render/picture/picture.h"
 
 namespace render::views {
 
@@ -29,27 +26,8 @@ std::string InjectedBugs(const View& view) {
                                {{"n", std::to_string(bugs.size() - kNamedBugsMax)}});
 }
 
-// ---- The areas around the cluster ----
-
-// The smallest font size of the picture. A class must be able to read it from the back.
-float LeastFont(const View& view, const Rect& area) {
-    const FontSizes& type = view.theme.font_size;
-    if (view.figure_panel != nullptr)
-        return view.figure_panel->is_slide ? std::ceil(type.tiny) : type.tiny;
-    if (IsProjected(view)) {
-        const ImVec2 display_size = ImGui::GetIO().DisplaySize;
-        return std::max(type.body, std::ceil(std::min(display_size.x, display_size.y) * 0.028F));
-    }
-    const float side = std::min(area.width(), area.height());
-    const bool is_projector_theme = view.ui.theme == ThemeKind::kProjector;
-    return std::round(Clamp(side * (view.InLesson() ? 0.04F : 0.034F),
-                            is_projector_theme ? type.tiny : type.small, type.clock));
-}
-
-// The top bar and lessons have banners of their own.
 bool ShowsBugBanner(const View& view) {
-    return !view.InLesson() && (!view.shows_controls || view.ui.in_present_mode) &&
-           !InjectedBugs(view).empty();
+    return view.style.shows_bug_banner && !InjectedBugs(view).empty();
 }
 
 // ---- The layout, and the motion from one to the next ----
@@ -62,8 +40,7 @@ struct RingMotions {
 
 // Returns the layout for `spec`, leaving the servers where they are if only labels have changed.
 RingLayout NextLayout(const View& view, const RingMotion& motion, const RingSpec& spec) {
-    // The panels of a figure share their scale, like slides.
-    if (view.figure_panel != nullptr) {
+    if (view.style.shares_ring_layout) {
         constexpr std::size_t kComparedMax = 24;
         auto& slide_specs = view.ViewState<std::vector<RingSpec>>();
         if (slide_specs.size() < kComparedMax && std::ranges::count(slide_specs, spec) == 0)
@@ -179,7 +156,7 @@ RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
 }  // namespace
 
 std::string ModesText(const View& view) {
-    if (view.InLesson() || !view.shows_controls || view.cluster.is_draw_only()) return {};
+    if (!view.style.shows_modes || view.cluster.is_draw_only()) return {};
     if (!view.cluster.Knows(Knowledge::kInternals)) return view.Say(_("Imported trace"));
     const raft::sim::ClusterOptions& options = view.cluster.options();
     std::string text =
@@ -194,19 +171,23 @@ std::string ModesText(const View& view) {
 }
 
 StageAreas StageAreasOf(const View& view, const Rect& area) {
-    const float font_size = LeastFont(view, area);
+    const PictureStyle& style = view.style;
+    const float side = std::min(area.width(), area.height());
+    const float font_size = Clamp(std::round(side * style.ring_font_fraction), style.ring_font_min,
+                                  style.ring_font_max);
     const float margin = view.theme.spacing.small;
     const bool has_header = ShowsBugBanner(view) || !ModesText(view).empty();
     StageAreas areas{
         area, font_size, {area.min, {area.max.x, area.min.y + (has_header ? 2 * font_size : 0)}}};
     const Rect body_area{{area.min.x, areas.header_area.max.y}, area.max};
     const float links_width =
-        view.shows_controls ? (view.InLesson() ? 4 : 7.2F) * view.theme.font_size.small : 0;
+        style.shows_controls ? (style.reserves_second_link ? 7.2F : 4) * view.theme.font_size.small
+                             : 0;
     areas.hyperlink_area = {body_area.max - Vec2{margin + links_width, margin + 2.5F * font_size},
                             body_area.max - Vec2{margin, margin}};
     // A wide stage has room to spare at its sides, unless every server has a card.
     const bool has_value_cards =
-        view.Shows(raft::sim::ScreenPart::kValues) && !LogsShowStateMachines(view);
+        view.Shows(raft::sim::ScreenPart::kValues) && !style.logs_show_state_machines;
     const bool has_state_cards = has_value_cards || view.Shows(raft::sim::ScreenPart::kDisks);
     if (const float side_column_width = 17 * font_size;
         !has_state_cards && body_area.width() - 2 * side_column_width > 1.4F * body_area.height()) {
@@ -217,18 +198,14 @@ StageAreas StageAreasOf(const View& view, const Rect& area) {
             {areas.cluster_area.min.x, body_area.max.y - margin}};
         return areas;
     }
-    // A strip below the cluster would flatten the ring on a phone. The cards of a lesson's disks
-    // need that height even in a taller picture.
-    const bool is_low = has_state_cards
-                            ? view.InLesson() && HasPhoneWidth(view) && !has_value_cards &&
-                                  body_area.height() < 24 * font_size
-                            : body_area.height() < 19 * font_size;
-    if (is_low && view.figure_panel == nullptr && !IsProjected(view) &&
-        !(view.InLesson() && LayOutLargeText(view)) && body_area.width() > 24 * font_size) {
+    // In a low area, a strip below the cluster would flatten the ring, or crowd the disks' cards.
+    const bool is_low = has_state_cards ? style.places_state_cards_first && !has_value_cards &&
+                                              body_area.height() < 24 * font_size
+                                        : body_area.height() < 19 * font_size;
+    if (is_low && style.allows_card_column && body_area.width() > 24 * font_size) {
         areas.has_card_column = true;
         areas.cluster_area = body_area;
-        // The second link is for the sandbox.
-        areas.hyperlink_area.min.y += view.InLesson() ? 1.4F * font_size : 0;
+        if (!style.reserves_second_link) areas.hyperlink_area.min.y += 1.4F * font_size;
         areas.message_card_area = {
             {body_area.max.x - 9.5F * font_size, body_area.min.y + margin / 2},
             {body_area.max.x - margin / 2, areas.hyperlink_area.min.y}};
@@ -257,18 +234,18 @@ RingMotion& AdvanceLayout(const View& view, const StageAreas& areas,
                           const std::vector<RingLabel>& labels,
                           const std::vector<VoterSet>& voter_sets) {
     constexpr float kMotionSeconds = 0.5F;
-    // A projector's larger scale would only cost detail, since the area stays the same.
-    const bool is_projector_theme = view.ui.theme == ThemeKind::kProjector;
-    RingSpec spec{.area = areas.cluster_area,
-                  .server_count = view.cluster.servers().size(),
-                  .scale = is_projector_theme ? view.ui.scale : view.theme.scale,
-                  .arrangement = view.InLesson() ? Arrangement::kRing : view.ui.server_arrangement,
-                  .custom_positions = view.ui.custom_server_positions,
-                  .partition_sides = PartitionSidesOf(view.cluster),
-                  .prefers_large_discs = is_projector_theme,
-                  .min_font_size = areas.min_font_size,
-                  .is_projected = IsProjected(view),
-                  .has_areas = ShowsAreas(view)};
+    const PictureStyle& style = view.style;
+    RingSpec spec{
+        .area = areas.cluster_area,
+        .server_count = view.cluster.servers().size(),
+        .scale = style.ring_scale,
+        .arrangement = style.can_move_servers ? view.ui.server_arrangement : Arrangement::kRing,
+        .custom_positions = view.ui.custom_server_positions,
+        .partition_sides = PartitionSidesOf(view.cluster),
+        .prefers_large_discs = style.prefers_large_discs,
+        .min_font_size = areas.min_font_size,
+        .keeps_font_size = style.keeps_ring_font,
+        .has_areas = ShowsAreas(view)};
     if (areas.has_card_column) {
         spec.card_column_width = areas.cluster_area.max.x - areas.message_card_area.min.x;
         spec.hyperlink_area = areas.hyperlink_area;
@@ -287,11 +264,8 @@ RingMotion& AdvanceLayout(const View& view, const StageAreas& areas,
     const int frame = ImGui::GetFrameCount();
     const bool drawn_last_frame = std::exchange(motion.last_drawn_frame, frame) == frame - 1;
     if (spec != motion.spec) Retarget(view, motion, std::move(spec));
-    // The picture follows a resized panel at once. In a lesson, it is the text that resizes it.
-    const bool resized =
-        std::exchange(motion.stage_area, areas.stage_area) != areas.stage_area && !view.InLesson();
-    const bool animated =
-        drawn_last_frame && !resized && !view.ui.reduced_motion && !view.ui.is_screenshot;
+    const bool resized = std::exchange(motion.stage_area, areas.stage_area) != areas.stage_area;
+    const bool animated = style.glides && drawn_last_frame && (!resized || style.glides_on_resize);
     const bool is_moving = motion.start_layout.node_centers != motion.target_layout.node_centers ||
                            motion.start_layout.label_boxes != motion.target_layout.label_boxes;
     // The first frame after a pause reports the whole pause as its duration.
@@ -317,10 +291,9 @@ void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds) {
     const Theme& theme = view.theme;
     const std::string bugs = InjectedBugs(view);
     if (bugs.empty() || bounds.width() <= 0) return;
-    // The audience of a lecture knows neither this program nor its names for bugs.
-    const std::string text = view.OnSlide()
-                                 ? view.translator.Say(_("Not Raft: a rule is broken on purpose"))
-                                 : view.translator.Say(_("Bug injected: {bugs}"), {{"bugs", bugs}});
+    const std::string text = view.style.names_bugs
+                                 ? view.translator.Say(_("Bug injected: {bugs}"), {{"bugs", bugs}})
+                                 : view.translator.Say(_("Not Raft: a rule is broken on purpose"));
     const float margin = theme.spacing.small;
     TextStyle style{theme.bug_banner, theme.font_size.title, FontKind::kSemiBold, Align::kCenter};
     const auto width = [&] { return canvas.MeasureText(text, style).x + 2 * margin; };

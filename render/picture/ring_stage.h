@@ -19,11 +19,13 @@ struct StageAreas {
     Rect cluster_area{};
     // Where the card of the message in focus goes if there is no room near that message.
     Rect message_card_area{};
-    bool has_card_column = false;  // That area is part of `cluster_area`, as on a phone.
+    bool has_card_column = false;  // That area is a column within `cluster_area`.
     Rect hyperlink_area{};         // Two rows of links, right-aligned.
 };
 
 [[nodiscard]] StageAreas StageAreasOf(const View& view, const Rect& area);
+// Names the modes in which the cluster does not run by itself, and any limit on the bandwidth.
+[[nodiscard]] std::string ModesText(const View& view);
 // Draws the banner of an injected bug, or else the modes in which the cluster does not run by
 // itself.
 void DrawStageHeader(const View& view, Canvas& canvas, const StageAreas& areas);
@@ -36,7 +38,7 @@ struct RingMotion {
     RingLayout start_layout{};      // Its labels correspond to those of `spec`.
     float transition_progress = 1;  // From `start_layout` to `target_layout`.
     Rect stage_area{};
-    std::uint64_t restart_count = 0;  // Of the history: another value means another cluster.
+    std::uint64_t restart_count = 0;  // `History::restart_count`, which changes with the cluster.
     int last_drawn_frame = -1;        // The ImGui frame in which it was last drawn.
 };
 
@@ -45,5 +47,8 @@ struct RingMotion {
 RingMotion& AdvanceLayout(const View& view, const StageAreas& areas,
                           const std::vector<RingLabel>& labels,
                           const std::vector<VoterSet>& voter_sets);
+
+// Returns the layout that the cluster picture had when it was last drawn. Empty before that.
+[[nodiscard]] const RingLayout& LastRingLayout(UiState& ui);
 
 }  // namespace render::views

@@ -7,8 +7,8 @@
 
 #include "render/picture/cluster_display.h"
 #include "render/picture/lanes.h"
+#include "render/picture/picture.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -187,8 +187,8 @@ void CountRoles(RoleCounts& counts, raft::sim::History& history) {
         const raft::sim::BranchId branch = history.branch();
         counts = {.last_setup_event = history.At({branch, history.StartOf(branch)}).last_event()};
     }
-    counts.previous_bands.resize(
-        history.cluster().servers().size());  // A server may have been added.
+    // A server may have been added.
+    counts.previous_bands.resize(history.cluster().servers().size());
     counts.reader.Read(history, [&](std::size_t server, const StateBand& band) {
         CountBand(counts, server, band);
     });
@@ -224,11 +224,12 @@ class RoleMachine {
             newest_event = event;
             last_transition_ = transition;
         }
-        if (view.OnSlide()) last_transition_.reset();
+        if (!view.style.shows_role_history) last_transition_.reset();
     }
 
     void Draw() {
-        if (!view_.OnSlide() || shows_learner_ || !SlotsOn(DisplayRole::kDown).empty())
+        if (view_.style.shows_role_history || shows_learner_ ||
+            !SlotsOn(DisplayRole::kDown).empty())
             DrawStrips();
         DrawRow();
         DrawTransitions();
@@ -291,9 +292,7 @@ class RoleMachine {
         return slots;
     }
     [[nodiscard]] const Rect& At(DisplayRole role) const {
-        return std::find_if(boxes_.begin(), boxes_.end(),
-                            [&](const Box& box) { return box.role == role; })
-            ->rect;
+        return std::ranges::find(boxes_, role, &Box::role)->rect;
     }
 
     // The leader's box has the strongest outline.
@@ -350,9 +349,10 @@ class RoleMachine {
                                         highlighted ? FontKind::kSemiBold : FontKind::kRegular};
             const float needed_width = canvas_.MeasureText(label, label_style).x + 2 * gap;
             if (at.x + needed_width + tokens_width > rect.max.x) continue;
-            if (view_.shows_controls) {
-                Answer(transition,
-                       TextLink(view_, IdOf(transition).c_str(), label, at, label_style).clicked);
+            if (view_.style.shows_controls) {
+                HandleLabel(
+                    transition,
+                    TextLink(view_, IdOf(transition).c_str(), label, at, label_style).clicked);
             } else {
                 canvas_.Text(at, label, label_style);
             }
@@ -376,7 +376,7 @@ class RoleMachine {
         const float lane_count = shows_pre_candidate_ ? 3 : 2;
         // Give spare height to the transitions.
         const float available = area_.height() - top - lane_spacing_ * lane_count;
-        const float height = Clamp(available, Px(44), Px(view_.OnSlide() ? 84 : 170));
+        const float height = Clamp(available, Px(44), Px(view_.style.role_height_max));
         const float spare_height = std::max(available - height, 0.0F);
         lane_spacing_ += spare_height * 0.5F / lane_count;
         const float y = area_.min.y + top + spare_height * 0.5F;
@@ -410,8 +410,7 @@ class RoleMachine {
     }
     [[nodiscard]] std::string TimesOf(RoleTransition transition) const {
         const std::size_t times = CountOf(transition).occurrences;
-        // A slide states the rules, not the history of one run.
-        return times == 0 || view_.OnSlide() ? "" : "×" + std::to_string(times);
+        return times == 0 || !view_.style.shows_role_history ? "" : "×" + std::to_string(times);
     }
     [[nodiscard]] std::string BriefOf(RoleTransition transition) const {
         const std::string times = TimesOf(transition);
@@ -423,7 +422,7 @@ class RoleMachine {
     }
 
     // Handles the last ImGui item: a click asks "why?", and hovering explains the transition.
-    void Answer(RoleTransition transition, bool clicked) {
+    void HandleLabel(RoleTransition transition, bool clicked) {
         const RoleTransitionCount& count = CountOf(transition);
         if (clicked && count.occurrences > 0) view_.PostIntent(AskWhy{EventOf(transition)});
         if (!ImGui::IsItemHovered()) return;
@@ -478,8 +477,7 @@ class RoleMachine {
         TextStyle style{theme_.text, theme_.font_size.tiny, FontKind::kSemiBold, Align::kCenter};
         const std::vector<std::string> lines = LabelOf(transition, line, style);
         const bool lacks_label = lines.empty() || lines.front().starts_with("×");
-        if (lacks_label && view_.figure_panel != nullptr)
-            view_.figure_panel->omitted_label_count += 1;
+        if (lacks_label) view_.ReportOmittedLabels(1);
         float width = theme_.spacing.large;
         for (const std::string& text : lines) {
             width = std::max(width, canvas_.MeasureText(text, style).x + 2 * theme_.spacing.tight);
@@ -512,7 +510,7 @@ class RoleMachine {
             canvas_.Text({middle, y}, text, style);
             y += pitch;
         }
-        Answer(transition, clicked);
+        HandleLabel(transition, clicked);
     }
 
     void DrawTransitions() {
@@ -536,7 +534,7 @@ class RoleMachine {
             DrawElbowTransition(RoleTransition::kTimeout, point_on(follower, 0.2F, follower.min.y),
                                 {candidate.center().x, candidate.min.y},
                                 area_.min.y + LineHeight() * 1.2F, theme_.spacing.medium);
-        } else if (view_.export_canvas != nullptr || view_.OnSlide()) {
+        } else if (view_.style.shows_initial_role) {
             const Vec2 tip = follower.min + Vec2{theme_.spacing.large, 0};
             const Vec2 tail = tip - Vec2{0, Px(kRolesArcHeight) - Px(3)};
             canvas_.Line(tail, tip, {theme_.text, theme_.normal_stroke});
@@ -634,7 +632,7 @@ class RoleMachine {
         const bool crowded = needed_rows > rows;
         const auto tokens_per_row =
             static_cast<std::size_t>(std::ceil(static_cast<float>(slots.size()) / rows));
-        const float overlap = crowded ? CoverInRows(sizes, tokens_per_row, bounds.width()) : 0;
+        const float overlap = crowded ? OverlapInRows(sizes, tokens_per_row, bounds.width()) : 0;
         Vec2 at = bounds.min;
         for (std::size_t i = 0; i < slots.size(); ++i) {
             const Vec2 size = sizes[i];
@@ -648,8 +646,8 @@ class RoleMachine {
 
     // Returns how much adjacent tokens must overlap for every row to fit; negative if space
     // remains.
-    static float CoverInRows(const std::vector<Vec2>& sizes, std::size_t tokens_per_row,
-                             float available) {
+    static float OverlapInRows(const std::vector<Vec2>& sizes, std::size_t tokens_per_row,
+                               float available) {
         if (tokens_per_row < 2) return 0;
         float widest = 0;
         for (std::size_t first = 0; first < sizes.size(); first += tokens_per_row) {
@@ -684,9 +682,9 @@ class RoleMachine {
     Rect panel_;
     Rect area_;  // The part of the panel that is still free.
     RoleCounts& counts_;
-    bool shows_pre_candidate_ = false;                 // The pre-candidate state is shown.
-    bool shows_learner_ = false;                       // The learner state is shown.
-    std::optional<RoleTransition> last_transition_{};  // The most recent transition.
+    bool shows_pre_candidate_ = false;
+    bool shows_learner_ = false;
+    std::optional<RoleTransition> last_transition_{};
     std::vector<Box> boxes_{};
     int label_lines_ = 1;     // Lines per label above the states.
     float lane_spacing_ = 0;  // Spacing of the transitions below the states.

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -62,6 +61,12 @@ TextStyle TokenStyle(const View& view, const Server& server) {
             Align::kCenter};
 }
 
+std::string OuterNameText(const View& view, const Server& server) {
+    std::string name = view.translator.Server(server.id());
+    if (!view.style.adds_term_to_names) return name;
+    return name + " t" + TermNumber(view, server.node().current_term());
+}
+
 std::string TermText(const View& view, raft::Term term) {
     return view.translator.Say(_("term {term}"), {{"term", TermNumber(view, term)}});
 }
@@ -110,10 +115,9 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     const bool shows_term = view.Shows(raft::sim::ScreenPart::kTerms);
     // Until a lesson has introduced terms, a role only tells a running server from the others.
     const bool is_only_server = !shows_term && server.up() && view.cluster.servers().size() == 1;
-    // A slide without terms, leaders and candidates may precede the introduction of roles.
     const bool precedes_roles =
-        !shows_term && view.OnSlide() &&
-        ServerTitle(view, server) == RoleTitle(DisplayRole::kFollower, view.translator) &&
+        !shows_term && !view.style.always_names_roles &&
+        DisplayRoleOf(server) == DisplayRole::kFollower && !IsNonVoter(view.cluster, server) &&
         std::ranges::all_of(view.cluster.servers(), [](const Server& other) {
             return RoleOf(other) == DisplayRole::kFollower || !other.up();
         });
@@ -156,10 +160,10 @@ void DrawBadges(const View& view, Canvas& canvas, const Server& server,
                (placement.detail_level == DetailLevel::kCompact && HasRoleIcon(role))) {
         DrawRoleIcon(canvas, theme, role, badge({1, -1}), size * 1.2F, theme.text);
     }
-    if (IsViolating(view.cluster, server.id()) && !view.OnSlide())
+    if (IsViolating(view.cluster, server.id()) && view.style.shows_violation_badge)
         DrawIcon(canvas, Icon::kWarning, badge({-1, -1}), size * 1.4F, theme.alarm);
-    if (server.disk().has_pending_writes() && !view.InLesson() && ShowsDiskWrites(view) &&
-        placement.detail_level == DetailLevel::kFull)
+    if (server.disk().has_pending_writes() && view.style.shows_disk_badge &&
+        view.style.shows_disk_writes && placement.detail_level == DetailLevel::kFull)
         DrawIcon(canvas, Icon::kDisk, badge({1, 1}), size * 0.85F, theme.text_muted);
 }
 
@@ -253,12 +257,13 @@ Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
             kTokenHeight * theme.scale};
 }
 
-void DrawToken(const View& view, Canvas& canvas, const Server& server, const Rect& rect,
-               bool highlighted) {
+// Truncates the name to fit. The fill is that of the server's disc.
+static void DrawToken(const View& view, Canvas& canvas, const Server& server, const Rect& rect,
+                      bool highlighted) {
     const Theme& theme = view.theme;
     const ServerColors colors = ColorsOf(view, server);
     FramedRect(canvas, rect, rect.height() / 2, colors.fill, {colors.outline, theme.thin_stroke});
-    if (highlighted && view.figure_panel == nullptr)
+    if (highlighted && view.style.shows_selection)
         DrawSelection(canvas, theme, rect.Inset(-2 * theme.scale));
     Vec2 at = rect.center();
     if (const DisplayRole role = DisplayRoleOf(server); HasRoleIcon(role)) {
@@ -292,21 +297,10 @@ void TokenItem(const View& view, Canvas& canvas, const Server& server, const Rec
 }
 
 bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id) {
-    const auto& violations = cluster.violations();
-    return std::any_of(violations.begin(), violations.end(),
-                       [&](const raft::Violation& violation) { return violation.server == id; });
+    return std::ranges::any_of(cluster.violations(), [&](const raft::Violation& violation) {
+        return violation.server == id;
+    });
 }
-
-namespace {
-
-// A figure adds the term to the name, since it may be printed without color.
-std::string OuterNameText(const View& view, const Server& server) {
-    std::string name = view.translator.Server(server.id());
-    if (view.export_canvas == nullptr) return name;
-    return name + " t" + TermNumber(view, server.node().current_term());
-}
-
-}  // namespace
 
 Rect OuterNameRect(const View& view, Canvas& canvas, const Server& server,
                    const ServerPlacement& placement) {

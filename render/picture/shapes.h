@@ -47,11 +47,6 @@ void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 cen
 // Returns the size needed for the server's name and its role icon.
 [[nodiscard]] Vec2 TokenSize(const View& view, Canvas& canvas, const raft::sim::Server& server);
 
-// Draws a token, truncating the name to fit and selecting it if `highlighted`. It is filled like
-// the server's disc, and has the icon of `DrawRoleIcon`.
-void DrawToken(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& rect,
-               bool highlighted);
-
 enum class TokenClick { kSelects, kOpensMenu };
 
 // Draws an interactive token. A click selects the server. A right click opens its context menu, and

@@ -199,7 +199,7 @@ void DrawTallyRow(Canvas& canvas, const Theme& theme, const QuorumTally& tally,
 }
 
 struct ShownMarks {
-    std::uint64_t restart_count = 0;  // Of the history: another value means another run.
+    std::uint64_t restart_count = 0;  // `History::restart_count`, which changes with the run.
     std::bitset<32> marks{};
 };
 
@@ -214,7 +214,7 @@ std::bitset<32>& ShownMarksOf(const View& view) {
 
 void NoteShown(const View& view, LegendMark mark) {
     // A picture without controls, such as the start page's, has no legend and may show another run.
-    if (view.shows_controls) ShownMarksOf(view).set(static_cast<std::size_t>(mark));
+    if (view.style.shows_controls) ShownMarksOf(view).set(static_cast<std::size_t>(mark));
 }
 
 bool WasShown(const View& view, LegendMark mark) {

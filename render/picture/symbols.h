@@ -92,7 +92,7 @@ struct MessagePlacement {
     float command_font_size = 0;  // In the entries that it carries; 0 omits their commands.
 };
 
-// Returns the size of the symbol without its trail. That of a heartbeat is less.
+// Returns the size of the symbol without its trail. A heartbeat fills only a part of it.
 [[nodiscard]] Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement);
 
 // Draws `symbol`, and returns its bounds without the trail.

@@ -8,8 +8,8 @@
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/lanes.h"
+#include "render/picture/picture.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -43,10 +43,9 @@ struct TermHistory {
 };
 
 void NoteTerm(TermHistory& term_history, std::size_t server, const StateBand& band) {
-    auto term = std::lower_bound(term_history.terms.begin(), term_history.terms.end(), band.term,
-                                 [](const TermRecord& element, raft::Term wanted_term) {
-                                     return element.first_band.term < wanted_term;
-                                 });
+    auto term =
+        std::ranges::lower_bound(term_history.terms, band.term, {},
+                                 [](const TermRecord& record) { return record.first_band.term; });
     if (term == term_history.terms.end() || term->first_band.term != band.term) {
         term = term_history.terms.insert(term, {.first_band = band});
     }
@@ -93,7 +92,7 @@ std::vector<const TermRecord*> HighestOf(const std::vector<TermRecord>& terms) {
 
 struct TermsViewState {
     bool shows_whole_run = false;  // Show all terms to scale.
-    // Else the last term shown; nullopt for the newest.
+    // The last term shown unless `shows_whole_run`; nullopt for the newest.
     std::optional<raft::Term> last_shown_term{};
     std::optional<raft::Term> hovered_term{};
 };
@@ -125,9 +124,13 @@ class TermStrip {
         const float height = Clamp(bounds_.height() * 0.26F, Px(44), Px(90));
         strip_ = {{bounds_.min.x + names_width_, top}, {bounds_.max.x, top + height}};
         if (terms_.empty()) return;
-        state_.shows_whole_run ? LayOutAll() : LayOutNewest();
-        if (first_shown_index_ == 0 || view.shows_controls) return;
-        // Figures and videos cannot scroll to earlier terms, so show all of them.
+        if (state_.shows_whole_run) {
+            LayOutAll();
+        } else {
+            LayOutNewest();
+        }
+        if (first_shown_index_ == 0 || view.style.shows_controls) return;
+        // Without controls, nobody can scroll to earlier terms, so show all of them.
         blocks_.clear();
         first_shown_index_ = 0;
         LayOutAll();
@@ -135,14 +138,14 @@ class TermStrip {
 
     void Draw() {
         if (blocks_.empty()) return;
-        if (view_.figure_panel == nullptr || view_.figure_panel->shows_legend) DrawHead();
+        if (view_.style.shows_key) DrawHead();
         HandlePointer();
         for (const Block& block : blocks_) {
             if (block.first >= first_shown_index_) DrawBlock(block);
         }
         if (first_shown_index_ > 0 && !state_.shows_whole_run) DrawEarlier();
         DrawRows();
-        if (blocks_.back().last + 1 < terms_.size() || view_.export_canvas != nullptr) return;
+        if (blocks_.back().last + 1 < terms_.size() || !view_.style.shows_now_line) return;
         canvas_.Line({strip_.max.x, strip_.min.y}, {strip_.max.x, bounds_.max.y},
                      {theme_.accent, theme_.normal_stroke});
     }
@@ -349,7 +352,7 @@ class TermStrip {
             view_.Say(state_.shows_whole_run
                           ? _("Show only the latest terms, wide enough to read")
                           : _("Show all terms, with widths proportional to their duration")));
-        if (view_.shows_controls) right -= width + theme_.spacing.tight;
+        if (view_.style.shows_controls) right -= width + theme_.spacing.tight;
         if (!state_.shows_whole_run && blocks_.back().last + 1 < terms_.size()) {
             if (IconButton(
                     view_, "###terms-later", Icon::kCaretRight,
@@ -434,10 +437,9 @@ class TermStrip {
     [[nodiscard]] std::vector<std::string> HintOf(const Block& block) const {
         std::vector<std::string> lines{NameOf(block)};
         if (block.merged()) {
-            const auto terms_with_leader =
-                std::count_if(terms_.begin() + static_cast<std::ptrdiff_t>(block.first),
-                              terms_.begin() + static_cast<std::ptrdiff_t>(block.last) + 1,
-                              [](const TermRecord* term) { return !term->leaders.empty(); });
+            const auto terms_with_leader = std::ranges::count_if(
+                std::span(terms_).subspan(block.first, block.last + 1 - block.first),
+                [](const TermRecord* term) { return !term->leaders.empty(); });
             lines.push_back(Say(_("{n} terms, {led} of them with a leader."),
                                 {{"n", std::to_string(block.last + 1 - block.first)},
                                  {"led", std::to_string(terms_with_leader)}}));
@@ -574,17 +576,15 @@ class TermStrip {
 
     void DrawRows() {
         const Rect rows{{bounds_.min.x, strip_.max.y + theme_.spacing.small}, bounds_.max};
-        const auto& servers = view_.cluster.servers();
-        const auto count = static_cast<float>(std::ranges::count_if(
-            servers, [&](const auto& server) { return !IsHidden(view_, server.id()); }));
+        const std::vector<Slot> slots = ShownSlots(view_);
+        const auto count = static_cast<float>(slots.size());
         const float pitch = Clamp(rows.height() / count, Px(15), Px(34));
         BeginPanel("###term-rows", rows, theme_.panel_fill, true);
         ImguiCanvas canvas = WindowCanvas(view_);
         const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
         ImGui::Dummy({1, std::max(pitch * count - 1, 1.0F)});
         const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
-        for (std::size_t slot = 0, row = 0; slot < servers.size(); ++slot) {
-            if (IsHidden(view_, NodeAt(slot))) continue;
+        for (std::size_t row = 0; const Slot slot : slots) {
             const float y = start.y + pitch * (static_cast<float>(row++) + 0.5F);
             DrawEllipsized(canvas, {start.x, y}, view_.translator.Server(NodeAt(slot)),
                            {theme_.text, theme_.font_size.tiny, FontKind::kSemiBold},
@@ -681,8 +681,8 @@ class TermStrip {
     std::vector<Block> blocks_{};
     std::size_t first_shown_index_ = 0;  // Index of the first term that fits.
     std::vector<Knot> knots_{};          // Ascending points of the piecewise linear time axis.
-    double micros_per_pixel_ = 0;        // Microseconds per pixel; 0 unless drawn to scale.
-    float term_zero_min_width_ = 0;      // Minimum widths: term 0 here, and the other phases below.
+    double micros_per_pixel_ = 0;        // 0 unless drawn to scale.
+    float term_zero_min_width_ = 0;
     float election_min_width_ = 0;
     float normal_min_width_ = 0;
     float no_leader_min_width_ = 0;

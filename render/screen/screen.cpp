@@ -275,7 +275,9 @@ void LayOut(const View& view, Vec2 size) {
 
 void DrawPanels(const View& view, const ScreenLayout& layout) {
     DrawTopBar(view, layout.top_bar);
-    if (IsShown(layout.logs)) RowOf(UpperSideView(view.ui)).draw(view, layout.logs);
+    View untabbed_view = view;
+    untabbed_view.style.shows_log_title = !view.ui.in_present_mode;
+    if (IsShown(layout.logs)) RowOf(UpperSideView(view.ui)).draw(untabbed_view, layout.logs);
     if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
     DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
     if (!view.ui.captures_frame) DrawPhenomenonNote(view, layout.main_view);
@@ -330,6 +332,7 @@ void DrawSlide(const View& view, Vec2 size) {
 
 View WithoutControlsIfBare(View view) {
     view.shows_controls = view.shows_controls && !IsInteractiveSlide(view.ui);
+    view.style = PictureStyleOf(view);
     return view;
 }
 
@@ -481,8 +484,9 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     const Vec2 size = FromImgui(ImGui::GetIO().DisplaySize);
     if (ui.slide && !ui.slide->is_interactive) {
         context.shows_controls = context.shows_tooltips = false;
+        context.style = PictureStyleOf(context);
         BeginScreen(theme, size);
-        DrawAnnotated(context, [&](const View& view) {
+        DrawAnnotated(context, PictureTheme(context), [&](const View& view) {
             if (view.OnSlide()) return DrawSlidePage(view, size);
             view.InLesson() && !ui.slide->main_view_only ? DrawLesson(view, size)
                                                          : DrawSlide(view, size);
@@ -494,6 +498,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
         ui.in_present_mode = false;
     LayOut(context, size);
+    context.style = PictureStyleOf(context);  // It depends on the panels that are shown.
     const ScreenLayout layout = ui.layout;
     BeginInput(ui);
     ChooseHtmlLayout(context);
@@ -506,7 +511,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     ui.hovered_target = {};
     // A page covers the panels. The web app also shows the start page before their code has loaded.
     if (!IsCoursePage(ui.page) && !page_covers_screen) {
-        DrawAnnotated(context, [&](const View& view) {
+        DrawAnnotated(context, PictureTheme(context), [&](const View& view) {
             if (view.OnSlide()) return DrawSlidePage(WithoutControlsIfBare(view), size);
             if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
             if (ui.slide) return DrawSlide(WithoutControlsIfBare(view), size);

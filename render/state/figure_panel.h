@@ -74,9 +74,10 @@ struct FigurePanel {
     std::span<const raft::sim::ScreenPart> omitted_parts{};
     bool shows_legend = true;  // Set for only one panel of a figure.
     LogColumns log_columns{};
-    bool is_slide = false;                     // It will be projected.
-    bool hides_focus = false;                  // Draw the cluster as if no event were in focus.
-    bool tally_shown_elsewhere = false;        // The figure also has the logs or the Members view.
+    bool is_slide = false;               // It will be projected.
+    bool names_groups_inside = false;    // Within the outline around their discs, if possible.
+    bool hides_focus = false;            // Draw the cluster as if no event were in focus.
+    bool tally_shown_elsewhere = false;  // The figure also has the logs or the Members view.
     const FigureSettings* settings = nullptr;  // Never null while a view draws.
     // The annotations that may be added to the panel, so that the view can leave space for them.
     std::vector<const raft::sim::Annotation*> annotations{};

@@ -25,7 +25,9 @@ inline constexpr float kLongLogsFraction = 0.66F;
 // Returns the height of the top bar in a window of this size.
 [[nodiscard]] float TopBarHeight(Vec2 window, float scale);
 
-// Returns whether a bar of this width is laid out for a phone.
+// A window of at least this width, in unscaled pixels, has room for large notes in a lesson.
+inline constexpr float kWideWindowWidth = 1000;
+// Returns whether a window or a part of it is as narrow as a phone in portrait orientation.
 [[nodiscard]] bool IsPhoneWidth(float width, float scale);
 
 // The input of `LayOutScreen`: which parts are shown, and their preferred sizes.

@@ -1,8 +1,9 @@
-// Implements the `View` helpers for lesson highlights, figure anchors, intents and dialogs.
+// Implements the helpers that all views share.
 #include "render/state/view.h"
 
 #include <algorithm>
 
+#include "raft/course/requested_action.h"
 #include "raft/sim/script/script.h"
 #include "render/picture/cluster_display.h"
 
@@ -10,14 +11,10 @@ namespace render::views {
 
 bool View::IsHighlighted(const Target& target) const {
     const Narration& narration = app_state.narration;
-    if (std::find(narration.selected_targets.begin(), narration.selected_targets.end(), target) !=
-        narration.selected_targets.end()) {
-        return true;
-    }
+    if (std::ranges::count(narration.selected_targets, target) > 0) return true;
     const raft::sim::ScreenTargets& focus = narration.highlighted_targets;
     if (target.kind == TargetKind::kServer) {
-        const auto& servers = focus.servers;
-        return std::find(servers.begin(), servers.end(), NodeAt(target.id)) != servers.end();
+        return std::ranges::count(focus.servers, NodeAt(target.id)) > 0;
     }
     if (target.kind == TargetKind::kEntry) {
         return std::any_of(focus.entries.begin(), focus.entries.end(), [&](const auto& entry) {
@@ -33,7 +30,7 @@ bool View::IsHighlighted(const Target& target) const {
 }
 
 static void AddAnchor(const View& view, raft::sim::ScreenTargets target, const Rect& box) {
-    FigurePanel& panel = view.figure_panel != nullptr ? *view.figure_panel : *view.annotation_panel;
+    FigurePanel& panel = *view.report;
     panel.anchors.push_back({std::move(target), box});
     if (view.figure_panel != nullptr) return;
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
@@ -42,18 +39,16 @@ static void AddAnchor(const View& view, raft::sim::ScreenTargets target, const R
 }
 
 void View::AnchorAt(const Rect& box, raft::NodeId server) const {
-    if (figure_panel != nullptr || annotation_panel != nullptr)
-        AddAnchor(*this, {.servers = {server}}, box);
+    if (report != nullptr) AddAnchor(*this, {.servers = {server}}, box);
 }
 
 void View::AnchorAt(const Rect& box, raft::NodeId server, raft::Index index) const {
-    if (figure_panel != nullptr || annotation_panel != nullptr)
-        AddAnchor(*this, {.entries = {{server, index}}}, box);
+    if (report != nullptr) AddAnchor(*this, {.entries = {{server, index}}}, box);
 }
 
 void View::AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,
                     raft::NodeId to) const {
-    if (figure_panel != nullptr || annotation_panel != nullptr)
+    if (report != nullptr)
         AddAnchor(*this, {.message_filter = raft::sim::MessageFilter{type, from, to}}, box);
 }
 
@@ -77,6 +72,61 @@ Vec2 BeginTitledDialog(const View& view, const char* id, std::string_view title,
     const Vec2 corner = DrawDialogTitle(view, title);
     if (DialogCloseButton(view) || !stays_open) view.ui.CloseTop();
     return corner;
+}
+
+void OpenWhyNot(const View& view, const raft::sim::Goal& goal) {
+    if (view.InLesson()) return;
+    view.ui.why_not_goal = goal;
+    view.ui.in_present_mode = false;
+}
+
+Vec2 WindowSize() {
+    return ImGui::GetCurrentContext() != nullptr ? FromImgui(ImGui::GetIO().DisplaySize) : Vec2{};
+}
+
+bool UsesLargeText(const View& view) {
+    return view.ui.user_ui_scale > 1 && view.shows_controls && !view.ui.slide &&
+           !view.ui.in_present_mode;
+}
+
+bool NeedsLargeTextLayout(const View& view) {
+    const Vec2 usual_size_min = Vec2{800, 560} * view.theme.scale;
+    return UsesLargeText(view) && view.InLesson() &&
+           (WindowSize().x < usual_size_min.x || WindowSize().y < usual_size_min.y);
+}
+
+float LessonMagnification(const View& view) {
+    if (!view.InLesson() || view.OnSlide() || !view.shows_controls) return 1;
+    const Vec2 window = WindowSize();
+    const float window_scale = std::min(window.x / 1280, window.y / 720);
+    return Clamp(window_scale * view.ui.user_ui_scale / view.ui.scale, 1.0F, 1.25F);
+}
+
+const Narration::RequestedAction* RequestedActionOf(const View& view) {
+    const auto& action = view.app_state.narration.requested_action;
+    const bool is_export =
+        view.figure_panel != nullptr || (view.ui.slide && !view.ui.slide->is_interactive);
+    return action && !is_export && !view.app_state.scrubber.is_rewound ? &*action : nullptr;
+}
+
+bool IsActionTarget(const View& view, const Target& target) {
+    const Narration::RequestedAction* const action = RequestedActionOf(view);
+    return action != nullptr && std::ranges::count(action->targets, target) > 0;
+}
+
+void MarkIfActionTarget(const View& view, const Target& target, const Rect& box) {
+    auto& marks = view.ViewState<ActionMarks>().marks;
+    if (IsActionTarget(view, target) &&
+        std::ranges::count(marks, target, &ActionMarks::Mark::target) == 0)
+        marks.push_back({target, box});
+}
+
+void DoLinkChanges(const View& view, const std::vector<raft::sim::Command>& commands) {
+    const Narration::RequestedAction* const action = RequestedActionOf(view);
+    if (action != nullptr && !commands.empty() &&
+        raft::course::ChangeSameLinks(commands, action->command, view.cluster))
+        return view.Do(action->command);
+    for (const raft::sim::Command& command : commands) view.Do(command);
 }
 
 }  // namespace render::views

@@ -15,6 +15,7 @@
 #include "render/state/app_state.h"
 #include "render/state/figure_panel.h"
 #include "render/state/intent.h"
+#include "render/state/picture_style.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/widgets.h"
 
@@ -32,28 +33,13 @@ struct View : UiContext {
     std::vector<Intent>& intents;
     // Set exactly when `export_canvas` is: while drawing a figure.
     FigurePanel* figure_panel = nullptr;
-    // Set exactly when `annotation_canvas` is; collects only the anchors.
-    FigurePanel* annotation_panel = nullptr;
+    // Where the picture reports what it has drawn or left out: the figure's panel, or one for the
+    // window's annotations. Null if there are neither.
+    FigurePanel* report = figure_panel;
+    // Follows from the members above. Whoever changes those in a copy must set it again.
+    PictureStyle style = PictureStyleOf(*this);
 
-    // Returns whether `part` is drawn. Lessons hide parts not yet introduced, figures can omit
-    // parts, and the cluster may not know a part. State machines, disks and sessions are drawn only
-    // if the script or the user asks for them.
-    [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const {
-        if (figure_panel != nullptr && std::ranges::count(figure_panel->omitted_parts, part) > 0)
-            return false;
-        using enum raft::sim::ScreenPart;
-        if ((part == kVotes || part == kDisks) && !cluster.Knows(Knowledge::kInternals))
-            return false;
-        if ((part == kTimers || part == kProgress) && !cluster.Knows(Knowledge::kTimersAndProgress))
-            return false;
-        const auto& parts = app_state.narration.visible_parts;
-        const bool is_requested = parts && std::ranges::count(*parts, part) > 0;
-        if (part == kValues) return is_requested || ui.show_state_machines;
-        if (part == kDisks) return is_requested || ui.show_disks;
-        if (part == kCommit && app_state.narration.asks_about_commit) return is_requested;
-        if (part == kSessions) return is_requested;
-        return is_requested || !parts || !InLesson();
-    }
+    [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const { return style.Shows(part); }
     // Returns whether a page with a slide title is being presented or exported. It is then drawn
     // like a page of a lesson.
     [[nodiscard]] bool OnSlide() const {
@@ -99,10 +85,9 @@ struct View : UiContext {
     }
     // Returns whether the narration highlights `target` or the student has picked it as an answer.
     [[nodiscard]] bool IsHighlighted(const Target& target) const;
-    // Returns whether the user has selected `target`, or picked it as an answer. A figure shows no
-    // selection.
+    // Returns whether the user has selected `target`, or picked it as an answer.
     [[nodiscard]] bool IsSelected(const Target& target) const {
-        return figure_panel == nullptr &&
+        return style.shows_selection &&
                (ui.selected_target == target ||
                 std::ranges::count(app_state.narration.selected_targets, target) > 0);
     }
@@ -111,6 +96,13 @@ struct View : UiContext {
     void AnchorAt(const Rect& box, raft::NodeId server, raft::Index index) const;
     void AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,
                   raft::NodeId to) const;
+    // Records a filled area that annotations may cover.
+    void ReportBackground(const Rect& box) const {
+        if (report != nullptr) report->background_rects.push_back(box);
+    }
+    void ReportOmittedLabels(std::size_t count) const {
+        if (report != nullptr) report->omitted_label_count += count;
+    }
     // Queues `intent` for the app, which handles it after the frame.
     void PostIntent(Intent intent) const;
     // Posts a command as an intent, as in `Do(sim::Crash{id})`.
@@ -136,5 +128,42 @@ struct View : UiContext {
 // outside close it. Returns the top left corner of the content. Call `EndDialog` afterwards.
 Vec2 BeginTitledDialog(const View& view, const char* id, std::string_view title, Vec2 at,
                        Vec2 pivot, Vec2 size);
+
+// Opens the "why not?" card for `goal`. Does nothing in a lesson, where it would give away the
+// answers.
+void OpenWhyNot(const View& view, const raft::sim::Goal& goal);
+
+// ---- Sizes ----
+
+// Returns the size of the window in pixels, or zero if only text is being composed, without ImGui.
+[[nodiscard]] Vec2 WindowSize();
+// Returns whether the user has zoomed in. Always false for videos and presentations, which nobody
+// can scroll.
+[[nodiscard]] bool UsesLargeText(const View& view);
+// Returns whether that zoom leaves too little room for the usual layout of a lesson.
+[[nodiscard]] bool NeedsLargeTextLayout(const View& view);
+// Returns the factor, 1 or more, by which a lesson enlarges its text in a large window. The picture
+// grows with the window, and the rest of the interface only half as fast.
+[[nodiscard]] float LessonMagnification(const View& view);
+
+// ---- The action that a page asks for ----
+
+// Where the targets of the page's requested action have been drawn in this frame.
+struct ActionMarks {
+    struct Mark {
+        Target target{};
+        Rect box{};
+    };
+    std::vector<Mark> marks{};
+};
+
+// Returns the action that the page asks for; null if there is none, in a figure or a video, and
+// while the scrubber shows an earlier state.
+[[nodiscard]] const Narration::RequestedAction* RequestedActionOf(const View& view);
+[[nodiscard]] bool IsActionTarget(const View& view, const Target& target);
+// Has `box` marked if `target` is one of that action's, unless another view has already drawn it.
+void MarkIfActionTarget(const View& view, const Target& target, const Rect& box);
+// Posts the commands of one drag, or else the page's action if they amount to it.
+void DoLinkChanges(const View& view, const std::vector<raft::sim::Command>& commands);
 
 }  // namespace render::views

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "render/picture/picture.h"
 #include "render/state/layout.h"
 #include "render/state/view.h"
 
@@ -35,23 +36,12 @@ void DrawSuggestion(const View& view, const Rect& rect);
 
 // ---- Views that can be shown in the dock or on the stage (the main view) ----
 
-void DrawRing(const View& view, const Rect& area);
-void DrawLogs(const View& view, const Rect& area);
-void DrawInternals(const View& view, const Rect& area);  // How one server processes an input.
-void DrawRoles(const View& view, const Rect& area);      // Figure 4 of the Raft paper.
-void DrawTerms(const View& view, const Rect& area);
-void DrawMembers(const View& view, const Rect& area);
-void DrawClients(const View& view, const Rect& area);
 void DrawEvents(const View& view, const Rect& area);
 void DrawServerPanel(const View& view, const Rect& area);
-void DrawDiagram(const View& view, const Rect& area);  // The sequence diagram.
 // Shows the rules that a server applied for `AppState::focused_event`, or for the selected event.
 void DrawRules(const View& view, const Rect& area);
 // Makes the Rules panel show the handler with this id, until the user steps or selects an event.
 void BrowseRuleHandler(const View& view, std::string_view id);
-
-// Draws the legend for the logs of a figure. REQUIRES: `view.figure_panel` is set.
-void DrawLogsLegend(const View& view, const Rect& area);
 
 using DrawView = void (*)(const View& view, const Rect& area);
 
@@ -108,10 +98,6 @@ inline constexpr ViewKind kMainTabs[] = {ViewById("events"), ViewById("rules"), 
     return kViewSpecs[static_cast<std::size_t>(view)];
 }
 
-// Draws the banner that names the injected bugs, on one line at the right end of `bounds`. Draws
-// nothing if there are none. The ring draws its own banner.
-void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds);
-
 // ---- The timeline ----
 
 // Draws the whole run in one row, into the current window: each term's leader, the user's actions
@@ -157,8 +143,6 @@ bool DrawSlideContent(const View& view, const Rect& area);
 // Draws that diagram, as large as fits `area`. REQUIRES: `IsSlideDiagram(view_id)`.
 void DrawSlideDiagram(const Theme& theme, Canvas& canvas, std::string_view view_id,
                       Language language, const Rect& area);
-// Says, in place of a view, that it would answer the open question.
-void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area);
 // The dialog that adds captions, notes and questions to the open run, and saves the result.
 void OpenAuthoringDialog(const View& view);
 void OpenAuthoringDialogToSave(const View& view);

@@ -51,6 +51,17 @@ constexpr Ban kBans[] = {
 };
 // clang-format on
 
+// The ways to ask where a picture is drawn. render/picture/ reads `PictureStyle` instead.
+bool AsksForMode(std::string_view path, const std::string& line) {
+    static const std::regex kModeTest(
+        "InLesson|OnSlide|HasLessonLayout|RunKind|StudentHasControl|AcceptsActions|HidesDetails|"
+        "figure_panel|is_slide|export_canvas [!=]=|annotation_canvas [!=]=|IsProjected|kProjector|"
+        "in_present_mode|IsInteractiveSlide|IsPhoneWidth|WindowSize\\(\\)\\.|DisplaySize\\.|"
+        "LargeText|"
+        "view_?\\.shows_controls|ui_?\\.(slide|layout|is_screenshot)");
+    return path.starts_with("render/picture/") && std::regex_search(line, kModeTest);
+}
+
 constexpr std::size_t kColumnsMax = 100;
 
 bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 to U+9FFF.
@@ -118,6 +129,7 @@ int CountErrors(const std::string& path) {
         if (!path.starts_with("tests/") && HasChinese(line.substr(0, line.find("//")))) {
             report(number, "Chinese belongs in assets/translations, where translators find it");
         }
+        if (AsksForMode(path, line)) report(number, "add a field to PictureStyle instead");
         if (IsSystemSpecific(path, line)) report(number, "only app/os/ includes system headers");
         if (const auto error = LayeringError(path, line); !error.empty())
             report(number, std::string(error));
@@ -179,6 +191,15 @@ TEST_CASE("lint: only the subcommands may include the leaf") {
     CHECK(allowed("app/cli/test_command.cpp", "app/lab_tester/"));
     CHECK_FALSE(allowed("app/cli/subcommands.h", "app/lab_tester/"));
     CHECK_FALSE(allowed("app/desktop/window.cpp", "app/lab_tester/"));
+}
+
+TEST_CASE("lint: the picture may not ask where it is drawn, but its hosts may") {
+    for (const char* line : {"if (view.InLesson()) return;", "view_.figure_panel != nullptr",
+                             "ui_.slide", "!view.shows_controls"}) {
+        CHECK_MESSAGE(AsksForMode("render/picture/ring.cpp", line), line);
+        CHECK_FALSE(AsksForMode("render/state/picture_style.cpp", line));
+    }
+    CHECK_FALSE(AsksForMode("render/picture/ring.cpp", "if (!view.style.shows_controls) return;"));
 }
 
 TEST_CASE("lint: every file that documents and comments mention exists") {

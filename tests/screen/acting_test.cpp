@@ -7,6 +7,7 @@
 
 #include "imgui_internal.h"
 #include "render/course/lesson.h"
+#include "render/picture/picture.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -72,7 +73,7 @@ struct Window {
     }
     static bool Sees(const std::string& text) { return FindFrameText(text).has_value(); }
     [[nodiscard]] Vec2 ServerCenter(std::size_t number) {
-        return ui.view_state.Of<views::LessonLayout>().server_centers.at(number - 1);
+        return ui.view_state.Of<views::PictureBoxes>().server_centers.at(number - 1);
     }
     [[nodiscard]] std::optional<render::KeyboardFocus::Stop> Find(const char* id) const {
         for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {

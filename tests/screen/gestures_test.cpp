@@ -11,7 +11,7 @@
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/sim/history/history_script.h"
-#include "render/picture/ring_layout.h"
+#include "render/picture/ring_stage.h"
 #include "render/state/views.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"

@@ -20,6 +20,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "render/course/lesson.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
@@ -385,10 +386,13 @@ TEST_CASE("lesson page: hints do not move the picture or its servers") {
             student.SkipTo(State::kTask);
             const auto& layout = student.ui.view_state.Of<views::LessonLayout>();
             const views::LessonLayout before = layout;
+            const auto& centers = student.ui.view_state.Of<views::PictureBoxes>().server_centers;
+            const std::vector<render::Vec2> centers_before = centers;
+            REQUIRE(!centers.empty());
             while (student.now().has_more_hints) student.Use("###tell-hint");
             CHECK(Student::Sees("Hint:"));
             CHECK(layout.illustration_area == before.illustration_area);
-            CHECK(layout.server_centers == before.server_centers);
+            CHECK(centers == centers_before);
         }
     }
 }

@@ -10,7 +10,8 @@
 #include "app/session/scenarios.h"
 #include "imgui_internal.h"
 #include "render/course/lesson.h"
-#include "render/picture/ring_layout.h"
+#include "render/picture/picture.h"
+#include "render/picture/ring_stage.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/gallery.h"
 #include "tests/translation_checks.h"
@@ -101,7 +102,7 @@ void CheckPage(Reader& reader, const std::string& name) {
     for (const std::string& word : ClippedWords(frame)) FAIL_CHECK(word);
     for (const std::string& pair : OverlappingWords(frame)) FAIL_CHECK(pair);
     CheckControls(reader.ui);
-    if (!reader.ui.view_state.Of<views::LessonLayout>().server_centers.empty())
+    if (!reader.ui.view_state.Of<views::PictureBoxes>().server_centers.empty())
         CHECK(views::LastRingLayout(reader.ui).node_radius >= 14);
 }
 

@@ -10,6 +10,7 @@
 #include "app/session/demo_cluster.h"
 #include "render/course/lesson.h"
 #include "render/picture/annotations.h"
+#include "render/picture/picture.h"
 #include "render/state/layout.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
@@ -371,7 +372,7 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
 TEST_CASE("learning: a server's menu is short, and stays above the task") {
     Student student("lesson-01-leader-election");
     student.ReadUpTo("Now crash the leader");
-    const auto places = student.ui.view_state.Of<views::LessonLayout>();
+    const auto places = student.ui.view_state.Of<views::PictureBoxes>();
     student.driver.Click(places.server_centers.at(3) + render::Vec2{0, 30});
     student.Wait(1);
     CHECK(Student::Sees("Force an election timeout"));

@@ -13,6 +13,7 @@
 #include "app/session/scenarios.h"
 #include "render/course/lesson.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -397,7 +398,7 @@ TEST_CASE("lecture: a click opens the menu of a server, a link, a message or a l
             return target;
         };
         const auto centers = [&] {
-            return talk.ui.view_state.Of<views::LessonLayout>().server_centers;
+            return talk.ui.view_state.Of<views::PictureBoxes>().server_centers;
         };
         talk.GoTo("2");
         const auto servers = talk.HitAreas(TargetKind::kServer);

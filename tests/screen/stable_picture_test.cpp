@@ -15,7 +15,8 @@
 #include "imgui.h"
 #include "raft/sim/cluster/print.h"
 #include "render/course/lesson.h"
-#include "render/picture/ring_layout.h"
+#include "render/picture/picture.h"
+#include "render/picture/ring_stage.h"
 #include "render/state/views.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
@@ -148,7 +149,7 @@ class Reader {
         if (const auto parts = narration.visible_parts.value_or(std::vector{ScreenPart::kRing});
             ui_.in_present_mode && narration.slide.view_id.empty() &&
             std::ranges::count(parts, ScreenPart::kRing) > 0)
-            now.ring.node_centers = ui_.view_state.Of<views::LessonLayout>().server_centers;
+            now.ring.node_centers = ui_.view_state.Of<views::PictureBoxes>().server_centers;
         const std::optional<Picture> before = std::exchange(last_picture_, now);
         if (!before) return;
         std::string mark;
@@ -220,7 +221,7 @@ std::vector<std::string> OmissionsOf(const raft::sim::Cluster& cluster) {
 }
 
 bool ShowsRing(views::UiState& ui) {
-    return !ui.view_state.Of<views::LessonLayout>().server_centers.empty();
+    return !ui.view_state.Of<views::PictureBoxes>().server_centers.empty();
 }
 
 // Returns what covers what in the frame that was last drawn.

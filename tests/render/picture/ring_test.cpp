@@ -14,6 +14,8 @@
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
+#include "render/picture/picture.h"
+#include "render/picture/ring_stage.h"
 #include "render/state/views.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
@@ -684,6 +686,7 @@ TEST_CASE("ring: without controls, servers cannot be dragged") {
         screen.Draw([&](const View& view) {
             View plain = view;
             plain.shows_controls = false;
+            plain.style = PictureStyleOf(plain);
             DrawRing(plain, area);
             server = LastRingLayout(screen.ui).node_centers[0];
         });

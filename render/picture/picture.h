@@ -1,0 +1,33 @@
+// The views that draw a cluster. Each fills `area` as `View::style` says.
+#pragma once
+
+#include <vector>
+
+#include "render/state/view.h"
+
+namespace render::views {
+
+void DrawRing(const View& view, const Rect& area);
+void DrawLogs(const View& view, const Rect& area);
+// The key to the marks in `PictureStyle::shared_log_columns`, which must be set.
+void DrawLogsLegend(const View& view, const Rect& area);
+void DrawInternals(const View& view, const Rect& area);  // How one server processes an input.
+void DrawRoles(const View& view, const Rect& area);      // Figure 4 of the Raft paper.
+void DrawTerms(const View& view, const Rect& area);
+void DrawMembers(const View& view, const Rect& area);
+void DrawClients(const View& view, const Rect& area);
+void DrawDiagram(const View& view, const Rect& area);  // The sequence diagram.
+
+// Draws the banner that names the injected bugs, on one line at the right end of `bounds`. Draws
+// nothing if there are none. The ring draws its own banner.
+void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds);
+
+// Where the ring was drawn in this frame, for the pointers and menus that go on top of it.
+struct PictureBoxes {
+    std::vector<Vec2> server_centers{};  // By slot; empty if no ring is shown.
+    std::vector<Rect> labels{};          // With the card of a message.
+    std::vector<Rect> messages{};        // Those between servers.
+    std::vector<Rect> notes{};           // The texts of the script's annotations.
+};
+
+}  // namespace render::views

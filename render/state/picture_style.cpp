@@ -1,0 +1,208 @@
+// Fills in the style of the picture, with one function for each place where it is drawn.
+// Several can apply, in the order of this file: a slide is also a lesson, and may be a figure.
+#include "render/state/picture_style.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "raft/sim/script/figure_commands.h"
+#include "render/state/view.h"
+#include "render/state/views.h"
+
+namespace render::views {
+
+namespace {
+
+using raft::sim::ScreenPart;
+
+// Lessons hide the parts that they have not introduced, and the cluster may not know a part. State
+// machines, disks and sessions are drawn only if the script or the user asks for them.
+bool HasPart(const View& view, ScreenPart part) {
+    using enum ScreenPart;
+    if (view.figure_panel != nullptr &&
+        std::ranges::count(view.figure_panel->omitted_parts, part) > 0)
+        return false;
+    if ((part == kVotes || part == kDisks) && !view.cluster.Knows(Knowledge::kInternals))
+        return false;
+    if ((part == kTimers || part == kProgress) &&
+        !view.cluster.Knows(Knowledge::kTimersAndProgress))
+        return false;
+    const auto& parts = view.app_state.narration.visible_parts;
+    const bool is_requested = parts && std::ranges::count(*parts, part) > 0;
+    if (part == kValues) return is_requested || view.ui.show_state_machines;
+    if (part == kDisks) return is_requested || view.ui.show_disks;
+    if (part == kCommit && view.app_state.narration.asks_about_commit) return is_requested;
+    if (part == kSessions) return is_requested;
+    return is_requested || !parts || !view.InLesson();
+}
+
+// A script's own groups take the place of the areas.
+bool HasGroup(std::span<const raft::sim::Annotation* const> annotations) {
+    return std::ranges::count(annotations, raft::sim::Annotation::Kind::kGroup,
+                              &raft::sim::Annotation::kind) > 0;
+}
+
+PictureStyle SandboxStyle(const View& view, bool is_phone) {
+    const UiState& ui = view.ui;
+    const FontSizes& fonts = view.theme.font_size;
+    const Narration& page = view.app_state.narration;
+    PictureStyle style{.settings = view.app_state.figure_settings};
+    for (unsigned part = 0; part <= static_cast<unsigned>(ScreenPart::kWaiting); ++part)
+        style.parts |= HasPart(view, static_cast<ScreenPart>(part)) ? 1U << part : 0U;
+    // A question may ask which servers form a majority.
+    style.shows_majorities = page.state != Narration::State::kQuestion && !page.is_open_question &&
+                             page.kind != RunKind::kExercise &&
+                             view.cluster.Knows(Knowledge::kInternals);
+    style.shows_areas = !HasGroup(view.app_state.annotations);
+    style.shows_focused_server = style.shows_all_checks = !view.HidesDetails();
+    // The logs and the Membership view count the same acknowledgements.
+    style.shows_acknowledgements = !Shows(ui, ViewById("logs")) && !Shows(ui, ViewById("members"));
+    style.keeps_clients_of_earlier_pages =
+        !HasLessonLayout(page.kind) || !page.prompt.empty() || page.IsAbout(ScreenPart::kClients);
+    style.log_background = view.theme.panel_fill;
+    style.shows_progress = ui.logs_show_progress;
+    style.prefers_large_discs = ui.theme == ThemeKind::kProjector;
+    // The projector theme's larger scale would only cost detail, since the area stays the same.
+    style.ring_scale = style.prefers_large_discs ? ui.scale : view.theme.scale;
+    style.ring_font_min = std::round(style.prefers_large_discs ? fonts.tiny : fonts.small);
+    style.ring_font_max = std::round(fonts.clock);
+    style.log_font_size = fonts.tiny;
+    style.has_small_annotations = is_phone;
+    if (is_phone) style.card_column_highlight = 0.16F;
+    style.glides = !ui.reduced_motion && !ui.is_screenshot;
+    return style;
+}
+
+// Also for any other picture without controls.
+void AdaptToVideo(PictureStyle& style) {
+    style.shows_controls = style.shows_modes = false;
+    style.shows_bug_banner = true;  // There is no top bar to name the bugs.
+    style.log_cell_scale = 1.12F;   // Spare columns are of no use.
+    style.can_drag = false;         // Nothing could undo a drag.
+}
+
+void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
+    using enum ScreenPart;
+    const Theme& theme = view.theme;
+    // The lesson has its own banner, and no caption that would explain other marks.
+    style.shows_bug_banner = style.shows_modes = false;
+    style.shows_focused_server = style.shows_disk_badge = false;
+    style.focuses_past_messages = style.shows_past_checks = false;
+    // On a page, a slow link is mere staging. In a side run, it explains what happens.
+    style.shows_link_notes = view.app_state.narration.in_side_run();
+    // After a violation, two sides may each have committed a different configuration.
+    style.fades_non_members = view.cluster.violations().empty();
+    // An exercise hides a server's state by leaving the server crashed and empty.
+    style.shows_term_of_blank_servers = false;
+    style.shows_acknowledgements = !style.Shows(kLogs);
+    style.shows_all_fields = style.shows_progress = style.abbreviates_disk_table = false;
+    // The text may refer to any of these.
+    style.keeps_votes_of_leader = style.lists_finished_requests = true;
+    style.shows_all_checks = style.shows_match_index_zero = true;
+    style.labels_share_card_area = style.shrinks_commands = true;
+    // Time stands still, so a message that passes something would hide it for a whole page.
+    style.spreads_messages = style.picks_servers_first = true;
+    style.log_background = theme.stage_fill;
+    style.stretches_entries = style.centers_log_rows = true;
+    style.reserves_side_letters = false;
+    style.log_cell_scale = 1;
+    style.log_font_size = std::round(theme.font_size.small * LessonMagnification(view));
+    style.ring_font_fraction = 0.04F;
+    style.allows_card_column = !NeedsLargeTextLayout(view);
+    // A note names the subject of the page, so it is as large as the page's text.
+    if (WindowSize().x >= kWideWindowWidth * theme.scale && !NeedsLargeTextLayout(view))
+        style.annotation_font_size = theme.font_size.title * 1.15F * LessonMagnification(view);
+    style.glides_on_resize = true;  // It is the page's text that resizes the picture.
+    style.shows_detail_links = style.reserves_second_link = false;
+    style.selects_on_click = style.can_move_servers = false;
+    style.can_drag = style.has_all_tab_stops = true;
+    style.accepts_actions = view.AcceptsActions();
+    style.can_pick_any_link = view.StudentHasControl();
+    style.places_state_cards_first = is_phone;
+    style.group_name_width = is_phone ? 8.5F : 0;
+    if (view.OnSlide()) return;
+    style.snapshot_columns_max = 8;
+    style.says_read_and_write = true;
+    style.lists_replaced_writes = false;
+    style.has_red_annotations = false;  // Red would be read as a failed check or a violation.
+    // A phone has no room for the state machines around the ring.
+    style.logs_show_state_machines = is_phone && style.Shows(kValues) && style.Shows(kLogs) &&
+                                     style.Shows(kRing) && !style.Shows(kSessions) &&
+                                     view.cluster.Knows(Knowledge::kInternals);
+}
+
+void AdaptToSlide(PictureStyle& style) {
+    // The audience knows neither this program nor its names for bugs, and perhaps no roles yet.
+    style.names_bugs = style.shows_violation_badge = style.always_names_roles = false;
+    style.shows_legend_link = style.spreads_messages = false;
+    if (style.Shows(ScreenPart::kValues)) style.snapshot_columns_max = 8;
+    // A slide states the rules, not the history of one run.
+    style.shows_role_history = false;
+    style.shows_initial_role = true;
+    style.role_height_max = 84;
+}
+
+// For Present mode and videos, which a class must be able to read from the back.
+void AdaptToProjector(PictureStyle& style, const View& view) {
+    const FontSizes& fonts = view.theme.font_size;
+    const Vec2 window = WindowSize();
+    style.log_font_size =
+        std::max(fonts.tiny, std::ceil(std::min(window.y, window.x * 0.75F) / 40));
+    style.has_large_terms = style.centers_log_rows = true;
+    style.shows_detail_links = false;
+    style.has_large_links = view.ui.in_present_mode;
+    if (view.InLesson()) return;
+    style.ring_font_min = style.ring_font_max =
+        std::max(fonts.body, std::ceil(std::min(window.x, window.y) * 0.028F));
+    style.keeps_ring_font = style.shows_bug_banner = true;
+    style.card_follows_message = style.allows_card_column = false;
+}
+
+void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
+    const float font_size = view.theme.font_size.tiny;
+    style.settings = panel.settings;
+    style.time_range = {panel.start_time, panel.end_time, panel.has_explicit_start};
+    style.shared_log_columns = &panel.log_columns;
+    style.shows_key = panel.shows_legend;
+    style.shows_areas = style.shows_areas && !HasGroup(panel.annotations);
+    style.shows_acknowledgements = !panel.tally_shown_elsewhere;
+    // A figure shows one instant, and has no caption for an earlier event.
+    style.shows_selection = style.shows_focused_server = style.shows_now_line = false;
+    style.shows_past_checks = style.animates_snapshots = false;
+    style.shows_all_checks = style.keeps_idle_clients = true;
+    // These change with each event, but an annotation may point at a lost message.
+    style.shows_log_tally = !panel.hides_focus;
+    style.shows_disk_writes = !panel.hides_focus || style.Shows(ScreenPart::kDisks);
+    style.shows_lost_messages = !panel.hides_focus || !panel.annotations.empty();
+    style.shows_focused_message = !view.OnSlide();  // A slide has no room for the card.
+    style.merges_messages_at_cuts = style.spreads_messages = false;
+    style.card_follows_message = style.allows_card_column = style.labels_share_card_area = false;
+    style.counts_omitted_labels = style.places_state_cards_first = false;
+    style.logs_show_state_machines = style.reserves_side_letters = false;
+    style.outlines_next_index = style.shows_initial_role = style.widens_name_column = true;
+    style.labels_arrows_with_commands = false;
+    style.adds_term_to_names = true;  // It may be printed without color.
+    style.shares_ring_layout = true;
+    style.ring_font_min = style.ring_font_max = panel.is_slide ? std::ceil(font_size) : font_size;
+    style.keeps_ring_font = panel.is_slide;
+    if (panel.is_slide) return;
+    // In print, the clients' cards say enough, and the text around the figure may refer to them.
+    style.shows_client_messages = style.key_has_unused_marks = false;
+    style.lists_finished_requests = style.lists_replaced_writes = true;
+    style.counts_unlisted_requests = true;
+}
+
+}  // namespace
+
+PictureStyle PictureStyleOf(const View& view) {
+    const bool is_phone = IsPhoneWidth(WindowSize().x, view.theme.scale);
+    PictureStyle style = SandboxStyle(view, is_phone);
+    if (!view.shows_controls) AdaptToVideo(style);
+    if (view.InLesson()) AdaptToLesson(style, view, is_phone);
+    if (view.OnSlide()) AdaptToSlide(style);
+    if (view.ui.in_present_mode || view.ui.slide) AdaptToProjector(style, view);
+    if (view.figure_panel != nullptr) AdaptToFigure(style, view, *view.figure_panel);
+    return style;
+}
+
+}  // namespace render::views

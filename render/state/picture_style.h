@@ -1,0 +1,144 @@
+// What the picture of a cluster shows, how large, and how it responds to the pointer.
+// The code in render/picture/ reads this value, and never asks where it is drawn.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "render/state/figure_panel.h"
+
+namespace render::views {
+
+struct View;
+
+struct TimeRange {
+    raft::sim::Micros start = 0;
+    raft::sim::Micros end = 0;
+    bool has_explicit_start = false;  // Otherwise a view may start later.
+};
+
+// The defaults are those of the sandbox. Sizes are in pixels. With `shared_log_columns` or
+// `time_range`, a view needs `View::report` to say what does not fit.
+struct PictureStyle {
+    // ---- Parts ----
+    std::uint32_t parts = 0;                   // One bit for each `ScreenPart`; see `Shows`.
+    const FigureSettings* settings = nullptr;  // The script's figure commands; null for none.
+    bool shows_majorities = true;              // Which servers form one, and which sets of voters.
+    bool shows_areas = true;                   // Behind the sides of a partition and those sets.
+    bool shows_selection = true;
+    bool shows_disk_writes = true;  // An entry is pale until it is durable.
+    bool shows_key = true;          // To the colors of the terms and of the clients' operations.
+    bool shows_bug_banner = false;
+    bool names_bugs = true;   // Otherwise the banner says only that a rule is broken.
+    bool shows_modes = true;  // Such as "Manual clock".
+
+    // ---- Servers ----
+    bool shows_focused_server = true;  // A halo behind the server of the event in focus.
+    bool shows_disk_badge = true;
+    bool shows_violation_badge = true;
+    bool fades_non_members = true;
+    bool always_names_roles = true;         // Even if there are only followers and no terms.
+    bool adds_term_to_names = false;        // Where a disc is too small for its text.
+    bool shows_acknowledgements = true;     // A tally beside the leader.
+    bool keeps_votes_of_leader = false;     // Even after it has committed its no-op.
+    bool abbreviates_disk_table = true;     // Otherwise it has fewer columns, with full names.
+    bool places_state_cards_first = false;  // They get their room before the other labels.
+    bool counts_omitted_labels = true;      // "2 labels omitted".
+    bool labels_share_card_area = false;    // Labels make way for a message's card, or replace it.
+
+    // ---- Links and messages ----
+    bool shows_link_notes = true;  // Latency, loss and bandwidth.
+    bool shows_lost_messages = true;
+    bool merges_messages_at_cuts = true;
+    bool spreads_messages = false;       // Moves overlapping symbols apart.
+    bool shows_focused_message = true;   // The message of the event in focus, with its card.
+    bool focuses_past_messages = true;   // Also one that was lost, or delivered a while ago.
+    bool shows_all_fields = true;        // Otherwise only those that the script has selected.
+    bool card_follows_message = true;    // Otherwise the card has a fixed place.
+    bool allows_card_column = true;      // In a low area, that place is beside the ring, not below.
+    float card_column_highlight = 0.3F;  // The margin of a highlight then, in sizes of its symbol.
+
+    // ---- Clients ----
+    bool shows_client_messages = true;      // Those in flight. Held and lost ones are always shown.
+    bool lists_finished_requests = false;   // Besides the latest one.
+    bool lists_replaced_writes = true;      // Among those, a write whose key was written again.
+    bool counts_unlisted_requests = false;  // "and 2 more".
+    bool keeps_idle_clients = false;        // Otherwise a card leaves soon after the reply.
+    bool keeps_clients_of_earlier_pages = true;
+    bool says_read_and_write = false;  // "write x=1" for "put x 1".
+
+    // ---- Logs ----
+    // If set, all entries are drawn in these columns, which drawing widens. Otherwise they scroll.
+    LogColumns* shared_log_columns = nullptr;
+    Color log_background{};
+    bool shows_log_title = false;
+    bool stretches_entries = false;  // A few columns fill the area, instead of a grid of slots.
+    bool centers_log_rows = false;
+    bool shrinks_commands = false;            // Before they are omitted. A tooltip then has them.
+    raft::Index snapshot_columns_max = 0;     // A longer snapshot has only one column.
+    bool logs_show_state_machines = false;    // After each log, and not beside each server.
+    bool reserves_side_letters = true;        // So that a partition moves no row.
+    bool shows_term_of_blank_servers = true;  // Crashed servers in term 0.
+    bool shows_progress = false;              // nextIndex and matchIndex, if `kProgress` is a part.
+    bool shows_match_index_zero = false;
+    bool outlines_next_index = false;
+    bool shows_log_tally = true;    // The acknowledgements after the leader's log.
+    bool shows_all_checks = true;   // Otherwise only a consistency check that deletes entries.
+    bool shows_past_checks = true;  // Also a check that was made a while ago.
+    bool animates_snapshots = true;
+    bool key_has_unused_marks = true;
+    float group_name_width = 0;  // The room after the logs for a group's name, in font sizes.
+
+    // ---- Views with a time axis, and the roles ----
+    std::optional<TimeRange> time_range{};  // Without it, the axis follows the clock.
+    bool shows_now_line = true;
+    bool widens_name_column = false;  // To fit the servers' names.
+    bool labels_arrows_with_commands = true;
+    bool shows_role_history = true;  // Counts the transitions, and marks the latest.
+    bool shows_initial_role = false;
+    float role_height_max = 170;  // Of the box of a role, in unscaled pixels.
+
+    // ---- Sizes ----
+    // The smallest font around the ring is this fraction of the area's shorter side, within limits.
+    float ring_font_fraction = 0.034F;
+    float ring_font_min = 0;
+    float ring_font_max = 0;
+    bool keeps_ring_font = false;  // Anything else is given up before that font shrinks.
+    float ring_scale = 1;
+    bool prefers_large_discs = false;
+    float log_font_size = 0;
+    bool has_large_terms = false;    // The digits in entries are about twice as high as that font.
+    float log_cell_scale = 1;        // How much a cell may exceed its legible size.
+    float annotation_font_size = 0;  // 0 for the theme's large font,
+    bool has_small_annotations = false;  // or for its small one.
+    bool has_red_annotations = true;
+
+    // ---- Motion ----
+    bool glides = true;               // From one layout to the next,
+    bool glides_on_resize = false;    // also if the area has changed.
+    bool shares_ring_layout = false;  // With the pictures drawn before, so that no server moves.
+
+    // ---- Controls and input ----
+    bool shows_controls = true;  // Buttons and links. Without them, nothing can be scrolled.
+    bool shows_legend_link = true;
+    bool shows_detail_links = true;  // "Why no leader?" and "Show nextIndex".
+    bool reserves_second_link = true;
+    bool has_large_links = false;
+    bool accepts_actions = true;   // Otherwise a click can only answer a question.
+    bool selects_on_click = true;  // Clients and the background then respond too.
+    bool can_drag = true;
+    bool can_move_servers = true;      // Otherwise they are dragged only to change sides.
+    bool can_pick_any_link = true;     // Even one that is not drawn.
+    bool picks_servers_first = false;  // Before a message that covers them.
+    bool has_all_tab_stops = false;    // For messages, links and entries, and not only servers.
+
+    [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const {
+        return (parts >> static_cast<unsigned>(part) & 1U) != 0;
+    }
+};
+
+// Returns the style for the place where `view` is drawn: the sandbox, a video, a lesson, a slide, a
+// projector or a figure. It does not read `view.style`.
+[[nodiscard]] PictureStyle PictureStyleOf(const View& view);
+
+}  // namespace render::views
