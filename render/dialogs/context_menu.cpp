@@ -397,7 +397,7 @@ ShownMenu MenuWith(const View& view, const sim::Command& command) {
             }
         }
     }
-    return {lesson_layout.illustration_area.center(),
+    return {view.ViewState<LessonLayout>().illustration_area.center(),
             {.title = view.Say(_("Type this command")), .rows = {{.label = sim::Print(command)}}}};
 }
 

@@ -377,7 +377,8 @@ TEST_CASE("learning: a server's menu is short, and stays above the task") {
     student.Wait(1);
     CHECK(Student::Sees("Force an election timeout"));
     CHECK_FALSE(Student::Sees("1.5 times"));
-    CHECK(Student::PlaceOf("timeout").y < places.illustration_area.max.y);
+    CHECK(Student::PlaceOf("timeout").y <
+          student.ui.view_state.Of<views::LessonLayout>().illustration_area.max.y);
     student.ReadUpTo("S3 has crashed");
     CHECK_FALSE(Student::Sees("Force an election timeout"));
 }
