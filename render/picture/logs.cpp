@@ -962,7 +962,7 @@ class LogsWindow {
                              : footer_height;
         const float title_height = theme_.font_size.body * 1.4F;
         const bool has_title =
-            style_.shows_log_title && spare_height >= footer_height + title_height;
+            area_ == style_.titled_log_area && spare_height >= footer_height + title_height;
         title_height_ = has_title ? title_height : 0;
         const float height = area_.height() - title_height_ - header_height - footer_height_;
         // Rows that nobody can scroll may be lower.

@@ -275,9 +275,7 @@ void LayOut(const View& view, Vec2 size) {
 
 void DrawPanels(const View& view, const ScreenLayout& layout) {
     DrawTopBar(view, layout.top_bar);
-    View untabbed_view = view;
-    untabbed_view.style.shows_log_title = !view.ui.in_present_mode;
-    if (IsShown(layout.logs)) RowOf(UpperSideView(view.ui)).draw(untabbed_view, layout.logs);
+    if (IsShown(layout.logs)) RowOf(UpperSideView(view.ui)).draw(view, layout.logs);
     if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
     DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
     if (!view.ui.captures_frame) DrawPhenomenonNote(view, layout.main_view);

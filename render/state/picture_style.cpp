@@ -60,6 +60,7 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     style.keeps_clients_of_earlier_pages =
         !HasLessonLayout(page.kind) || !page.prompt.empty() || page.IsAbout(ScreenPart::kClients);
     style.log_background = view.theme.panel_fill;
+    style.titled_log_area = ui.layout.logs;
     style.shows_progress = ui.logs_show_progress;
     style.prefers_large_discs = ui.theme == ThemeKind::kProjector;
     // The projector theme's larger scale would only cost detail, since the area stays the same.
@@ -103,6 +104,7 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     // Time stands still, so a message that passes something would hide it for a whole page.
     style.spreads_messages = style.picks_servers_first = true;
     style.log_background = theme.stage_fill;
+    style.titled_log_area = {};
     style.stretches_entries = style.centers_log_rows = true;
     style.reserves_side_letters = false;
     style.log_cell_scale = 1;
@@ -149,6 +151,7 @@ void AdaptToProjector(PictureStyle& style, const View& view) {
     style.log_font_size =
         std::max(fonts.tiny, std::ceil(std::min(window.y, window.x * 0.75F) / 40));
     style.has_large_terms = style.centers_log_rows = true;
+    style.titled_log_area = {};
     style.shows_detail_links = false;
     style.has_large_links = view.ui.in_present_mode;
     if (view.InLesson()) return;

@@ -71,7 +71,7 @@ struct PictureStyle {
     // If set, all entries are drawn in these columns, which drawing widens. Otherwise they scroll.
     LogColumns* shared_log_columns = nullptr;
     Color log_background{};
-    bool shows_log_title = false;
+    Rect titled_log_area{};          // Logs in this area get a title. Elsewhere, a tab names them.
     bool stretches_entries = false;  // A few columns fill the area, instead of a grid of slots.
     bool centers_log_rows = false;
     bool shrinks_commands = false;            // Before they are omitted. A tooltip then has them.
