@@ -27,6 +27,7 @@ void FuzzJob::RecordFailure(std::uint64_t seed, const raft::verify::FuzzResult& 
     constexpr std::size_t kReplaysMax = 400;
     fuzz_progress_.found_failure = true;
     fuzz_progress_.violated_property = result.failure->violated_property;
+    fuzz_progress_.liveness_statement = result.failure->liveness_statement;
     const auto shrunk =
         raft::verify::Shrink(result.script, *result.failure, {.replays_max = kReplaysMax});
     failure_script_ =

@@ -124,7 +124,8 @@ std::string_view WholeLines(std::string_view text) {
 
 raft::LocalizedText ValidPrefixText(std::size_t command_count, bool ends_early) {
     if (ends_early) {
-        return raft::FormatText(_("The {n} commands in the file are valid."),
+        return raft::FormatText(command_count == 1 ? _("The only command in the file is valid.")
+                                                   : _("The {n} commands in the file are valid."),
                                 {{"n", command_count}});
     }
     if (command_count == 1) {

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
@@ -77,9 +78,9 @@ SuggestedSteps RepairSteps(const sim::Cluster& cluster) {
                          HasWorkingLeader});
     }
     // If no single repair is enough, any restart is a beginning.
-    const auto crashed = std::ranges::find(cluster.servers(), false, &sim::Server::up);
-    if (crashed != cluster.servers().end()) {
-        const NodeId id = crashed->id();
+    for (const sim::Server& server : cluster.servers()) {
+        if (server.up()) continue;
+        const NodeId id = server.id();
         steps.push_back({SuggestionFor(_("Restart {server}"), id, sim::Restart{id}),
                          [id](const sim::Cluster& later) { return later.server(id).up(); }});
     }
@@ -220,9 +221,8 @@ bool IsUnderWay(const sim::Cluster& cluster) {
     // A server that can reach the leader is about to step down, or to have its log repaired.
     const auto is_repaired = [&](const sim::Server& server) {
         const Node& node = server.node();
-        return server.up() && !server.paused() && leader.configuration().IsMember(server.id()) &&
-               !cluster.network().IsCut(leader.id(), server.id()) &&
-               !cluster.network().IsCut(server.id(), leader.id()) &&
+        return leader.configuration().IsMember(server.id()) &&
+               sim::AreConnected(cluster.simulation(), leader.id(), server.id()) &&
                node.log().last() != leader.log().last();
     };
     return std::ranges::any_of(cluster.requests(), is_in_flight) ||
@@ -241,7 +241,13 @@ std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
     const bool has_leader = HasWorkingLeader(cluster);
     if (has_leader && IsUnderWay(cluster)) return std::nullopt;
     for (SuggestedStep& step : has_leader ? TourSteps(cluster, milestones) : RepairSteps(cluster)) {
-        if (Works(step, cluster)) return std::move(step.suggestion);
+        if (!Works(step, cluster)) continue;
+        // A server with a failing disk would stop again at its next write.
+        const auto* const restart = step.suggestion.command.As<sim::Restart>();
+        if (restart == nullptr || !cluster.server(restart->server).disk().fails_next_write())
+            return std::move(step.suggestion);
+        return SuggestionFor(_("Repair {server}'s disk"), restart->server,
+                             sim::SetDiskFault{restart->server, sim::DiskFault::kOk});
     }
     return std::nullopt;
 }

@@ -17,6 +17,11 @@ raftarium_library(raft_sim
     events/rule_trace.cpp
     events/translator.cpp
     events/why_not.cpp
+    events/why_not_client.cpp
+    events/why_not_commit.cpp
+    events/why_not_faults.cpp
+    events/why_not_leader.cpp
+    events/why_not_trace.cpp
     history/history_queries.cpp
     history/history_script.cpp
     history/playback.cpp
@@ -59,6 +64,7 @@ raftarium_library(raft_sim
     cluster/cluster_event.cpp
     cluster/command.cpp
     cluster/conditions.cpp
+    cluster/diagnosis.cpp
     cluster/linearizability.cpp
     cluster/linearization_search.cpp
     cluster/memory.cpp

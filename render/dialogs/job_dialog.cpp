@@ -43,7 +43,7 @@ std::string CoarseDurationText(const View& view, raft::sim::Micros duration) {
 MsgId ViolatedStatement(const FuzzProgress& fuzz_progress) {
     if (const auto property = fuzz_progress.violated_property)
         return PropertyStatementOf(*property).text;
-    return _("Once the faults stop, the cluster elects a leader and commits entries.");
+    return fuzz_progress.liveness_statement;
 }
 
 std::string FuzzTitle(const View& view, const FuzzProgress& fuzz_progress) {

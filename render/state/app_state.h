@@ -70,6 +70,7 @@ struct FuzzProgress {
     bool found_failure = false;
     // What the failure violates; nullopt for liveness.
     std::optional<raft::Property> violated_property{};
+    raft::MsgId liveness_statement{};      // See `verify::FuzzFailure`.
     raft::sim::Micros simulated_time = 0;  // Total virtual time of all runs.
     // The broken rules that the failure depends on.
     std::vector<raft::Bug> responsible_bugs{};

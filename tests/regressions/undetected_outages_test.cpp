@@ -21,9 +21,7 @@ TEST_CASE("outage: a leader that can send but not receive, without CheckQuorum")
         REQUIRE(cluster.stalls().size() == 1);
         const StallEvent& stall = cluster.stalls()[0];
         CHECK(stall.kind == Stall::kAlone);
-        // During the removal of S3, no other server can be elected without S1's vote.
-        const bool none = asked == std::string_view("remove S3");
-        CHECK(stall.cause == (none ? StallCause::kCutOff : StallCause::kUnheard));
+        CHECK(stall.cause == StallCause::kMinority);
         CHECK(stall.count == 1);
         CHECK(stall.majority_size == 2);
     }
@@ -39,7 +37,7 @@ TEST_CASE("outage: with pre-vote only, an old leader keeps a follower that the m
             "heal S3 S4", "put x 1 no-session", "run 15s", "expect S4 leader",
             "expect refused S3 S1 because lease", "expect violation \"Liveness\""});
         REQUIRE(cluster.stalls().size() == 1);
-        CHECK(cluster.stalls()[0].cause == StallCause::kUnheard);
+        CHECK(cluster.stalls()[0].cause == StallCause::kMinority);
         CHECK(cluster.stalls()[0].count == 2);
         CHECK(cluster.stalls()[0].majority_size == 3);
 

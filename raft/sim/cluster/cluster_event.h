@@ -210,10 +210,6 @@ struct CommandEvent {
     bool stages_timers = false;  // Holds or releases timers on all servers.
 };
 
-struct TimerFired {
-    Timer timer = Timer::kElection;
-};
-
 // A safety property was violated.
 struct ViolationEvent {
     Property property = Property::kElectionSafety;
@@ -233,27 +229,49 @@ enum class Stall : std::uint8_t {
     kLagging,      // A running follower that reaches a majority does not catch up.
 };
 
-// Why a stall happened. `count` and `majority_size` are fields of `StallEvent`.
+// Why something is stuck. `count` and `majority_size` are fields of `Diagnosis` and `StallEvent`.
 enum class StallCause : std::uint8_t {
-    kTooFewRunning,   // Only `count` voters are running; a majority is `majority_size`.
-    kCutOff,          // No server reaches a majority of the voters.
-    kSplitVotes,      // `count` consecutive elections had no winner.
-    kDeposed,         // Healthy, reachable leaders were deposed by timeouts `count` times.
-    kLeftEarly,       // Bug leave-at-once: `count` leaders stepped down on being removed.
-    kUncountedSelf,   // Bug check-quorum-without-self made the last leader step down.
+    // The faults that can cost a server its majority, in the order in which they are checked.
+    kTooFewRunning,  // Only `count` voters are running; a majority is `majority_size`.
+    kMinority,       // The server reaches only `count` voters, itself included.
+    kLogBehind,      // Voters reject the candidate's log (§5.4.1).
+    kLeaderDisk,     // The leader's disk is slow, and the leader waits for it before it sends.
+    kSlowDisks,      // See `HasSlowDisk`.
+    kHeld,           // Requests or replies are held.
+    kCongested,      // Messages wait on a link; see `Network::IsCongested`.
+    kSlowRoundTrip,  // Even the fastest round trip takes longer than the election timeout.
+    kLossyLink,      // See `kHighLossRate`.
+    kLogRepair,      // Followers must first catch up; see `MustCatchUp`.
+
+    kCutOff,          // No voter reaches a majority; the one with the latest log reaches `count`.
+    kShortTimeout,    // See `HasShortTimeout`.
+    kSplitVotes,      // `count` consecutive terms had several candidates and no winner.
+    kDeposed,         // The last leader to step down saw a higher term.
+    kLostQuorum,      // It failed CheckQuorum.
+    kLeftEarly,       // It was being removed (bug leave-at-once).
+    kUncountedSelf,   // It did not count itself (bug check-quorum-without-self).
     kNoOwnEntry,      // The leader has no entry of its own term to commit (§3.6.2).
-    kUnheard,         // A majority is running and connected, but the leader hears only `count`.
-    kSlowDisks,       // Only `count` reachable voters have a disk that is not slow (HasSlowDisk).
-    kOwnDisk,         // The disk of the event's server is slow.
-    kLeaderDisk,      // The leader's disk is slow, and the leader waits for it before it sends.
+    kOwnDisk,         // The event's server waits for its slow disk.
     kLeaderDiskFull,  // The leader's disk is full.
     kLeaderCut,       // The link between the event's server and the leader is cut.
-    kSnapshots,       // The event's server has needed `count` snapshots in a row.
-    kCongested,       // Messages wait on a link that is needed; see `Network::IsCongested`.
+    kSnapshots,       // The event's server has needed at least `count` snapshots in a row.
     kClientLink,      // A cut or a hold stops the client's requests or the replies to them.
     kClientLoss,      // The client's only request, or the reply to it, was lost.
     kNoRetry,         // The client asked one server, once, and still waits for that server.
-    kNotKnown,
+    kNotKnown,        // No check found a cause. It must come last.
+};
+
+// The result of a check in raft/sim/cluster/diagnosis.h.
+struct Diagnosis {
+    StallCause cause = StallCause::kNotKnown;
+    std::uint32_t count = 0;
+    std::uint32_t majority_size = 0;
+};
+
+struct TimerFired {
+    Timer timer = Timer::kElection;
+    // `WhyNoCommit`, if this is a heartbeat and the leader has committed nothing since its last.
+    Diagnosis why_no_commit{};
 };
 
 struct StallEvent {

@@ -26,7 +26,7 @@ struct LogItem {
 // One predicate about a cluster. `kind` determines which other fields are used.
 struct Fact {
     enum class Kind : std::uint8_t {
-        kLeader,        // "leader": some server that is up is a leader.
+        kLeader,        // "leader": some server that is up and not paused is a leader.
         kLeaderIs,      // "leader S1".
         kRole,          // "S1 follower|candidate|leader|learner|crashed|precandidate".
         kTerm,          // "term 4": some server has reached it.

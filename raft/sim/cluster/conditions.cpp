@@ -220,7 +220,7 @@ bool FactHolds(const Simulation& sim, const Fact& fact) {
     const auto holds = [&] {
         switch (fact.kind) {
             case Fact::Kind::kLeader:
-                return sim.servers.leader().has_value();
+                return sim.servers.RunningLeader() != nullptr;
             case Fact::Kind::kTerm:
                 return sim.servers.highest_term() >= fact.operand;
             case Fact::Kind::kCommit:
@@ -373,7 +373,9 @@ LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
         case Fact::Kind::kLeaderIs: {
             const auto leader_id = sim.servers.leader();
             if (!leader_id.has_value()) return _("there is no leader");
-            return FormatText(_("{leader} is the leader of term {term}"),
+            return FormatText(sim.servers[*leader_id].paused()
+                                  ? _("{leader}, the leader of term {term}, is paused")
+                                  : _("{leader} is the leader of term {term}"),
                               {{"leader", PrintServer(*leader_id)},
                                {"term", sim.servers[*leader_id].node().current_term()}});
         }
@@ -412,7 +414,9 @@ LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
             return fact.negated ? _("a client is waiting")
                                 : _("no client has been waiting that long");
         case Fact::Kind::kIdle:
-            return FormatText(_("{count} messages are in flight"), {{"count", sim.network.size()}});
+            return FormatText(sim.network.size() == 1 ? _("1 message is in flight")
+                                                      : _("{count} messages are in flight"),
+                              {{"count", sim.network.size()}});
         case Fact::Kind::kSent:
         case Fact::Kind::kDelivered:
             return fact.negated ? _("there was such a message") : _("there was no such message");

@@ -402,6 +402,7 @@ class Server {
         EventId crash_or_pause = 0;       // Its last crash or pause.
         EventId became_leader = 0;        // It last became leader.
         EventId commit_advanced = 0;      // Its commit index last advanced.
+        EventId heartbeat = 0;            // Its heartbeat timer last expired.
         EventId last_apply = 0;           // Its state machine last applied an entry or a snapshot.
         EventId proposal = 0;             // It last accepted or rejected a proposal.
     };

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/base/check.h"
+#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/servers.h"
 #include "raft/sim/cluster/simulation.h"
@@ -196,7 +197,13 @@ EventId Servers::EmitTimerFired(Simulation& sim, Server& server) {
     }
     const EventId cause = timer == Timer::kElection ? ElectionTimeoutCause(server)
                                                     : server.cause_events.became_leader;
-    return sim.Emit(server.id(), cause, TimerFired{timer});
+    if (timer != Timer::kHeartbeat) return sim.Emit(server.id(), cause, TimerFired{timer});
+    Server::Causes& latest = server.cause_events;
+    latest.heartbeat = sim.Emit(server.id(), cause, [&] {
+        const bool is_stuck = latest.commit_advanced < latest.heartbeat;
+        return TimerFired{timer, is_stuck ? WhyNoCommit(sim, server.id()) : Diagnosis{}};
+    });
+    return latest.heartbeat;
 }
 
 EventId Servers::ElectionTimeoutCause(const Server& server) const {

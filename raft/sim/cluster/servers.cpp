@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "raft/protocol/trace.h"
+#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
@@ -302,10 +303,10 @@ void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
     const auto is_vote = [](const DeferredMessage& deferred) {
         return TypeOf(deferred.message) == MessageType::kRequestVoteReply;
     };
-    const bool is_handing_over =
-        leader != nullptr
-            ? leader->transfer.has_value()
-            : std::ranges::any_of(server.deferred_messages(), is_vote) && !HasSlowDisk(sim, server);
+    const bool is_handing_over = leader != nullptr
+                                     ? leader->transfer.has_value()
+                                     : std::ranges::any_of(server.deferred_messages(), is_vote) &&
+                                           !HasSlowDisk(sim, server.id());
     if (!is_handing_over && server.queued() == 0)
         EndProcess(sim, server, {.graceful = true}, server.stop_event_);
 }

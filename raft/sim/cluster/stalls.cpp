@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/sim/cluster/simulation.h"
+#include "raft/sim/cluster/diagnosis.h"
 
 namespace raft::sim {
 
@@ -21,62 +21,21 @@ constexpr std::size_t kStallsMax = 100;
 // Allows for a few consecutive split votes or lost messages.
 constexpr Micros kTimeoutsToWait = 5;
 
-bool Runs(const Server& server) {
-    return server.up() && !server.paused();
-}
-
-// Whether both servers run and messages pass both ways.
-bool Connected(const Simulation& sim, NodeId a, NodeId b) {
-    const auto runs = [&](NodeId id) { return sim.servers.Has(id) && Runs(sim.servers[id]); };
-    return runs(a) && runs(b) && (a == b || (!sim.network.IsCut(a, b) && !sim.network.IsCut(b, a)));
-}
-
 // Whether this server is connected to the leader, or to a majority of the leader's voters.
 bool ReachesCluster(const Simulation& sim, NodeId id, const Server& leader) {
-    return Connected(sim, id, leader.id()) ||
-           TallyVotes(leader.node().configuration(), [&](NodeId voter) {
-               return Connected(sim, id, voter) ? VoteResponse::kYes : VoteResponse::kNo;
-           }) == Tally::kWon;
+    return AreConnected(sim, id, leader.id()) ||
+           MajoritySatisfies(sim, leader.id(),
+                             [&](NodeId voter) { return AreConnected(sim, id, voter); });
 }
 
-// How far the voters of one set are from a majority.
-struct QuorumReach {
-    std::uint32_t running_count = 0;
-    std::uint32_t reachable_count = 0;  // The most that any running voter reaches, itself included.
-    std::uint32_t majority = 0;
-};
-
-// ---- Time limits and causes ----
-
-// The latest configuration that any server knows: the one that an election has to win.
-const Configuration& LatestMembers(const Simulation& sim) {
-    const auto latest = std::max_element(sim.servers.begin(), sim.servers.end(),
-                                         [](const Server& a, const Server& b) {
-                                             return a.node().log().last() < b.node().log().last();
-                                         });
-    return latest->node().configuration();
-}
-
-// Whether the votes of the servers connected to `candidate` can elect it.
-bool CanWin(const Simulation& sim, const Server& candidate, const Configuration& configuration) {
-    if (!Runs(candidate) || !configuration.IsVoter(candidate.id())) return false;
-    const EntryId last_log = candidate.node().log().last();
-    return TallyVotes(configuration, [&](NodeId id) {
-               if (id == candidate.id()) return VoteResponse::kYes;
-               const bool would_vote = sim.servers.Has(id) && Runs(sim.servers[id]) &&
-                                       !sim.network.IsCut(id, candidate.id()) &&
-                                       !sim.network.IsCut(candidate.id(), id) &&
-                                       sim.servers[id].node().log().last() <= last_log;
-               return would_vote ? VoteResponse::kYes : VoteResponse::kNo;
-           }) == Tally::kWon;
-}
+// ---- Time limits ----
 
 // One message and one disk write, without the disks that are slow and the links that take longer
 // than `timeout`: otherwise one hung disk would hide every stall.
 Micros MessageAndWrite(const Simulation& sim, Micros timeout) {
     Micros fsync = 0;
     for (const Server& server : sim.servers) {
-        if (!HasSlowDisk(sim, server)) fsync = std::max(fsync, WriteTime(sim, server));
+        if (!HasSlowDisk(sim, server.id())) fsync = std::max(fsync, WriteTime(sim, server.id()));
     }
     Micros latency = sim.options.latency.high <= timeout ? sim.options.latency.high : 0;
     for (const LinkSettings& link : sim.network.link_settings()) {
@@ -88,10 +47,18 @@ Micros MessageAndWrite(const Simulation& sim, Micros timeout) {
 
 // How long the cluster may take to recover from a disturbance.
 Micros GracePeriod(const Simulation& sim) {
-    const Configuration& configuration = LatestMembers(sim);
+    // An election has to win the latest configuration that any server knows.
+    const Server& latest = *std::ranges::max_element(
+        sim.servers, {}, [](const Server& server) { return server.node().log().last(); });
     std::optional<Micros> timeout;  // The shortest among the servers that can win.
     for (const Server& server : sim.servers) {
-        if (!CanWin(sim, server, configuration)) continue;
+        const auto would_vote = [&](NodeId id) {
+            return AreConnected(sim, id, server.id()) &&
+                   sim.servers[id].node().log().last() <= server.node().log().last();
+        };
+        if (!latest.node().configuration().IsVoter(server.id()) ||
+            !MajoritySatisfies(sim, latest.id(), would_vote))
+            continue;
         const Micros server_timeout = server.ElectionTimeoutMax();
         timeout = std::min(timeout.value_or(server_timeout), server_timeout);
     }
@@ -113,145 +80,28 @@ Micros ProgressLimit(const Simulation& sim, const Server& leader) {
                     kTimeoutsToWait * std::max(longest_timer, MessageAndWrite(sim, timeout)));
 }
 
-// With `exclude_slow_disks`, a voter whose disk is slow counts as not running.
-QuorumReach ReachOfMajority(const Simulation& sim, bool exclude_slow_disks) {
-    const Configuration& configuration = LatestMembers(sim);
-    const auto reach_in = [&](const std::vector<NodeId>& voters) {
-        QuorumReach reach;
-        reach.majority = static_cast<std::uint32_t>(MajorityOf(voters.size()));
-        const auto runs = [&](NodeId id) {
-            return Connected(sim, id, id) &&
-                   !(exclude_slow_disks && HasSlowDisk(sim, sim.servers[id]));
-        };
-        for (const NodeId id : voters) {
-            if (!runs(id)) continue;
-            reach.running_count += 1;
-            const auto reachable_count = std::count_if(
-                voters.begin(), voters.end(),
-                [&](NodeId other) { return runs(other) && Connected(sim, id, other); });
-            reach.reachable_count =
-                std::max(reach.reachable_count, static_cast<std::uint32_t>(reachable_count));
-        }
-        return reach;
-    };
-    // The half of a joint configuration that is worse off decides.
-    QuorumReach reach = reach_in(configuration.voters);
-    if (configuration.joint()) {
-        const QuorumReach outgoing_reach = reach_in(configuration.outgoing_voters);
-        if (reach.reachable_count >= reach.majority &&
-            outgoing_reach.reachable_count < outgoing_reach.majority)
-            reach = outgoing_reach;
-    }
-    return reach;
-}
-
-// Whether a majority is connected, but not without servers whose disks are slow.
+// Whether a server could win an election, but not without a disk that is slow.
 bool NeedsSlowDisks(const Simulation& sim) {
-    const auto has_slow_disk = [&](const Server& server) { return HasSlowDisk(sim, server); };
-    if (std::none_of(sim.servers.begin(), sim.servers.end(), has_slow_disk)) return false;
-    const QuorumReach reach_with_all = ReachOfMajority(sim, false);
-    const QuorumReach reach_without_slow = ReachOfMajority(sim, true);
-    return reach_with_all.reachable_count >= reach_with_all.majority &&
-           reach_without_slow.reachable_count < reach_without_slow.majority;
+    const auto has_slow_disk = [&](const Server& server) { return HasSlowDisk(sim, server.id()); };
+    return std::ranges::any_of(sim.servers, has_slow_disk) &&
+           WhyNoLeader(sim).cause == StallCause::kSlowDisks;
 }
 
-StallEvent SlowDisks(const Simulation& sim, Stall kind) {
-    const QuorumReach reach_without_slow = ReachOfMajority(sim, true);
-    return {kind, StallCause::kSlowDisks, 0, reach_without_slow.reachable_count,
-            reach_without_slow.majority};
+// ---- Causes ----
+
+// Whether a server keeps raising its term too soon, and can pass that term on.
+bool HasDisruptiveTimeout(const Simulation& sim) {
+    return sim.options.node.prevote == PreVote::kOff &&
+           std::ranges::any_of(sim.servers, [&](const Server& server) {
+               return HasShortTimeout(sim, server.id()) && ReachesMajority(sim, server.id());
+           });
 }
 
-StallEvent WhyNoLeader(const Simulation& sim) {
-    if (NeedsSlowDisks(sim)) return SlowDisks(sim, Stall::kNoLeader);
-    StallEvent stall{Stall::kNoLeader};
-    const QuorumReach reach = ReachOfMajority(sim, false);
-    stall.majority_size = reach.majority;
-    if (reach.running_count < reach.majority) {
-        stall.cause = StallCause::kTooFewRunning;
-        stall.count = reach.running_count;
-    } else if (reach.reachable_count < reach.majority) {
-        stall.cause = StallCause::kCutOff;
-        stall.count = reach.reachable_count;
-    } else if (sim.stall_detector.failed_election_count() > 1) {
-        stall.cause = StallCause::kSplitVotes;
-        stall.count = sim.stall_detector.failed_election_count();
-    }
-    return stall;
-}
-
-StallEvent WhyAlone(const Simulation& sim, const Server& leader) {
-    StallEvent stall = WhyNoLeader(sim);
-    stall.kind = Stall::kAlone;
-    const bool none_can_lead = stall.cause == StallCause::kTooFewRunning ||
-                               stall.cause == StallCause::kCutOff ||
-                               stall.cause == StallCause::kSlowDisks;
-    if (none_can_lead) return stall;
-    stall.cause = StallCause::kUnheard;
-    const Node& node = leader.node();
-    const Micros heard_majority_at = node.HeardMajorityAt();
-    const Configuration& configuration = node.configuration();
-    for (const std::vector<NodeId>* const voters :
-         {&configuration.voters, &configuration.outgoing_voters}) {
-        const auto heard_count = std::count_if(voters->begin(), voters->end(), [&](NodeId id) {
-            const Progress* const progress = node.leading()->ProgressOf(id);
-            return id == leader.id() ||
-                   (progress != nullptr && progress->last_reply_at > heard_majority_at);
-        });
-        stall.count = static_cast<std::uint32_t>(heard_count);
-        stall.majority_size = static_cast<std::uint32_t>(MajorityOf(voters->size()));
-        if (stall.count < stall.majority_size) break;  // The half that it lacks.
-    }
-    return stall;
-}
-
-bool WaitsForOwnDisk(const Simulation& sim, const Server& leader) {
-    return sim.options.node.leader_disk_mode != LeaderDisk::kParallel &&
-           leader.disk().has_pending_writes() && HasSlowDisk(sim, leader);
-}
-
-StallEvent WhyNoProgress(const Simulation& sim, const Server& leader, Micros duration) {
-    StallEvent stall{Stall::kNoProgress};
-    const bool has_uncommitted = leader.node().commit_index() < leader.node().log().last_index();
-    if (has_uncommitted && NeedsSlowDisks(sim)) stall = SlowDisks(sim, Stall::kNoProgress);
-    if (WaitsForOwnDisk(sim, leader)) stall = {Stall::kNoProgress, StallCause::kLeaderDisk};
-    if (leader.disk().condition() == DiskFault::kFull &&
-        leader.node().options().bugs.Has(Bug::kContinueAfterFailedWrite))
-        stall = {Stall::kNoProgress, StallCause::kLeaderDiskFull};
-    stall.duration = duration;
-    return stall;
-}
-
-bool IsCongested(const Simulation& sim, NodeId a, NodeId b) {
-    return sim.network.IsCongested(a, b, sim.options) || sim.network.IsCongested(b, a, sim.options);
-}
-
-// Whether `server` is connected to a majority, but not without links that are congested.
-bool NeedsCongestedLinks(const Simulation& sim, const Server& server) {
-    const auto reaches_majority = [&](bool avoids_congestion) {
-        return TallyVotes(server.node().configuration(), [&](NodeId id) {
-                   return Connected(sim, server.id(), id) &&
-                                  !(avoids_congestion && IsCongested(sim, server.id(), id))
-                              ? VoteResponse::kYes
-                              : VoteResponse::kNo;
-               }) == Tally::kWon;
-    };
-    return sim.network.has_queues() && reaches_majority(false) && !reaches_majority(true);
-}
-
-// Whether that is so for a server with the most up-to-date log, which others cannot outvote.
-bool CongestionHindersElection(const Simulation& sim) {
-    EntryId last_log;
-    for (const Server& server : sim.servers)
-        last_log = std::max(last_log, server.node().log().last());
-    return std::ranges::any_of(sim.servers, [&](const Server& server) {
-        return server.node().log().last() == last_log && NeedsCongestedLinks(sim, server);
-    });
-}
-
-// One such link is enough to depose every leader, because the server at its end times out.
+// One such link is enough to depose every leader, because the voter at its end times out.
 bool HasCongestedLink(const Simulation& sim) {
-    for (const Server& from : sim.servers) {
-        for (const Server& to : sim.servers) {
+    for (const Server& to : sim.servers) {
+        if (!IsRunning(sim, to.id()) || !to.node().configuration().IsVoter(to.id())) continue;
+        for (const Server& from : sim.servers) {
             if (sim.network.IsCongested(from.id(), to.id(), sim.options)) return true;
         }
     }
@@ -275,17 +125,48 @@ StallCause ClientNetworkCause(const Simulation& sim, const Request& request, Nod
                : StallCause::kNotKnown;
 }
 
-}  // namespace
-
-Micros WriteTime(const Simulation& sim, const Server& server) {
-    const Disk& disk = server.disk();
-    return std::max(server.fsync_duration_override().value_or(sim.options.fsync_duration).high,
-                    disk.fsync_in_progress() ? disk.fsync_done_at() - disk.fsync_started_at() : 0);
+Diagnosis WhyNoReply(const Simulation& sim, const Request& request, NodeId leader) {
+    const StallCause network_cause = ClientNetworkCause(sim, request, leader);
+    if (network_cause != StallCause::kNotKnown) return {network_cause};
+    if (request.is_single_attempt && request.last_contacted_server != leader)
+        return {StallCause::kNoRetry};
+    return request.read_mode ? WhyUnheard(sim, leader) : WhyNoCommit(sim, leader);
 }
 
-bool HasSlowDisk(const Simulation& sim, const Server& server) {
-    return server.disk().condition() == DiskFault::kHung ||
-           WriteTime(sim, server) > sim.options.node.election_timeout_max;
+Diagnosis WhyLagging(const Simulation& sim, NodeId follower, NodeId leader,
+                     std::uint32_t snapshot_count) {
+    using enum StallCause;
+    const StallCause fault = FaultBetween(sim, leader, follower, Need::kHeartbeatReply);
+    if (fault == kMinority) return {kLeaderCut};
+    if (fault == kSlowDisks) return {kOwnDisk};
+    return snapshot_count > 2 ? Diagnosis{kSnapshots, snapshot_count} : Diagnosis{fault};
+}
+
+}  // namespace
+
+Diagnosis StallDetector::WhyElectionsFail(const Simulation& sim) const {
+    const Diagnosis fault = WhyNoLeader(sim);
+    if (fault.cause != StallCause::kNotKnown) return fault;
+    if (HasDisruptiveTimeout(sim)) return {StallCause::kShortTimeout};
+    return split_votes_ > 1 ? Diagnosis{StallCause::kSplitVotes, split_votes_} : Diagnosis{};
+}
+
+StallCause StallDetector::WhyLeadersChange(const Simulation& sim, Micros since) const {
+    if (last_step_down_at_ < since) return StallCause::kNotKnown;
+    switch (last_step_down_reason_) {
+        case RoleReason::kHigherTerm:
+            if (HasDisruptiveTimeout(sim)) return StallCause::kShortTimeout;
+            return HasCongestedLink(sim) ? StallCause::kCongested : StallCause::kDeposed;
+        case RoleReason::kNoQuorum:
+        case RoleReason::kQuorumTimeout:
+            return HasCongestedLink(sim) ? StallCause::kCongested : StallCause::kLostQuorum;
+        case RoleReason::kLeftEarly:
+            return StallCause::kLeftEarly;
+        case RoleReason::kUncountedSelf:
+            return StallCause::kUncountedSelf;
+        default:
+            return StallCause::kNotKnown;
+    }
 }
 
 // ---- Recording events ----
@@ -294,6 +175,7 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
                               EventId id) {
     if (change.from == Role::kLeader) {
         last_had_leader_at_ = sim.now;
+        last_step_down_at_ = sim.now;
         last_step_down_reason_ = change.reason;
     }
     if (held_back_leader_ == server.id()) held_back_leader_.reset();
@@ -306,10 +188,17 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
         if (change.to == Role::kPreCandidate || change.term > last_candidacy_term_) {
             failed_elections_ += 1;
         }
+        if (change.to == Role::kCandidate && change.term >= last_candidacy_term_) {
+            const bool is_rival = change.term == last_candidacy_term_;
+            if (!is_rival) split_votes_ = last_term_has_rivals_ ? split_votes_ + 1 : 0;
+            last_term_has_rivals_ = is_rival && change.term > last_won_term_;
+        }
         last_candidacy_term_ = std::max(last_candidacy_term_, change.term);
     }
     if (change.to != Role::kLeader) return;
     failed_elections_ = 0;
+    split_votes_ = 0;
+    last_term_has_rivals_ = false;
     if (reported_no_leader_ || reported_churn_) stalled_at_ = sim.now;
     reported_no_leader_ = false;
     // Late votes can elect a server in an old term, which does not end the newer leader's tenure.
@@ -329,20 +218,12 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
     const Micros first_elected_at = elected_at_[elected_count_ % kLeaderChurnCount];
     if (reported_churn_ || sim.now - first_elected_at > 2 * GracePeriod(sim)) return;
     reported_churn_ = true;
-    const bool was_removed = !server.node().configuration().IsVoter(server.id());
-    const StallCause cause = was_removed ? StallCause::kLeftEarly
-                             : last_step_down_reason_ == RoleReason::kUncountedSelf
-                                 ? StallCause::kUncountedSelf
-                             : HasCongestedLink(sim) ? StallCause::kCongested
-                                                     : StallCause::kDeposed;
-    ReportStall(sim,
-                {Stall::kLeaderChurn, cause, sim.now - first_elected_at,
-                 static_cast<std::uint32_t>(kLeaderChurnCount - 1)},
-                std::nullopt, id);
+    ReportStall(sim, Stall::kLeaderChurn, first_elected_at,
+                {WhyLeadersChange(sim, first_elected_at)}, std::nullopt, id);
 }
 
 void StallDetector::WatchFault(const Simulation& sim, const Server& server) {
-    if (!Runs(server) || server.node().role() != Role::kLeader) return;
+    if (!IsRunning(sim, server.id()) || server.node().role() != Role::kLeader) return;
     last_had_leader_at_ = sim.now;
     elected_count_ = 0;
 }
@@ -427,9 +308,7 @@ std::uint32_t StallDetector::SnapshotsInARow(NodeId follower) const {
 }
 
 void StallDetector::CheckNoLeader(Simulation& sim, Micros grace_period) {
-    const bool has_leader = std::any_of(
-        sim.servers.begin(), sim.servers.end(),
-        [](const Server& server) { return Runs(server) && server.node().role() == Role::kLeader; });
+    const bool has_leader = sim.servers.RunningLeader() != nullptr;
     if (has_leader) last_had_leader_at_ = sim.now;
     if (has_leader || reported_no_leader_) return;
     // Where slow disks have ended the last leadership, the stall began with their writes.
@@ -444,11 +323,7 @@ void StallDetector::CheckNoLeader(Simulation& sim, Micros grace_period) {
                       grace_period))
         return;
     reported_no_leader_ = true;
-    StallEvent stall = WhyNoLeader(sim);
-    if (stall.cause != StallCause::kSlowDisks && CongestionHindersElection(sim))
-        stall.cause = StallCause::kCongested;
-    stall.duration = sim.now - last_had_leader_at_;
-    ReportStall(sim, stall, std::nullopt, 0);
+    ReportStall(sim, Stall::kNoLeader, last_had_leader_at_, WhyElectionsFail(sim), std::nullopt, 0);
 }
 
 void StallDetector::CheckCommitHeldBack(Simulation& sim) {
@@ -457,14 +332,18 @@ void StallDetector::CheckCommitHeldBack(Simulation& sim) {
     const Index commit_index = leader.node().commit_index();
     if (commit_index >= held_back_index_) {
         held_back_leader_.reset();
-    } else if (!Runs(leader)) {
+    } else if (!IsRunning(sim, leader.id())) {
         held_back_since_ = sim.now;  // Time in which the leader is paused does not count.
     } else if (LastsTooLong(sim, held_back_since_, kMinStallDuration)) {
         reported_held_back_ = true;
-        ReportStall(sim,
-                    {Stall::kNoCommit, StallCause::kNoOwnEntry, sim.now - held_back_since_,
-                     static_cast<std::uint32_t>(held_back_index_ - commit_index)},
-                    leader.id(), leader.cause_events.became_leader);
+        // The leader may since have appended an entry, which is stuck for another reason.
+        const Diagnosis diagnosis =
+            leader.node().log().last().term == leader.node().current_term()
+                ? WhyNoCommit(sim, leader.id())
+                : Diagnosis{StallCause::kNoOwnEntry,
+                            static_cast<std::uint32_t>(held_back_index_ - commit_index)};
+        ReportStall(sim, Stall::kNoCommit, held_back_since_, diagnosis, leader.id(),
+                    leader.cause_events.became_leader);
     }
 }
 
@@ -473,7 +352,7 @@ void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
     Micros latest_heard_at = 0;
     bool has_pending_change = false;  // A membership change is uncommitted.
     for (const Server& server : sim.servers) {
-        if (!Runs(server) || server.node().leading() == nullptr) continue;
+        if (!IsRunning(sim, server.id()) || server.node().leading() == nullptr) continue;
         has_pending_change = has_pending_change || server.node().configuration_pending();
         const Micros heard_at = server.HeardMajorityAt(sim.now);
         if (leader != nullptr && heard_at <= latest_heard_at) continue;
@@ -490,11 +369,8 @@ void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
     const Micros since = std::max(latest_heard_at, requested_at);
     if (!LastsTooLong(sim, since, grace_period)) return;
     reported_isolated_at_ = sim.now;
-    StallEvent stall = WhyAlone(sim, *leader);
-    if (stall.cause == StallCause::kUnheard && NeedsCongestedLinks(sim, *leader))
-        stall.cause = StallCause::kCongested;
-    stall.duration = sim.now - since;
-    ReportStall(sim, stall, leader->id(), leader->cause_events.became_leader);
+    ReportStall(sim, Stall::kAlone, since, WhyUnheard(sim, leader->id()), leader->id(),
+                leader->cause_events.became_leader);
 }
 
 // Progress is sampled rather than tracked, so that replication pays nothing for it. A stall can
@@ -526,10 +402,8 @@ void StallDetector::CheckCommitProgress(Simulation& sim, const Server& leader, M
     if (stuck_commit_ != commit_position) stuck_since_ = sim.now;
     stuck_commit_ = commit_position;
     if (stalled_at_ >= stuck_since_ || !LastsTooLong(sim, stuck_since_, limit)) return;
-    StallEvent stall = WhyNoProgress(sim, leader, sim.now - stuck_since_);
-    if (stall.cause == StallCause::kNotKnown && NeedsCongestedLinks(sim, leader))
-        stall.cause = StallCause::kCongested;
-    ReportStall(sim, stall, leader.id(), leader.cause_events.became_leader);
+    ReportStall(sim, Stall::kNoProgress, stuck_since_, WhyNoCommit(sim, leader.id()), leader.id(),
+                leader.cause_events.became_leader);
 }
 
 void StallDetector::CheckClientProgress(Simulation& sim, const Server& leader, Micros limit) {
@@ -546,15 +420,8 @@ void StallDetector::CheckClientProgress(Simulation& sim, const Server& leader, M
                 since = std::max(since, client.last_finished_at);
         }
         if (stalled_at_ >= since || !LastsTooLong(sim, since, limit)) continue;
-        StallEvent stall = WhyNoProgress(sim, leader, sim.now - since);
-        if (stall.cause == StallCause::kNotKnown)
-            stall.cause = ClientNetworkCause(sim, request, leader.id());
-        if (stall.cause == StallCause::kNotKnown && NeedsCongestedLinks(sim, leader))
-            stall.cause = StallCause::kCongested;
-        if (stall.cause == StallCause::kNotKnown && request.is_single_attempt &&
-            request.last_contacted_server != leader.id())
-            stall.cause = StallCause::kNoRetry;
-        return ReportStall(sim, stall, leader.id(), request.cause);
+        return ReportStall(sim, Stall::kNoProgress, since, WhyNoReply(sim, request, leader.id()),
+                           leader.id(), request.cause);
     }
 }
 
@@ -600,22 +467,15 @@ void StallDetector::CheckFollowerProgress(Simulation& sim, const Server& leader,
     const Micros since = std::max({lag.last_progress_at, leader_since_, stalled_at_});
     if (!LastsTooLong(sim, since, limit)) return;
     lag.reported = true;
-    StallEvent stall{Stall::kLagging, StallCause::kNotKnown, sim.now - since};
-    if (!Connected(sim, follower.id(), leader.id())) {
-        stall.cause = StallCause::kLeaderCut;
-    } else if (follower.disk().has_pending_writes() && HasSlowDisk(sim, follower)) {
-        stall.cause = StallCause::kOwnDisk;
-    } else if (lag.snapshot_count > 2) {
-        stall.cause = StallCause::kSnapshots;
-        stall.count = lag.snapshot_count;
-    } else if (IsCongested(sim, leader.id(), follower.id())) {
-        stall.cause = StallCause::kCongested;
-    }
-    ReportStall(sim, stall, follower.id(), 0);
+    ReportStall(sim, Stall::kLagging, since,
+                WhyLagging(sim, follower.id(), leader.id(), lag.snapshot_count), follower.id(), 0);
 }
 
-void StallDetector::ReportStall(Simulation& sim, const StallEvent& stall,
-                                std::optional<NodeId> server, EventId cause) {
+void StallDetector::ReportStall(Simulation& sim, Stall kind, Micros since,
+                                const Diagnosis& diagnosis, std::optional<NodeId> server,
+                                EventId cause) {
+    const StallEvent stall{kind, diagnosis.cause, sim.now - since, diagnosis.count,
+                           diagnosis.majority_size};
     sim.Emit(server, cause, stall);
     if (stall.kind != Stall::kLagging) stalled_at_ = sim.now;
     if (++stall_count_ <= kStallsMax) stalls_.push_back(stall);

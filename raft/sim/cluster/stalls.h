@@ -30,13 +30,6 @@ constexpr Micros kMinStallDuration = 2 * kSecond;
 // This many leaders within two grace periods count as a stall (leader churn).
 constexpr std::size_t kLeaderChurnCount = 5;
 
-// The longest that a write to this server's disk takes, including the write in progress.
-[[nodiscard]] Micros WriteTime(const Simulation& sim, const Server& server);
-// Whether that exceeds the longest election timeout, or the disk is hung. Such a disk is a fault:
-// it can be the cause of a stall, and does not extend the time that the cluster is given to
-// recover.
-[[nodiscard]] bool HasSlowDisk(const Simulation& sim, const Server& server);
-
 class StallDetector {
   public:
     // The first 100 stalls reported.
@@ -106,8 +99,11 @@ class StallDetector {
     void CheckClientProgress(Simulation& sim, const Server& leader, Micros limit);
     void CheckFollowerProgress(Simulation& sim, const Server& leader, const Server& follower,
                                Micros limit);
-    void ReportStall(Simulation& sim, const StallEvent& stall, std::optional<NodeId> server,
-                     EventId cause);
+    [[nodiscard]] Diagnosis WhyElectionsFail(const Simulation& sim) const;
+    // Considers only a leader that has stepped down after `since`.
+    [[nodiscard]] StallCause WhyLeadersChange(const Simulation& sim, Micros since) const;
+    void ReportStall(Simulation& sim, Stall kind, Micros since, const Diagnosis& diagnosis,
+                     std::optional<NodeId> server, EventId cause);
 
     std::vector<StallEvent> stalls_{};
     std::uint64_t stall_count_ = 0;
@@ -120,6 +116,8 @@ class StallDetector {
     Micros last_had_leader_at_ = 0;
     Term last_candidacy_term_ = 0;
     std::uint32_t failed_elections_ = 0;
+    bool last_term_has_rivals_ = false;  // `last_candidacy_term_` has several candidates,
+    std::uint32_t split_votes_ = 0;      // and so had this many terms in a row before it.
     bool reported_no_leader_ = false;
 
     // Leader churn: a ring buffer of the latest election times. A leader fault or a requested
@@ -128,6 +126,7 @@ class StallDetector {
     std::uint32_t elected_count_ = 0;
     bool reported_churn_ = false;
     RoleReason last_step_down_reason_ = RoleReason::kHigherTerm;
+    Micros last_step_down_at_ = -1;
 
     // A leader without an entry of its own term: the index it cannot commit, and since when.
     std::optional<NodeId> held_back_leader_{};

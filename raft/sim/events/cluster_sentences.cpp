@@ -605,13 +605,21 @@ EventDescription DescribeBody(const EventFormatter& formatter, const ViolationEv
                           {"clash", conflicting_event}});
 }
 
+LocalizedText DescribeCause(const Diagnosis& diagnosis) {
+    MsgId text = SpecOf(diagnosis.cause).text;
+    if (diagnosis.cause == StallCause::kTooFewRunning && diagnosis.count <= 1) {
+        text = diagnosis.count == 0
+                   ? _("no voter was running")
+                   : _("only 1 of the voters was running, and a majority is {needed}");
+    }
+    return FormatText(text, {{"count", diagnosis.count}, {"needed", diagnosis.majority_size}});
+}
+
 EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent& event) {
-    const MsgId& cause = SpecOf(event.cause).text;
+    const LocalizedText cause = DescribeCause({event.cause, event.count, event.majority_size});
     return formatter.Say(
         SpecOf(event.kind).Description(),
-        {{"length", PrintDuration(event.duration)},
-         {"cause",
-          formatter.FormatText(cause, {{"count", event.count}, {"needed", event.majority_size}})}});
+        {{"length", PrintDuration(event.duration)}, {"cause", formatter.In(cause)}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& event) {

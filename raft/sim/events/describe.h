@@ -36,6 +36,9 @@ struct EventDescription {
 // Returns the `text` of `Describe` in every language.
 [[nodiscard]] LocalizedText DescribeInAllLanguages(const Event& event);
 
+// Returns a clause in the past tense, such as "no voter was running".
+[[nodiscard]] LocalizedText DescribeCause(const Diagnosis& diagnosis);
+
 // Summarizes a message's fields, other than its term, in up to four short lines.
 [[nodiscard]] std::vector<LocalizedText> ParaphraseMessage(const Message& message);
 

@@ -170,7 +170,7 @@ void MilestoneWriter::Add(const Event& event) {
     } else if (const auto* const node_event = std::get_if<NodeEvent>(&event.body)) {
         AddNodeEvent(event, *node_event);
     } else if (const auto* const fired = std::get_if<TimerFired>(&event.body)) {
-        if (fired->timer == Timer::kHeartbeat) AddHeartbeatRound(event);
+        if (fired->timer == Timer::kHeartbeat) AddHeartbeatRound(event, fired->why_no_commit);
     } else if (const auto* const request = std::get_if<RequestEvent>(&event.body)) {
         AddRequest(event, *request);
     } else if (const auto* const command = std::get_if<CommandEvent>(&event.body)) {
@@ -536,7 +536,8 @@ void MilestoneWriter::AddHeldBack(const Event& event, const CommitHeldBack& body
 }
 
 // An entry is stuck once its leader has had the time for two round trips, and has repeated itself.
-void MilestoneWriter::AddHeartbeatRound(const Event& event) {
+// That decides only when to say so; the cause is what the simulator found at this heartbeat.
+void MilestoneWriter::AddHeartbeatRound(const Event& event, const Diagnosis& why_no_commit) {
     constexpr int kStuckRounds = 3;
     std::vector<LocalizedText> names;
     for (NamedEntry& entry : entries_) {
@@ -550,8 +551,12 @@ void MilestoneWriter::AddHeartbeatRound(const Event& event) {
     }
     if (names.empty()) return;
     Write(event, MilestoneKind::kStuck, Tone::kBad,
-          FormatText(_("{server} could not commit {entries}: too few servers had replied."),
-                     {{"server", PrintServer(*event.server)}, {"entries", JoinWithAnd(names)}}));
+          FormatText(why_no_commit.cause == StallCause::kNotKnown
+                         ? _("{server} had not committed {entries} yet.")
+                         : _("{server} could not commit {entries}: {cause}."),
+                     {{"server", PrintServer(*event.server)},
+                      {"entries", JoinWithAnd(names)},
+                      {"cause", DescribeCause(why_no_commit)}}));
 }
 
 // ---- BranchMilestones ----

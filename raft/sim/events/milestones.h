@@ -88,7 +88,7 @@ class MilestoneWriter {
     void AddCut(const Event& event, NodeId from, NodeId to);
     void AddRequest(const Event& event, const RequestEvent& body);
     void AddMessage(const Event& event, const MessageEvent& body);
-    void AddHeartbeatRound(const Event& event);
+    void AddHeartbeatRound(const Event& event, const Diagnosis& why_no_commit);
     void AddRoleChange(const Event& event, const RoleChanged& body);
     void AddCandidacy(const Event& event, const RoleChanged& body);
     void AddVote(const Event& event, const VoteJudged& body);

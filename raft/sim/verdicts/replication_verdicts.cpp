@@ -39,7 +39,7 @@ constexpr VerdictSpec<AppendVerdict> kAppendVerdicts[] = {
      kConsistency},
     {AppendVerdict::kBelowCommit, "below-commit", kPlain, kNormal,
      {Rule::kConsistencyCheck, kPassed},
-     _("{server} acknowledged {leader}'s AppendEntries without changing its log: prevLogIndex "
+     _("{server} accepted {leader}'s AppendEntries without changing its log: prevLogIndex "
        "{index} was below its commitIndex."),
      {_("Committed entries always match the leader's, so the follower simply replies that its log "
         "matches up to commitIndex. This shortcut is not in Figure 2."), "§5.4", "§3.6"}},
@@ -346,7 +346,8 @@ constexpr VerdictSpec<SnapshotVerdict> kSnapshotVerdicts[] = {
      _("{server} installed {leader}'s snapshot up to {last}, replacing its entire log."),
      kInstalling},
     {SnapshotVerdict::kStored, "stored", kPlain, kDetail, {Rule::kAwaitChunks, kWaiting},
-     _("{server} stored {size} bytes of {leader}'s snapshot up to {last}, {stored} bytes so far."),
+     _("{server} received a {size}-byte chunk of {leader}'s snapshot up to {last}. Bytes so far: "
+       "{stored}."),
      kChunks},
     {SnapshotVerdict::kWrongOffset, "wrong-offset", kNotable, kNormal,
      {Rule::kWriteChunk, kRejected},

@@ -313,12 +313,16 @@ class Recovery {
         return found == cluster_.requests().end() ? nullptr : &*found;
     }
 
-    [[nodiscard]] FuzzFailure Failure(const char* name, const std::string& detail,
+    [[nodiscard]] FuzzFailure Failure(const char* name, const MsgId& statement,
+                                      const std::string& detail,
                                       std::vector<sim::Fact> evidence) const {
         const char* const situation =
             down_.empty() ? "all faults are healed, but " : "only a minority is down, but ";
-        return {FuzzFailure::Kind::kLiveness, name, situation + detail,
-                sim::Condition{std::move(evidence)}};
+        return {.kind = FuzzFailure::Kind::kLiveness,
+                .name = name,
+                .detail = situation + detail,
+                .demonstrating_condition = {std::move(evidence)},
+                .liveness_statement = statement};
     }
 
     // Whether a server whose removal is not committed yet can depose the leader. Without pre-vote
@@ -333,7 +337,7 @@ class Recovery {
     }
 
     [[nodiscard]] std::optional<FuzzFailure> Instability() const {
-        return Failure("Leaders Change",
+        return Failure("Leaders Change", _("Once the faults stop, the leader stops changing."),
                        "the leader has changed " + std::to_string(kLeadersMax) + " times",
                        {FactOf(sim::Fact::Kind::kTerm, {}, term_)});
     }
@@ -345,7 +349,8 @@ class Recovery {
         const std::string within_text = " within " + sim::PrintDuration(elapsed);
         if (leader_ == NodeId{}) {
             FuzzFailure failure =
-                Failure("No Leader", "no leader lasts" + within_text, {Not(FactOf(kLeader))});
+                Failure("No Leader", _("Once the faults stop, the cluster elects a leader."),
+                        "no leader lasts" + within_text, {Not(FactOf(kLeader))});
             failure.lacks_leader = true;
             return failure;
         }
@@ -354,6 +359,7 @@ class Recovery {
             PrintServer(leader_) + ", the leader of term " + std::to_string(term_) + ",";
         if (step_ == Step::kChange) {
             return Failure("Unfinished Change",
+                           _("Once the faults stop, the leader finishes its membership change."),
                            leader_text + " does not finish its membership change" + within_text,
                            {is_leader_fact});
         }
@@ -363,19 +369,22 @@ class Recovery {
             if (read.waiting())
                 evidence.push_back(FactOf(kWaiting, {}, static_cast<std::uint64_t>(elapsed)));
             return Failure(
-                "No Read",
+                "No Read", _("Once the faults stop, the cluster serves reads."),
                 PrintServer(read.last_contacted_server) + " does not serve a read" + within_text,
                 evidence);
         }
         const std::string index_text = " index " + std::to_string(goal_index_) + within_text;
         if (step_ != Step::kReplicate && leader().commit_index() < goal_index_) {
-            return Failure("No Commit", leader_text + " does not commit" + index_text,
+            return Failure("No Commit", _("Once the faults stop, the leader commits its entries."),
+                           leader_text + " does not commit" + index_text,
                            {is_leader_fact, Not(FactOf(kServerCommit, leader_, goal_index_))});
         }
         const NodeId lagging_server = step_ == Step::kReplicate ? LaggingMember() : leader_;
-        return Failure("Not Caught Up",
-                       PrintServer(lagging_server) + " does not apply" + index_text,
-                       {is_leader_fact, Not(FactOf(kServerApplied, lagging_server, goal_index_))});
+        return Failure(
+            "Not Caught Up",
+            _("Once the faults stop, every running member applies the committed entries."),
+            PrintServer(lagging_server) + " does not apply" + index_text,
+            {is_leader_fact, Not(FactOf(kServerApplied, lagging_server, goal_index_))});
     }
 
     sim::Cluster& cluster_;

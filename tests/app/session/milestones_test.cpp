@@ -44,22 +44,24 @@ constexpr const char* kTwoLeaders =
 }  // namespace
 
 TEST_CASE("milestones: a partition, two leaders and an overwritten entry, in plain words") {
-    CHECK(TextAfter(kTwoLeaders) ==
-          "S1 started an election for term 1.\n"
-          "S1 was elected leader of term 1 by S1, S3 and S4.\n"
-          "S1 committed the no-op entry, which S1, S3 and S5 had stored.\n"
-          "C1 proposed x=1 to S1.\n"
-          "S1 committed x=1, which S1, S3 and S5 had stored.\n"
-          "The network was partitioned: {S1 S2} {S3 S4 S5}.\n"
-          "C1 proposed x=2 to S1.\n"
-          "S3 started an election for term 2.\n"
-          "S3 was elected leader of term 2 by S3, S4 and S5. S1 had not stepped down.\n"
-          "S3 committed the no-op entry, which S3, S4 and S5 had stored.\n"
-          "S1 could not commit x=2: too few servers had replied.\n"
-          "The network was healed.\n"
-          "The leader overwrote x=2 in S2's log.\n"
-          "S1 learned of term 2 and stepped down.\n"
-          "The leader overwrote x=2 in S1's log.\n");
+    CHECK(
+        TextAfter(kTwoLeaders) ==
+        "S1 started an election for term 1.\n"
+        "S1 was elected leader of term 1 by S1, S3 and S4.\n"
+        "S1 committed the no-op entry, which S1, S3 and S5 had stored.\n"
+        "C1 proposed x=1 to S1.\n"
+        "S1 committed x=1, which S1, S3 and S5 had stored.\n"
+        "The network was partitioned: {S1 S2} {S3 S4 S5}.\n"
+        "C1 proposed x=2 to S1.\n"
+        "S3 started an election for term 2.\n"
+        "S3 was elected leader of term 2 by S3, S4 and S5. S1 had not stepped down.\n"
+        "S3 committed the no-op entry, which S3, S4 and S5 had stored.\n"
+        "S1 could not commit x=2: it was connected to only 2 of the voters, itself included, and a "
+        "majority is 3.\n"
+        "The network was healed.\n"
+        "The leader overwrote x=2 in S2's log.\n"
+        "S1 learned of term 2 and stepped down.\n"
+        "The leader overwrote x=2 in S1's log.\n");
 }
 
 TEST_CASE("milestones: a snapshot and a membership change") {
@@ -98,6 +100,21 @@ TEST_CASE("milestones: an entry is stuck only if it lacks a majority, whatever t
     CHECK(is_stuck("crash S2\ncrash S3\n"));
     CHECK_FALSE(is_stuck("crash S3\nset heartbeat 10ms\n"));
     CHECK_FALSE(is_stuck("crash S3\nset latency 50ms..60ms\n"));
+}
+
+TEST_CASE("milestones: a stuck entry gets the cause that was found, or none") {
+    const auto says = [](const std::string& script, const char* text) {
+        const std::string told = TextAfter(script);
+        CHECK_MESSAGE(told.find(text) != std::string::npos, told);
+    };
+    const std::string write = "put x 1 to S1 no-session\nrun 250ms\n";
+    says(kElected + ("crash S2\ncrash S3\n" + write), "x=1: only 1 of the voters was running");
+    says(kElected + ("hold AppendEntriesReply\n" + write), "x=1: necessary messages were being");
+    says(kElected + ("set persist manual\n" + write), "S1 had not committed x=1 yet.");
+    says(
+        "cluster 3 simple\nset backoff naive\ngiven S1 log [1 1 1 1 1 1 1 1 1 1 1 1]\n"
+        "given S2 log [1]\ngiven S3 log [1]\ntimeout S1\nrun 170ms\n",
+        "first needed log repair");
 }
 
 TEST_CASE("milestones: a commit is reported when it happens, and an overwrite in full") {
@@ -187,6 +204,15 @@ TEST_CASE("suggestions: nothing is offered that would not work") {
     CHECK(label_after("cluster 3" + written + "crash S1\ncut S2 S3\n") == "Heal the network");
     CHECK(label_after("cluster 3" + written + "cut S2 S3\n") == "Heal the network");
     CHECK(label_after("cluster 3" + written + "crash S1\ncrash S2\ncrash S3\n") == "Restart S1");
+    // A restart would last only until the next write.
+    const std::string full = "cluster 3" + written + "disk S2 full\n";
+    CHECK(label_after(full + "crash S3\nput x 2 to S1\nrun 1s\ndisk S3 full\n") ==
+          "Repair S2's disk");
+    CHECK(label_after(full + "put x 2 to S1\nrun 100ms\nsnapshot S1\nrun 100ms\n") ==
+          "Repair S2's disk");
+    // A server that cannot start does not hide the others.
+    CHECK(label_after("cluster 3" + written + "crash S1\ncrash S2\ncrash S3\ndisk S1 damaged\n") ==
+          "Restart S2");
 }
 
 }  // namespace app::milestones_test

@@ -85,6 +85,8 @@ TEST_CASE("your raft: every other answer fails the fuzzer, and can be corrected"
             session::Session session = AnswerRecord(choice.injected_bug);
             const views::FuzzProgress& fuzz_progress = RunOwnRulesFuzzer(session);
             CHECK(fuzz_progress.found_failure);
+            CHECK(fuzz_progress.violated_property.has_value() ==
+                  fuzz_progress.liveness_statement.empty());
             CHECK(fuzz_progress.responsible_bugs == std::vector{*choice.injected_bug});
 
             session.Apply(views::OpenFailingRun{});

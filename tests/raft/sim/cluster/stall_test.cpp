@@ -2,6 +2,7 @@
 // one is not reported.
 #include <doctest/doctest.h>
 
+#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/verdicts/verdicts.h"
@@ -151,6 +152,16 @@ TEST_CASE(
     CHECK(cluster.stalls().size() == 1);
 }
 
+TEST_CASE("stall: a leader that has since appended an entry is not said to have none") {
+    Cluster cluster = Three();
+    DoAll(cluster,
+          "set noop off; given S1 term 1 log [1:x=1]; given S2 term 1 log [1:x=1]; timeout S1; "
+          "run 200ms; crash S2; crash S3; put x 2 to S1 no-session; run 3s");
+
+    CHECK(cluster.stalls().at(0).kind == Stall::kNoCommit);
+    CHECK(cluster.stalls().at(0).cause == StallCause::kTooFewRunning);
+}
+
 TEST_CASE("stall: a leader without a majority is reported once, if a request waits") {
     Cluster cluster = Three();
     Do(cluster, {"run until leader", "run 100ms"});
@@ -200,9 +211,13 @@ TEST_CASE("stall: a leader needs both majorities while the members change") {
                  "hold AppendEntriesReply S2 -> S1", "hold AppendEntriesReply S3 -> S1",
                  "change {S4 S5 S6}", "run until log S6 [1 1]", "put x 1 no-session", "run 10s"});
     REQUIRE(cluster.stalls().size() == 1);
-    CHECK(cluster.stalls()[0].cause == StallCause::kUnheard);
-    CHECK(cluster.stalls()[0].count == 1);
-    CHECK(cluster.stalls()[0].majority_size == 2);
+    CHECK(cluster.stalls()[0].cause == StallCause::kHeld);
+
+    Do(cluster, {"release", "cut S2 -> S1", "cut S3 -> S1"});
+    const Diagnosis diagnosis = WhyUnheard(cluster.simulation(), NodeId{1});
+    CHECK(diagnosis.cause == StallCause::kMinority);
+    CHECK(diagnosis.count == 1);
+    CHECK(diagnosis.majority_size == 2);
 }
 
 TEST_CASE("stall: expected delays are not a stall") {
@@ -254,6 +269,12 @@ TEST_CASE("stall: a client or follower that makes no progress is reported once, 
         {"fsync S2 4s; fsync S3 4s; put x 1 no-session", "leader-alone slow-disks"},
         {"fsync S3 1000s; crash S1", "no-leader slow-disks"},
         {"hold ReadIndex; get x from S2", "no-progress no-retry"},
+        // Elections without a winner are not always split votes.
+        {"hold RequestVote; crash S1", "no-leader held"},
+        {"set loss 100%; crash S1", "no-leader lossy-link"},
+        {"set latency 400ms; crash S1", "no-leader slow-round-trip"},
+        {"set fsync 200ms; crash S1", "no-leader slow-round-trip"},
+        {"timer S3 10ms", "no-leader short-timeout"},
         // A hung disk or link elsewhere hides nothing.
         {"fsync S4 1000s; latency S3 S4 1000s; crash S1; crash S2", "no-leader too-few-running"},
         {"fsync S3 1000s; put x 1", "follower-lags own-disk"},
@@ -263,7 +284,7 @@ TEST_CASE("stall: a client or follower that makes no progress is reported once, 
         {"set snapshot-every 10; set chunk 4; crash S3; load 100/s; run 2s; restart S3",
          "follower-lags snapshots"},
         {"crash S3; put x 1; run 1s; snapshot S1; hold InstallSnapshot; restart S3",
-         "follower-lags not-known"},
+         "follower-lags held"},
         {"set inflight 1; set max-entries 1; latency S1 S3 60ms; load 30/s",
          "follower-lags not-known"},
     };

@@ -276,9 +276,10 @@ std::vector<Row> FaultRows() {
          "For 2s, the leader could neither commit entries from earlier terms nor serve "
          "linearizable reads: it had no entry from its current term.",
          "§8", "§6.4"},
-        {MakeSimEvent(S1, StallEvent{Stall::kAlone, StallCause::kUnheard, 2 * kSecond, 1, 2}),
+        {MakeSimEvent(S1, StallEvent{Stall::kAlone, StallCause::kMinority, 2 * kSecond, 1, 2}),
          "stall",
-         "For 2s, the leader could not complete any pending request: it heard from only 1 of the "
+         "For 2s, the leader could not complete any pending request: it was connected to only 1 of "
+         "the "
          "voters, itself included, and a majority is 2.",
          "§5.3", "§3.5"},
         {MakeSimEvent(S1, TimerFired{Timer::kQuorum}), "timeout",

@@ -183,6 +183,14 @@ inline Micros TimeOfWrite(Cluster copy, NodeId id) {
     return disk.fsync_in_progress() ? disk.fsync_done_at() - disk.fsync_started_at() : -1;
 }
 
+// Whether the server runs, and sets its election timer to at most `limit` of virtual time.
+inline bool TimesOutWithin(const Cluster& cluster, NodeId id, Micros limit) {
+    Node node = cluster.server(id).node();
+    node.Restart(cluster.server(id).disk().durable());
+    return Runs(cluster, id) &&
+           node.election_timeout() * kRatioOne <= limit * cluster.server(id).clock().rate();
+}
+
 inline constexpr ClaimKind kServerClaims[] = {
     {"{a} must be running.", MustRun},
     {"{a} is down (since {time}).",
@@ -264,6 +272,14 @@ inline constexpr ClaimKind kServerClaims[] = {
          const Micros passed = clock.At(c.cluster().now() + kSecond) - clock.At(c.cluster().now());
          return Runs(c.cluster(), c.a()) &&
                 std::abs(static_cast<double>(passed) - std::stod(c["rate"]) * 1e6) < 2;
+     }},
+    {"{a}'s own election timeout is at most {time}. Heartbeats are sent every {interval}, and a "
+     "message takes {way} to arrive.",
+     [](const Claim& c) {
+         return TimesOutWithin(c.cluster(), c.a(), c.Time("time") + kMillisecond) &&
+                c.Time("time") < c.options().node.election_timeout_min &&
+                c.IsTime("interval", c.options().node.heartbeat_interval) &&
+                c["way"] == PrintRange(c.options().latency);
      }},
     {"No setting or injected bug may block progress.", IsRule},
     {"The option {name} is set to manual.",

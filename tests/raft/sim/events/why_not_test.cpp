@@ -9,10 +9,8 @@
 #include <cstdlib>
 #include <map>
 
-#include "raft/sim/script/profiles.h"
-#include "raft/sim/script/time_commands.h"
 #include "raft/sim/script/why_not_command.h"
-#include "raft/verify/fuzz/fuzzer.h"
+#include "tests/raft/sim/events/random_runs.h"
 #include "tests/raft/sim/events/why_not_claims.h"
 #include "tests/seeds.h"
 
@@ -102,151 +100,6 @@ struct Examiner {
         return text;
     }
 };
-
-// Replaces each # in `line` with a random server number, and each $ with a new number.
-std::string FillIn(std::string_view line, const Run& run, Rng& random) {
-    std::string filled;
-    for (const char c : line) {
-        filled += c == '#'   ? std::to_string(random.In(1, std::ssize(run.cluster().servers())))
-                  : c == '$' ? std::to_string(run.script.size())
-                             : std::string(1, c);
-    }
-    return filled;
-}
-
-constexpr const char* kSettings[] = {"set prevote on",
-                                     "set prevote log-only",
-                                     "set checkquorum on",
-                                     "set prevote on; set checkquorum on",
-                                     "set checkquorum on; set lease 100ms",
-                                     "set checkquorum on; set trust own-timer",
-                                     "set noop off",
-                                     "set backoff naive",
-                                     "set membership single",
-                                     "set snapshot-every 4",
-                                     "set snapshot-every 3; set chunk 8",
-                                     "set inflight 1; set max-entries 1",
-                                     "set config-when-applied on",
-                                     "set forward on",
-                                     "set client-retry off",
-                                     "set leader-disk first",
-                                     "set leader-disk blocks",
-                                     "set vote both",
-                                     "set ignore-empty-votes on",
-                                     "set sessions 1",
-                                     "set reorder on",
-                                     "set heartbeat 145ms",
-                                     "set election-timeout 150ms..155ms"};
-
-constexpr const char* kCommonActions[] = {"crash S#",
-                                          "crash S#",
-                                          "restart S#",
-                                          "restart S#",
-                                          "isolate S#",
-                                          "heal",
-                                          "cut S# -> S#",
-                                          "cut S# S#",
-                                          "pause S#",
-                                          "resume S#",
-                                          "timeout S#",
-                                          "transfer S#",
-                                          "snapshot S#",
-                                          "put x $",
-                                          "put y $ as C2",
-                                          "put x $ to S# no-session",
-                                          "put z $ to S#; put z $0 to S# as C2",
-                                          "get x",
-                                          "get x from S# as C2",
-                                          "add S#",
-                                          "add S# learner",
-                                          "remove S#",
-                                          "remove S#",
-                                          "load 40/s for 300ms",
-                                          "clock S# 0.5",
-                                          "clock S# 2"};
-
-constexpr const char* kRareActions[] = {"fsync S# 1000s",
-                                        "fsync S# 400ms",
-                                        "fsync S# 1ms",
-                                        "disk S# hung",
-                                        "disk S# full",
-                                        "disk S# write-error",
-                                        "disk S# damaged; crash S#",
-                                        "crash S# at take",
-                                        "crash S# at send",
-                                        "crash S# at apply",
-                                        "crash S# torn",
-                                        "cut C1 S#",
-                                        "hold ClientReply",
-                                        "put x $ to S#; drop ClientRequest last",
-                                        "put x $ to S#; delay ClientRequest last 2s",
-                                        "set bandwidth 2MB/s; put x $ size 1MB",
-                                        "latency S# S# 200ms..400ms",
-                                        "latency S# S# 5ms",
-                                        "loss S# S# 50%",
-                                        "set loss 30%",
-                                        "hold AppendEntries S# ->",
-                                        "hold RequestVoteReply",
-                                        "hold -> S#",
-                                        "hold election timers",
-                                        "hold timers S#",
-                                        "release",
-                                        "stop S#",
-                                        "wipe S#; restart S#",
-                                        "demote S#",
-                                        "add S# now",
-                                        "change {S# S# S#}",
-                                        "get x mode local",
-                                        "get x mode lease",
-                                        "retry C1",
-                                        "set apply manual",
-                                        "set clock manual",
-                                        "set delivery manual",
-                                        "set persist manual",
-                                        "set requests manual",
-                                        "clock S# 10",
-                                        "break ignore-heartbeats on S#",
-                                        "break equal-timeouts",
-                                        "break refusal-restarts-timer on S#",
-                                        "break noop-as-heartbeat",
-                                        "break longer-log-wins on S#"};
-
-// Executes random commands, with pauses from a fraction of a round trip to several timeouts.
-void Disturb(Run& run, Rng& random, std::int64_t count) {
-    for (; count > 0; --count) {
-        const bool is_rare = random.OneIn(5);
-        run.Type(
-            FillIn(is_rare ? random.Pick(kRareActions) : random.Pick(kCommonActions), run, random));
-        const Micros timeout = run.cluster().options().node.election_timeout_max;
-        const Micros longest =
-            random.Pick(std::array{Micros{0}, 25 * kMillisecond, timeout, 4 * timeout});
-        run.Do(RunFor{random.In(0, longest)});
-    }
-}
-
-void MakeRandomRun(Run& run, Rng& random) {
-    run.Type("seed " + std::to_string(random.In(1, 1'000'000)) + "; cluster " +
-             std::to_string(random.In(1, 5)) + " spare " + std::to_string(random.In(0, 2)));
-    if (random.OneIn(2)) run.Type("like " + Profiles()[random.Below(Profiles().size())].name);
-    for (auto count = random.In(0, 3); count > 0; --count) run.Type(random.Pick(kSettings));
-    if (!random.OneIn(5)) run.Type("timeout S1; run 100ms; put x 0; run 100ms");
-    Disturb(run, random, random.In(1, 16));
-}
-
-// Replays a run of the fuzzer up to a random time of its fault phase.
-void MakeFuzzerRun(Run& run, Rng& random) {
-    const auto profile =
-        static_cast<std::uint8_t>(random.OneIn(3) ? random.Below(Profiles().size()) : 0);
-    const verify::FuzzScript script =
-        verify::RunFuzzer(random.Below(1'000'000'000), {.profile_index = profile}).script;
-    const Micros end = random.In(0, script.recovery_start.value_or(script.ends_at));
-    for (const verify::TimedCommand& one : script.commands) {
-        if (one.at > end) break;
-        if (one.at > run.cluster().now()) run.Do(RunFor{one.at - run.cluster().now()});
-        run.Do(one.command);
-    }
-    run.Do(RunFor{end - run.cluster().now()});
-}
 
 // A server of an exercise, whose log is a list of terms.
 struct TextbookServer {
@@ -435,6 +288,17 @@ TEST_CASE("why not: what cannot prevent the goal is not blamed") {
         {"cluster 3; set prevote on; partition {S1} {S2} {S3}; run 2s; heal",
          "leader",
          {"elections or pre-votes"}},
+    });
+}
+
+TEST_CASE("why not: a server's own short election timeout is named") {
+    const char* const kNamed = "S3's own election timeout is at most 10ms";
+    CheckExamples({
+        {"timer S3 10ms; run 3s", "stable", {kNamed}},
+        {"timer S3 10ms; run 3s", "S1 commit 999", {kNamed}},
+        {"timer S3 40ms; clock S3 4; run 3s", "stable", {kNamed}},
+        {"timer S3 100ms; run 1s", "stable", {}, {"own election timeout"}},
+        {"timer S3 10ms; crash S3; run 1s", "stable", {}, {"own election timeout"}},
     });
 }
 

@@ -77,6 +77,15 @@ TEST_CASE("leader: it is the running leader with the highest term") {
           "there is no running leader; wait for one, or use a name such as S1");
 }
 
+TEST_CASE("leader: the condition holds only if the keyword names a server") {
+    Cluster cluster;
+    DoAll(cluster, kElectS2);
+    DoAll(cluster, "pause S2");
+    CHECK(ErrorFrom(cluster, "expect leader").find("term 1, is paused") != std::string::npos);
+    DoAll(cluster, "run until leader; crash leader");
+    CHECK(cluster.server(NodeId{2}).paused());
+}
+
 TEST_CASE("leader: a command that is invalid for that server is refused") {
     Cluster cluster;
     DoAll(cluster, kElectS2);

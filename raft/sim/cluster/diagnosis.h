@@ -1,0 +1,84 @@
+// The checks that find out why a cluster is stuck, shared by stalls, milestones and `why not`.
+//
+// They read the true state of all servers and links, change nothing, and return data. Pass
+// `Cluster::simulation()`. A server named by a parameter must exist, unless stated otherwise.
+#pragma once
+
+#include <cstdint>
+
+#include "raft/sim/cluster/simulation.h"
+
+namespace raft::sim {
+
+// ---- Causes ----
+//
+// Each returns a fault that leaves too few voters for a majority. If it takes several together, the
+// result is the last in the order of `StallCause`. It is `kNotKnown` if a majority has no fault.
+
+// Why no running server can win a new election.
+[[nodiscard]] Diagnosis WhyNoLeader(const Simulation& sim);
+// Why a running leader cannot commit its next entry; `kNotKnown` if it has none.
+[[nodiscard]] Diagnosis WhyNoCommit(const Simulation& sim, NodeId leader);
+// Why a running leader gets no replies to its heartbeats from a majority.
+[[nodiscard]] Diagnosis WhyUnheard(const Simulation& sim, NodeId leader);
+
+// What a candidate or a leader needs from another server.
+enum class Need : std::uint8_t { kVote, kAcknowledgement, kHeartbeatReply, kReadIndex };
+// The first fault in the order of `StallCause` that keeps `from` from getting it, or `kNotKnown`.
+// `to` need not exist. REQUIRES: `from` is a leader unless it needs a vote.
+[[nodiscard]] StallCause FaultBetween(const Simulation& sim, NodeId from, NodeId to, Need need);
+
+// ---- Servers and links ----
+
+// Whether the server exists, and is neither down nor paused.
+[[nodiscard]] inline bool IsRunning(const Simulation& sim, NodeId id) {
+    return sim.servers.Has(id) && sim.servers[id].up() && !sim.servers[id].paused();
+}
+// Whether `to` is running, and the link to it is not cut.
+[[nodiscard]] inline bool Reaches(const Simulation& sim, NodeId from, NodeId to) {
+    return IsRunning(sim, to) && !sim.network.IsCut(from, to);
+}
+[[nodiscard]] inline bool AreConnected(const Simulation& sim, NodeId a, NodeId b) {
+    return Reaches(sim, a, b) && Reaches(sim, b, a);
+}
+// Whether the existing voters that pass `test` are a majority in the configuration of `server`.
+template <class Test>
+[[nodiscard]] bool MajoritySatisfies(const Simulation& sim, NodeId server, const Test& test) {
+    return TallyVotes(sim.servers[server].node().configuration(), [&](NodeId id) {
+               return sim.servers.Has(id) && test(id) ? VoteResponse::kYes : VoteResponse::kNo;
+           }) == Tally::kWon;
+}
+// Whether `id` is connected to a majority of its own configuration.
+[[nodiscard]] bool ReachesMajority(const Simulation& sim, NodeId id);
+
+// Whether a hold stops the requests that `from` sends for `need`, or the replies to them.
+[[nodiscard]] bool AreMessagesHeld(const Simulation& sim, NodeId from, NodeId to, Need need);
+// Retries make up for a loss rate below this one.
+constexpr PartsPerMillion kHighLossRate = kRatioOne / 4;
+
+// The longest that a write to this server's disk takes, including the write in progress.
+[[nodiscard]] Micros WriteTime(const Simulation& sim, NodeId id);
+// Whether that exceeds the longest election timeout, or the disk is hung.
+[[nodiscard]] bool HasSlowDisk(const Simulation& sim, NodeId id);
+// Whether a write to such a disk is under way. The server's replies wait for it.
+[[nodiscard]] bool WaitsForDisk(const Simulation& sim, NodeId id);
+
+// Whether its election timer runs, and even its longest timeout can elapse between two heartbeats
+// or within a round trip.
+[[nodiscard]] bool HasShortTimeout(const Simulation& sim, NodeId id);
+
+// ---- Logs ----
+
+// Whether the log of `candidate` is up-to-date enough for the vote of `voter` (§5.4.1).
+[[nodiscard]] bool LogSuffices(const Simulation& sim, NodeId voter, NodeId candidate);
+// The last index that `leader` knows to be on the disk of `id`, which may be itself.
+[[nodiscard]] Index AcknowledgedIndex(const Simulation& sim, NodeId leader, NodeId id);
+// Returns the last index at which the logs of `id` and `leader` agree. If that is compacted in
+// either log, returns some index before the later snapshot.
+[[nodiscard]] Index LastAgreement(const Simulation& sim, NodeId id, NodeId leader);
+// Whether `leader` is a leader that is sending `id` a snapshot.
+[[nodiscard]] bool IsSendingSnapshot(const Simulation& sim, NodeId leader, NodeId id);
+// Whether `leader` must first send `id` a snapshot, or find where their logs agree.
+[[nodiscard]] bool MustCatchUp(const Simulation& sim, NodeId id, NodeId leader);
+
+}  // namespace raft::sim

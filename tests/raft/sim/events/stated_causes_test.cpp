@@ -1,0 +1,484 @@
+// Tests that every cause that a stall or a milestone states is true, in random runs.
+//
+// As for `why not`, a cause is read from its English sentence, and checked by experiments on copies
+// of the cluster that share no code with raft/sim/cluster/diagnosis.h.
+#include <doctest/doctest.h>
+
+#include <cstdlib>
+
+#include "raft/sim/events/milestones.h"
+#include "tests/raft/sim/events/random_runs.h"
+#include "tests/raft/sim/events/why_not_claims.h"
+#include "tests/seeds.h"
+
+namespace raft::sim::stated_causes_test {
+
+namespace {
+
+using namespace why_not_test;  // NOLINT(google-build-using-namespace)
+
+enum class Fault : std::uint8_t {
+    kStopped,
+    kCut,
+    kLog,
+    kDisk,
+    kHeld,
+    kCongested,
+    kSlow,
+    kLossy,
+    kRepair
+};
+
+bool HasSlowWrites(const Cluster& cluster, NodeId id) {
+    const Disk& disk = cluster.server(id).disk();
+    const Micros timeout = cluster.options().node.election_timeout_max;
+    return disk.condition() == DiskFault::kHung || TimeOfWrite(cluster, id) > timeout ||
+           (disk.fsync_in_progress() && disk.fsync_done_at() - disk.fsync_started_at() > timeout);
+}
+
+bool HoldsAny(const Cluster& cluster, NodeId from, NodeId to,
+              std::initializer_list<MessageBody> bodies) {
+    Network network = cluster.network();
+    return std::ranges::any_of(bodies, [&](const MessageBody& body) {
+        return network.at(network.Send({from, to, 0, body}, cluster.now(), cluster.options())).held;
+    });
+}
+
+bool HasLateMessage(const Cluster& cluster, NodeId from, NodeId to) {
+    return std::ranges::any_of(cluster.network().InFlight(), [&](const InFlightMessage* one) {
+        return one->message.from == from && one->message.to == to &&
+               (one->is_delayed || one->bandwidth != 0) &&
+               one->due_at - one->sent_at >= cluster.options().node.election_timeout_min;
+    });
+}
+
+// Whether `leader` has to back up, overwrite or send a snapshot before `id` has its log.
+bool NeedsRepair(const Cluster& cluster, NodeId leader, NodeId id) {
+    const Node& node = cluster.server(leader).node();
+    const Progress& progress = *node.leading()->ProgressOf(id);
+    const Log& log = cluster.server(id).node().log();
+    const auto previous_term = node.log().TermAt(progress.next_index - 1);
+    return progress.snapshot_sender || !previous_term || !node.log().Matches(log.last()) ||
+           !log.Matches({*previous_term, progress.next_index - 1});
+}
+
+// One stated cause, with the cluster as it was then.
+struct Statement {
+    const Cluster& cluster;
+    std::span<const Event> past;  // The events before it.
+    std::optional<Stall> stall;   // nullopt for a milestone.
+    NodeId server;                // Of its event.
+    std::map<std::string, std::string> values{};
+
+    [[nodiscard]] const Node& NodeOf(NodeId id) const { return cluster.server(id).node(); }
+    [[nodiscard]] bool is_election() const { return stall == Stall::kNoLeader; }
+
+    // The servers that are said to lack something: the leader, or everyone who may be elected.
+    [[nodiscard]] Ids Subjects() const {
+        if (!is_election() && stall != Stall::kLagging) return {server};
+        return Where(cluster, [&](NodeId id) {
+            return Runs(cluster, id) &&
+                   (is_election()
+                        ? NodeOf(id).election_timer_runs()
+                        : NodeOf(id).leading() && NodeOf(id).leading()->ProgressOf(server));
+        });
+    }
+
+    [[nodiscard]] bool HasLinkFault(Fault fault, NodeId from, NodeId to) const {
+        if (fault == Fault::kCongested)
+            return HasLateMessage(cluster, from, to) || HasLateMessage(cluster, to, from);
+        if (fault == Fault::kHeld && is_election()) {
+            return HoldsAny(cluster, from, to, {RequestVote{}, RequestVote{.is_pre_vote = true}}) ||
+                   HoldsAny(cluster, to, from,
+                            {RequestVoteReply{}, RequestVoteReply{.is_pre_vote = true}});
+        }
+        if (fault == Fault::kHeld) {
+            return HoldsAny(cluster, from, to, {AppendEntries{}, InstallSnapshot{}}) ||
+                   HoldsAny(cluster, to, from, {AppendEntriesReply{}, InstallSnapshotReply{}});
+        }
+        Micros round_trip = 0;
+        bool is_lossy = false;
+        for (const auto& link :
+             {SampleLink(cluster, from, to, 200), SampleLink(cluster, to, from, 200)}) {
+            round_trip += link[0].due_at - link[0].sent_at;
+            is_lossy |= std::ranges::count_if(link, &InFlightMessage::will_be_lost) > 25;
+        }
+        if (fault == Fault::kLossy) return is_lossy;
+        if (is_election()) round_trip += TimeOfWrite(cluster, from) + TimeOfWrite(cluster, to);
+        return is_election() ? TimesOutWithin(cluster, from, round_trip)
+                             : round_trip > cluster.options().node.election_timeout_max;
+    }
+
+    [[nodiscard]] bool Has(Fault fault, NodeId from, NodeId to) const {
+        if (fault == Fault::kStopped) return !Runs(cluster, to);
+        if (fault == Fault::kCut)
+            return !LinkDelivers(cluster, from, to) || !LinkDelivers(cluster, to, from);
+        if (fault == Fault::kDisk) {
+            const bool waits_for_own =
+                is_election() || cluster.options().node.leader_disk_mode != LeaderDisk::kParallel;
+            return HasSlowWrites(cluster, to) || (waits_for_own && HasSlowWrites(cluster, from));
+        }
+        if (from == to) return false;
+        if (fault == Fault::kLog)
+            return is_election() && !Contains(HoldElection(cluster, from, {to}, true).votes, to);
+        if (fault == Fault::kRepair) return !is_election() && NeedsRepair(cluster, from, to);
+        return HasLinkFault(fault, from, to);
+    }
+
+    // Whether `from` gets what it needs from the servers without the faults up to `last`.
+    [[nodiscard]] bool CopesWith(Fault last, NodeId from) const {
+        const Node& node = NodeOf(from);
+        const bool needs_entry =
+            (!stall || stall == Stall::kNoProgress || stall == Stall::kNoCommit) &&
+            node.commit_index() < node.log().last_index();
+        const Ids available = Where(cluster, [&](NodeId id) {
+            if (stall == Stall::kLagging ? id != server : !node.configuration().IsVoter(id))
+                return false;
+            if (needs_entry) {
+                const Index index =
+                    id == from ? node.saved_index() : node.leading()->ProgressOf(id)->match_index;
+                if (index > node.commit_index() && node.log().TermAt(index) == node.current_term())
+                    return true;
+            }
+            for (int fault = 0; fault <= static_cast<int>(last); ++fault) {
+                if (Has(static_cast<Fault>(fault), from, id)) return false;
+            }
+            return true;
+        });
+        return stall == Stall::kLagging ? !available.empty()
+                                        : IsQuorum(node.configuration(), available);
+    }
+
+    // Whether `{count}` of one set of voters of `id` pass `test`, and that is less than `{needed}`.
+    [[nodiscard]] bool Counts(NodeId id, const std::function<bool(NodeId)>& test) const {
+        const Configuration& members = NodeOf(id).configuration();
+        return std::ranges::any_of(
+            std::array{members.voters, members.outgoing_voters}, [&](const Ids& voters) {
+                const auto count = std::ranges::count_if(voters, test);
+                const auto needed = std::ssize(voters) / 2 + 1;
+                const auto says = [&](const char* name, std::ptrdiff_t value,
+                                      std::ptrdiff_t absent) {
+                    return value == (values.contains(name) ? std::stoi(values.at(name)) : absent);
+                };
+                return !voters.empty() && count < needed && says("count", count, 0) &&
+                       says("needed", needed, needed);
+            });
+    }
+
+    // The role changes so far, oldest first.
+    [[nodiscard]] std::vector<std::pair<NodeId, RoleChanged>> RoleChanges() const {
+        std::vector<std::pair<NodeId, RoleChanged>> changes;
+        for (const Event& event : past) {
+            if (const auto* const change =
+                    std::get_if<RoleChanged>(std::get_if<raft::NodeEvent>(&event.body)))
+                changes.emplace_back(*event.server, *change);
+        }
+        return changes;
+    }
+};
+
+// Whether everyone concerned fails, and for someone `kFault` is a part of the reason.
+template <Fault kFault>
+bool Blocks(const Statement& s) {
+    const Ids subjects = s.Subjects();
+    const auto copes = [&](NodeId id) { return s.CopesWith(kFault, id); };
+    const auto is_affected = [&](NodeId id) {
+        return !copes(id) &&
+               !Where(s.cluster, [&](NodeId other) {
+                    const bool matters = s.stall == Stall::kLagging
+                                             ? other == s.server
+                                             : s.NodeOf(id).configuration().IsVoter(other);
+                    return matters && Runs(s.cluster, other) && s.Has(kFault, id, other);
+                }).empty();
+    };
+    return (!s.is_election() || std::ranges::none_of(subjects, copes)) &&
+           std::ranges::any_of(subjects, is_affected);
+}
+
+bool TooFewRun(const Statement& s) {
+    const auto runs = [&](NodeId id) { return Runs(s.cluster, id); };
+    return std::ranges::none_of(s.Subjects(),
+                                [&](NodeId id) { return s.CopesWith(Fault::kStopped, id); }) &&
+           !Where(s.cluster, [&](NodeId id) {
+                return (s.is_election() || id == s.server) && s.Counts(id, runs);
+            }).empty();
+}
+
+// A cause may be unknown, but not if stopped servers and cut links explain everything.
+bool HasNoPlainCause(const Statement& s) {
+    if (s.stall == Stall::kLeaderChurn) return true;
+    if (s.stall == Stall::kNoProgress &&
+        s.NodeOf(s.server).commit_index() == s.NodeOf(s.server).log().last_index())
+        return true;
+    return s.Subjects().empty() || std::ranges::any_of(s.Subjects(), [&](NodeId id) {
+               return s.CopesWith(Fault::kCut, id);
+           });
+}
+
+template <RoleReason... kReasons>
+bool LastSteppedDown(const Statement& s) {
+    std::optional<RoleReason> reason;
+    for (const auto& [id, change] : s.RoleChanges()) {
+        if (change.from == Role::kLeader) reason = change.reason;
+    }
+    return ((reason == kReasons) || ...);
+}
+
+bool VotesWereSplit(const Statement& s) {
+    std::map<Term, std::set<NodeId>> candidates;
+    for (const auto& [id, change] : s.RoleChanges()) {
+        if (change.to == Role::kCandidate) candidates[change.term].insert(id);
+        if (change.to == Role::kLeader) candidates.clear();
+    }
+    int in_a_row = 0;
+    for (const auto& [term, ids] : candidates) {
+        in_a_row = ids.size() > 1 ? in_a_row + 1 : 0;
+        if (in_a_row == std::stoi(s.values.at("count"))) return HasNoPlainCause(s);
+    }
+    return false;
+}
+
+bool SomeWaitingRequest(const Statement& s, const std::function<bool(const Request&)>& test) {
+    return std::ranges::any_of(s.cluster.requests(),
+                               [&](const Request& one) { return one.waiting() && test(one); });
+}
+
+bool ClientIsHeldUp(const Statement& s) {
+    return SomeWaitingRequest(s, [&](const Request& request) {
+        const Network& network = s.cluster.network();
+        const NodeId server = request.is_single_attempt ? request.last_contacted_server : s.server;
+        return std::ranges::any_of(HopsBetween(request.client, server),
+                                   [&](const ClientHop& hop) {
+                                       return network.CutEvent(hop) || network.IsHeld(hop);
+                                   }) ||
+               std::ranges::any_of(s.cluster.simulation().clients.message_slots(),
+                                   [&](const ClientMessage& one) {
+                                       return one.id != 0 && one.content.request_id == request.id;
+                                   });
+    });
+}
+
+struct CauseKind {
+    const char* pattern;
+    bool (*holds)(const Statement& s);
+};
+
+constexpr CauseKind kCauseKinds[] = {
+    {"no voter was running", TooFewRun},
+    {"only {count} of the voters was running, and a majority is {needed}",
+     [](const Statement& s) { return s.values.at("count") == "1" && TooFewRun(s); }},
+    {"only {count} of the voters were running, and a majority is {needed}",
+     [](const Statement& s) { return std::stoi(s.values.at("count")) > 1 && TooFewRun(s); }},
+    {"it was connected to only {count} of the voters, itself included, and a majority is {needed}",
+     [](const Statement& s) {
+         const Ids neighbors = Neighbors(s.cluster, s.server);
+         return Blocks<Fault::kCut>(s) &&
+                s.Counts(s.server, [&](NodeId id) { return Contains(neighbors, id); });
+     }},
+    {"no voter was connected to a majority", Blocks<Fault::kCut>},
+    {"its link to the leader was cut", Blocks<Fault::kCut>},
+    {"no voter was connected to a majority that would accept its log", Blocks<Fault::kLog>},
+    {"the leader was waiting for its own disk before sending entries",
+     [](const Statement& s) {
+         return s.cluster.options().node.leader_disk_mode != LeaderDisk::kParallel &&
+                std::ranges::any_of(s.Subjects(), [&](NodeId id) {
+                    return HasSlowWrites(s.cluster, id) &&
+                           s.cluster.server(id).disk().has_pending_writes();
+                });
+     }},
+    {"every available majority included a disk whose writes can take longer than an election "
+     "timeout",
+     Blocks<Fault::kDisk>},
+    {"a write to its disk can take longer than an election timeout",
+     [](const Statement& s) {
+         return HasSlowWrites(s.cluster, s.server) &&
+                s.cluster.server(s.server).disk().has_pending_writes();
+     }},
+    {"the leader's disk was full",
+     [](const Statement& s) {
+         return s.cluster.server(s.server).disk().condition() == DiskFault::kFull;
+     }},
+    {"necessary messages were being held", Blocks<Fault::kHeld>},
+    {"a link's bandwidth or a delayed message held up messages for an election timeout or more",
+     [](const Statement& s) {
+         if (s.stall != Stall::kLeaderChurn) return Blocks<Fault::kCongested>(s);
+         return std::ranges::any_of(s.cluster.network().InFlight(), [&](const auto* one) {
+             return HasLateMessage(s.cluster, one->message.from, one->message.to);
+         });
+     }},
+    {"a necessary round trip, including any disk writes, took longer than the election timeout",
+     Blocks<Fault::kSlow>},
+    {"a necessary link had a loss rate of 25% or more", Blocks<Fault::kLossy>},
+    {"every available majority included a follower that first needed log repair or a snapshot",
+     Blocks<Fault::kRepair>},
+    {"a server's election timeout was so short that it could elapse before a heartbeat or a vote "
+     "arrived",
+     [](const Statement& s) {
+         const ClusterOptions& options = s.cluster.options();
+         const Micros limit = options.node.heartbeat_interval + 2 * options.latency.high;
+         return !Where(s.cluster, [&](NodeId id) {
+                     return TimesOutWithin(s.cluster, id, limit);
+                 }).empty();
+     }},
+    {"{count} elections in a row had several candidates and no winner", VotesWereSplit},
+    {"the last leader to step down had seen a higher term",
+     LastSteppedDown<RoleReason::kHigherTerm>},
+    {"the last leader to step down had not heard from a majority in time (CheckQuorum)",
+     LastSteppedDown<RoleReason::kNoQuorum, RoleReason::kQuorumTimeout>},
+    {"the last leader stepped down immediately because it was being removed",
+     LastSteppedDown<RoleReason::kLeftEarly>},
+    {"the last leader stepped down because CheckQuorum did not count the leader itself",
+     LastSteppedDown<RoleReason::kUncountedSelf>},
+    {"it had no entry from its current term",
+     [](const Statement& s) {
+         return s.NodeOf(s.server).log().last().term < s.NodeOf(s.server).current_term();
+     }},
+    {"a majority had it, but it was from an earlier term",
+     [](const Statement& s) {
+         const Node& leader = s.NodeOf(s.server);
+         const Index index = leader.commit_index() + 1;
+         const auto term = leader.log().TermAt(index);
+         return term && term < leader.current_term() &&
+                IsQuorum(leader.configuration(), Where(s.cluster, [&](NodeId id) {
+                             const Log& log = s.NodeOf(id).log();
+                             return log.TermAt(index) == term || index < log.base().index;
+                         }));
+     }},
+    {"it needed at least {count} snapshots in a row",
+     [](const Statement& s) {
+         std::set<Index> sent;
+         for (const Event& event : s.past) {
+             const auto* const one = std::get_if<MessageEvent>(&event.body);
+             if (one == nullptr || one->message.to != s.server) continue;
+             if (const auto* const chunk = std::get_if<InstallSnapshot>(&one->message.body))
+                 sent.insert(chunk->last_included.index);
+         }
+         return sent.size() >= std::stoul(s.values.at("count"));
+     }},
+    {"the client's requests or the replies to them were cut off, held or delayed", ClientIsHeldUp},
+    {"the client's request or the reply to it was lost, and the client does not retry",
+     [](const Statement& s) {
+         return SomeWaitingRequest(
+             s, [](const Request& one) { return one.is_single_attempt && one.lost_on; });
+     }},
+    {"the client sent its request to another server and does not retry",
+     [](const Statement& s) {
+         return SomeWaitingRequest(s, [&](const Request& one) {
+             return one.is_single_attempt && one.last_contacted_server != s.server;
+         });
+     }},
+    {"the cause is unknown", HasNoPlainCause},
+};
+
+// Checks the causes of a run, and counts them by pattern.
+struct Auditor {
+    std::map<std::string, int> counts{};
+
+    void Check(Statement statement, const std::string& sentence) {
+        const std::size_t colon = sentence.rfind(": ");
+        if (colon == std::string::npos) return;  // It states no cause.
+        const std::string cause = sentence.substr(colon + 2, sentence.size() - colon - 3);
+        for (const CauseKind& kind : kCauseKinds) {
+            statement.values.clear();
+            if (!MatchPattern(kind.pattern, cause, statement.values)) continue;
+            counts[kind.pattern] += 1;
+            CHECK_MESSAGE(kind.holds(statement), "FALSE after "
+                                                     << PrintDuration(statement.cluster.now())
+                                                     << ": " << sentence);
+            return;
+        }
+        FAIL_CHECK("NO CHECK FOR: " << sentence);
+    }
+
+    void CheckRun(Run& run) {
+        INFO(run.script);
+        History& history = run.history;
+        const std::vector<Event> events =
+            history.Events(history.branch(), history.branches().front().fork_event + 1,
+                           run.cluster().last_event());
+        const auto cluster_after = [&](EventId id) {
+            return history.At(*history.CursorOf(history.branch(), id));
+        };
+        MilestoneWriter writer;
+        EventId last_change = 0;  // The last event that is not a stall.
+        for (std::size_t i = 0; i < events.size(); ++i) {
+            const Event& event = events[i];
+            const std::span<const Event> past(events.data(), i);
+            const NodeId server = event.server.value_or(NodeId{});
+            writer.Add(event);
+            if (const auto* const stall = std::get_if<StallEvent>(&event.body)) {
+                if (last_change == 0) continue;
+                Check({cluster_after(last_change), past, stall->kind, server},
+                      DescribeInAllLanguages(event).english());
+                continue;
+            }
+            const auto& milestones = writer.milestones();
+            if (!milestones.empty() && milestones.back().event == event.id &&
+                milestones.back().kind == Milestone::Kind::kStuck) {
+                // The history has no position within a step, such as between a resume and a timer.
+                const Cluster cluster = cluster_after(last_change);
+                if (cluster.last_event() < event.id ||
+                    !std::holds_alternative<TimerFired>(event.body))
+                    Check({cluster, past, std::nullopt, server}, milestones.back().text.english());
+            }
+            last_change = event.id;
+        }
+    }
+};
+
+// Faults that last, so that something gets stuck.
+constexpr const char* kLastingFaults[] = {
+    "crash S#; crash S#",
+    "isolate S#; isolate S#",
+    "cut S# -> S#; cut S# S#; cut S# S#",
+    "disk S# hung; fsync S# 1000s",
+    "hold RequestVote; crash leader",
+    "hold AppendEntriesReply",
+    "set loss 90%",
+    "set latency 3s",
+    "set fsync 200ms; crash leader",
+    "set bandwidth 1kB/s; put y $ size 1MB",
+    "timer S# 10ms",
+    "timer S# 40ms",
+    "break equal-timeouts; set latency 10ms; crash leader",
+    "break ignore-heartbeats",
+    "break continue-after-failed-write; disk leader full",
+    "set noop off; put x $ no-session; run 6ms; crash leader",
+    "set backoff naive; crash S#; load 200/s for 200ms; run 300ms; restart S#; transfer S#",
+    "set snapshot-every 5; set chunk 4; crash S2; load 50/s for 5s; run 1s; restart S2",
+};
+
+}  // namespace
+
+TEST_CASE("stated causes: every cause of a stall or a milestone in a random run is true") {
+    const char* const first = std::getenv("RAFTARIUM_FIRST_SEED");
+    const std::uint64_t first_seed = first == nullptr ? 1 : std::stoull(first);
+    const std::uint64_t count = SeedsFromEnvironment().value_or(300);
+    Auditor auditor;
+    for (std::uint64_t seed = first_seed; seed < first_seed + count; ++seed) {
+        INFO("seed " << seed);
+        Rng random(seed);
+        Run run;
+        seed % 5 == 0 ? MakeFuzzerRun(run, random) : MakeRandomRun(run, random);
+        if (random.OneIn(2)) {
+            run.Type("heal; release; release timers");
+            for (const Server& server : std::vector(run.cluster().servers()))
+                run.Type((server.up() ? "resume " : "restart ") + PrintServer(server.id()));
+            run.Do(RunFor{2 * run.cluster().options().node.election_timeout_max});
+        }
+        if (!random.OneIn(4)) run.Type(FillIn(random.Pick(kLastingFaults), run, random));
+        run.Type(FillIn("put x $ to S# no-session; put z $ as C2", run, random));
+        run.Do(RunFor{4 * kSecond + 8 * run.cluster().options().node.election_timeout_max});
+        auditor.CheckRun(run);
+    }
+    std::string summary;
+    for (const CauseKind& kind : kCauseKinds) {
+        const auto found = auditor.counts.find(kind.pattern);
+        summary += "\n  " + std::to_string(found == auditor.counts.end() ? 0 : found->second) +
+                   " " + kind.pattern;
+    }
+    if (SeedsFromEnvironment()) MESSAGE(count << " runs:" << summary);
+    if (count >= 300) CHECK_MESSAGE(2 * auditor.counts.size() > std::size(kCauseKinds), summary);
+}
+
+}  // namespace raft::sim::stated_causes_test
