@@ -31,19 +31,39 @@ raftarium_library(render_views
     picture/time_axis.cpp
     actions/actions.cpp
     actions/cluster_actions.cpp
+    actions/context_menu.cpp
     actions/menu_content.cpp
+    actions/narration_actions.cpp
     actions/typed_input.cpp
     panels/action_bar.cpp
     panels/bars.cpp
     panels/caption.cpp
+    panels/definitions.cpp
     panels/events_panel.cpp
     panels/rules_panel.cpp
     panels/server_panel.cpp
     panels/timeline_strip.cpp
+    panels/toast.cpp
     panels/why_not_card.cpp
+    course/branch_logs.cpp
+    course/choice_buttons.cpp
+    course/illustration.cpp
+    course/large_text.cpp
+    course/lesson.cpp
+    course/mock_exam_page.cpp
+    course/page_content.cpp
+    course/page_controls.cpp
+    course/phenomenon_note.cpp
+    course/real_systems_page.cpp
+    course/scrubber.cpp
+    course/search.cpp
+    course/slide.cpp
+    course/slide_diagrams.cpp
+    course/slide_page.cpp
+    course/start_page.cpp
+    course/timeout_tradeoff.cpp
     dialogs/authoring_dialog.cpp
     dialogs/branches_dialog.cpp
-    dialogs/context_menu.cpp
     dialogs/evidence_dialog.cpp
     dialogs/export_dialog.cpp
     dialogs/help_dialog.cpp
@@ -57,26 +77,11 @@ raftarium_library(render_views
     pages/experiment_page.cpp
     pages/state_editor_page.cpp
     pages/what_if_page.cpp
-    course/branch_logs.cpp
-    course/definitions.cpp
-    course/large_text.cpp
-    course/lesson.cpp
-    course/mock_exam_page.cpp
-    course/page_controls.cpp
-    course/phenomenon_note.cpp
-    course/real_systems_page.cpp
-    course/scrubber.cpp
-    course/search.cpp
-    course/slide.cpp
-    course/slide_diagrams.cpp
-    course/slide_page.cpp
-    course/start_page.cpp
-    course/timeout_tradeoff.cpp
     html/actions_html.cpp
     html/html_page.cpp
     html/narration_html.cpp
     html/picture_html.cpp
-    screen/presenter.cpp
+    screen/overlays.cpp
     screen/presenter_view.cpp
     screen/screen.cpp)
 target_link_libraries(render_views PUBLIC raft_course render_widgets)

@@ -15,6 +15,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 #include "raft/verify/model_check/witness.h"
+#include "render/state/view_kinds.h"
 
 namespace app::cli {
 

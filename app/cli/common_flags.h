@@ -16,7 +16,6 @@
 #include "raft/base/text.h"
 #include "raft/protocol/bugs.h"
 #include "render/screen/screen.h"
-#include "render/state/views.h"
 #include "render/widgets/theme.h"
 
 namespace app::cli {

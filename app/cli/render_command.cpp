@@ -23,11 +23,13 @@
 #include "app/session/session.h"
 #include "app/session/session_file.h"
 #include "raft/base/text.h"
+#include "raft/course/script_pages.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/why_not_command.h"
 #include "render/screen/screen.h"
+#include "render/state/view_kinds.h"
 
 namespace app::cli {
 

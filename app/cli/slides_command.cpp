@@ -14,6 +14,7 @@
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/session_file.h"
+#include "render/state/view_kinds.h"
 
 namespace app::cli {
 

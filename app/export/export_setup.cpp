@@ -10,6 +10,7 @@
 #include "app/session/export_script.h"
 #include "render/screen/screen.h"
 #include "render/state/layout.h"
+#include "render/state/view_kinds.h"
 #include "render/widgets/theme.h"
 
 namespace app::exports {

@@ -18,9 +18,12 @@
 #include "raft/sim/script/script.h"
 #include "raft/verify/experiment/experiment_report.h"
 #include "render/pages/experiment_charts.h"
+#include "render/panels/panels.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
 #include "render/screen/screen.h"
+#include "render/state/view_kinds.h"
 #include "render/widgets/svg_canvas.h"
 
 namespace app::exports {
@@ -470,7 +473,8 @@ class FigureLayout {
                      options_.hidden_parts,
                      drawing_slides_ || &shot == &shots_.front(),
                      log_columns_};
-            Drawing drawing = RunView(shot, panel, views::RowOf(view).draw, {panel_width, height});
+            Drawing drawing =
+                RunView(shot, panel, views::DrawFunctionOf(view), {panel_width, height});
             if (!panel.fit_error.empty()) return Error{panel.fit_error};
             if (drawing->overflows()) continue;
             log_columns_ = panel.log_columns;

@@ -12,7 +12,6 @@
 #include "app/session/time_spec.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
-#include "render/state/views.h"
 #include "render/widgets/display_list.h"
 
 namespace app::exports {

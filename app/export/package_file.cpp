@@ -11,7 +11,7 @@
 #include "app/os/files.h"
 #include "app/session/package_player.h"
 #include "app/session/session_file.h"
-#include "render/course/lesson.h"
+#include "render/course/page_content.h"
 #include "render/widgets/svg_canvas.h"
 
 namespace app::exports {

@@ -23,7 +23,9 @@
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "render/course/course.h"
 #include "render/screen/screen.h"
+#include "render/state/view_kinds.h"
 
 namespace app::exports {
 

@@ -8,6 +8,7 @@ raftarium_library(app
     authoring.cpp
     background_save.cpp
     clicker.cpp
+    comparison.cpp
     demo_cluster.cpp
     document.cpp
     drive.cpp
@@ -34,7 +35,6 @@ raftarium_library(app
     session_file.cpp
     session_intents.cpp
     settings.cpp
-    side_runs.cpp
     time_spec.cpp
     undo_stack.cpp)
 target_link_libraries(app

@@ -41,9 +41,11 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
+#include "render/panels/panels.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/screen/screen.h"
+#include "render/state/view_kinds.h"
 #include "render/widgets/theme.h"
 
 namespace app::session {
@@ -159,7 +161,7 @@ void FollowSession(Session& session, views::UiState& ui) {
     ui.recorded_answer_count = session.lesson().narrator().answers().size();
     ui.session_view_state = {};
     session.analyses().ForgetHistory();
-    session.side_runs().DiscardComparison();
+    session.comparison().Discard();
     ui.hand_in_confirmation = {};
     if (opened_by_user) {
         ui.selected_target = {};
@@ -323,7 +325,7 @@ views::AppState AppStateOf(Session& outermost, const views::UiState& ui, const P
         .job_progress = busy_session != nullptr ? busy_session->jobs().progress()
                         : fuzz_job != nullptr   ? fuzz_job->progress()
                                                 : std::nullopt,
-        .what_if = session.side_runs().comparison(),
+        .what_if = session.comparison().runs(),
         .scenarios = Scenarios(),
         .topics = Course(),
     };
@@ -565,7 +567,7 @@ struct Dispatcher {
         if (text.ok() && notice.tone != raft::sim::Tone::kBad) ui.Close(views::Dialog::kAuthoring);
     }
     void Handle(const views::SteerWhatIf& request) const {
-        session.visible_session().side_runs().SteerComparison(request);
+        session.visible_session().comparison().Steer(request);
     }
     void Handle(const views::ActOnDemo& act) const { DemoOf(ui)->Act(act.command); }
 };
@@ -657,8 +659,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     if (opens_table && session.document().runner().finished(session.history()))
         views::ApplyToUiState(ui, views::ReconstructCluster{});
     if (ui.page != views::Page::kWhatIf || ui.compare_right_branch) KeepWhatIfRun(session, ui);
-    session.visible_session().side_runs().AdvanceComparison(session.visible_session().history(),
-                                                            ui);
+    session.visible_session().comparison().Advance(session.visible_session().history(), ui);
     Analyses& analyses = session.analyses();
     analyses.Advance(ui);
     AdvanceClip(session, ui);

@@ -8,8 +8,8 @@
 
 #include "app/session/platform.h"
 #include "app/session/session.h"
+#include "render/panels/panels.h"
 #include "render/state/ui_state.h"
-#include "render/state/views.h"
 #include "render/widgets/theme.h"
 #include "render/widgets/widgets.h"
 

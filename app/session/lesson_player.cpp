@@ -19,12 +19,15 @@ namespace app::session {
 
 using raft::sim::Command;
 
+LessonPlayer::LessonPlayer(Document& document) : document_(document) {}
+LessonPlayer::~LessonPlayer() = default;
+
 void LessonPlayer::Reset() {
     const LoadedScript& script = document_.script();
     narrator_ = narrates_ && !script.saved_session
                     ? raft::course::Narrator(script.script, script.homework.answers)
                     : raft::course::Narrator();
-    side_runs_.End(document_);
+    EndSideRun();
 }
 
 // ---- Pages ----
@@ -55,20 +58,22 @@ void LessonPlayer::NextPage() {
 
 void LessonPlayer::HandleRequest(const views::NarratorRequest& request) {
     using Navigation = views::NarratorRequest::Kind;
-    if (side_runs_.session() == nullptr) return TurnPage(request);
-    Session& side_run = *side_runs_.session();
+    if (side_run_ == nullptr) return TurnPage(request);
+    Session& side_run = *side_run_;
     LessonPlayer& player = side_run.lesson();
     const bool leaves_scene = request.kind == Navigation::kLeave && player.is_scene_;
-    if (player.side_runs_.session() != nullptr && !leaves_scene)
-        return player.HandleRequest(request);
+    if (player.side_run_ != nullptr && !leaves_scene) return player.HandleRequest(request);
     if (player.has_left_page() && !leaves_scene) {
-        if (player.StepFreely(request)) side_runs_.End(document_);
+        if (player.StepFreely(request)) EndSideRun();
         return;
     }
-    if (request.kind == Navigation::kRetry) return side_runs_.Restart();
+    if (request.kind == Navigation::kRetry) {
+        KeepWorkOfSideRun();
+        return side_run.Begin(side_run.script());
+    }
     if (!leaves_scene && !player.TurnScenePage(request)) return;
     if (side_run.cluster().last_event() != document_.cluster().last_event()) narrator_.MarkReturn();
-    side_runs_.End(document_);
+    EndSideRun();
 }
 
 bool LessonPlayer::StepFreely(const views::NarratorRequest& request) {
@@ -250,12 +255,33 @@ void LessonPlayer::Scrub(float fraction) {
 
 // ---- Side runs ----
 
+void LessonPlayer::EndSideRun() {
+    if (side_run_ == nullptr) return;
+    KeepWorkOfSideRun();
+    document_.OnReturnFrom(side_run_->document());
+    side_run_.reset();
+}
+
+void LessonPlayer::KeepWorkOfSideRun() {
+    side_run_->EndSideRun();
+    side_run_->Save();
+    const auto keep = [this](Document run) {
+        if (!run.modified()) return;
+        run.Detach();
+        ended_side_runs_.push_back(std::move(run));
+    };
+    for (auto* const runs : {&side_run_->earlier_runs_, &side_run_->later_runs_}) {
+        for (Session::OtherRun& run : std::exchange(*runs, {})) keep(std::move(run.document));
+    }
+    keep(side_run_->document());
+}
+
 Session* LessonPlayer::BeginSideRun() {
     bool has_page = false;
     WithNarrator([&] { has_page = narrator_.StopForSideRun(narrator_context()); });
-    if (!has_page || side_runs_.session() != nullptr) return nullptr;
-    Session& side_run = side_runs_.Begin(document_.CopyForSideRun());
-    LessonPlayer& player = side_run.lesson();
+    if (!has_page || side_run_ != nullptr) return nullptr;
+    side_run_.reset(new Session(document_.CopyForSideRun()));
+    LessonPlayer& player = side_run_->lesson();
     player.narrator_ = narrator_;
     player.example_ = example_;
     player.judged_answer_ = judged_answer_;
@@ -266,13 +292,14 @@ Session* LessonPlayer::BeginSideRun() {
     // If the side run began on the way to the next page, that way starts over on return.
     if (narrator_.animation_end_position())
         WithNarrator([&] { narrator_.GoBack(narrator_context()); });
-    return &side_run;
+    return side_run();
 }
 
 Session& LessonPlayer::BeginScene(LoadedScript script,
                                   std::shared_ptr<const raft::sim::Cluster> initial_cluster) {
-    side_runs_.End(document_);
-    Session& scene = side_runs_.Begin(Document(document_.limits(), std::move(initial_cluster)));
+    EndSideRun();
+    side_run_.reset(new Session(Document(document_.limits(), std::move(initial_cluster))));
+    Session& scene = *side_run_;
     scene.document().CopySpeedFrom(document_);
     LessonPlayer& player = scene.lesson();
     player.is_side_run_ = player.is_scene_ = player.narrates_ = true;

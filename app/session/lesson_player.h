@@ -4,22 +4,25 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <utility>
+#include <vector>
 
 #include "app/session/document.h"
 #include "app/session/page_scrubber.h"
-#include "app/session/side_runs.h"
 #include "raft/course/narrator.h"
 #include "render/state/intent.h"
 
 namespace app::session {
 
+class Session;
+
 // Stops a document's script at each page, and checks the user's commands against the current task.
 // Without narration, commands pass through unchanged.
 class LessonPlayer {
   public:
-    // REQUIRES: both outlive this object.
-    LessonPlayer(Document& document, SideRuns& side_runs)
-        : document_(document), side_runs_(side_runs) {}
+    // REQUIRES: `document` outlives this object.
+    explicit LessonPlayer(Document& document);
+    ~LessonPlayer();
 
     // Whether scripts are narrated, from the next `Reset` on.
     [[nodiscard]] bool narrates() const { return narrates_; }
@@ -75,8 +78,21 @@ class LessonPlayer {
     // Shows the page itself again.
     void EndScrubbing() { scrubber_.Release(); }
 
-    // ---- Side runs; see `SideRuns` ----
+    // ---- Side runs ----
+    //
+    // A side run is a session that is shown instead of this one, and can have side runs in turn. It
+    // works on a copy, so this run is unchanged on return. The user begins one by acting on a page
+    // or a slide. A scene is one that a script plays: the response to an answer, a counterexample
+    // or a failure that the fuzzer has found.
 
+    // Null if there is none.
+    [[nodiscard]] Session* side_run() const { return side_run_.get(); }
+    // Returns to this run, also from the side runs of `side_run()`. Does nothing if that is null.
+    void EndSideRun();
+    // Returns and forgets the side runs that have ended and in which the user has acted.
+    [[nodiscard]] std::vector<Document> TakeEndedSideRuns() {
+        return std::exchange(ended_side_runs_, {});
+    }
     // Whether an action on the cluster would begin a side run.
     [[nodiscard]] bool DivertsActions() const {
         return ProtectsPages() && narrator_.AllowsSideRun();
@@ -116,11 +132,14 @@ class LessonPlayer {
     // back step between key events in one that has left a page, and turn the pages of a scene.
     bool StepFreely(const views::NarratorRequest& request);
     bool TurnScenePage(const views::NarratorRequest& request);
+    // Adds the user's runs in `side_run_` to `ended_side_runs_`.
+    void KeepWorkOfSideRun();
     // Starts `scene` on a copy of the current cluster, as the response to the judged answer.
     void PlayScene(raft::sim::Script scene);
 
     Document& document_;
-    SideRuns& side_runs_;
+    std::unique_ptr<Session> side_run_;
+    std::vector<Document> ended_side_runs_{};
     raft::course::Narrator narrator_{};
     PageScrubber scrubber_{};
     std::optional<raft::course::Example> example_{};

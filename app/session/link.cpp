@@ -28,7 +28,7 @@
 #include "raft/sim/script/server_names.h"
 #include "raft/verify/experiment/experiment_plan.h"
 #include "render/screen/screen.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 
 namespace app::session {
 

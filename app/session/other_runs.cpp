@@ -37,14 +37,14 @@ void Session::KeepRun(OtherRun replaced, const std::string& step) {
 
 void Session::KeepEndedSideRuns() {
     // A side run takes only a click, so it must not push out runs that took work.
-    for (Document& run : side_runs_->TakeEnded()) {
+    for (Document& run : lesson_->TakeEndedSideRuns()) {
         KeepRun({.document = std::move(run), .unsaved_work = OtherRun::Work::kSideRun},
                 UndoLabelForOpening(script()));
     }
 }
 
 void Session::EndSideRun() {
-    side_runs_->End(*document_);
+    lesson_->EndSideRun();
     KeepEndedSideRuns();
 }
 

@@ -27,8 +27,8 @@ static raft::ShouldYield FrameDeadline() {
 
 Session::Session(Document document)
     : document_(std::make_unique<Document>(std::move(document))),
-      side_runs_(std::make_unique<SideRuns>()),
-      lesson_(std::make_unique<LessonPlayer>(*document_, *side_runs_)),
+      comparison_(std::make_unique<Comparison>()),
+      lesson_(std::make_unique<LessonPlayer>(*document_)),
       jobs_(std::make_unique<JobQueue>(*document_, *lesson_)),
       analyses_(std::make_unique<Analyses>()) {}
 
@@ -78,7 +78,7 @@ Session& Session::visible_session() {
 }
 
 const Session& Session::visible_session() const {
-    const Session* const side_run = side_runs_->session();
+    const Session* const side_run = lesson_->side_run();
     return side_run != nullptr ? side_run->visible_session() : *this;
 }
 
@@ -87,7 +87,7 @@ Session& Session::reproducible_session() {
 }
 
 const Session& Session::reproducible_session() const {
-    const Session* const side_run = side_runs_->session();
+    const Session* const side_run = lesson_->side_run();
     return side_run != nullptr && !side_run->lesson().is_scene() ? *side_run : *this;
 }
 
@@ -100,14 +100,14 @@ Session* Session::BeginSideRun() {
 
 std::string Session::KeepWhatIfRun() {
     Session& origin = visible_session();
-    return origin.side_runs_->KeepComparison(origin.document());
+    return origin.comparison_->Keep(origin.document());
 }
 
 // ---- Time ----
 
 void Session::Advance(Micros elapsed) {
     if (is_busy()) return StepJobs(FrameDeadline());
-    if (Session* const side_run = side_runs_->session()) return side_run->Advance(elapsed);
+    if (Session* const side_run = lesson_->side_run()) return side_run->Advance(elapsed);
     if (fuzz_job_) fuzz_job_->Step({.should_yield = FrameDeadline()});
     if (playing()) lesson_->DiscardUndoneFuture();
     if (lesson_->narrator().active()) return lesson_->Advance(elapsed);
@@ -232,7 +232,7 @@ void Session::OpenFailingRun() {
 const Session* Session::busy_session() const {
     if (next_session_) return next_session_.get();
     if (!jobs_->done()) return this;
-    return side_runs_->session() != nullptr ? side_runs_->session()->busy_session() : nullptr;
+    return lesson_->side_run() != nullptr ? lesson_->side_run()->busy_session() : nullptr;
 }
 
 void Session::StepJobs(const raft::ShouldYield& should_yield) {
@@ -260,7 +260,7 @@ void Session::RunInitialSlices() {
 
 void Session::FinishWork() {
     while (is_busy()) StepJobs([] { return false; });
-    if (Session* const side_run = side_runs_->session()) side_run->FinishWork();
+    if (Session* const side_run = lesson_->side_run()) side_run->FinishWork();
 }
 
 void Session::CancelJob() {

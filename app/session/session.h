@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "app/os/result.h"
+#include "app/session/comparison.h"
 #include "app/session/document.h"
 #include "app/session/fuzz_job.h"
 #include "app/session/job_queue.h"
@@ -69,7 +70,7 @@ class Session {
     [[nodiscard]] Analyses& analyses() { return *analyses_; }
     // The most recent fuzz job until it is closed; otherwise null.
     [[nodiscard]] const FuzzJob* fuzz_job() const { return fuzz_job_ ? &*fuzz_job_ : nullptr; }
-    [[nodiscard]] SideRuns& side_runs() { return *side_runs_; }
+    [[nodiscard]] Comparison& comparison() { return *comparison_; }
     // The session on screen: that of the innermost side run, or else this one.
     [[nodiscard]] Session& visible_session();
     [[nodiscard]] const Session& visible_session() const;
@@ -165,8 +166,7 @@ class Session {
     void SetSaveError(raft::LocalizedText error) { save_error_ = std::move(error); }
 
   private:
-    friend class LessonPlayer;   // Starts the scripts of scenes.
-    friend class SideRuns;       // Creates sessions, and keeps their runs when they end.
+    friend class LessonPlayer;   // Creates the sessions of side runs, and keeps their runs.
     friend class LinkNavigator;  // Loads a link's target into `next_session_`.
 
     // Creates a session without executing a line.
@@ -269,7 +269,7 @@ class Session {
 
     // On the heap, because they and the queued tasks refer to each other while a session moves.
     std::unique_ptr<Document> document_;
-    std::unique_ptr<SideRuns> side_runs_;
+    std::unique_ptr<Comparison> comparison_;
     std::unique_ptr<LessonPlayer> lesson_;
     std::unique_ptr<JobQueue> jobs_;
     std::unique_ptr<Analyses> analyses_;

@@ -35,7 +35,7 @@ void Session::Apply(const views::SessionIntent& intent) {
         (is_busy() && IsOneOf<views::CancelJob>(intent))) {
         return ApplyNow(intent);
     }
-    if (Session* const side_run = side_runs_->session()) {
+    if (Session* const side_run = lesson_->side_run()) {
         const auto command = CommandOfIntent(intent, visible_session());
         if (!command || !command->Is<raft::sim::MakeCluster>() ||
             !visible_session().lesson().RejectionReason(*command).empty())

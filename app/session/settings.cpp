@@ -18,6 +18,7 @@
 #include "app/session/session_file.h"
 #include "raft/course/scenario.h"
 #include "render/screen/screen.h"
+#include "render/state/view_kinds.h"
 
 namespace app::session {
 

@@ -33,7 +33,7 @@
 #include "raft/base/embedded_catalogs.h"
 #include "raft/sim/events/translator.h"
 #include "render/actions/actions.h"
-#include "render/html/html_page.h"
+#include "render/state/html_state.h"
 
 namespace {
 

@@ -1,6 +1,7 @@
 # Lessons, exercises and grading.
 raftarium_library(raft_course
     advice.cpp
+    animation_pace.cpp
     choices.cpp
     exam.cpp
     example.cpp
@@ -16,6 +17,7 @@ raftarium_library(raft_course
     quiz.cpp
     requested_action.cpp
     scenario.cpp
+    script_pages.cpp
     search_index.cpp
     suggestion.cpp
     systems_guide.cpp

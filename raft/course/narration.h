@@ -174,6 +174,8 @@ struct Narration {
     std::optional<BugSet> chosen_bugs{};
     bool is_homework = false;  // The script is not built in, so it can be submitted at its end.
 
+    // Whether there is a page to show, or the way back from a side run.
+    [[nodiscard]] bool is_shown() const { return state != State::kInactive || in_sandbox; }
     [[nodiscard]] bool in_side_run() const { return in_sandbox && page_count > 0; }
     [[nodiscard]] bool IsAbout(sim::ScreenPart part) const {
         return std::ranges::count(subjects, part) > 0;

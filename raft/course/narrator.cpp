@@ -3,10 +3,8 @@
 #include "raft/course/narrator.h"
 
 #include <algorithm>
-#include <array>
 #include <memory>
 #include <span>
-#include <tuple>
 #include <utility>
 #include <variant>
 
@@ -14,12 +12,11 @@
 #include "raft/course/choices.h"
 #include "raft/course/quiz.h"
 #include "raft/course/requested_action.h"
+#include "raft/course/script_pages.h"
 #include "raft/protocol/configuration.h"
-#include "raft/sim/history/event_index.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/message_commands.h"
@@ -27,122 +24,10 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
-#include "raft/sim/script/why_not_command.h"
 
 namespace raft::course {
 
 namespace {
-
-const sim::Say* SayIn(const sim::Script::Line& line) {
-    return line.command.As<sim::Say>();
-}
-
-// Returns whether the line only affects the display and does not start a page. A `slide` line is
-// not one of these: it separates a text from the question after it.
-bool IsPresentationOnly(const sim::Script::Line& line) {
-    return EffectOf(line.command) >= sim::CommandEffect::kPageDetail;
-}
-
-// Returns whether a question, task or action comes next. It then shares a page with the preceding
-// text.
-bool AskedNext(const sim::Script& script, std::size_t line) {
-    while (line < script.lines.size() && IsPresentationOnly(script.lines[line])) line += 1;
-    return line < script.lines.size() &&
-           script.lines[line].command.Is<sim::Question, sim::Task, sim::ActionPrompt>();
-}
-
-// Returns the `say` that shares a page with the question, task or action at `line`, or null.
-const sim::Say* SayAbove(const sim::Script& script, std::size_t line) {
-    while (line > 0 && IsPresentationOnly(script.lines[line - 1])) line -= 1;
-    return line > 0 ? SayIn(script.lines[line - 1]) : nullptr;
-}
-
-bool StartsNewCluster(const sim::Script& script, std::size_t line) {
-    return line < script.lines.size() && script.lines[line].command.Is<sim::MakeCluster>();
-}
-
-// Returns whether a slide title applies to the page that ends before `line`.
-bool IsOnSlide(const sim::Script& script, std::size_t line) {
-    return std::ranges::any_of(std::span(script.lines).first(line), [](const auto& one) {
-        return one.command.template Is<sim::SlideTitle>();
-    });
-}
-
-// Returns whether the first page after `line` has a text on the same cluster. Only such a text can
-// explain the question that ends at `line`.
-bool ExplainedNext(const sim::Script& script, std::size_t line) {
-    for (; line < script.lines.size(); ++line) {
-        const sim::Command& command = script.lines[line].command;
-        if (command.Is<sim::Say>()) return true;
-        if (command.Is<sim::MakeCluster, sim::Question, sim::Task, sim::PlayAsServer,
-                       sim::ActionPrompt>())
-            break;
-    }
-    return false;
-}
-
-// Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
-// cannot be completed after that.
-std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task_line) {
-    std::optional<Micros> deadline;
-    for (std::size_t line = task_line; line > 0 && !StartsNewCluster(script, line); --line) {
-        const auto* const scheduled_command = script.lines[line].command.As<sim::At>();
-        if (scheduled_command != nullptr)
-            deadline = std::max(deadline.value_or(0), scheduled_command->time + 50 * kMillisecond);
-    }
-    return deadline;
-}
-
-// Returns the screen parts of the `show` command that is in force before `line`.
-std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, std::size_t line) {
-    const sim::Show* show = nullptr;
-    for (const sim::Script::Line* const one : sim::LinesInForce(script, line)) {
-        if (one->command.Is<sim::Show>()) show = one->command.As<sim::Show>();
-    }
-    return show != nullptr ? std::optional(show->parts) : std::nullopt;
-}
-
-// Returns the slide of the page that ends before `line`.
-Narration::Slide SlideAt(const sim::Script& script, std::size_t line) {
-    std::vector<LocalizedText> points;
-    while (line > 0) {
-        const sim::Command& command = script.lines[--line].command;
-        if (const auto* const point = command.As<sim::SlidePoint>()) points.push_back(point->text);
-        const auto* const slide = command.As<sim::SlideTitle>();
-        if (slide == nullptr) continue;
-        return {
-            slide->text, slide->view ? NameOf(*slide->view) : "", {points.rbegin(), points.rend()}};
-    }
-    return {};
-}
-
-// Returns the parts of the picture that move on the way to the first page after `line`, if that is
-// a slide that has chosen them. Otherwise any part may move.
-std::optional<std::vector<sim::ScreenPart>> MovingPartsAfter(const sim::Script& script,
-                                                             std::size_t line) {
-    while (line < script.lines.size() &&
-           EffectOf(script.lines[line].command) != sim::CommandEffect::kNarration)
-        line += 1;
-    const Narration::Slide slide = SlideAt(script, line);
-    return slide.title.empty() || !slide.view_id.empty() ? std::nullopt : PartsAt(script, line);
-}
-
-// Returns whether the slide that ends before `line` has another title than the one that ends before
-// `previous_line`, and another kind of picture or another number of servers.
-bool LooksUnrelated(const sim::Script& script, std::size_t previous_line, std::size_t line) {
-    const auto picture_at = [&](std::size_t end) {
-        std::uint32_t server_count = sim::ClusterShape{}.server_count();
-        for (const sim::Script::Line* const one : sim::LinesInForce(script, end)) {
-            if (const auto* const cluster = one->command.As<sim::MakeCluster>())
-                server_count = cluster->initial_membership.server_count();
-        }
-        const auto parts = PartsAt(script, end);
-        return std::tuple(server_count, SlideAt(script, end).view_id,
-                          !parts || std::ranges::count(*parts, sim::ScreenPart::kRing) > 0);
-    };
-    return SlideAt(script, previous_line).title != SlideAt(script, line).title &&
-           picture_at(previous_line) != picture_at(line);
-}
 
 bool SendsRequest(const sim::Command& command) {
     return CommandSpecOf(Unscheduled(command)).category == sim::CommandCategory::kClients;
@@ -157,100 +42,12 @@ void MarkOpenQuestion(Narration& narration, bool text_is_question) {
         narration.is_open_question && narration.IsAbout(sim::ScreenPart::kCommit);
 }
 
-// Animations are slow while messages are in flight, and faster otherwise.
-constexpr Micros kSlowdownWithMessages = 50;  // Real microseconds per simulated one.
-constexpr Micros kSlowdownWhenIdle = 12;
-constexpr Micros kAnimationMax = 3 * kSecond;  // Maximum duration of an animation.
-
 // Look-ahead slices run in one call. No built-in lesson needs more.
 constexpr std::size_t kSlicesPerCall = 25;
 // Limits the messages considered for "be the server" questions.
 constexpr std::size_t kArrivalsMax = 10'000;
 
 }  // namespace
-
-// ---- Animation pacing ----
-
-class Narrator::PaceRecorder {
-  public:
-    // No real time is spent on motion that is not among `moving_parts`; nullopt stands for all.
-    explicit PaceRecorder(const sim::History& history,
-                          std::optional<std::vector<sim::ScreenPart>> moving_parts = std::nullopt)
-        : moving_parts_(std::move(moving_parts)),
-          now_(history.now()),
-          in_flight_count_(history.cluster().network().size()) {
-        pace_.points.push_back({0, now_});
-    }
-
-    void Take(const std::vector<sim::Event>& events) {
-        for (const sim::Event& event : events) {
-            if (!Moves(sim::ScreenPart::kRing)) {
-                if (ChangesLogs(event)) CutTo(event.at);
-                continue;
-            }
-            AdvanceTo(event.at);
-            const auto* const message = std::get_if<sim::MessageEvent>(&event.body);
-            if (message == nullptr) continue;
-            if (message->fate == sim::MessageFate::kSent) {
-                in_flight_count_ += 1;
-            } else if (in_flight_count_ > 0) {
-                in_flight_count_ -= 1;
-            }
-        }
-    }
-
-    [[nodiscard]] Pace End(Micros at) {
-        AdvanceTo(at);
-        const Micros total_real_time = pace_.points.back().real_time;
-        if (total_real_time > kAnimationMax) {
-            for (Pace::Point& point : pace_.points)
-                point.real_time = point.real_time * kAnimationMax / total_real_time;
-        }
-        return std::move(pace_);
-    }
-
-  private:
-    [[nodiscard]] bool Moves(sim::ScreenPart part) const {
-        return !moving_parts_ || std::ranges::count(*moving_parts_, part) > 0;
-    }
-
-    [[nodiscard]] bool ChangesLogs(const sim::Event& event) const {
-        using enum sim::SummaryKind;
-        const sim::EventSummary summary = SummarizeEvent(event, event.at, 0);
-        // The reply that moves nextIndex.
-        if (summary.kind == kDelivered) {
-            return Moves(sim::ScreenPart::kProgress) &&
-                   summary.detail == (static_cast<unsigned>(MessageType::kAppendEntriesReply) |
-                                      sim::EventSummary::kHeartbeatOrRejection);
-        }
-        if (summary.kind == kCommit) return Moves(sim::ScreenPart::kCommit);
-        return std::ranges::count(std::array{kLog, kRole, kTerm, kCrash, kRestart}, summary.kind) >
-               0;
-    }
-
-    // Holds the previous change, if there is one, and then shows the one at `at`.
-    void CutTo(Micros at) {
-        constexpr Micros kHoldDuration = 200 * kMillisecond;
-        if (std::exchange(has_changed_, true) && at > now_)
-            pace_.points.push_back({pace_.points.back().real_time + kHoldDuration, now_});
-        AdvanceTo(at);
-    }
-
-    void AdvanceTo(Micros at) {
-        if (at <= now_) return;
-        Micros slowdown = Moves(sim::ScreenPart::kTimers) ? kSlowdownWhenIdle : 0;
-        if (in_flight_count_ > 0) slowdown = kSlowdownWithMessages;
-        if (!Moves(sim::ScreenPart::kRing)) slowdown = 0;
-        pace_.points.push_back({pace_.points.back().real_time + (at - now_) * slowdown, at});
-        now_ = at;
-    }
-
-    std::optional<std::vector<sim::ScreenPart>> moving_parts_;
-    bool has_changed_ = false;
-    Pace pace_{};
-    Micros now_ = 0;
-    std::size_t in_flight_count_ = 0;
-};
 
 // ---- Finding pages ----
 
@@ -551,18 +348,9 @@ void Narrator::Advance(Run run, Micros elapsed) {
     sim::History& history = run.history;
     if (animation_) {
         animation_->elapsed += elapsed;
-        const auto& points = animation_->pace.points;
-        const auto next_point = std::find_if(
-            points.begin(), points.end(),
-            [&](const Pace::Point& point) { return point.real_time > animation_->elapsed; });
-        if (next_point == points.end()) return Finish(run);
-        const Pace::Point& previous_point =
-            next_point == points.begin() ? *next_point : *(next_point - 1);
-        const Micros segment_duration =
-            std::max<Micros>(next_point->real_time - previous_point.real_time, 1);
-        history.RunUntil(previous_point.sim_time +
-                         (next_point->sim_time - previous_point.sim_time) *
-                             (animation_->elapsed - previous_point.real_time) / segment_duration);
+        const std::optional<Micros> sim_time = animation_->pace.SimTimeAt(animation_->elapsed);
+        if (!sim_time) return Finish(run);
+        history.RunUntil(*sim_time);
         return;
     }
     real_time_on_page_ += elapsed;
@@ -914,18 +702,6 @@ std::optional<sim::Script> Narrator::TakeScene() {
 
 namespace {
 
-// Returns the parts that any page of the cluster that is current at `line` shows with its ring.
-std::vector<sim::ScreenPart> ExampleParts(const sim::Script& script, std::size_t line) {
-    std::vector<sim::ScreenPart> parts;
-    while (line > 0 && !StartsNewCluster(script, line - 1)) line -= 1;
-    for (; line < script.lines.size() && !StartsNewCluster(script, line); ++line) {
-        const auto* const show = script.lines[line].command.As<sim::Show>();
-        if (show != nullptr && std::ranges::count(show->parts, sim::ScreenPart::kRing) > 0)
-            parts.insert(parts.end(), show->parts.begin(), show->parts.end());
-    }
-    return parts;
-}
-
 // Adds what the page that ends before `line` shows, and what it leaves room for.
 void AddPartsTo(Narration& narration, const sim::Script& script, std::size_t line) {
     narration.visible_parts = PartsAt(script, line);
@@ -941,49 +717,7 @@ void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
                                sim::ScreenPart::kTimers, sim::ScreenPart::kClients});
 }
 
-// Returns the link below the text that ends before `line`.
-std::optional<sim::Command> PageLinkAt(const sim::Script& script, std::size_t line) {
-    if (line > 0 && script.lines[line - 1].command.Is<sim::ActionPrompt>()) line -= 1;
-    if (line == 0 || SayIn(script.lines[--line]) == nullptr) return std::nullopt;
-    while (line > 0 && IsPresentationOnly(script.lines[--line])) {
-        if (script.lines[line].command.Is<sim::LessonLink>()) return script.lines[line].command;
-    }
-    return std::nullopt;
-}
-
-// Returns what the `done` before `line` says to the student who has solved its task.
-LocalizedText FeedbackOnTask(const sim::Script& script, std::size_t line) {
-    const auto* const done = script.lines[line - 1].command.As<sim::EndOfTask>();
-    return done != nullptr ? done->feedback : LocalizedText();
-}
-
-// Returns the objects highlighted by the text that ends before `line`.
-sim::ScreenTargets FocusAt(const sim::Script& script, std::size_t line) {
-    while (line > 0) {
-        const sim::Script::Line& previous_line = script.lines[--line];
-        if (const auto* const focus = previous_line.command.As<sim::Focus>()) return focus->targets;
-        const bool is_page_content =
-            SayIn(previous_line) != nullptr ||
-            previous_line.command.Is<sim::Choice, sim::Question, sim::Task, sim::ActionPrompt,
-                                     sim::Show, sim::LessonLink>();
-        if (!is_page_content) break;
-    }
-    return {};
-}
-
 }  // namespace
-
-std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line) {
-    while (line > 0) {
-        const sim::Script::Line& previous_line = script.lines[--line];
-        if (const auto* const why_not = previous_line.command.As<sim::AskWhyNot>())
-            return why_not->goal;
-        if (!previous_line.command.Is<sim::Say, sim::PauseHere>() &&
-            !IsPresentationOnly(previous_line))
-            break;
-    }
-    return std::nullopt;
-}
 
 std::optional<Narrator::Way> Narrator::WayToPage(const sim::History& history) const {
     if (!active() || pages_.empty() || look_ahead_ != nullptr || !solution_steps_.empty())

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "raft/course/advice.h"
+#include "raft/course/animation_pace.h"
 #include "raft/course/homework.h"
 #include "raft/course/narration.h"
 #include "raft/protocol/bugs.h"
@@ -169,15 +170,6 @@ class Narrator {
     [[nodiscard]] bool ended() const { return ended_; }
 
   private:
-    // A piecewise linear map from real time to simulated time, for the animation between two pages.
-    struct Pace {
-        struct Point {
-            Micros real_time = 0;
-            Micros sim_time = 0;
-        };
-        std::vector<Point> points{};
-    };
-
     // One point at which the script waits for the student.
     struct Page {
         enum class Kind : std::uint8_t { kText, kQuestion, kTask, kEnd };
@@ -239,8 +231,6 @@ class Narrator {
         Micros display_time = 0;  // Display duration in real time.
     };
 
-    // Builds a `Pace` that is slower while messages are in flight, and skips what a slide hides.
-    class PaceRecorder;
     // The state of the look-ahead to the next page.
     struct LookAheadState;
 
@@ -352,9 +342,5 @@ class Narrator {
     std::optional<sim::Script> pending_scene_{};
     std::vector<AnswerRecord> answers_{};
 };
-
-// Returns the goal of the `why not` command before the texts that end at `line`, if there
-// is one.
-[[nodiscard]] std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line);
 
 }  // namespace raft::course

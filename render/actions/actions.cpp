@@ -11,10 +11,9 @@
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/cluster_actions.h"
-#include "render/course/lesson.h"
+#include "render/actions/narration_actions.h"
 #include "render/picture/cluster_display.h"
-#include "render/screen/screen.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 
@@ -94,13 +93,13 @@ ActionSpec Switch(MsgId title, MsgId description, bool UiState::*field,
     return spec;
 }
 
-// Toggles a dialog. `open_dialog`, if given, initializes and opens it.
+// Toggles a dialog.
 ActionSpec DialogAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Dialog dialog,
-                        Action id = Action::kOther, void (*open_dialog)(const View&) = nullptr) {
+                        Action id = Action::kOther) {
     const auto is_on = [=](const UiState& ui) { return ui.top_dialog() == dialog; };
     const auto toggle = [=](const View& view) {
         if (is_on(view.ui)) return view.ui.Close(dialog);
-        open_dialog != nullptr ? open_dialog(view) : view.ui.Open(dialog);
+        view.ui.requested_dialog = dialog;
     };
     ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
     spec.id = id;
@@ -244,7 +243,7 @@ std::vector<ActionSpec> HistoryActions() {
     ActionSpec authoring_action =
         DialogAction(_("Add a caption, note or question"),
                      _("Write your own scenario or lesson, one step at a time."), {},
-                     Dialog::kAuthoring, Action::kAuthor, OpenAuthoringDialog);
+                     Dialog::kAuthoring, Action::kAuthor);
     authoring_action.disabled_reason = [](const View& view) {
         return HasLessonLayout(view.app_state.narration.kind) ? _("Not available during a lesson.")
                                                               : MsgId();
@@ -258,14 +257,14 @@ std::vector<ActionSpec> HistoryActions() {
         WithScope(
             ActionScope::kSandbox,
             DialogAction(_("Add a bookmark"), _("Name the current moment to return to it later."),
-                         {}, Dialog::kBookmark, Action::kOther, OpenBookmarkDialog)),
+                         {}, Dialog::kBookmark)),
         WithScope(ActionScope::kSandbox,
                   DialogAction(_("Branches and bookmarks"),
                                _("Switch to, compare, rename or delete a branch."), {},
                                Dialog::kBranches, Action::kBranches)),
         WithScope(ActionScope::kSandbox,
                   DialogAction(_("Save as a script"), _("Save the run so far as a script file."),
-                               {kCtrl | ImGuiKey_S}, Dialog::kSave, Action::kSave, OpenSaveDialog)),
+                               {kCtrl | ImGuiKey_S}, Dialog::kSave, Action::kSave)),
         authoring_action,
         hand_in,
         WithId(Action::kCopyLink,
@@ -273,12 +272,12 @@ std::vector<ActionSpec> HistoryActions() {
                           PostsIntent(CopyLink{}))),
 #ifdef __EMSCRIPTEN__
         DialogAction(_("Export a figure"), _("Save moments of the run as one SVG or PNG figure."),
-                     {}, Dialog::kExport, Action::kExport, OpenExportDialog),
+                     {}, Dialog::kExport, Action::kExport),
 #else
         DialogAction(_("Export a figure, clip or slides"),
                      _("Save moments of the run as a figure, a part of it as a GIF or MP4 video, "
                        "or its steps as slides."),
-                     {}, Dialog::kExport, Action::kExport, OpenExportDialog),
+                     {}, Dialog::kExport, Action::kExport),
 #endif
     };
 }
@@ -301,7 +300,7 @@ std::vector<ActionSpec> QrCodeActions() {
 std::vector<ActionSpec> PackageActions() {
     ActionSpec spec = DialogAction(_("Export for students"),
                                    _("Save lessons as one HTML file or as a SCORM package."), {},
-                                   Dialog::kPackage, Action::kExportPackage, OpenPackageDialog);
+                                   Dialog::kPackage, Action::kExportPackage);
     spec.disabled_reason = [](const View& view) {
         return view.app_state.package == nullptr ? MsgId()
                                                  : _("Not available in an exported package.");
@@ -421,7 +420,7 @@ ActionSpec PresenterViewAction() {
 std::vector<ActionSpec> ViewActions() {
     ActionSpec all_slides =
         DialogAction(_("All slides"), _("Show an overview of the slides, and go to one of them."),
-                     {ImGuiKey_G}, Dialog::kAllSlides, Action::kAllSlides, OpenSlideOverview);
+                     {ImGuiKey_G}, Dialog::kAllSlides, Action::kAllSlides);
     all_slides.disabled_reason = [](const View& view) {
         return view.OnSlide() ? MsgId() : _("Available only while slides are presented.");
     };
@@ -460,7 +459,8 @@ std::vector<ActionSpec> ViewActions() {
                                    [&handler](const View& view) {
                                        if (!Shows(view.ui, ViewById("rules")))
                                            IntoDock(view.ui, ViewById("rules"));
-                                       BrowseRuleHandler(view, handler.id);
+                                       view.ui.rule_handler_id = handler.id;
+                                       view.ui.needs_another_frame = true;
                                    }));
     }
     specs.push_back(WithScope(
@@ -556,10 +556,6 @@ void GoToCourse(const View& view) {
     view.ui.Open(Page::kStart);
 }
 
-void ChooseFile(const View& view) {
-    view.app_state.choose_file ? view.app_state.choose_file() : view.ui.Open(Dialog::kOpen);
-}
-
 std::vector<ActionSpec> ProgramActions() {
     return {
         WithId(Action::kSandbox,
@@ -574,7 +570,7 @@ std::vector<ActionSpec> ProgramActions() {
                      _("Search the course and all actions, or type a command."),
                      {Global(kCtrl | ImGuiKey_K), '/'}, Dialog::kPalette, Action::kPalette),
         DialogAction(_("Open file…"), _("Open a script, a saved session or a JSON trace."), {},
-                     Dialog::kOpen, Action::kOpen, ChooseFile),
+                     Dialog::kOpen, Action::kOpen),
         DialogAction(_("Share"), _("Links, figures, videos and lessons for students."), {},
                      Dialog::kShareMenu, Action::kShare),
         DialogAction(_("Menu"), _("Files, settings and help."), {}, Dialog::kMainMenu,
@@ -813,6 +809,10 @@ bool IsDigitPressed(const UiState& ui, int digit) {
     return ui.uses_single_key_shortcuts && IsPressed(ImGuiKey_0 + digit);
 }
 
+bool IsJobActive(const View& view) {
+    return view.app_state.job_cluster != nullptr || view.app_state.fuzz_progress != nullptr;
+}
+
 bool IsModalOpen(const View& view) {
     return view.app_state.damaged_file_error != nullptr || IsJobActive(view) ||
            view.ui.page != Page::kSession || !view.ui.dialogs.empty();
@@ -901,7 +901,7 @@ static bool HandleNarrationKeys(const View& view) {
     const std::vector<int> digits = DigitsFor(narration.choices);
     for (std::size_t i = 0; i < digits.size() && can_choose; ++i) {
         if (digits[i] == kNoDigit || !IsDigitPressed(view.ui, digits[i])) continue;
-        Choose(view, i);
+        PickChoice(view, i);
         return true;
     }
     return false;

@@ -155,6 +155,8 @@ struct TypedInput {
 // Parses a command, or a query such as `why` whose intent opens the view that answers it. A blank
 // line gives neither an intent nor an error.
 [[nodiscard]] TypedInput ParseTypedInput(const View& view, std::string_view text);
+// Runs a line as if it were typed in the palette, or shows its error.
+void RunTypedLine(const View& view, std::string_view line);
 
 // Returns the localized label of the action's first shortcut, such as "Ctrl K" or "空格", or
 // "" if it has none.
@@ -166,6 +168,8 @@ struct TypedInput {
 // Returns whether the key of `digit`, 0 to 9, was pressed as a shortcut in this frame.
 [[nodiscard]] bool IsDigitPressed(const UiState& ui, int digit);
 
+// Returns whether a job is running, or has finished and its dialog is still open.
+[[nodiscard]] bool IsJobActive(const View& view);
 // Returns whether a dialog or a page covers the panels and blocks their shortcuts.
 [[nodiscard]] bool IsModalOpen(const View& view);
 

@@ -71,9 +71,4 @@ void PerformMenuRow(const View& view, const MenuRow& row);
 // Returns a label such as "Propose x = 1".
 [[nodiscard]] std::string ProposeLabel(const View& view, const raft::sim::ClientCommand& put);
 
-// These draw at ImGui's cursor, and move it down. A row returns true if it was clicked, even if it
-// is disabled.
-bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float width);
-void DrawMenuSeparator(const View& view, float width);
-
 }  // namespace render::views

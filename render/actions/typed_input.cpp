@@ -102,4 +102,10 @@ TypedInput ParseTypedInput(const View& view, std::string_view text) {
     return typed;
 }
 
+void RunTypedLine(const View& view, std::string_view line) {
+    const TypedInput typed = ParseTypedInput(view, line);
+    if (typed.error) view.ui.toast_text = view.translator.Say(typed.error->error);
+    if (typed.intent && !typed.error) view.PostIntent(*typed.intent);
+}
+
 }  // namespace render::views

@@ -1,8 +1,7 @@
 // In a lesson, draws the logs at the end of the first branch beside the current logs.
 #include <memory>
-
-#include "render/course/lesson.h"
-#include "render/state/views.h"
+#include "render/course/course.h"
+#include "render/picture/picture.h"
 
 namespace render::views {
 

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "render/actions/actions.h"
-#include "render/html/html_page.h"
-#include "render/state/views.h"
+#include "render/state/html_state.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 

@@ -10,11 +10,12 @@
 #include "raft/course/exam.h"
 #include "raft/course/exercise_scheduler.h"
 #include "render/actions/actions.h"
-#include "render/course/lesson.h"
-#include "render/html/html_page.h"
+#include "render/actions/narration_actions.h"
+#include "render/course/choice_buttons.h"
+#include "render/course/course.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
+#include "render/state/html_state.h"
 
 namespace render::views {
 

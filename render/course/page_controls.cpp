@@ -7,11 +7,12 @@
 #include <string>
 #include <utility>
 
+#include "render/actions/context_menu.h"
+#include "render/actions/narration_actions.h"
+#include "render/course/course.h"
 #include "render/course/large_text.h"
-#include "render/course/lesson.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_stage.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -134,24 +135,6 @@ void DrawReturnButton(const View& view) {
 }
 
 }  // namespace
-
-void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color) {
-    const std::array corners{tip, tip + Vec2{21, 19} * theme.scale, tip + Vec2{0, 28} * theme.scale,
-                             tip};
-    canvas.Polygon(std::span(corners).first(3), color);
-    canvas.Polyline(corners, {theme.panel_fill, theme.normal_stroke});
-}
-
-MsgId ReturnLabel(const Narration& narration) {
-    const bool is_slide = !HasLessonLayout(narration.kind) && !narration.slide.title.empty();
-    return is_slide ? _("Back to the slide") : _("Back to the lesson");
-}
-
-void LeaveSideRun(const View& view) {
-    view.ui.toast_text.clear();
-    view.ui.selected_target = {};
-    view.PostIntent(NarratorRequest{NarratorRequest::Kind::kReturn});
-}
 
 void DrawPageControls(const View& view) {
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) || EscapePressed())

@@ -4,9 +4,8 @@
 #include <map>
 #include <string>
 
-#include "render/course/lesson.h"
+#include "render/course/course.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

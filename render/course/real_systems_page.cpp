@@ -10,7 +10,7 @@
 #include "raft/course/systems_guide.h"
 #include "raft/sim/script/profiles.h"
 #include "render/actions/actions.h"
-#include "render/state/views.h"
+#include "render/course/course.h"
 
 namespace render::views {
 

@@ -9,8 +9,6 @@
 #include "raft/course/page_track.h"
 #include "render/actions/actions.h"
 #include "render/course/large_text.h"
-#include "render/course/lesson.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

@@ -15,7 +15,6 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

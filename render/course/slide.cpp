@@ -1,9 +1,8 @@
 // Draws a slide: its title, its picture or items, the choices of a question, and its caption.
 #include "render/course/slide.h"
+#include "render/course/course.h"
 
 #include <algorithm>
-
-#include "render/state/views.h"
 
 namespace render::views {
 

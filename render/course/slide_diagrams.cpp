@@ -10,9 +10,8 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/script/lesson_commands.h"
+#include "render/course/course.h"
 #include "render/picture/shapes.h"
-#include "render/screen/screen.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

@@ -11,13 +11,15 @@
 
 #include "raft/base/text.h"
 #include "render/actions/actions.h"
-#include "render/course/lesson.h"
+#include "render/actions/context_menu.h"
+#include "render/actions/narration_actions.h"
+#include "render/course/course.h"
 #include "render/course/slide.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
 #include "render/picture/picture.h"
-#include "render/screen/screen.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 
@@ -316,9 +318,8 @@ bool DrawSlideContent(const View& view, const Rect& area) {
                                 .fonts = view.fonts,
                                 .shows_tooltips = false,
                                 .shows_controls = false};
-        RowOf(*view_kind)
-            .draw({context, view.cluster, view.app_state, view.translator, view.ui, view.intents},
-                  area);
+        const DrawView draw = DrawFunctionOf(*view_kind);
+        draw({context, view.cluster, view.app_state, view.translator, view.ui, view.intents}, area);
         return true;
     }
     std::vector<std::string> points;

@@ -18,12 +18,15 @@
 #include "raft/course/scenario.h"
 #include "raft/sim/script/fault_commands.h"
 #include "render/actions/actions.h"
-#include "render/course/lesson.h"
+#include "render/actions/context_menu.h"
+#include "render/course/course.h"
+#include "render/course/page_content.h"
 #include "render/course/search.h"
-#include "render/html/html_page.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
+#include "render/state/html_state.h"
 #include "render/state/layout.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

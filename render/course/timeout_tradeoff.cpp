@@ -10,8 +10,7 @@
 
 #include "raft/sim/script/setup_commands.h"
 #include "raft/verify/experiment/timeout_costs.h"
-#include "render/course/lesson.h"
-#include "render/html/html_page.h"
+#include "render/course/course.h"
 
 namespace render::views {
 

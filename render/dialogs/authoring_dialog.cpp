@@ -12,8 +12,9 @@
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "render/actions/cluster_actions.h"
+#include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 

@@ -9,7 +9,7 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/script/history_commands.h"
-#include "render/state/views.h"
+#include "render/dialogs/dialogs.h"
 
 namespace render::views {
 

@@ -9,10 +9,10 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
+#include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -333,42 +333,6 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
 }
 
 }  // namespace
-
-PropertyStatement PropertyStatementOf(Property property) {
-    switch (property) {
-        case Property::kElectionSafety:
-            return {_("No term has more than one elected leader."), "§5.2"};
-        case Property::kLeaderAppendOnly:
-            return {_("A leader only adds entries to its log; it never removes or replaces any."),
-                    "§5.3"};
-        case Property::kLogMatching:
-            return {_("If two logs have an entry with the same index and term, they are identical "
-                      "up to that entry."),
-                    "§5.3"};
-        case Property::kLeaderCompleteness:
-            return {_("An entry that is committed in one term is in the log of every leader of a "
-                      "later term."),
-                    "§5.4"};
-        case Property::kStateMachineSafety:
-            return {_("No two servers apply different entries at the same index."), "§5.4.3"};
-        case Property::kLinearizability:
-            return {_("To its clients, the cluster behaves like a single machine: each operation "
-                      "takes effect once, at some point between its request and its response."),
-                    "§8"};
-        case Property::kConfigurationInvariant:
-            return {_("A server uses the latest configuration in its log (or, with "
-                      "config-when-applied, the latest applied one), and a snapshot has the "
-                      "configuration that is committed as of its last entry."),
-                    "§6, §7"};
-    }
-    RAFT_CHECK(false);
-}
-
-StatusLook LookOf(const Theme& theme, Tone tone) {
-    if (tone == Tone::kGood) return {Icon::kCheck, theme.success, theme.success_soft};
-    if (tone == Tone::kPlain) return {Icon::kQuestion, theme.text_muted, theme.track_fill};
-    return {Icon::kWarning, theme.alarm, theme.alarm_soft};
-}
 
 void DrawEvidence(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;

@@ -13,10 +13,12 @@
 #include <utility>
 #include <vector>
 
+#include "render/dialogs/dialogs.h"
+#include "render/panels/panels.h"
 #include "render/picture/annotations.h"
 #include "render/picture/time_axis.h"
 #include "render/state/export_options.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "render/actions/actions.h"
+#include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/symbols.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

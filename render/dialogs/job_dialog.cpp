@@ -6,9 +6,10 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
-#include "render/html/html_page.h"
+#include "render/actions/actions.h"
+#include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
-#include "render/state/views.h"
+#include "render/state/html_state.h"
 
 namespace render::views {
 
@@ -110,10 +111,6 @@ std::string DetailOfWork(const View& view) {
 }
 
 }  // namespace
-
-bool IsJobActive(const View& view) {
-    return view.app_state.job_cluster != nullptr || view.app_state.fuzz_progress != nullptr;
-}
 
 void WriteJobDialog(const View& view, HtmlWriter& html) {
     const FuzzProgress* const fuzz_progress =

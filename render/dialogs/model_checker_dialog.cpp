@@ -12,7 +12,7 @@
 #include "raft/sim/script/history_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "render/actions/actions.h"
-#include "render/state/views.h"
+#include "render/dialogs/dialogs.h"
 
 namespace render::views {
 

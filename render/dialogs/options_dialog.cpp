@@ -4,8 +4,9 @@
 #include <optional>
 #include <string>
 
+#include "render/actions/context_menu.h"
 #include "render/actions/menu_content.h"
-#include "render/state/views.h"
+#include "render/dialogs/dialogs.h"
 
 namespace render::views {
 

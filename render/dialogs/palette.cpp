@@ -16,10 +16,10 @@
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/actions/actions.h"
-#include "render/course/lesson.h"
+#include "render/course/page_content.h"
 #include "render/course/search.h"
+#include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

@@ -4,9 +4,8 @@
 #include <functional>
 #include <string>
 #include <vector>
-
-#include "render/html/html_page.h"
-#include "render/state/views.h"
+#include "render/course/choice_buttons.h"
+#include "render/dialogs/dialogs.h"
 
 namespace render::views {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "render/course/lesson.h"
-#include "render/state/views.h"
+#include "render/course/page_content.h"
+#include "render/dialogs/dialogs.h"
 
 namespace render::views {
 

@@ -4,6 +4,7 @@
 #include "render/actions/actions.h"
 #include "render/actions/menu_content.h"
 #include "render/html/html_page.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
 
 namespace render::views {
@@ -111,12 +112,6 @@ void WritePlaybackButtons(const View& view, HtmlWriter& html) {
 }
 
 }  // namespace
-
-void RunTypedLine(const View& view, std::string_view line) {
-    const TypedInput typed = ParseTypedInput(view, line);
-    if (typed.error) view.ui.toast_text = view.translator.Say(typed.error->error);
-    if (typed.intent && !typed.error) view.PostIntent(*typed.intent);
-}
 
 void WriteActions(const View& view, HtmlWriter& html) {
     if (view.InLesson() && !view.AcceptsActions()) return;

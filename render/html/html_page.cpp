@@ -6,9 +6,13 @@
 
 #include "raft/base/text.h"
 #include "render/actions/actions.h"
-#include "render/course/lesson.h"
+#include "render/course/course.h"
+#include "render/course/page_content.h"
 #include "render/course/scrubber.h"
-#include "render/state/views.h"
+#include "render/dialogs/dialogs.h"
+#include "render/panels/definitions.h"
+#include "render/panels/panels.h"
+#include "render/state/html_state.h"
 
 namespace render::views {
 
@@ -19,9 +23,6 @@ struct HtmlPageState {
     float seconds_since_text_view = 0;
     float seconds_since_events = 0;
     float scrubber_fraction = 1;  // In the last frame in which it was rewound.
-    // The texts that were passed to `AnnounceIfNew` in this frame, and in the one before.
-    std::vector<std::string> texts{};
-    std::vector<std::string> previous_texts{};
     std::size_t session_id = 0;
     raft::sim::EventId last_announced_event = 0;
     bool was_task = false;
@@ -136,8 +137,7 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
     if (!view.InLesson()) {
         for (const std::string& status : StatusTexts(view)) AddAnnounced(view, html, "p", status);
     }
-    if (narration.state != Narration::State::kInactive || narration.in_sandbox)
-        return WriteNarration(view, html);
+    if (narration.is_shown()) return WriteNarration(view, html);
     if (!view.app_state.notice.is_outdated)
         AnnounceIfNew(view, view.translator.Say(view.app_state.notice.text));
     html.Add("p", CaptionText(view));
@@ -218,20 +218,6 @@ std::string RootClasses(const View& view) {
 
 }  // namespace
 
-void AnnounceIfNew(const View& view, std::string text) {
-    auto& state = view.ViewState<HtmlPageState>();
-    if (text.empty() || std::ranges::count(state.texts, text) > 0) return;
-    if (std::ranges::count(state.previous_texts, text) == 0)
-        view.ViewState<HtmlPage>().announcements.append(text).append("\n");
-    state.texts.push_back(std::move(text));
-}
-
-void AddAnnounced(const View& view, HtmlWriter& html, const char* tag, const std::string& text,
-                  std::string_view css_class) {
-    html.Add(tag, text, {{"class", css_class}});
-    AnnounceIfNew(view, text);
-}
-
 void ChooseHtmlLayout(const View& view) {
     auto& page = view.ViewState<HtmlPage>();
     const UiState& ui = view.ui;
@@ -257,8 +243,8 @@ void WriteHtmlPage(const View& view) {
     auto& state = view.ViewState<HtmlPageState>();
     const bool has_input = !page.input.key.empty() && page.input.key != kScrubberKey;
     // The answer to the previous input must be announced again if this one gets it too.
-    if (has_input) std::erase(state.texts, std::exchange(view.ui.toast_text, {}));
-    state.previous_texts = std::exchange(state.texts, {});
+    if (has_input) std::erase(page.texts, std::exchange(view.ui.toast_text, {}));
+    page.previous_texts = std::exchange(page.texts, {});
     // While a link is being opened, the title would still be that of the previous script.
     if (view.app_state.job_cluster == nullptr) {
         const std::string title = PageTitle(view);

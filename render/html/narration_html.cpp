@@ -8,11 +8,14 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
-#include "render/course/lesson.h"
+#include "render/actions/actions.h"
+#include "render/actions/narration_actions.h"
+#include "render/course/page_content.h"
 #include "render/course/scrubber.h"
 #include "render/html/html_page.h"
+#include "render/panels/definitions.h"
 #include "render/picture/cluster_display.h"
-#include "render/state/views.h"
+#include "render/state/html_state.h"
 
 namespace render::views {
 
@@ -129,7 +132,7 @@ void WriteOfferedChoices(const View& view, HtmlWriter& html) {
              {"data-digit", has_key ? std::to_string(digits[i]) : ""}});
         WriteChoiceLabel(view, html, choice);
         html.Close();
-        if (pressed && !narration.solution_step) Choose(view, i);
+        if (pressed && !narration.solution_step) PickChoice(view, i);
     }
     html.Close();
 }

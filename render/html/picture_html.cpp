@@ -7,7 +7,7 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
-#include "render/course/lesson.h"
+#include "render/course/course.h"
 #include "render/html/html_page.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
@@ -16,7 +16,6 @@
 #include "render/picture/ring_labels.h"
 #include "render/picture/ring_stage.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

@@ -16,7 +16,8 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/verify/experiment/experiment_report.h"
 #include "render/pages/experiment_charts.h"
-#include "render/state/views.h"
+#include "render/pages/pages.h"
+#include "render/panels/panels.h"
 
 namespace render::views {
 

@@ -15,9 +15,11 @@
 #include "raft/sim/table/state_table.h"
 #include "raft/sim/table/table_paste.h"
 #include "raft/verify/reconstruct/reconstruction.h"
+#include "render/dialogs/dialogs.h"
+#include "render/pages/pages.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
-#include "render/screen/screen.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "render/widgets/icons.h"
 
 namespace render::views {

@@ -14,9 +14,8 @@
 #include "raft/sim/script/time_commands.h"
 #include "render/actions/actions.h"
 #include "render/actions/cluster_actions.h"
-#include "render/html/html_page.h"
+#include "render/panels/panels.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

@@ -9,10 +9,13 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
 #include "render/actions/actions.h"
+#include "render/actions/context_menu.h"
 #include "render/actions/menu_content.h"
+#include "render/panels/panels.h"
 #include "render/panels/why_not_card.h"
 #include "render/picture/cluster_display.h"
-#include "render/state/views.h"
+#include "render/picture/picture.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 
@@ -695,6 +698,14 @@ void DrawTransportBar(const View& view, const Rect& rect) {
     DrawTimelineStrip(view, two_rows ? Rect{rect.min + margin, {row.max.x, row.min.y}}
                                      : Rect{free_area.min + margin, free_area.max - margin});
     EndPanel();
+}
+
+DrawView DrawFunctionOf(ViewKind kind) {
+    constexpr DrawView kFunctions[] = {DrawRing,   DrawLogs,        DrawRules,   DrawInternals,
+                                       DrawRoles,  DrawTerms,       DrawMembers, DrawClients,
+                                       DrawEvents, DrawServerPanel, DrawDiagram};
+    static_assert(std::size(kFunctions) == std::size(kViewSpecs), "one for each, in their order");
+    return kFunctions[static_cast<std::size_t>(kind)];
 }
 
 }  // namespace render::views

@@ -18,10 +18,9 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 #include "render/actions/cluster_actions.h"
-#include "render/course/definitions.h"
-#include "render/course/lesson.h"
+#include "render/panels/definitions.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

@@ -11,9 +11,10 @@
 
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/history_queries.h"
-#include "render/course/definitions.h"
+#include "render/panels/definitions.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 

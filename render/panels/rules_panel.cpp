@@ -12,9 +12,9 @@
 #include "raft/protocol/bugs.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
-#include "render/course/definitions.h"
+#include "render/panels/definitions.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
-#include "render/state/views.h"
 #include "render/widgets/canvas.h"
 #include "render/widgets/icons.h"
 #include "render/widgets/widgets.h"
@@ -472,7 +472,8 @@ void DrawHandlerList(const View& view, RulesPanelState& state, Rect area) {
         const std::string id = std::string("###rules-") + handler.id;
         if (TextButton(view, id.c_str(), view.Say(handler.name), box,
                        {.is_on = &handler == state.trace.handler})) {
-            BrowseRuleHandler(view, handler.id);
+            view.ui.rule_handler_id = handler.id;
+            view.ui.needs_another_frame = true;
         }
         if (!IsAlteredByBug(handler, view.cluster.options().node.bugs)) continue;
         ImguiCanvas canvas = WindowCanvas(view);
@@ -514,6 +515,12 @@ void DrawRules(const View& view, const Rect& area) {
     if (view.app_state.narration.is_open_question)
         return DrawHiddenByQuestion(view, "###rules", area);
     RulesPanelState& state = view.SessionViewState<RulesPanelState>();
+    if (!view.ui.rule_handler_id.empty()) {
+        state.browsed_handler =
+            raft::sim::FindRuleHandler(std::exchange(view.ui.rule_handler_id, {}));
+        state.list_open = false;
+        state.trace_key.reset();
+    }
     BeginPanel("###rules", area, view.theme.panel_fill);
     const bool changed = UpdateRuleTrace(view, state);
     const float controls_width = view.shows_controls ? DrawRulesControls(view, state, area) : 0;
@@ -528,14 +535,6 @@ void DrawRules(const View& view, const Rect& area) {
         state.cache.Draw(view, state.trace, changed, area, controls_width);
     }
     EndPanel();
-}
-
-void BrowseRuleHandler(const View& view, std::string_view id) {
-    RulesPanelState& state = view.SessionViewState<RulesPanelState>();
-    state.browsed_handler = raft::sim::FindRuleHandler(id);
-    state.list_open = false;
-    state.trace_key.reset();
-    view.ui.needs_another_frame = true;
 }
 
 }  // namespace render::views

@@ -8,9 +8,9 @@
 
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/script.h"
-#include "render/course/definitions.h"
+#include "render/panels/definitions.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

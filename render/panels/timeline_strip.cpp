@@ -10,10 +10,10 @@
 
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/script.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/lanes.h"
 #include "render/picture/time_axis.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

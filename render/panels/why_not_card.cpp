@@ -4,7 +4,6 @@
 
 #include "imgui.h"
 #include "raft/sim/events/why_not.h"
-#include "render/state/views.h"
 
 namespace render::views {
 

@@ -79,10 +79,6 @@ Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id) {
     return cluster.Has(id) ? static_cast<Slot>(raft::Number(id) - 1) : kNonServerSlot;
 }
 
-raft::NodeId NodeAt(std::uint64_t slot) {
-    return static_cast<raft::NodeId>(slot + 1);
-}
-
 DisplayRole RoleOf(const raft::sim::Server& server) {
     if (!server.up()) return DisplayRole::kDown;
     if (!server.is_state_known()) return DisplayRole::kUnknown;
@@ -295,12 +291,6 @@ std::string ClientMessageTitle(const raft::sim::ClientHop& hop) {
            raft::sim::PrintEnd(hop.to, hop.client);
 }
 
-const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
-                                           const Target& target) {
-    if (target.kind != TargetKind::kMessage) return nullptr;
-    return cluster.network().Find(target.id);
-}
-
 std::string Abbreviated(std::string text) {
     constexpr std::size_t kBytesMax = 18;
     if (text.size() <= kBytesMax) return text;
@@ -380,6 +370,43 @@ std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk, const Trans
                            {{"index", std::to_string(disk.damaged_indexes().front())}}));
     }
     return texts;
+}
+
+PropertyStatement PropertyStatementOf(raft::Property property) {
+    using raft::Property;
+    switch (property) {
+        case Property::kElectionSafety:
+            return {_("No term has more than one elected leader."), "§5.2"};
+        case Property::kLeaderAppendOnly:
+            return {_("A leader only adds entries to its log; it never removes or replaces any."),
+                    "§5.3"};
+        case Property::kLogMatching:
+            return {_("If two logs have an entry with the same index and term, they are identical "
+                      "up to that entry."),
+                    "§5.3"};
+        case Property::kLeaderCompleteness:
+            return {_("An entry that is committed in one term is in the log of every leader of a "
+                      "later term."),
+                    "§5.4"};
+        case Property::kStateMachineSafety:
+            return {_("No two servers apply different entries at the same index."), "§5.4.3"};
+        case Property::kLinearizability:
+            return {_("To its clients, the cluster behaves like a single machine: each operation "
+                      "takes effect once, at some point between its request and its response."),
+                    "§8"};
+        case Property::kConfigurationInvariant:
+            return {_("A server uses the latest configuration in its log (or, with "
+                      "config-when-applied, the latest applied one), and a snapshot has the "
+                      "configuration that is committed as of its last entry."),
+                    "§6, §7"};
+    }
+    RAFT_CHECK(false);
+}
+
+StatusLook LookOf(const Theme& theme, Tone tone) {
+    if (tone == Tone::kGood) return {Icon::kCheck, theme.success, theme.success_soft};
+    if (tone == Tone::kPlain) return {Icon::kQuestion, theme.text_muted, theme.track_fill};
+    return {Icon::kWarning, theme.alarm, theme.alarm_soft};
 }
 
 }  // namespace render::views

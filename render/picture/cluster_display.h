@@ -36,7 +36,6 @@ struct EntryCell {
 // Convert between server ids and slots. `SlotOf` returns `kNonServerSlot` for an id not in the
 // cluster.
 [[nodiscard]] Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id);
-[[nodiscard]] raft::NodeId NodeAt(std::uint64_t slot);
 // Returns `kDown`, `kPaused` or the server's role.
 [[nodiscard]] DisplayRole DisplayRoleOf(const raft::sim::Server& server);
 // Like `DisplayRoleOf`, but a paused server keeps its role.
@@ -91,9 +90,6 @@ struct EntryCell {
 // Returns the server that `target` refers to, or null.
 [[nodiscard]] const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster,
                                                 const Target& target);
-// Returns the message that `target` refers to, or null if it is not in flight.
-[[nodiscard]] const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
-                                                         const Target& target);
 [[nodiscard]] const raft::sim::ClientMessage* ClientMessageAt(const raft::sim::Cluster& cluster,
                                                               const Target& target);
 // Returns "ClientReply S1 → C1".

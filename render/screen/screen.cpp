@@ -10,34 +10,22 @@
 
 #include "render/actions/actions.h"
 #include "render/actions/cluster_actions.h"
-#include "render/course/definitions.h"
+#include "render/actions/context_menu.h"
+#include "render/course/course.h"
 #include "render/course/large_text.h"
-#include "render/course/lesson.h"
+#include "render/dialogs/dialogs.h"
 #include "render/html/html_page.h"
+#include "render/pages/pages.h"
+#include "render/panels/definitions.h"
+#include "render/panels/panels.h"
 #include "render/panels/why_not_card.h"
 #include "render/picture/annotations.h"
 #include "render/picture/log_row.h"
-#include "render/state/views.h"
+#include "render/picture/picture.h"
+#include "render/state/html_state.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
-
-std::optional<ViewKind> FindViewById(std::string_view id) {
-    // Users' scripts and `render` lines may have these names.
-    if (id == "story") return ViewById("events");
-    if (id == "inspector") return ViewById("server");
-    if (id == "inside") return ViewById("internals");
-    for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
-        if (id == kViewSpecs[i].id) return static_cast<ViewKind>(i);
-    }
-    return std::nullopt;
-}
-
-void PutOnStage(UiState& ui, ViewKind view) {
-    if (view == ui.stage_view) return;
-    const bool docked = DockView(ui) == view;
-    if (docked) ui.dock_view = ui.stage_view;
-    ui.stage_view = view;
-}
 
 Theme ThemeFor(const UiState& ui, Vec2 window) {
     // Present mode uses the layout of a 960x540 window at any size.
@@ -156,7 +144,7 @@ void DrawDockTabs(const View& view, const Rect& head) {
 void DrawDockPanel(const View& view, const Rect& area) {
     const float header_bottom = std::round(area.min.y + kDockHeaderHeight * view.theme.scale);
     // A click on the tabs takes effect in the next frame, so that no view is drawn twice.
-    RowOf(DockView(view.ui)).draw(view, {{area.min.x, header_bottom}, area.max});
+    DrawFunctionOf(DockView(view.ui))(view, {{area.min.x, header_bottom}, area.max});
     const Rect head{area.min, {area.max.x, header_bottom}};
     BeginPanel("###dock", head, view.theme.panel_fill);
     DrawDockTabs(view, head);
@@ -173,7 +161,7 @@ void DrawStagePanel(const View& view, Rect area) {
     if (ui.stage_view == ViewById("ring")) return DrawRing(view, area);
     const Rect head{area.min,
                     {area.max.x, std::round(area.min.y + kDockHeaderHeight * theme.scale)}};
-    RowOf(ui.stage_view).draw(view, {{area.min.x, head.max.y}, area.max});
+    DrawFunctionOf(ui.stage_view)(view, {{area.min.x, head.max.y}, area.max});
     BeginPanel("###stage-head", head, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = head.center().y;
@@ -275,7 +263,7 @@ void LayOut(const View& view, Vec2 size) {
 
 void DrawPanels(const View& view, const ScreenLayout& layout) {
     DrawTopBar(view, layout.top_bar);
-    if (IsShown(layout.logs)) RowOf(UpperSideView(view.ui)).draw(view, layout.logs);
+    if (IsShown(layout.logs)) DrawFunctionOf(UpperSideView(view.ui))(view, layout.logs);
     if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
     DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
     if (!view.ui.captures_frame) DrawPhenomenonNote(view, layout.main_view);
@@ -316,7 +304,7 @@ void DrawSlide(const View& view, Vec2 size) {
         DrawEllipsized(canvas, layout.top_bar.center(), title, style, available);
     }
     if (IsShown(layout.caption)) DrawCaption(view, layout.caption);
-    if (shows_side_panel) RowOf(ui.dock_view).draw(view, layout.logs);
+    if (shows_side_panel) DrawFunctionOf(ui.dock_view)(view, layout.logs);
     Rect stage = layout.main_view;
     DrawExampleStrip(view, stage);
     if (ui.stage_view != ViewById("ring") && !view.cluster.options().node.bugs.List().empty()) {
@@ -325,13 +313,37 @@ void DrawSlide(const View& view, Vec2 size) {
         DrawBugBanner(view, canvas, head.Inset(theme.spacing.tight));
         stage.min.y = head.max.y;
     }
-    RowOf(ui.stage_view).draw(view, stage);
+    DrawFunctionOf(ui.stage_view)(view, stage);
 }
 
 View WithoutControlsIfBare(View view) {
     view.shows_controls = view.shows_controls && !IsInteractiveSlide(view.ui);
     view.style = PictureStyleOf(view);
     return view;
+}
+
+void OpenRequestedDialog(const View& view) {
+    const std::optional<Dialog> dialog = std::exchange(view.ui.requested_dialog, std::nullopt);
+    if (!dialog) return;
+    switch (*dialog) {
+        case Dialog::kAuthoring:
+            return OpenAuthoringDialog(view);
+        case Dialog::kSave:
+            return OpenSaveDialog(view);
+        case Dialog::kExport:
+            return OpenExportDialog(view);
+        case Dialog::kPackage:
+            return OpenPackageDialog(view);
+        case Dialog::kAllSlides:
+            return OpenSlideOverview(view);
+        case Dialog::kOpen:
+            if (view.app_state.choose_file) return view.app_state.choose_file();
+            return view.ui.Open(*dialog);
+        case Dialog::kBookmark:
+            return OpenBookmarkDialog(view);
+        default:  // It has nothing to fill in.
+            return view.ui.Open(*dialog);
+    }
 }
 
 // Returns the function that draws `dialog`, given the whole screen.
@@ -492,6 +504,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         ImGui::End();
         return intents;
     }
+    OpenRequestedDialog(context);
     FollowWhyNot(context);
     if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
         ui.in_present_mode = false;
@@ -518,6 +531,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         DrawPageControls(context);
     }
     HandleKeys(context);
+    OpenRequestedDialog(context);
     WriteHtmlPage(context);
     ImGui::End();
 
@@ -528,6 +542,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     DrawHoveredDefinition(context, size);
     DrawScreenToast(context, layout, size);
     ui.keyboard_focus.EndFrame(theme);
+    ui.needs_another_frame = ui.needs_another_frame || ui.requested_dialog;
     return intents;
 }
 

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "render/panels/panels.h"
 #include "render/state/view.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -23,15 +23,12 @@ namespace render::views {
 // `DrawScreen`, so that a recording can leave it out. Returns whether it was clicked to stop.
 [[nodiscard]] bool DrawRecordingIndicator(const UiContext& context, const UiState& ui);
 
-// Draws one view for a figure, in its own window. `draw` is a `ViewSpec::draw` or a similar
-// function. REQUIRES: `UiContext::export_canvas` is set.
+// Draws one view for a figure, in its own window. `draw` is a result of `DrawFunctionOf` or a
+// similar function. REQUIRES: `UiContext::export_canvas` is set.
 void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
                        FigurePanel& panel, DrawView draw, const Rect& area);
 
-// Returns the view with this `ViewSpec::id`, or nullopt.
-[[nodiscard]] std::optional<ViewKind> FindViewById(std::string_view id);
-
-// Shows `view` on the stage. If it was in the dock, the previous stage view takes its place there.
-void PutOnStage(UiState& ui, ViewKind view);
+// Draws a black screen. A key or a click ends it, and has no other effect.
+void DrawBlankScreen(UiState& ui);
 
 }  // namespace render::views

@@ -8,7 +8,7 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/lesson_commands.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 

@@ -18,7 +18,7 @@
 
 namespace render::views {
 
-enum class ViewKind : std::uint8_t;  // Defined in render/state/views.h.
+enum class ViewKind : std::uint8_t;  // Defined in render/state/view_kinds.h.
 enum class Dialog : std::uint8_t;    // Defined in render/state/ui_state.h, like `UiState`.
 struct UiState;
 

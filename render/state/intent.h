@@ -27,7 +27,7 @@ enum class TableOrigin : std::uint8_t;
 
 namespace render::views {
 
-enum class ViewKind : std::uint8_t;  // Defined in render/state/views.h.
+enum class ViewKind : std::uint8_t;  // Defined in render/state/view_kinds.h.
 
 // ---- Pointer targets ----
 

@@ -7,7 +7,7 @@
 
 #include "raft/sim/script/figure_commands.h"
 #include "render/state/view.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 

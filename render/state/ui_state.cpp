@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <variant>
 
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 
@@ -131,6 +131,24 @@ struct UiIntentHandler {
 
 void ApplyToUiState(UiState& ui, const UiIntent& intent) {
     std::visit(UiIntentHandler{ui}, intent);
+}
+
+std::optional<ViewKind> FindViewById(std::string_view id) {
+    // Users' scripts and `render` lines may have these names.
+    if (id == "story") return ViewById("events");
+    if (id == "inspector") return ViewById("server");
+    if (id == "inside") return ViewById("internals");
+    for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
+        if (id == kViewSpecs[i].id) return static_cast<ViewKind>(i);
+    }
+    return std::nullopt;
+}
+
+void PutOnStage(UiState& ui, ViewKind view) {
+    if (view == ui.stage_view) return;
+    const bool docked = DockView(ui) == view;
+    if (docked) ui.dock_view = ui.stage_view;
+    ui.stage_view = view;
 }
 
 }  // namespace render::views

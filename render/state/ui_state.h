@@ -26,7 +26,7 @@ namespace render::views {
 
 // ---- The stage (the main view) ----
 
-enum class ViewKind : std::uint8_t;  // Defined in render/state/views.h.
+enum class ViewKind : std::uint8_t;  // Defined in render/state/view_kinds.h.
 
 // How the ring view positions the servers.
 enum class Arrangement : std::uint8_t {
@@ -205,6 +205,8 @@ struct UiState {
     Page page = Page::kSession;
     // The open dialogs, oldest first, each at most once. Only the last is drawn and takes input.
     std::vector<Dialog> dialogs{};
+    // An action asks for this dialog. `DrawScreen` fills in its fields and opens it.
+    std::optional<Dialog> requested_dialog{};
 
     // What the pages and dialogs show. Each has a meaning only while its page or dialog is open.
     std::uint8_t real_systems_profile_index = 0;  // Into `Profiles()`, or 0 for the overview.
@@ -267,14 +269,15 @@ struct UiState {
     std::string experiment_arguments =
         "failover";  // The arguments of the `experiment` command shown.
 
-    bool logs_show_progress = false;    // Mark matchIndex and nextIndex in the logs.
-    bool show_state_machines = false;   // Draw each server's state machine beside it.
-    bool show_disks = false;            // The same for its disk and memory.
-    bool lists_events = false;          // The Events view lists events instead of milestones.
-    bool shows_minor_events = false;    // It lists all events, even minor ones.
-    bool scroll_to_why_event = false;   // Requests a scroll to `why_event_id`.
-    bool reconstructs_cluster = false;  // Requests that the state editor do so.
-    std::string model_checker_query{};  // The query that the model checker should run next.
+    bool logs_show_progress = false;     // Mark matchIndex and nextIndex in the logs.
+    bool show_state_machines = false;    // Draw each server's state machine beside it.
+    bool show_disks = false;             // The same for its disk and memory.
+    bool lists_events = false;           // The Events view lists events instead of milestones.
+    bool shows_minor_events = false;     // It lists all events, even minor ones.
+    bool scroll_to_why_event = false;    // Requests a scroll to `why_event_id`.
+    bool reconstructs_cluster = false;   // Requests that the state editor do so.
+    std::string_view rule_handler_id{};  // Requests that the Rules panel show this handler.
+    std::string model_checker_query{};   // The query that the model checker should run next.
 
     std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.
 

@@ -5,7 +5,7 @@
 
 #include "raft/course/requested_action.h"
 #include "raft/sim/script/script.h"
-#include "render/picture/cluster_display.h"
+#include "render/state/html_state.h"
 
 namespace render::views {
 
@@ -127,6 +127,26 @@ void DoLinkChanges(const View& view, const std::vector<raft::sim::Command>& comm
         raft::course::ChangeSameLinks(commands, action->command, view.cluster))
         return view.Do(action->command);
     for (const raft::sim::Command& command : commands) view.Do(command);
+}
+
+const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
+                                           const Target& target) {
+    if (target.kind != TargetKind::kMessage) return nullptr;
+    return cluster.network().Find(target.id);
+}
+
+void AnnounceIfNew(const View& view, std::string text) {
+    auto& page = view.ViewState<HtmlPage>();
+    if (text.empty() || std::ranges::count(page.texts, text) > 0) return;
+    if (std::ranges::count(page.previous_texts, text) == 0)
+        page.announcements.append(text).append("\n");
+    page.texts.push_back(std::move(text));
+}
+
+void AddAnnounced(const View& view, HtmlWriter& html, const char* tag, const std::string& text,
+                  std::string_view css_class) {
+    html.Add(tag, text, {{"class", css_class}});
+    AnnounceIfNew(view, text);
 }
 
 }  // namespace render::views

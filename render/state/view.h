@@ -121,8 +121,32 @@ struct View : UiContext {
     }
 };
 
+// Returns the server with this zero-based slot.
+[[nodiscard]] inline raft::NodeId NodeAt(std::uint64_t slot) {
+    return static_cast<raft::NodeId>(slot + 1);
+}
+// Returns the message that `target` refers to, or null if it is not in flight.
+[[nodiscard]] const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
+                                                         const Target& target);
+
 // Returns the milestones of the branch on screen, up to date.
 [[nodiscard]] const raft::sim::BranchMilestones& MilestonesOf(const View& view);
+
+// Draws wrapped paragraphs from `cursor` downwards, `paragraph_gap` pixels apart.
+struct TextColumn {
+    const View& view;
+    Vec2 cursor{};
+    float width = 0;
+    float paragraph_gap = 0;
+
+    void AddParagraph(std::string_view text, FontKind font, float size, Color color) {
+        DrawWrappedText(view, cursor, text, font, size, color, width);
+        cursor.y += WrappedHeight(view, text, font, size, width) + paragraph_gap;
+    }
+    void AddMutedParagraph(std::string_view text) {
+        AddParagraph(text, FontKind::kRegular, view.theme.font_size.small, view.theme.text_muted);
+    }
+};
 
 // Begins the top dialog like `BeginDialog`, with a title and a close button. The button and a click
 // outside close it. Returns the top left corner of the content. Call `EndDialog` afterwards.

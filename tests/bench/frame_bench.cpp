@@ -12,7 +12,7 @@
 #include "app/session/scenarios.h"
 #include "app/session/session.h"
 #include "imgui.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "tests/null_backend.h"
 
 namespace {

@@ -11,7 +11,7 @@
 #include "app/session/scenarios.h"
 #include "app/session/session.h"
 #include "imgui.h"
-#include "render/html/html_page.h"
+#include "render/state/html_state.h"
 #include "tests/null_backend.h"
 
 namespace {

@@ -1,11 +1,11 @@
 #!/bin/bash
-# Checks the design card in ARCHITECTURE.md: the top-level entries, the four packages and one binary.
+# Checks the design card: the top-level entries, the four packages and one binary.
 #
 # A package counts only if the compiled code calls it.
 set -euo pipefail
 build=$(dirname "$1")
 fail() {
-    echo "$1 See the design card in ARCHITECTURE.md."
+    echo "$1 The project's design card requires it."
     exit 1
 }
 

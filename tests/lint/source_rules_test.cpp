@@ -73,7 +73,9 @@ constexpr std::string_view kLayers[] = {
     "raft/base/",       "raft/protocol/",  "raft/sim/cluster/", "raft/sim/verdicts/",
     "raft/sim/script/", "raft/sim/table/", "raft/sim/history/", "raft/sim/events/",
     "raft/json_trace/", "raft/verify/",    "raft/course/",      "render/widgets/",
-    "render/",          "app/os/",         "app/session/",      "app/export/",
+    "render/state/",    "render/picture/", "render/actions/",   "render/panels/",
+    "render/course/",   "render/dialogs/", "render/pages/",     "render/html/",
+    "render/screen/",   "app/os/",         "app/session/",      "app/export/",
     "app/lab_tester/",  "app/cli/",        "app/desktop/",      "app/web/"};
 
 std::size_t LayerOf(std::string_view path) {

@@ -43,8 +43,8 @@ std::vector<Intent> HeadlessScreen::Frame() {
     ImGui::NewFrame();
     const Theme theme = MakeTheme(ui.theme, ui.scale);
     ApplyStyle(theme);
-    side_runs.AdvanceComparison(history, ui);
-    app_state.what_if = side_runs.comparison();
+    comparison.Advance(history, ui);
+    app_state.what_if = comparison.runs();
     analyses.Advance(ui);
     app_state.analyses = analyses.jobs();
     std::vector<Intent> intents = DrawScreen({theme, fonts}, app_state, ui);
@@ -54,7 +54,7 @@ std::vector<Intent> HeadlessScreen::Frame() {
         const auto* const request = std::get_if<AnalysisIntent>(&intent);
         if (request != nullptr) analyses.Apply(*request);
         const auto* const steering = intent.As<SteerWhatIf>();
-        if (steering != nullptr) side_runs.SteerComparison(*steering);
+        if (steering != nullptr) comparison.Steer(*steering);
         return request != nullptr || steering != nullptr;
     });
     app_state.analyses = analyses.jobs();

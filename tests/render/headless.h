@@ -6,14 +6,13 @@
 #include <vector>
 
 #include "app/session/analyses.h"
-#include "app/session/side_runs.h"
+#include "app/session/comparison.h"
 #include "imgui.h"
 #include "render/picture/ring_layout.h"
 #include "render/state/intent.h"
 #include "render/state/layout.h"
 #include "render/state/ui_state.h"
 #include "render/state/view.h"
-#include "render/state/views.h"
 #include "render/widgets/theme.h"
 #include "tests/null_backend.h"
 
@@ -33,14 +32,14 @@ class HeadlessScreen {
     UiState ui{};
     UiFonts fonts{};  // Empty for ImGui's default font, which is faster to load.
     app::session::Analyses analyses{};
-    app::session::SideRuns side_runs{};
+    app::session::Comparison comparison{};
 
     // Runs the commands in `script`, one per line, and adds their events to `recent_events`. Sets
     // the focus.
     void Play(std::string_view script);
 
     // Draws one frame and returns the intents that it produced, except those for `analyses` and
-    // `side_runs`.
+    // `comparison`.
     std::vector<Intent> Frame();
 
     // Calls `draw` with a `View`, so that it can draw onto any canvas, such as a `RecordingCanvas`.

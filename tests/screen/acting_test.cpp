@@ -6,7 +6,6 @@
 #include <string>
 
 #include "imgui_internal.h"
-#include "render/course/lesson.h"
 #include "render/picture/picture.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"

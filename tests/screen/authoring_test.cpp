@@ -4,7 +4,7 @@
 #include <string>
 
 #include "app/session/scenarios.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

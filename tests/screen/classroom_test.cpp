@@ -219,7 +219,7 @@ TEST_CASE("classroom: the what-if page works in a window of any size") {
             }
             ui.Open(views::Page::kWhatIf);
             for (int i = 0; i < 3; ++i) driver.DrawFrame();
-            CHECK(session.visible_session().side_runs().comparison()->diverged() != acts_before);
+            CHECK(session.visible_session().comparison().runs()->diverged() != acts_before);
         }
     }
 }

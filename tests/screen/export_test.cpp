@@ -12,7 +12,6 @@
 #include "app/export/output_files.h"
 #include "app/session/scenarios.h"
 #include "app/session/settings.h"
-#include "render/state/views.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "render/actions/cluster_actions.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "tests/translation_checks.h"
 
 namespace app {
@@ -190,7 +190,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
         for (int i = 0; i < 50 && session.narration().choices.empty(); ++i)
             session.Apply(views::NarratorRequest{});
         session.Apply(views::GiveAnswer{0});
-        for (int i = 0; i < 50 && session.side_runs().session() != nullptr; ++i)
+        for (int i = 0; i < 50 && session.lesson().side_run() != nullptr; ++i)
             session.Apply(views::NarratorRequest{});
     });
     add("broken-rule", "bug-count-old-terms", 0, nothing);

@@ -18,7 +18,7 @@
 #include "imgui.h"
 #include "raft/sim/script/script.h"
 #include "render/picture/ring_stage.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "tests/harness.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/gallery.h"

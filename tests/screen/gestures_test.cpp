@@ -12,7 +12,6 @@
 #include "raft/base/random.h"
 #include "raft/sim/history/history_script.h"
 #include "render/picture/ring_stage.h"
-#include "render/state/views.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

@@ -1,5 +1,4 @@
 // Tests the web app's HTML: the text form of the picture, its buttons and its announcements.
-#include "render/html/html_page.h"
 
 #include <doctest/doctest.h>
 
@@ -9,6 +8,7 @@
 
 #include "app/session/scenarios.h"
 #include "raft/sim/cluster/print.h"
+#include "render/state/html_state.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 

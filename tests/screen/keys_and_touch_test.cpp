@@ -18,9 +18,10 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
-#include "render/course/lesson.h"
+#include "render/actions/context_menu.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
+#include "render/state/view_kinds.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 

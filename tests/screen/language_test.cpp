@@ -15,7 +15,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "tests/screen/frame_text.h"
 #include "tests/translation_checks.h"
 

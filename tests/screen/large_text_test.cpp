@@ -9,7 +9,6 @@
 #include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
 #include "imgui_internal.h"
-#include "render/course/lesson.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_stage.h"
 #include "tests/screen/frame_text.h"

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "app/session/demo_cluster.h"
-#include "render/course/lesson.h"
+#include "render/actions/context_menu.h"
 #include "render/picture/annotations.h"
 #include "render/picture/picture.h"
 #include "render/state/layout.h"

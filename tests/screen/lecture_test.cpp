@@ -11,7 +11,6 @@
 #include "app/export/offscreen.h"
 #include "app/export/slides.h"
 #include "app/session/scenarios.h"
-#include "render/course/lesson.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
 #include "tests/app/helpers.h"

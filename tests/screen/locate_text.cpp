@@ -15,6 +15,7 @@
 #include "render/actions/cluster_actions.h"
 #include "render/screen/screen.h"
 #include "render/state/layout.h"
+#include "render/state/view_kinds.h"
 #include "tests/screen/frame_text.h"
 
 namespace app {

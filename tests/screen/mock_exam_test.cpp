@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/session/scenarios.h"
-#include "render/state/views.h"
+#include "render/actions/narration_actions.h"
 #include "tests/screen/input_driver.h"
 
 namespace app::mock_exam_test {

@@ -9,6 +9,7 @@
 #include "app/export/export_setup.h"
 #include "app/session/frame.h"
 #include "render/screen/screen.h"
+#include "render/state/view_kinds.h"
 #include "tests/null_backend.h"
 #include "tests/screen/frame_text.h"
 

@@ -8,7 +8,7 @@
 #include "app/export/figure.h"
 #include "app/session/link.h"
 #include "raft/sim/table/state_table.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 

@@ -24,7 +24,7 @@
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
 

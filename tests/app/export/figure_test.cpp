@@ -14,6 +14,7 @@
 #include "raft/base/random.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "render/screen/screen.h"
+#include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
 #include "tests/translation_checks.h"

@@ -17,6 +17,7 @@
 #include "app/export/slide_files.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
+#include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
 

@@ -208,7 +208,7 @@ class User {
     // Makes a run with a value of its own: in a side run, or else in a new cluster.
     void MakeRun() {
         const std::string line = "put k v" + std::to_string(values_.size()) + "v";
-        if (!session_->lesson().DivertsActions() || session_->side_runs().session() != nullptr)
+        if (!session_->lesson().DivertsActions() || session_->lesson().side_run() != nullptr)
             session_->Apply(ScriptOf("cluster 3 simple").script.lines[0].command);
         Type(line);
         values_.push_back(line);

@@ -1,12 +1,12 @@
 // Tests saved UI settings: every value round-trips, and invalid values are ignored.
 #include "app/session/settings.h"
-#include "render/state/views.h"
 
 #include <doctest/doctest.h>
 
 #include <filesystem>
 #include <random>
 
+#include "render/state/view_kinds.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/translation_checks.h"
 

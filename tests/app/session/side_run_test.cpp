@@ -350,7 +350,7 @@ TEST_CASE("side run: its origin is unchanged, and errors and long loads reach th
     const std::string page_state = StateOf(session.cluster());
     Type(session, "crash S1");
     Type(session, "run 1s");
-    REQUIRE(session.side_runs().session() != nullptr);
+    REQUIRE(session.lesson().side_run() != nullptr);
     CHECK(StateOf(session.cluster()) == page_state);
     session.Apply(views::OpenScenario{"no-such-scenario"});
     CHECK(session.visible_session().document().notice().tone == raft::sim::Tone::kBad);
@@ -374,7 +374,7 @@ TEST_CASE("side run: a new cluster ends it and its lesson, and undo returns to b
     Session session = LessonOf("say \"S1 leads.\"\n");
     Type(session, "crash S1");
     Type(session, "cluster 5");
-    CHECK(session.side_runs().session() == nullptr);
+    CHECK(session.lesson().side_run() == nullptr);
     CHECK(session.script().kind == raft::course::RunKind::kSandbox);
     Type(session, "undo");
     CHECK(session.narration().text.english() == "S1 leads.");

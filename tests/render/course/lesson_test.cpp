@@ -10,10 +10,10 @@
 
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
-#include "render/course/lesson.h"
+#include "render/actions/context_menu.h"
+#include "render/actions/narration_actions.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/shapes.h"
-#include "render/state/views.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
 #include "tests/screen/frame_text.h"

@@ -1,11 +1,11 @@
 // Tests the branch tree: every position is correctly labeled and reachable with one click.
-#include "render/state/views.h"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
 #include "raft/sim/script/history_commands.h"
+#include "render/dialogs/dialogs.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::branches_test {

@@ -6,7 +6,7 @@
 
 #include <array>
 
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "render/widgets/display_list.h"
 #include "render/widgets/svg_canvas.h"
 #include "tests/render/find_item.h"

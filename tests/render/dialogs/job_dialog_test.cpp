@@ -1,5 +1,4 @@
 // Tests the job dialog: it shows progress and the result, and the job can be cancelled at any time.
-#include "render/state/views.h"
 
 #include <doctest/doctest.h>
 

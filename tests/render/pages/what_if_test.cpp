@@ -15,7 +15,7 @@ namespace {
 // Lets both runs play to their end.
 void Finish(HeadlessScreen& screen) {
     screen.Frame();
-    if (!screen.side_runs.comparison()->playing()) screen.Press(ImGuiKey_Space);
+    if (!screen.comparison.runs()->playing()) screen.Press(ImGuiKey_Space);
     screen.ui.is_screenshot = true;
     screen.Frame();
     screen.Frame();

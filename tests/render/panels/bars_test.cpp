@@ -1,5 +1,4 @@
 // Tests the top and bottom bars: their content, their controls and their layout in small windows.
-#include "render/state/views.h"
 
 #include <doctest/doctest.h>
 
@@ -7,6 +6,7 @@
 #include <vector>
 
 #include "raft/sim/script/history_commands.h"
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"
 

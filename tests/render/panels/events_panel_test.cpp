@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "render/state/view_kinds.h"
+#include "tests/harness.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::events_panel_test {
@@ -119,7 +121,7 @@ TEST_CASE("why: every step can be asked about, and links to its time") {
     const auto asked = ClicksDown<AskWhy>(screen, 150);
     REQUIRE(asked.size() >= 4);
     CHECK(asked.front().event_id == screen.recent_events.Find(event)->cause);
-    CHECK(std::is_sorted(asked.rbegin(), asked.rend(),
+    CHECK(std::is_sorted(NonEmpty(asked).rbegin(), asked.rend(),
                          [](const AskWhy& a, const AskWhy& b) { return a.event_id < b.event_id; }));
     CHECK(screen.recent_events.Find(asked.back().event_id)->cause == 0);
     const float right = screen.Layout().main_view.width();

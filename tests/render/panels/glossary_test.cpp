@@ -7,6 +7,7 @@
 
 #include "raft/base/i18n.h"
 #include "raft/course/glossary.h"
+#include "render/state/view_kinds.h"
 #include "tests/render/headless.h"
 #include "tests/translation_checks.h"
 

@@ -10,6 +10,8 @@
 
 #include "raft/protocol/bugs.h"
 #include "raft/sim/script/bug_table.h"
+#include "render/panels/panels.h"
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"

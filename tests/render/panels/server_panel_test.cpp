@@ -1,6 +1,7 @@
 // Tests that the inspector shows the state of the selected or hovered object.
 #include <doctest/doctest.h>
 
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::server_panel_test {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "render/state/view_kinds.h"
 #include "tests/render/headless.h"
 
 namespace render::views::clients_test {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "render/picture/annotations.h"
-#include "render/state/views.h"
+#include "render/picture/picture.h"
 #include "render/widgets/imgui_canvas.h"
 #include "tests/render/color_metrics.h"
 #include "tests/render/headless.h"

@@ -9,6 +9,7 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/time_commands.h"
 #include "render/picture/cluster_display.h"
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 #include "tests/screen/frame_text.h"
 

@@ -10,6 +10,8 @@
 
 #include "render/picture/annotations.h"
 #include "render/picture/log_rules.h"
+#include "render/picture/picture.h"
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
 

@@ -2,6 +2,7 @@
 // respond to the pointer.
 #include <doctest/doctest.h>
 
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::members_test {

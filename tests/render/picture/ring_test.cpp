@@ -10,13 +10,12 @@
 
 #include "app/session/frame.h"
 #include "raft/sim/script/script.h"
-#include "render/course/lesson.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_stage.h"
-#include "render/state/views.h"
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
 #include "tests/screen/frame_text.h"
@@ -509,7 +508,7 @@ TEST_CASE("ring: the legend is one click away, and lists what the run has shown"
     CHECK(screen.ShowsText("Vote granted, vote denied"));
     Show(screen, "run 200ms\n");
     CHECK(screen.ShowsText("Vote granted, vote denied"));
-    CHECK_FALSE(screen.ShowsText("InstallSnapshot, and its replies"));
+    CHECK_FALSE(screen.ShowsText("InstallSnapshot, with its snapshot"));
     Show(screen, "cluster 3\n");
     CHECK_FALSE(screen.ShowsText("Vote granted, vote denied"));
     screen.Press(ImGuiKey_Escape);

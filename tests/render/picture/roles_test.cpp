@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <string>
 
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 #include "tests/screen/frame_text.h"
 

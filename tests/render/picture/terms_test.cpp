@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 #include "tests/screen/frame_text.h"
 

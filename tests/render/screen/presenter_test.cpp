@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "render/panels/panels.h"
 #include "render/screen/screen.h"
 #include "tests/render/find_item.h"
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::screen_test {

@@ -1,4 +1,4 @@
-// The parts of the lesson screen that are shared between source files.
+// What a page says and offers, for both the drawn screen and the web app's HTML.
 #pragma once
 
 #include <optional>
@@ -11,13 +11,8 @@
 
 namespace render::views {
 
-// Screen positions from the last frame, used to place menus and the "Show solution" pointer.
-struct LessonLayout {
-    Rect illustration_area{};
-    std::vector<Vec2> choice_centers{};
-};
-
-// ---- What a page says and offers, for both the drawn strip and the web app's HTML ----
+// The `PageText::size_factor` of labels and hints.
+inline constexpr float kMinorFontScale = 0.85F;
 
 // A paragraph.
 struct PageText {
@@ -51,8 +46,19 @@ struct PageContent {
     std::string main_label{};       // Empty if there is no main button.
     std::vector<PageLink> links{};  // From right to left.
 };
-// Returns the content of the page, with nothing left out for lack of room.
-[[nodiscard]] PageContent PageContentOf(const View& view);
+// How the page is laid out, as far as its content depends on that.
+struct PageRoom {
+    bool is_narrow = false;  // Some choices and links are then left out.
+    bool scrolls = false;
+    bool stacks_buttons = false;  // The main button has a row of its own.
+    bool names_keys = false;
+};
+[[nodiscard]] PageContent PageContentOf(const View& view, const PageRoom& room = {});
+// Returns whether the page has buttons with which to answer.
+[[nodiscard]] bool OffersChoices(const Narration& narration);
+// Returns the offered choices, or else those of the answer being explained. A `narrow` page has
+// room only for the marked ones of these.
+[[nodiscard]] std::vector<Narration::Choice> ChoicesOf(const Narration& narration, bool narrow);
 
 // A note on the illustration, at the right end of the row above it.
 struct StatusNote {
@@ -69,37 +75,14 @@ struct StatusNote {
 // Returns whether `text` contains a log such as "[1:x=1 2:y=2]", unlike "matchIndex[S2]".
 [[nodiscard]] bool IsLogChoice(std::string_view text);
 
-// ---- Drawing ----
-
-// Draws the `ActionMarks`, each of which opens its target's menu, and the way back from a side run
-// on a slide. Call it after the views.
-void DrawPageControls(const View& view);
-// Draws a mouse pointer.
-void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color);
-// Returns the label of the button that calls `LeaveSideRun`, which returns to the page.
-[[nodiscard]] MsgId ReturnLabel(const Narration& narration);
-void LeaveSideRun(const View& view);
-
 // Returns `text`, with "tap" for "click" if the user has a touch screen.
 [[nodiscard]] std::string ForPointingDevice(const View& view, std::string text);
-
 // Returns "4. Log replication" for a numbered lesson, and otherwise just `title`.
 [[nodiscard]] std::string NumberedTitle(std::string_view lesson_id, std::string title);
-// Returns where a rule is stated, such as "Raft paper §5.3" for "§5.3" or "Dissertation §4.1" for
-// "dissertation §4.1". Several references are separated by "; ".
-[[nodiscard]] std::string CitationText(std::string_view section, Language language);
 // Returns feedback such as "Correct." or "Answer: S1, S2"; empty if there is no verdict, or if
 // the marked choices say it all.
 [[nodiscard]] raft::LocalizedText VerdictText(const Narration::JudgedAnswer& judged_answer);
 // Returns the student's score in a lesson; empty if there is none.
 [[nodiscard]] raft::LocalizedText ResultText(const Narration::Result& result);
-// Draws the mock exam into the start page's window.
-void DrawMockExamPage(const View& view, Vec2 screen);
-// Draws the trade-off of the election timeout (needless elections against downtime) on the
-// cluster's network, with a slider.
-void DrawTimeoutTradeoff(const View& view, const Rect& area);
-// Animates the pointer and the menu for "Show solution". REQUIRES: `Narration::solution_step` is
-// set.
-void DrawShownStep(const View& view);
 
 }  // namespace render::views

@@ -7,7 +7,9 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "render/state/html_writer.h"
 #include "render/state/view.h"
 
 namespace render::views {
@@ -26,5 +28,15 @@ void DefineWordAt(const View& view, const Rect& rect, std::string_view word);
 void DrawDefinition(const View& view, Vec2 screen);
 // Draws the card of the term being pointed at, unless one is open. Call after all text is drawn.
 void DrawHoveredDefinition(const View& view, Vec2 screen);
+
+// Returns where a rule is stated, such as "Raft paper §5.3" for "§5.3" or "Dissertation §4.1" for
+// "dissertation §4.1". Several references are separated by "; ".
+[[nodiscard]] std::string CitationText(std::string_view section, Language language);
+
+// Writes `text`, with a link for each glossary term that is not yet in `linked_terms`.
+void WriteWithTerms(const View& view, HtmlWriter& html, std::string_view text,
+                    std::vector<const raft::course::GlossaryEntry*>& linked_terms);
+// Writes the open card, starting with its heading.
+void WriteDefinition(const View& view, HtmlWriter& html);
 
 }  // namespace render::views

@@ -1,4 +1,6 @@
 // Draws the menu of a server, link, message, event or the cluster, and its variant in lessons.
+#include "render/actions/context_menu.h"
+
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -15,10 +17,8 @@
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/cluster_actions.h"
 #include "render/actions/menu_content.h"
-#include "render/course/lesson.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
-#include "render/state/views.h"
 
 namespace render::views {
 
@@ -574,6 +574,13 @@ void DrawShownStep(const View& view) {
                 pointer_between(position, row_position,
                                 (progress - kMenuOpensAt) / (kRowReachedAt - kMenuOpensAt)),
                 progress > kRowClickedAt);
+}
+
+void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color) {
+    const std::array corners{tip, tip + Vec2{21, 19} * theme.scale, tip + Vec2{0, 28} * theme.scale,
+                             tip};
+    canvas.Polygon(std::span(corners).first(3), color);
+    canvas.Polyline(corners, {theme.panel_fill, theme.normal_stroke});
 }
 
 }  // namespace render::views

@@ -1,5 +1,5 @@
 // Underlines glossary terms, and draws the card with a term's definition and lesson.
-#include "render/course/definitions.h"
+#include "render/panels/definitions.h"
 
 #include <algorithm>
 #include <optional>
@@ -8,8 +8,7 @@
 
 #include "raft/base/text.h"
 #include "raft/course/glossary.h"
-#include "render/course/lesson.h"
-#include "render/html/html_page.h"
+#include "render/state/html_state.h"
 
 namespace render::views {
 
@@ -304,6 +303,21 @@ void WriteDefinition(const View& view, HtmlWriter& html) {
         VisitLesson(view, *lesson);
         view.ui.Close(Dialog::kDefinition);
     }
+}
+
+std::string CitationText(std::string_view section, Language language) {
+    constexpr std::string_view kDissertation = "dissertation ";
+    std::string citations;
+    for (std::string_view part : raft::SplitAt(section, ';')) {
+        part = raft::Trim(part);
+        const bool is_dissertation = part.starts_with(kDissertation);
+        if (is_dissertation) part.remove_prefix(kDissertation.size());
+        const MsgId source =
+            is_dissertation ? _("Ongaro's dissertation, {section}") : _("Raft paper, {section}");
+        citations += (citations.empty() ? "" : "; ") +
+                     raft::FormatText(source, {{"section", part}}).In(language);
+    }
+    return citations;
 }
 
 }  // namespace render::views

@@ -1,0 +1,29 @@
+// The drawn menu of a server, link, message, event or the cluster.
+#pragma once
+
+#include <vector>
+
+#include "render/actions/menu_content.h"
+
+namespace render::views {
+
+// Draws the context menu for `UiState::menu_target`. Call before the panels.
+void DrawMenu(const View& view);
+// These draw at ImGui's cursor, and move it down. A row returns true if it was clicked, even if it
+// is disabled.
+bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float width);
+void DrawMenuSeparator(const View& view, float width);
+
+// Screen positions from the last frame, used to place menus and the "Show solution" pointer.
+struct LessonLayout {
+    Rect illustration_area{};
+    std::vector<Vec2> choice_centers{};
+};
+
+// Animates the pointer and the menu for "Show solution". REQUIRES: `Narration::solution_step` is
+// set.
+void DrawShownStep(const View& view);
+// Draws a mouse pointer.
+void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color);
+
+}  // namespace render::views

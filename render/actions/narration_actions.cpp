@@ -1,0 +1,86 @@
+// Turns the pages of a narration, answers its questions and leaves a side run.
+#include "render/actions/narration_actions.h"
+
+#include <algorithm>
+#include <functional>
+#include <numeric>
+
+namespace render::views {
+
+// Returns 3 for "3" or "S3", and so on up to 9; otherwise `kNoDigit`.
+static int DigitNamedBy(std::string_view text) {
+    if (text.starts_with('S')) text.remove_prefix(1);
+    const bool is_digit = text.size() == 1 && text[0] >= '0' && text[0] <= '9';
+    return is_digit ? text[0] - '0' : kNoDigit;
+}
+
+std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices) {
+    constexpr int kLastDigit = 9;
+    std::vector<int> digits;
+    bool has_other_number = false;  // The key 6 on "10" or "Still S1" would look like a mistake.
+    for (const Narration::Choice& choice : choices) {
+        const int named = DigitNamedBy(choice.text.english());
+        if (named == kNoDigit &&
+            choice.text.english().find_first_of("0123456789") != std::string::npos)
+            has_other_number = true;
+        digits.push_back(named != kNoDigit ? named : digits.empty() ? 1 : digits.back() + 1);
+    }
+    const bool is_increasing =
+        std::ranges::adjacent_find(digits, std::greater_equal()) == digits.end();
+    const bool wastes_keys =
+        !digits.empty() && digits.back() > kLastDigit && digits.back() > std::ssize(digits);
+    if (!is_increasing || wastes_keys || has_other_number)
+        std::iota(digits.begin(), digits.end(), 1);
+    std::ranges::replace_if(
+        digits, [](int digit) { return digit > kLastDigit; }, kNoDigit);
+    return digits;
+}
+
+void PickChoice(const View& view, std::size_t choice_index) {
+    const Narration::Choice& choice = view.app_state.narration.choices[choice_index];
+    if (!choice.option_command) return view.PostIntent(GiveAnswer{choice_index});
+    // Restart the task, so that each setting is tried from the same state.
+    view.PostIntent(NarratorRequest{NarratorRequest::Kind::kRetry});
+    view.Do(*choice.option_command);
+}
+
+bool IsToBeHandedIn(const View& view) {
+    return view.app_state.narration.is_homework && view.ui.hand_in_confirmation.empty();
+}
+
+void AdvanceNarration(const View& view) {
+    view.ui.toast_text.clear();
+    if (view.InLesson()) view.ui.selected_target = {};  // The selection belonged to the task.
+    const Narration& narration = view.app_state.narration;
+    if (view.OnSlide() && !view.ui.shows_title_slide && narration.page == narration.page_count &&
+        (narration.state == Narration::State::kWaiting ||
+         std::ranges::any_of(narration.choices, &Narration::Choice::is_correct))) {
+        // One press too many must not end the presentation.
+        view.ui.toast_text = view.Say(_("This is the last slide."));
+    } else if (narration.state != Narration::State::kEnded || narration.is_scene) {
+        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kNext});
+    } else if (IsInteractiveSlide(view.ui)) {
+        // A bare view shows one lesson only.
+    } else if (narration.chosen_bugs) {
+        view.PostIntent(StartFuzzing{.student_bugs = *narration.chosen_bugs});
+    } else if (IsToBeHandedIn(view)) {
+        view.ui.Open(Dialog::kHandIn);
+    } else if (narration.next_lesson_id.empty()) {
+        view.ui.Open(Page::kStart);
+    } else {
+        view.PostIntent(OpenScenario{narration.next_lesson_id});
+    }
+}
+
+MsgId ReturnLabel(const Narration& narration) {
+    const bool is_slide = !HasLessonLayout(narration.kind) && !narration.slide.title.empty();
+    return is_slide ? _("Back to the slide") : _("Back to the lesson");
+}
+
+void LeaveSideRun(const View& view) {
+    view.ui.toast_text.clear();
+    view.ui.selected_target = {};
+    view.PostIntent(NarratorRequest{NarratorRequest::Kind::kReturn});
+}
+
+}  // namespace render::views

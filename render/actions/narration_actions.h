@@ -1,0 +1,25 @@
+// What the keys and the buttons of a lesson, a scenario or a slide do.
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "render/state/view.h"
+
+namespace render::views {
+
+// Goes to the next step. After a lesson's last step, goes to the next lesson or the start page.
+void AdvanceNarration(const View& view);
+// Picks the choice at index `choice_index` of `Narration::choices`.
+void PickChoice(const View& view, std::size_t choice_index);
+inline constexpr int kNoDigit = -1;
+// Returns the digit key for each choice, in increasing order: the number that it names (as in "3"
+// or "S3") if that order allows it, and else its position. Choices beyond 9 get `kNoDigit`.
+[[nodiscard]] std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices);
+// Returns whether the lesson is homework that has not been handed in yet.
+[[nodiscard]] bool IsToBeHandedIn(const View& view);
+// Returns the label of the button that calls `LeaveSideRun`, which returns to the page.
+[[nodiscard]] MsgId ReturnLabel(const Narration& narration);
+void LeaveSideRun(const View& view);
+
+}  // namespace render::views

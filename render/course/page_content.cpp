@@ -1,0 +1,484 @@
+// Words the page of a lesson or a scenario, its title and its notes, and chooses its buttons.
+#include "render/course/page_content.h"
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "render/actions/narration_actions.h"
+#include "render/course/scrubber.h"
+#include "render/panels/definitions.h"
+#include "render/panels/panels.h"
+#include "render/state/html_state.h"
+
+namespace render::views {
+
+namespace {
+
+using State = Narration::State;
+using Navigation = NarratorRequest::Kind;
+
+// Returns whether the scrubber's milestones replace the page's text, which describes a later state.
+bool IsReplaying(const View& view) {
+    return view.app_state.scrubber.is_rewound && !view.app_state.scrubber.hides_milestones;
+}
+
+// Returns the lesson right after the open one, if the core path skips it; otherwise null.
+const Scenario* SkippedLesson(const View& view) {
+    const auto& scenarios = view.app_state.scenarios;
+    const auto open_lesson =
+        std::ranges::find(scenarios, view.app_state.script_path_or_id, &Scenario::id);
+    if (open_lesson == scenarios.end() || view.app_state.package != nullptr) return nullptr;
+    const auto next = std::ranges::find_if(open_lesson + 1, scenarios.end(), &Scenario::InCourse);
+    const bool is_skipped =
+        next != scenarios.end() && next->id != view.app_state.narration.next_lesson_id;
+    return is_skipped ? &*next : nullptr;
+}
+
+void ShowAllPanels(const View& view) {
+    view.ui.shows_all_panels = true;
+}
+
+void OpenPalette(const View& view) {
+    view.ui.Open(Dialog::kPalette);
+}
+
+void OpenHandIn(const View& view) {
+    view.ui.Open(Dialog::kHandIn);
+}
+
+// Words a page, and chooses its buttons.
+class PageWriter {
+  public:
+    PageWriter(const View& view, const PageRoom& room)
+        : view_(view), theme_(view.theme), narration_(view.app_state.narration), room_(room) {}
+
+    [[nodiscard]] PageContent Content() const {
+        return {.texts = Texts(),
+                .choices = ChoicesOf(narration_, room_.is_narrow),
+                .offers_choices = OffersChoices(narration_),
+                .back_label = StepBackLabel(),
+                .main_label = MainButtonLabel(),
+                .links = Links()};
+    }
+
+  private:
+    void Add(std::vector<PageText>& texts, const raft::LocalizedText& phrase, Color color,
+             float size_factor = 1, FontKind font = FontKind::kSemiBold) const {
+        std::string content = ForPointingDevice(view_, view_.translator.Say(phrase));
+        if (!content.empty()) texts.push_back({std::move(content), color, size_factor, font});
+    }
+
+    // Adds a line about the progress of a task.
+    void AddTaskNote(std::vector<PageText>& texts, const raft::LocalizedText& note, Color color,
+                     int eviction_priority = 0) const {
+        if (note.empty()) return;
+        Add(texts, note, color, kMinorFontScale, FontKind::kRegular);
+        texts.back().is_transient = true;
+        texts.back().eviction_priority = eviction_priority;
+    }
+
+    // Adds the verdict on the last answer, after its question unless the page shows that anyway.
+    void AddVerdict(std::vector<PageText>& texts) const {
+        const Narration::JudgedAnswer& judged = narration_.judged_answer;
+        const auto verdict = judged.verdict;
+        if (verdict == Narration::Verdict::kNone) return;
+        const bool adds_question =
+            !judged.question.empty() &&
+            judged.question !=
+                (narration_.feedback.empty() ? narration_.prompt : narration_.feedback);
+        if (adds_question) Add(texts, judged.question, theme_.text_muted, kMinorFontScale);
+        const std::size_t count = texts.size();
+        Add(texts, VerdictText(judged),
+            verdict == Narration::Verdict::kRight   ? theme_.success
+            : verdict == Narration::Verdict::kWrong ? theme_.alarm
+                                                    : theme_.text,
+            kMinorFontScale);
+        if (texts.size() > count) texts.back().continues_line = adds_question;
+    }
+
+    void AddMilestones(std::vector<PageText>& texts) const {
+        const std::vector<std::string> sentences = LatestMilestones(view_);
+        for (const std::string& sentence : sentences) {
+            const bool is_latest = &sentence == &sentences.back();
+            texts.push_back(
+                {sentence, is_latest ? theme_.text : theme_.text_muted, 1, FontKind::kRegular});
+        }
+    }
+
+    [[nodiscard]] std::vector<PageText> Texts() const {
+        std::vector<PageText> texts;
+        if (narration_.in_sandbox) {
+            Add(texts, _("This is your own run."), theme_.accent);
+            // The caption names fields that the course may not have introduced.
+            if (IsOwnRun(view_) && !CaptionIsError(view_)) {
+                AddMilestones(texts);
+            } else {
+                Add(texts, raft::LocalizedText(CaptionText(view_)), theme_.text, 1,
+                    FontKind::kRegular);
+            }
+        } else if (IsReplaying(view_)) {
+            Add(texts, _("Replay. Move the slider to its end to return to the text."),
+                theme_.text_muted, kMinorFontScale, FontKind::kRegular);
+            AddMilestones(texts);
+        } else if (narration_.solution_step) {
+            const bool runs_time =
+                KindOf(narration_.solution_step->command) == raft::sim::CommandKind::kTime;
+            Add(texts, narration_.prompt, theme_.accent);
+            Add(texts,
+                runs_time                                     ? _("The simulation is running.")
+                : IsAction(narration_.solution_step->command) ? _("Watch the pointer.")
+                                                              : _("That completes the task."),
+                theme_.text, kMinorFontScale);
+        } else if (!narration_.feedback.empty()) {
+            const bool repeats_question = narration_.feedback == narration_.prompt;
+            if (!repeats_question) AddVerdict(texts);
+            Add(texts, narration_.feedback, theme_.text, 1, FontKind::kRegular);
+            if (repeats_question) AddVerdict(texts);
+        } else if (narration_.state == State::kEnded && !narration_.is_scene) {
+            AddVerdict(texts);
+            if (!narration_.paper_section.empty() && !narration_.takeaway.empty()) {
+                Add(texts,
+                    raft::FormatText(
+                        _("The rule ({source})"),
+                        {{"source", CitationText(narration_.paper_section, view_.ui.language)}}),
+                    theme_.text_muted, kMinorFontScale);
+            }
+            Add(texts,
+                narration_.takeaway.empty() ? _("You have reached the end.") : narration_.takeaway,
+                theme_.text);
+            // The question leads to the lesson right after this one.
+            const Scenario* const skipped = SkippedLesson(view_);
+            Add(texts,
+                skipped == nullptr
+                    ? narration_.next_lesson_teaser
+                    : raft::FormatText(_("Optional lesson {n}: {question}"),
+                                       {{"n", skipped->lesson_number},
+                                        {"question", narration_.next_lesson_teaser}}),
+                theme_.accent, kMinorFontScale, FontKind::kRegular);
+            // A wider screen has the result above the illustration.
+            if ((room_.is_narrow || room_.scrolls) && view_.shows_controls)
+                Add(texts, ResultText(narration_.score), theme_.text_muted, kMinorFontScale,
+                    FontKind::kRegular);
+            Add(texts, view_.ui.hand_in_confirmation, theme_.success, kMinorFontScale);
+        } else {
+            AddVerdict(texts);
+            narration_.state == State::kTaskDone ? AddSolvedTaskTexts(texts) : AddPageTexts(texts);
+        }
+        return texts;
+    }
+
+    void AddSolvedTaskTexts(std::vector<PageText>& texts) const {
+        Add(texts, narration_.prompt, theme_.text_muted, kMinorFontScale);
+        Add(texts, _("Task complete."), theme_.success);
+        Add(texts, narration_.text, theme_.text, 1, FontKind::kRegular);
+    }
+
+    void AddPageTexts(std::vector<PageText>& texts) const {
+        const bool is_advancing = narration_.state == State::kAnimating;
+        // A video plays the way to the next page slowly, and describes its events.
+        Add(texts,
+            is_advancing && view_.ui.slide ? raft::LocalizedText(CaptionText(view_))
+                                           : narration_.text,
+            is_advancing ? theme_.text_muted : theme_.text, 1, FontKind::kRegular);
+        if (!narration_.text.empty() && !is_advancing) texts.back().eviction_priority = 1;
+        if (!is_advancing) Add(texts, narration_.prompt, theme_.accent);
+        if (const auto* const action = RequestedActionOf(view_)) {
+            Add(texts, action->prompt, theme_.accent);
+            texts.back().is_action = true;
+        }
+        if (!is_advancing && narration_.is_multi_select)
+            Add(texts, _("Select all that apply."), theme_.text_muted, kMinorFontScale,
+                FontKind::kRegular);
+        if (room_.stacks_buttons && view_.AsksForTarget())
+            Add(texts, _("Select your answer in the picture."), theme_.text_muted, kMinorFontScale,
+                FontKind::kRegular);
+        if (view_.shows_controls && TimersHeld()) {
+            Add(texts, _("Here a server times out only when you trigger it, from its menu."),
+                theme_.text_muted, kMinorFontScale, FontKind::kRegular);
+            texts.back().eviction_priority = 2;
+        }
+        if (narration_.state == State::kTask) {
+            for (const raft::LocalizedText& hint : narration_.hints) {
+                AddTaskNote(texts, raft::FormatText(_("Hint: {hint}"), {{"hint", hint}}),
+                            theme_.text, &hint == &narration_.hints.back() ? 0 : 3);
+            }
+            AddTaskNote(texts,
+                        narration_.solution_was_shown && narration_.unmet_goal_text.empty()
+                            ? _("Now it is your turn.")
+                            : narration_.unmet_goal_text,
+                        theme_.text_muted);
+        }
+        if (narration_.lesson_link && view_.shows_controls) {
+            const auto& link = *narration_.lesson_link->As<raft::sim::LessonLink>();
+            texts.push_back({view_.translator.Say(link.text) + " →", theme_.accent, kMinorFontScale,
+                             FontKind::kSemiBold, link.command_line});
+        }
+    }
+
+    // Returns whether to explain that election timers are held. In such tasks the student decides
+    // who is elected and when, and would otherwise wait forever.
+    [[nodiscard]] bool TimersHeld() const {
+        const auto is_held = [](const auto& server) { return server.held_timers().election; };
+        if (narration_.state != State::kTask ||
+            !std::ranges::all_of(view_.cluster.servers(), is_held)) {
+            return false;
+        }
+        return !view_.cluster.leader() ||
+               std::ranges::any_of(narration_.solution,
+                                   &raft::sim::Command::Is<raft::sim::FireTimeout>);
+    }
+
+    [[nodiscard]] bool IsExercise() const { return narration_.kind == RunKind::kExercise; }
+
+    [[nodiscard]] bool Solved() const {
+        const auto verdict = narration_.judged_answer.verdict;
+        return verdict == Narration::Verdict::kRight || verdict == Narration::Verdict::kShown;
+    }
+
+    [[nodiscard]] const char* BackLabel() const {
+        if (narration_.kind == RunKind::kCounterexample) return view_.Say(_("Close"));
+        return view_.Say(_("Back to the question"));
+    }
+
+    // Returns the label of the link to the previous page, or "" if there is none.
+    [[nodiscard]] const char* StepBackLabel() const {
+        if (!narration_.can_go_back || narration_.in_sandbox) return "";
+        return view_.Say(_("Back"));
+    }
+
+    // Returns the label of the main button, or "" if there is none.
+    [[nodiscard]] const char* MainButtonLabel() const {
+        switch (narration_.state) {
+            case State::kWaiting:
+                if (narration_.task_failed) return view_.Say(_("Try again"));
+                if (narration_.is_scene && narration_.page == narration_.page_count && !Solved())
+                    return BackLabel();
+                [[fallthrough]];
+            case State::kTaskDone:
+                return view_.Say(_("Continue", "to the next text"));
+            case State::kQuestion:
+                if (std::ranges::any_of(narration_.choices, &Narration::Choice::is_selected))
+                    return view_.Say(_("Check answer"));
+                if (narration_.allows_multiple_selection && !narration_.selected_targets.empty())
+                    return view_.Say(_("Check answer"));
+                if (narration_.voting_closed && narration_.answer_chooses_rule)
+                    return view_.Say(_("Choose as Raft does"));
+                return narration_.voting_closed ? view_.Say(_("Show answer")) : "";
+            case State::kEnded:
+                if (narration_.is_scene) return BackLabel();
+                if (narration_.chosen_bugs) return view_.Say(_("Test your Raft"));
+                if (IsToBeHandedIn(view_)) return view_.Say(_("Hand in"));
+                if (narration_.next_lesson_id.empty()) return view_.Say(_("Back to the course"));
+                if (SkippedLesson(view_) != nullptr) return view_.Say(_("Next core lesson"));
+                return view_.Say(IsExercise() ? _("Next exercise") : _("Next lesson"));
+            case State::kInactive:
+                return view_.Say(ReturnLabel(narration_));
+            case State::kAnimating:
+            case State::kTask:
+                return "";
+        }
+        return "";
+    }
+
+    // Returns the links such as hint, retry or all panels, from right to left.
+    [[nodiscard]] std::vector<PageLink> Links() const {
+        std::vector<PageLink> links;
+        const auto link = [&](const char* id, const MsgId& label, const Intent& intent) {
+            links.push_back({id, label, intent});
+        };
+        const bool narrow = room_.is_narrow && !room_.scrolls;
+        const auto clock_link = [&] {
+            const bool playing = view_.app_state.playing;
+            const MsgId with_key = playing ? _("Pause (Space)") : _("Play (Space)");
+            const MsgId plain = playing ? _("Pause") : _("Play");
+            link("###tell-clock", room_.names_keys ? with_key : plain,
+                 playing ? Intent{Pause{}} : Intent{Play{}});
+        };
+        if (narration_.in_sandbox) {
+            if (!narrow)
+                links.push_back({"###tell-sandbox", _("Open in sandbox"), {}, ShowAllPanels});
+            clock_link();
+        } else if (narration_.offers_answer) {
+            if (narration_.state == State::kWaiting || !narration_.voting_closed)
+                link("###tell-way", _("Show answer"), NarratorRequest{Navigation::kShowSolution});
+        } else if (narration_.state == State::kTask) {
+            link("###tell-skip", _("Skip"), NarratorRequest{Navigation::kNext});
+            // On a phone, the solution takes the place of the hints when they are used up.
+            if (!narrow || !narration_.has_more_hints)
+                link("###tell-way", _("Show solution"), NarratorRequest{Navigation::kShowSolution});
+            link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
+            if (narration_.has_more_hints)
+                link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
+            if (!narrow) links.push_back({"###tell-command", _("Type a command"), {}, OpenPalette});
+            clock_link();
+        } else if (narration_.state == State::kEnded && narration_.is_scene) {
+            link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
+        } else if (narration_.state == State::kEnded && IsExercise()) {
+            const std::string& source = view_.app_state.script_path_or_id;
+            link("###tell-more", _("More like this"),
+                 OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
+        } else if (narration_.state == State::kEnded && !narration_.chosen_bugs &&
+                   !IsToBeHandedIn(view_) && !view_.ReportsScore()) {
+            AddLinksAtLessonEnd(links, narrow);
+        }
+        return links;
+    }
+
+    void AddLinksAtLessonEnd(std::vector<PageLink>& links, bool narrow) const {
+        const bool is_in_course = !narration_.is_homework && view_.app_state.package == nullptr;
+        if (const Scenario* const skipped = SkippedLesson(view_)) {
+            links.push_back({"###tell-optional", _("Optional lesson"), OpenScenario{skipped->id}});
+            if (narrow) return;
+        }
+        // Most readers of the built-in course have no teacher.
+        const MsgId label = is_in_course ? _("In a class? Hand in") : _("Hand in");
+        if (!is_in_course || !narrow) links.push_back({"###tell-hand-in", label, {}, OpenHandIn});
+    }
+
+    const View& view_;
+    const Theme& theme_;
+    const Narration& narration_;
+    const PageRoom room_;
+};
+
+}  // namespace
+
+bool OffersChoices(const Narration& narration) {
+    const bool awaits_answer = narration.state == State::kQuestion ||
+                               narration.state == State::kTask || narration.solution_step;
+    return awaits_answer && !narration.choices.empty();
+}
+
+std::vector<Narration::Choice> ChoicesOf(const Narration& narration, bool narrow) {
+    if (OffersChoices(narration)) return narration.choices;
+    std::vector<Narration::Choice> choices = narration.judged_answer.choices;
+    std::erase_if(choices,
+                  [&](const auto& one) { return narrow && !one.is_correct && !one.was_chosen; });
+    return choices;
+}
+
+PageContent PageContentOf(const View& view, const PageRoom& room) {
+    return PageWriter(view, room).Content();
+}
+
+void Follow(const View& view, const PageLink& link) {
+    link.handler != nullptr ? link.handler(view) : view.PostIntent(link.intent);
+}
+
+std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
+    const Theme& theme = view.theme;
+    const Narration& narration = view.app_state.narration;
+    const raft::sim::ClusterOptions& options = view.cluster.options();
+    std::vector<StatusNote> notes;
+    if (!options.node.bugs.empty() || narration.departs_from_raft) {
+        // A lesson of the course says in its own words which rule is broken.
+        const bool is_in_course = narration.kind == RunKind::kCourseLesson;
+        const MsgId text = narrow ? _("Not Raft")
+                           : is_in_course || options.node.bugs.empty()
+                               ? _("This is not correct Raft.")
+                               : _("Bug injected: {bugs}. This is not correct Raft.");
+        notes.push_back({view.translator.Say(text, {{"bugs", raft::sim::BugNames(options, ", ")}}),
+                         theme.bug_banner});
+    }
+    if (!view.cluster.violations().empty() && view.Shows(raft::sim::ScreenPart::kRing) &&
+        !view.OnSlide())
+        notes.push_back({view.Say(_("safety violation")), theme.alarm, Icon::kWarning});
+    if (const raft::LocalizedText result = ResultText(narration.score);
+        !result.empty() && !narration.is_scene && view.shows_controls && !narrow &&
+        (!UsesLargeText(view) || HtmlLayoutOf(view) == HtmlLayout::kLesson))
+        notes.push_back({view.translator.Say(result), theme.accent});
+    return notes;
+}
+
+std::string LessonTitle(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    std::string title = view.translator.Say(view.app_state.title);
+    if (narration.kind == RunKind::kExercise) title = view.Say(_("Practice")) + (" · " + title);
+    title = NumberedTitle(narration.lesson_number, std::move(title));
+    if (!narration.slide.title.empty()) title = view.translator.Say(narration.slide.title);
+    if (view.ui.slide && !view.ui.slide->title.empty()) title = view.ui.slide->title;
+    return title;
+}
+
+std::vector<PageLink> TitleBarLinks(const View& view, bool narrow) {
+    const Narration& narration = view.app_state.narration;
+    std::vector<PageLink> links;
+    // A learning platform's frame can be small.
+    if (view.ReportsScore() && !narrow && !view.ui.fullscreen) {
+        links.push_back(
+            {"###lesson-full-screen", _("Full screen"), {}, [](const View& clicked_view) {
+                 clicked_view.ui.fullscreen = true;
+             }});
+    }
+    if (narration.is_homework && !narrow)
+        links.push_back({"###lesson-hand-in", _("Hand in"), {}, OpenHandIn});
+    return links;
+}
+
+bool IsLogChoice(std::string_view text) {
+    const std::size_t open_bracket = text.find('[');
+    return open_bracket != text.npos &&
+           (open_bracket == 0 ||
+            std::isalpha(static_cast<unsigned char>(text[open_bracket - 1])) == 0);
+}
+
+std::string ForPointingDevice(const View& view, std::string text) {
+    if (!view.ui.is_touch_input) return text;
+    for (const auto& [mouse_verb, touch_verb] :
+         {std::pair<std::string_view, std::string_view>{"Click ", "Tap "}, {" click ", " tap "}}) {
+        for (std::size_t at = text.find(mouse_verb); at != text.npos;
+             at = text.find(mouse_verb, at))
+            text.replace(at, mouse_verb.size(), touch_verb);
+    }
+    return text;
+}
+
+std::string NumberedTitle(std::string_view lesson_id, std::string title) {
+    const bool numbered =
+        !lesson_id.empty() && lesson_id.front() >= '1' && lesson_id.front() <= '9';
+    return numbered ? std::string(lesson_id) + ". " + title : std::move(title);
+}
+
+raft::LocalizedText ResultText(const Narration::Result& result) {
+    if (result.question_count + result.task_count == 0) return {};
+    const MsgId text = result.task_count == 0
+                           ? _("Right at the first attempt: {right} of {questions}")
+                       : result.question_count == 0
+                           ? _("Tasks solved on your own: {solved} of {tasks}")
+                           : _("Right at the first attempt: {right} of {questions}. Tasks solved "
+                               "on your own: {solved} of {tasks}.");
+    return raft::FormatText(text, {{"right", result.correct_count},
+                                   {"questions", result.question_count},
+                                   {"solved", result.solved_count},
+                                   {"tasks", result.task_count}});
+}
+
+raft::LocalizedText VerdictText(const Narration::JudgedAnswer& judged_answer) {
+    const auto with_answer = [&](const MsgId& text) {
+        return raft::FormatText(text, {{"answer", judged_answer.correct_answer}});
+    };
+    // The choices, where they are displayed, mark the answer themselves.
+    const bool names_answer =
+        !judged_answer.correct_answer.empty() && judged_answer.choices.empty();
+    switch (judged_answer.verdict) {
+        case Narration::Verdict::kNone:
+            return {};
+        case Narration::Verdict::kRight:
+            return _("Correct.");
+        case Narration::Verdict::kPartlyRight:
+            if (!judged_answer.is_multi_select) return _("Partly correct.");
+            return names_answer ? with_answer(_("Partly correct. Answer: {answer}"))
+                                : _("Partly correct: your selection is incomplete.");
+        case Narration::Verdict::kWrong:
+            return names_answer ? with_answer(_("Incorrect. Answer: {answer}")) : _("Incorrect.");
+        case Narration::Verdict::kShown:
+            return names_answer ? with_answer(_("Answer: {answer}")) : raft::LocalizedText();
+    }
+    return {};
+}
+
+}  // namespace render::views

@@ -1,0 +1,45 @@
+// The dialogs. `DrawScreen` draws only the top one, given the size of the screen.
+#pragma once
+
+#include "render/state/html_writer.h"
+#include "render/state/view.h"
+
+namespace render::views {
+
+// The dialog that adds captions, notes and questions to the open run, and saves the result.
+void OpenAuthoringDialog(const View& view);
+void OpenAuthoringDialogToSave(const View& view);
+void DrawAuthoringDialog(const View& view, Vec2 screen);
+// Draws the dialog for the safety property named by `UiState::evidence_property`.
+void DrawEvidence(const View& view, Vec2 screen);
+void DrawJobDialog(const View& view, Vec2 screen);
+void DrawBranchList(const View& view, Vec2 screen);
+// Asks for one line of text. REQUIRES: the top dialog is `kBookmark`, `kSave` or `kHandIn`.
+void DrawPrompt(const View& view, Vec2 screen);
+// REQUIRES: `AppState::damaged_file_error` is set.
+void DrawDamagedFileDialog(const View& view, Vec2 screen);
+// Opens the prompt for a bookmark's name, prefilled with the current time.
+void OpenBookmarkDialog(const View& view);
+// Opens the prompt for a script path, prefilled with an unused one.
+void OpenSaveDialog(const View& view);
+void DrawExportDialog(const View& view, Vec2 screen);
+// Opens the dialog that exports figures, clips and slides, and pauses playback.
+void OpenExportDialog(const View& view);
+// The same for a figure of the logs, as wide as a page if `is_page_width`, or else as a column.
+void OpenExportDialogForLogs(const View& view, bool is_page_width);
+// The dialog that exports lessons for students. Opening it adds the open script to its list.
+void OpenPackageDialog(const View& view);
+void DrawPackageDialog(const View& view, Vec2 screen);
+void DrawQrCodeDialog(const View& view, Vec2 screen);
+void DrawPalette(const View& view, Vec2 screen);
+void DrawOptionsDialog(const View& view, Vec2 screen);
+void DrawSettingsDialog(const View& view, Vec2 screen);
+void DrawModelCheckerDialog(const View& view, Vec2 screen);
+void DrawHelpDialog(const View& view, Vec2 screen);
+void DrawLegendDialog(const View& view, Vec2 screen);
+
+// Write the contents of a dialog as HTML, starting with its heading.
+void WriteSettings(const View& view, HtmlWriter& html);
+void WriteJobDialog(const View& view, HtmlWriter& html);
+
+}  // namespace render::views

@@ -1,0 +1,78 @@
+// The bars and the tabs around the picture of the cluster.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "render/state/html_writer.h"
+#include "render/state/view.h"
+#include "render/state/view_kinds.h"
+
+namespace render::views {
+
+// ---- The top bar and the playback bar ----
+
+// Draws the navigation, the title, the safety badge and the menus' buttons into the current window.
+// The start page draws it too; its height is `TopBarHeight`.
+void DrawTopBar(const View& view, const Rect& rect);
+// Return that bar's title, which is empty in the plain sandbox, and the texts of its badges.
+[[nodiscard]] std::string TitleWithSystem(const View& view);
+[[nodiscard]] std::vector<std::string> StatusTexts(const View& view);
+// Draws Back, Play, Step, the time, the speed, Undo, the timeline and Branches.
+void DrawTransportBar(const View& view, const Rect& rect);
+void DrawTopMenu(const View& view, Vec2 screen);  // The main menu or the Tools menu.
+void DrawSpeedMenu(const View& view, Vec2 screen);
+// Draws the "Speed: Auto" drop-down, left-aligned in `rect`. It needs a width of about 100.
+void DrawSpeedControl(const View& view, const Rect& rect);
+// Draws the whole run in one row, into the current window: each term's leader, the user's actions
+// and a draggable playhead.
+void DrawTimelineStrip(const View& view, const Rect& area);
+// The same with two handles instead of the playhead. Dragging moves the nearer one. `from` stays at
+// least a millisecond before `to`, unless the run is shorter.
+void DrawTimelineRange(const View& view, const Rect& area, Micros& from, Micros& to);
+
+// ---- The action bar ----
+
+// Returns the height in pixels, margins included: one row of buttons, or two if `width` is small.
+// It is 0 for a read-only cluster.
+[[nodiscard]] float ActionBarHeight(const View& view, float width);
+void DrawActionBar(const View& view, const Rect& rect);
+// Draws the row that suggests what to try next, which is empty while there is no suggestion.
+void DrawSuggestion(const View& view, const Rect& rect);
+void WriteActionBar(const View& view, HtmlWriter& html);  // Without the buttons that open menus.
+// Lists the waiting membership changes in a corner of `stage`, each with a button that cancels it.
+void DrawWaitingChanges(const View& view, const Rect& stage);
+
+// ---- The tabs ----
+
+using DrawView = void (*)(const View& view, const Rect& area);
+// Returns the function that draws `kind`: one of these, or one of render/picture/picture.h.
+[[nodiscard]] DrawView DrawFunctionOf(ViewKind kind);
+
+void DrawEvents(const View& view, const Rect& area);
+void DrawServerPanel(const View& view, const Rect& area);
+// Shows the rules that a server applied for `AppState::focused_event`, or for the selected event.
+void DrawRules(const View& view, const Rect& area);
+// The "why?" card, which shows an event's causal chain. Its height is 0 if no event is asked about.
+[[nodiscard]] float WhyHeight(const View& view, float width);
+void DrawWhy(const View& view, const Rect& box);
+// Draws the tooltip for `UiState::hovered_target` if it equals `hovered_before`, its value in the
+// previous frame. Call after the panels.
+void DrawHoverTooltip(const View& view, const Target& hovered_before);
+
+// ---- The caption and the toast ----
+
+// Draws the caption, as large as fits `panel` without being cut off.
+void DrawCaption(const View& view, const Rect& panel);
+// Returns its text: a recent notice or else, during Play, the latest milestone. While paused, it
+// describes the event in focus or the cluster's state.
+[[nodiscard]] std::string CaptionText(const View& view);
+[[nodiscard]] bool CaptionIsError(const View& view);
+// Draws `UiState::toast_text` at the bottom of `area` until the next click or action. With
+// `at_top`, it goes to the top instead, away from the card of the message in focus or an
+// explanation.
+void DrawToast(const View& view, const Rect& area, bool at_top = false);
+// Returns the text that `DrawToast` shows, or "".
+[[nodiscard]] std::string ToastText(const View& view);
+
+}  // namespace render::views

@@ -1,0 +1,72 @@
+// The toast: a brief message, such as why a key did nothing.
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "render/panels/panels.h"
+#include "render/state/html_state.h"
+
+namespace render::views {
+
+namespace {
+
+struct ToastTimer {
+    std::string text{};
+    float seconds = 0;  // For which `text` has been shown.
+};
+
+// In Present mode, nobody may be at the mouse to click a toast away.
+void ExpireToast(const View& view) {
+    constexpr float kShownSeconds = 4;
+    std::string& toast = view.ui.toast_text;
+    ToastTimer& timer = view.ViewState<ToastTimer>();
+    timer = {toast, toast == timer.text ? timer.seconds + ImGui::GetIO().DeltaTime : 0};
+    if (!view.ui.in_present_mode || toast.empty()) return;
+    if (timer.seconds > kShownSeconds) toast.clear();
+    view.ui.needs_another_frame = true;
+}
+
+}  // namespace
+
+std::string ToastText(const View& view) {
+    if (view.ui.captures_frame) return "";
+    if (!view.ui.toast_text.empty()) return view.ui.toast_text;
+    // The caption shows the results of requests, unless it is hidden or narration takes its place.
+    // It never shows a file path. The export dialog shows its own result.
+    const Notice& notice = view.app_state.notice;
+    const bool has_caption =
+        !view.InLesson() && !view.app_state.narration.is_shown() &&
+        (view.ui.layout.caption.height() > 0 || view.ui.layout.has_caption_in_events);
+    const bool shows_notice = notice.is_user_response && !notice.is_outdated &&
+                              !view.ui.IsOpen(Dialog::kExport) &&
+                              (!has_caption || notice.may_contain_path);
+    return shows_notice ? view.translator.Say(notice.text) : "";
+}
+
+void DrawToast(const View& view, const Rect& area, bool at_top) {
+    if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return;
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) view.ui.toast_text.clear();
+    ExpireToast(view);
+    const std::string text = ToastText(view);
+    if (text.empty()) return;
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
+    const TextStyle style{theme.tooltip_title_text, theme.font_size.small, FontKind::kSemiBold,
+                          Align::kCenter};
+    const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, text,
+                                 area.width() - 4 * theme.spacing.large);
+    Vec2 half_size{0, style.size * static_cast<float>(lines.size() + 1) / 2};
+    for (const std::string_view line : lines)
+        half_size.x =
+            std::max(half_size.x, canvas.MeasureText(line, style).x / 2 + theme.spacing.medium);
+    const float inset = theme.spacing.small + half_size.y;
+    Vec2 at{area.center().x, at_top ? area.min.y + inset : area.max.y - inset};
+    canvas.FillRect({at - half_size, at + half_size}, theme.corner_radius, theme.tooltip_fill);
+    at.y -= half_size.y - style.size;
+    for (const std::string_view line : lines) {
+        canvas.Text(at, line, style);
+        at.y += style.size;
+    }
+}
+
+}  // namespace render::views

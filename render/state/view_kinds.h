@@ -1,0 +1,71 @@
+// The views that can be a tab or the main view: their ids and names.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "render/state/app_state.h"
+#include "render/state/ui_state.h"
+
+namespace render::views {
+
+// Describes one dockable view.
+struct ViewSpec {
+    const char* id = "";  // Used in settings and by `render --view`.
+    MsgId name{};
+    MsgId dock_action_title{};   // Title of the action that shows it in the tabbed panel.
+    MsgId stage_action_title{};  // Title of the action that makes it the main view.
+    MsgId description{};
+};
+
+// All views. Each can be a tab of the dock or the main view. The first two are the defaults of
+// `UiState::stage_view` and `UiState::dock_view`. Where the logs have a panel of their own, the
+// dock shows `kMainTabs[0]` instead of them.
+inline constexpr ViewSpec kViewSpecs[] = {
+    {"ring", _("Cluster"), _("Show the cluster"), _("Enlarge the cluster"),
+     _("The servers, their links and the messages in flight.")},
+    {"logs", _("Logs"), _("Show the logs"), _("Enlarge the logs"),
+     _("The log entries of every server.")},
+    {"rules", _("Rules"), _("Show the rules"), _("Enlarge the rules"),
+     _("The Raft rule that a server has just applied, with its values.")},
+    {"internals", _("Internals"), _("Show server internals"), _("Enlarge server internals"),
+     _("How one server processes an input, stage by stage.")},
+    {"roles", _("Roles"), _("Show the roles"), _("Enlarge the roles"),
+     _("The transitions between follower, candidate and leader (Figure 4).")},
+    {"terms", _("Terms"), _("Show the terms"), _("Enlarge the terms"),
+     _("The election and the leader of each term (Figure 5).")},
+    {"members", _("Membership"), _("Show the membership"), _("Enlarge the membership"),
+     _("Configurations, joint consensus and the majorities that they require.")},
+    {"clients", _("Clients"), _("Show the clients"), _("Enlarge the clients"),
+     _("Client requests and their results.")},
+    {"events", _("Events"), _("Show the events"), _("Enlarge the events"),
+     _("What has happened so far: the milestones, or every event with its cause.")},
+    {"server", _("Server"), _("Show the server state"), _("Enlarge the server state"),
+     _("The state of the selected server, message, link or log entry.")},
+    {"diagram", _("Diagram"), _("Show the sequence diagram"), _("Enlarge the sequence diagram"),
+     _("The messages between the servers, as a sequence diagram.")},
+};
+
+// An index into `kViewSpecs`.
+enum class ViewKind : std::uint8_t {};
+// Looks up a view at compile time, as in `ViewById("logs")`. An unknown id does not compile.
+consteval ViewKind ViewById(std::string_view id) {
+    std::uint8_t position = 0;
+    while (kViewSpecs[position].id != id) ++position;
+    return ViewKind{position};
+}
+// The views that always have a tab; the first is the default. The others are listed under "More".
+inline constexpr ViewKind kMainTabs[] = {ViewById("events"), ViewById("rules"), ViewById("server"),
+                                         ViewById("diagram")};
+[[nodiscard]] inline const ViewSpec& RowOf(ViewKind view) {
+    return kViewSpecs[static_cast<std::size_t>(view)];
+}
+
+// Returns the view with this `ViewSpec::id`, or nullopt.
+[[nodiscard]] std::optional<ViewKind> FindViewById(std::string_view id);
+// Shows `view` on the stage. If it was in the dock, the previous stage view takes its place there.
+void PutOnStage(UiState& ui, ViewKind view);
+
+}  // namespace render::views
