@@ -69,6 +69,10 @@ function(raftarium_test_program name folder)
         endif()
     endif()
     raftarium_test(${folder} COMMAND ${name}_tests LABELS ${labels} TIMEOUT 900)
+    # Other systems leave out some tests, and the sanitizers some seeds.
+    if(LINUX AND NOT RAFTARIUM_SANITIZE)
+        set_property(TEST ${folder} APPEND PROPERTY ENVIRONMENT RAFTARIUM_ALL_ASSERTIONS=1)
+    endif()
 endfunction()
 
 raftarium_test_program(base raft/base CORE LIBRARIES raft_base)
@@ -131,7 +135,7 @@ if(TARGET raftarium)
         endif()
         # These take seconds, and need only a shell.
         if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|gradebook|output|server_names)$"
-           OR name STREQUAL "lint/design_card")
+           OR name MATCHES "^lint/(design_card|absent_texts)$")
             set_property(TEST ${name} APPEND PROPERTY LABELS quick)
         endif()
         # These do not fit into the time limit of CI.

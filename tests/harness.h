@@ -1,13 +1,25 @@
-// What the tests need beyond doctest: skipping at run time, and golden files.
+// What the tests need beyond doctest: skipping at run time, golden files, and lists with items.
 //
 // Implemented in tests/main.cpp, which every test program links.
 #pragma once
 
+#include <doctest/doctest.h>
+
+#include <iterator>
 #include <string>
+#include <utility>
 
 // Reports that the current test case cannot run on this machine; the caller then returns. Unless
 // another case fails, the program exits with status 77, which CTest reports as "skipped".
 void Skip(const std::string& reason);
+
+// Returns `items`, and fails the current test case if there are none. A check that holds for every
+// item would then say nothing.
+template <class Items>
+Items NonEmpty(Items&& items) {
+    REQUIRE_FALSE(std::empty(items));
+    return std::forward<Items>(items);
+}
 
 // Fails the current test case, and prints a diff, unless `actual` equals the contents of the file
 // tests/golden/`name`. Integers may differ by up to `tolerance`, except inside quotes and colors.

@@ -7,6 +7,8 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <map>
+#include <set>
 #include <sstream>
 
 #include "tests/harness.h"
@@ -46,6 +48,66 @@ std::string Normalize(const std::string& expected, const std::string& actual, in
         text += (matches ? a : b) + "\n";
     }
     return text;
+}
+
+// The lines of the assertions that have run, by the address of their file's name.
+std::map<const char*, std::set<int>> asserted_lines;
+
+// Fills in `asserted_lines`.
+struct AssertionListener : doctest::IReporter {
+    explicit AssertionListener(const doctest::ContextOptions& /*options*/) {}
+    void test_case_start(const doctest::TestCaseData& test) override {
+        static std::set<std::string> files;
+        asserted_lines[files.insert(test.m_file.c_str()).first->c_str()];
+    }
+    void log_assert(const doctest::AssertData& data) override {
+        asserted_lines[data.m_file].insert(data.m_line);
+    }
+    void report_query(const doctest::QueryData& /*data*/) override {}
+    void test_run_start() override {}
+    void test_run_end(const doctest::TestRunStats& /*stats*/) override {}
+    void test_case_reenter(const doctest::TestCaseData& /*data*/) override {}
+    void test_case_end(const doctest::CurrentTestCaseStats& /*stats*/) override {}
+    void test_case_exception(const doctest::TestCaseException& /*exception*/) override {}
+    void subcase_start(const doctest::SubcaseSignature& /*signature*/) override {}
+    void subcase_end() override {}
+    void log_message(const doctest::MessageData& /*data*/) override {}
+    void test_case_skipped(const doctest::TestCaseData& /*data*/) override {}
+};
+REGISTER_LISTENER("assertions", 1, AssertionListener);
+
+// Prints each assertion of the test files that has never run, such as one in a loop over an empty
+// list, and returns their number. An assertion may be exempted by a comment "May not run: REASON"
+// on the line before it.
+int ReportIdleAssertions() {
+    std::map<std::string, std::set<int>> lines_by_file;
+    for (const auto& [file, lines] : asserted_lines) {
+        const std::string path = file;
+        if (path.ends_with("_test.cpp"))
+            lines_by_file[path.substr(path.rfind("tests/"))].insert(lines.begin(), lines.end());
+    }
+    int idle_count = 0;
+    for (const auto& [path, asserted] : lines_by_file) {
+        std::ifstream file(path);
+        // Compilers differ in which line of a statement they report, so any of its lines counts.
+        int start = 0;
+        std::string previous;
+        int number = 1;
+        for (std::string line; std::getline(file, line); previous = line, ++number) {
+            const std::string code = line.substr(0, line.find("// "));
+            const bool asserts = code.find(" CHECK") != std::string::npos ||
+                                 code.find(" REQUIRE") != std::string::npos;
+            if (asserts && previous.find("// May not run: ") == std::string::npos) start = number;
+            if (start == 0 || code.find(';') == std::string::npos) continue;
+            if (asserted.lower_bound(start) == asserted.upper_bound(number)) {
+                std::printf("%s:%d: this assertion never ran, so it cannot fail\n", path.c_str(),
+                            start);
+                idle_count += 1;
+            }
+            start = 0;
+        }
+    }
+    return idle_count;
 }
 
 }  // namespace
@@ -90,5 +152,7 @@ int main(int argc, char** argv) {
     static char english[] = "LC_ALL=C";  // Tests compare English output.
     putenv(english);
     const int status = doctest::Context(argc, argv).run();
-    return status == 0 && skipped ? kSkippedStatus : status;
+    if (status != 0) return status;
+    if (skipped) return kSkippedStatus;
+    return std::getenv("RAFTARIUM_ALL_ASSERTIONS") != nullptr && ReportIdleAssertions() > 0 ? 1 : 0;
 }

@@ -9,6 +9,7 @@
 #include "raft/sim/cluster/memory.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/script.h"
+#include "tests/harness.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::load_during_outage_test {
@@ -68,7 +69,7 @@ TEST_CASE("load during an outage: costs little, and every request is answered af
         Play(cluster, std::string(outage.repair) + "\nrun 4s");
         CHECK(cluster.load().sent_count > sent_count + 200);
         Play(cluster, "load 0/s\nrun 1s");
-        CHECK(std::ranges::none_of(cluster.requests(), &Request::waiting));
+        CHECK(std::ranges::none_of(NonEmpty(cluster.requests()), &Request::waiting));
         CHECK(cluster.violations().empty());
     }
 }
@@ -97,7 +98,7 @@ TEST_CASE("load during an outage: retries do not swamp a cluster that commits sl
         CHECK(leader.log().last_index() < cluster.load().sent_count + 500);
 
         Play(cluster, "load 0/s\nfsync S2 1ms\nfsync S3 1ms\ncrash S1\nrun 10s");
-        CHECK(std::ranges::none_of(cluster.requests(), &Request::waiting));
+        CHECK(std::ranges::none_of(NonEmpty(cluster.requests()), &Request::waiting));
         CHECK(cluster.violations().empty());
     }
 }
@@ -124,7 +125,7 @@ TEST_CASE("load during an outage: retries in sessions stop growing the log, and 
               }) == 3);
 
         Play(cluster, std::string(outage.repair) + "\nrun 3s");
-        CHECK(std::ranges::none_of(cluster.requests(), &Request::waiting));
+        CHECK(std::ranges::none_of(NonEmpty(cluster.requests()), &Request::waiting));
         CHECK(cluster.violations().empty());
     }
 }

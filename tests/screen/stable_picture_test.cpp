@@ -14,10 +14,9 @@
 #include "app/session/scenarios.h"
 #include "imgui.h"
 #include "raft/sim/cluster/print.h"
-#include "render/course/lesson.h"
+#include "render/course/course.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_stage.h"
-#include "render/state/views.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -38,6 +37,15 @@ std::vector<DrawnWord> WordsIn(const FrameText& frame, std::string_view panel_id
         return std::string_view(list->_OwnerName).find(panel_id) == std::string_view::npos;
     });
     return words;
+}
+
+// Returns whether the page asks for the logs, and for nothing that takes their place.
+bool ShowsLogs(const Narration& narration) {
+    const auto has = [&](ScreenPart part) {
+        return narration.visible_parts && std::ranges::count(*narration.visible_parts, part) > 0;
+    };
+    return has(ScreenPart::kLogs) && !has(ScreenPart::kWaiting) && !narration.played_server &&
+           narration.slide.title.empty();
 }
 
 // Returns the numbers of the servers at the left edge of the logs, from top to bottom.
@@ -109,7 +117,7 @@ class Reader {
             if (narration.state == Narration::State::kInactive) return;
             const bool shows_cluster = narration.slide.bullet_points.empty() &&
                                        !views::IsSlideDiagram(narration.slide.view_id);
-            if (shows_cluster && session_.side_runs().session() == nullptr) CheckPage(narration);
+            if (shows_cluster && session_.lesson().side_run() == nullptr) CheckPage(narration);
             if (narration.state == Narration::State::kEnded) return;
             session_.Apply(views::NarratorRequest{});
             session_.FinishWork();
@@ -141,8 +149,11 @@ class Reader {
         CAPTURE(narration.page);
         driver_.DrawFrame();  // Text is unreadable in a frame that repacks the font atlas.
         const FrameText frame = ReadFrameText();
-        const bool rows_are_in_order = std::ranges::is_sorted(RowOrder(frame));
-        CHECK(rows_are_in_order);
+        const std::vector<int> rows = RowOrder(frame);
+        CHECK(std::ranges::is_sorted(rows));
+        // A slide's logs are drawn offscreen.
+        if (ShowsLogs(narration) && !ui_.in_present_mode)
+            CHECK_FALSE(WordsIn(frame, "###log-rows").empty());
         Picture now{session_.history().restart_count(), session_.history().position(), narration,
                     views::LastRingLayout(ui_)};
         // A slide's cluster is laid out offscreen.
@@ -190,7 +201,7 @@ class Reader {
 };
 
 // Returns what the frame that was last drawn leaves out of a page about `cluster`.
-std::vector<std::string> OmissionsOf(const raft::sim::Cluster& cluster) {
+std::vector<std::string> OmissionsOf(const raft::sim::Cluster& cluster, bool shows_logs) {
     const FrameText frame = ReadFrameText();
     std::vector<std::string> faults;
     const auto count = [&](std::string_view panel_id, std::string_view part) {
@@ -204,7 +215,8 @@ std::vector<std::string> OmissionsOf(const raft::sim::Cluster& cluster) {
     if (count("###stage", "omitted") + count("###stage", "省略") > 0)
         faults.emplace_back("a label is omitted");
     if (count("###lesson-bar", "…") > 0) faults.emplace_back("the title is cut off");
-    if (count("###log-rows", "S1") == 0) return faults;
+    if (!shows_logs) return faults;
+    if (count("###log-rows", "S1") == 0) faults.emplace_back("the logs are missing");
     std::map<std::string, int> copies;
     for (const raft::sim::Server& server : cluster.servers()) {
         const raft::Log& log = server.node().log();
@@ -265,7 +277,7 @@ TEST_CASE("stable picture: on a phone, a core lesson hides nothing, at rest or o
             };
             session.GoToPage(page);
             draw();
-            report(OmissionsOf(session.cluster()), ", page ");
+            report(OmissionsOf(session.cluster(), ShowsLogs(session.narration())), ", page ");
             report(OverlapsOf(ui), ", page ");
             const Narration narration = session.narration();
             REQUIRE(narration.visible_parts);
@@ -335,10 +347,10 @@ TEST_CASE("stable picture: the return from a wrong answer's scene is a jump back
     session::Session session(std::move(script));
     session.GoToPage(1);
     session.Apply(views::GiveAnswer{1});
-    REQUIRE(session.side_runs().session() != nullptr);
+    REQUIRE(session.lesson().side_run() != nullptr);
     CHECK(session.visible_session().narration().example.Label().empty());
     session.Apply(views::NarratorRequest{});
-    REQUIRE(session.side_runs().session() == nullptr);
+    REQUIRE(session.lesson().side_run() == nullptr);
     CHECK(session.narration().example.Label().english() == "Back in time");
 }
 

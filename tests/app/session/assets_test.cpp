@@ -3,6 +3,7 @@
 // Compares the table with the folder in both directions. Fonts must be present if the build had
 // them.
 #include "app/session/assets.h"
+#include "tests/harness.h"
 
 #include <doctest/doctest.h>
 
@@ -49,7 +50,7 @@ TEST_CASE("assets: the scenarios and the other assets are embedded unchanged") {
 }
 
 TEST_CASE("assets: the table is sorted by path, and a path outside it is not found") {
-    CHECK(std::ranges::is_sorted(session::Assets(), {}, &session::Asset::path));
+    CHECK(std::ranges::is_sorted(NonEmpty(session::Assets()), {}, &session::Asset::path));
     CHECK_FALSE(session::FindAsset("scenarios/no-such.raft").has_value());
     CHECK_FALSE(session::FindAsset("").has_value());
 }

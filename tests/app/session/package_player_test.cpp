@@ -11,6 +11,7 @@
 
 #include "app/session/link.h"
 #include "tests/app/helpers.h"
+#include "tests/harness.h"
 
 namespace app::package_player_test {
 
@@ -179,7 +180,7 @@ TEST_CASE("package: the progress in all lessons fits SCORM's limit") {
     for (const auto& row : student.player.summary().rows) CHECK_MESSAGE(row.is_complete(), row.id);
     const std::string progress = student.player.ProgressText();
     CHECK(progress.size() < session::kSuspendDataMax / 4);
-    CHECK(std::ranges::all_of(progress, [](char c) { return c >= ' ' && c <= '~'; }));
+    CHECK(std::ranges::all_of(NonEmpty(progress), [](char c) { return c >= ' ' && c <= '~'; }));
 }
 
 TEST_CASE("package: a selection that cannot work is rejected") {

@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"
@@ -161,6 +163,7 @@ TEST_CASE("palette: help explains a command, and Enter inserts it") {
 TEST_CASE("palette: commands that would do nothing here are not offered") {
     CHECK(OpenPalette("choice \"Yes\" right").ShowsText("\"choice\" is available only in scripts"));
     CHECK(OpenPalette("state S1").ShowsText("available only in raftarium drive"));
+    REQUIRE(UsageOf(CommandSpecOf(raft::sim::Choice{})).find("other right") != std::string::npos);
     OpenPalette palette("choi");
     CHECK_FALSE(palette.ShowsText("other right"));
 }

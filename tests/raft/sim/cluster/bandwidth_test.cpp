@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "raft/sim/events/why_not.h"
+#include "tests/harness.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::bandwidth_test {
@@ -46,7 +47,7 @@ TEST_CASE("delay: later messages wait behind a delayed one unless reordering is 
         DoAll(cluster, reorders ? "set reorder on" : "set reorder off");
         DoAll(cluster, "heartbeat S1; heartbeat S1; delay AppendEntries S1 -> S2 120ms; run 200ms");
         REQUIRE(DeliveredToS2(cluster).size() >= 5);
-        CHECK(std::ranges::is_sorted(DeliveredToS2(cluster)) == !reorders);
+        CHECK(std::ranges::is_sorted(NonEmpty(DeliveredToS2(cluster))) == !reorders);
     }
 }
 
@@ -67,7 +68,7 @@ TEST_CASE("bandwidth: a large entry takes its size over the bandwidth, and heart
         DoAll(cluster, "run 1ms; expect S2 holds 1:x=1; run 1ms");
         // Without pipelining they are retries, which must not take another 500 ms each.
         CHECK(DeliveredToS2(cluster).size() >= 10);
-        CHECK(std::ranges::is_sorted(DeliveredToS2(cluster)));
+        CHECK(std::ranges::is_sorted(NonEmpty(DeliveredToS2(cluster))));
     }
 }
 

@@ -7,6 +7,7 @@
 
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/why_not.h"
+#include "tests/harness.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::client_faults_test {
@@ -37,7 +38,7 @@ std::string ReasonRemovedBy(Cluster& cluster, std::string_view repair) {
     std::string reason = ExplainWhyNot(cluster, goal).answer.english();
     DoAll(cluster, repair);
     DoAll(cluster, "run 2s");
-    CHECK(std::ranges::none_of(cluster.requests(), &Request::waiting));
+    CHECK(std::ranges::none_of(NonEmpty(cluster.requests()), &Request::waiting));
     CHECK(cluster.requests().back().status == RequestStatus::kDone);
     return reason;
 }

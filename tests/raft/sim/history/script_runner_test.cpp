@@ -5,33 +5,35 @@
 
 #include <string>
 
-#include "tests/app/helpers.h"
+#include "raft/sim/script/script.h"
+#include "tests/raft/sim/state_text.h"
 
-namespace app::script_runner_test {
+namespace raft::sim::script_runner_test {
 
 namespace {
 
-using raft::sim::History;
-using raft::sim::kMillisecond;
-using raft::sim::Micros;
-using Stop = raft::sim::ScriptRunner::Stop;
+using Stop = ScriptRunner::Stop;
+
+Script ScriptOf(std::string_view text) {
+    return std::get<Script>(ParseScript(text));
+}
 
 // Runs a script to its end in slices of at most `piece`.
 std::string StateAfter(std::string_view text, Micros piece) {
     History history;
-    raft::sim::ScriptRunner runner(ScriptOf(text).script);
+    ScriptRunner runner(ScriptOf(text));
     auto stop = Stop::kReachedLimit;
     while (stop == Stop::kReachedLimit || stop == Stop::kPauseHere) {
         stop = runner.Advance(history, history.now() + piece);
     }
     CHECK(stop == Stop::kFinished);
-    return StateOf(history.cluster());
+    return StateText(history.cluster());
 }
 
 std::string ProblemOf(std::string_view text) {
     History history;
-    raft::sim::ScriptRunner runner(ScriptOf(text).script);
-    const auto stop = runner.Advance(history, 100 * raft::sim::kSecond);
+    ScriptRunner runner(ScriptOf(text));
+    const auto stop = runner.Advance(history, 100 * kSecond);
     if (stop != Stop::kProblem || !runner.problem()) return "";
     return runner.problem()->message.english();
 }
@@ -47,7 +49,7 @@ TEST_CASE("script runner: the final state does not depend on the slice length") 
     const std::string stall_script =
         "cluster 3\ncrash S1\ncrash S2\nrun until violation \"Liveness\"\ncrash S3\n";
     for (const std::string& text : {script, stall_script}) {
-        const std::string whole = StateAfter(text, 10 * raft::sim::kSecond);
+        const std::string whole = StateAfter(text, 10 * kSecond);
         for (const Micros piece : {Micros{137}, 4 * kMillisecond, 100 * kMillisecond}) {
             INFO(piece);
             CHECK(StateAfter(text, piece) == whole);
@@ -57,7 +59,7 @@ TEST_CASE("script runner: the final state does not depend on the slice length") 
 
 TEST_CASE("script runner: a line that takes time waits for it") {
     History history;
-    raft::sim::ScriptRunner runner(ScriptOf("run 300ms\ncrash S1\n").script);
+    ScriptRunner runner(ScriptOf("run 300ms\ncrash S1\n"));
     CHECK(runner.Advance(history, 299 * kMillisecond) == Stop::kReachedLimit);
     CHECK(history.now() == 299 * kMillisecond);
     CHECK(history.cluster().servers()[0].up());
@@ -68,10 +70,10 @@ TEST_CASE("script runner: a line that takes time waits for it") {
 
 TEST_CASE("script runner: pause-here stops once, and the next call continues after it") {
     History history;
-    raft::sim::ScriptRunner runner(ScriptOf("run 10ms\npause-here\ncrash S1\n").script);
-    CHECK(runner.Advance(history, raft::sim::kSecond) == Stop::kPauseHere);
+    ScriptRunner runner(ScriptOf("run 10ms\npause-here\ncrash S1\n"));
+    CHECK(runner.Advance(history, kSecond) == Stop::kPauseHere);
     CHECK(history.now() == 10 * kMillisecond);
-    CHECK(runner.Advance(history, raft::sim::kSecond) == Stop::kFinished);
+    CHECK(runner.Advance(history, kSecond) == Stop::kFinished);
     CHECK_FALSE(history.cluster().servers()[0].up());
 }
 
@@ -88,11 +90,11 @@ TEST_CASE("script runner: a failure reports its line and the actual state") {
 
 TEST_CASE("script runner: a condition on an event stays true after the event is discarded") {
     History history;
-    raft::sim::ScriptRunner runner(
-        ScriptOf("timeout S1\nrun until delivered RequestVote S1 S2 and S1 commit 1\n").script);
+    ScriptRunner runner(
+        ScriptOf("timeout S1\nrun until delivered RequestVote S1 S2 and S1 commit 1\n"));
     // Run in slices and discard the events, as the GUI does.
     auto stop = Stop::kReachedLimit;
-    while (stop == Stop::kReachedLimit && history.now() < raft::sim::kSecond) {
+    while (stop == Stop::kReachedLimit && history.now() < kSecond) {
         stop = runner.Advance(history, history.now() + kMillisecond);
         history.ClearEvents();
     }
@@ -102,17 +104,16 @@ TEST_CASE("script runner: a condition on an event stays true after the event is 
 
 TEST_CASE("script runner: IgnoreFailures skips failing lines") {
     History history;
-    raft::sim::ScriptRunner runner(ScriptOf("run 10ms\nexpect leader\ncrash S2\n").script);
+    ScriptRunner runner(ScriptOf("run 10ms\nexpect leader\ncrash S2\n"));
     runner.IgnoreFailures(history.branch());
-    CHECK(runner.Advance(history, raft::sim::kSecond) == Stop::kFinished);
+    CHECK(runner.Advance(history, kSecond) == Stop::kFinished);
     CHECK_FALSE(runner.problem().has_value());
     CHECK_FALSE(history.cluster().servers()[1].up());
 }
 
 TEST_CASE("script runner: a single step runs one event or one script line, whichever is first") {
     History history;
-    raft::sim::ScriptRunner runner(
-        ScriptOf("set latency 10ms\ntimeout S1\nrun 5ms\ncrash S5\n").script);
+    ScriptRunner runner(ScriptOf("set latency 10ms\ntimeout S1\nrun 5ms\ncrash S5\n"));
     runner.Advance(history, 0);
     REQUIRE(history.now() == 0);
 
@@ -131,4 +132,4 @@ TEST_CASE("script runner: a single step runs one event or one script line, which
     CHECK(history.now() == 11 * kMillisecond);
 }
 
-}  // namespace app::script_runner_test
+}  // namespace raft::sim::script_runner_test
