@@ -114,11 +114,11 @@ Result<std::string> UnchangedLecture(const session::LoadedScript& source, const 
 Result<int> ExportMain(CommandLine& args) {
     std::string output_path;
     std::string title;
-    bool all_branches = false;
+    bool as_session = false;
     ScriptFlags script_flags;
     AddOutputFlag(args, output_path, _("Write to FILE instead of standard output"));
     args.Add("--title", "TEXT", title, _("The title of the HTML file or SCORM package"));
-    args.Add("--all-branches", all_branches, _("Export all branches and bookmarks, as a session"));
+    args.Add("--session", as_session, _("Export a session, which opens where the run ends"));
     script_flags.AddWithPartialTo(args);
     if (auto early_exit = args.Parse(kExportUsage)) return *early_exit;
     const std::string extension =
@@ -132,7 +132,7 @@ Result<int> ExportMain(CommandLine& args) {
     auto loaded = script_flags.Load(file, args.language());
     if (!loaded.ok()) return Error{loaded.error()};
     const session::LoadedScript& source = loaded.value();
-    if (session::HasSlideTitles(source.script) && !source.saved_session && !all_branches) {
+    if (session::HasSlideTitles(source.script) && !source.saved_session && !as_session) {
         const auto text = UnchangedLecture(source, file);
         if (!text.ok()) return Error{text.error()};
         const std::string copy = args.HasFlag("--lang")
@@ -150,10 +150,8 @@ Result<int> ExportMain(CommandLine& args) {
             {{"file", file}, {"sentence", session.document().script_problem()->message}})};
     }
     const std::string text =
-        all_branches ? session::SessionText(session)
-                     : session::ReplayScriptText(
-                           session.history(), session::EndOfRun(session.history()),
-                           session.script().title.english(), session.document().runner());
+        as_session ? session::SessionText(session)
+                   : session::SavedScriptText(session.document(), /*keeps_rest=*/false);
     return WriteOutput(output_path.empty() ? kStandardOutput : output_path, text, {file},
                        "way.raft");
 }

@@ -532,8 +532,14 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Session& sess
     ProjectorWindow projector(window, loop, ui);
     ScriptReloader reloader(session, ui);
     glfwSetWindowUserPointer(window, &loop);
-    while (glfwWindowShouldClose(window) == GLFW_FALSE && !session.quit_requested() &&
-           !signals.received()) {
+    while (!session.quit_requested() && !signals.received()) {
+        if (glfwWindowShouldClose(window) == GLFW_TRUE) {
+            glfwSetWindowShouldClose(window, GLFW_FALSE);
+            session::RequestQuit(session, ui);
+            if (session.quit_requested()) break;
+            if (IsMinimized(window)) glfwRestoreWindow(window);
+            loop.Wake();
+        }
         const bool watches_file = reloader.watches_file();
         Wait(loop, !IsMinimized(window) || projector.is_open(), watches_file);
         projector.Follow(full_screen);

@@ -13,6 +13,7 @@
 
 #include "app/session/link.h"
 #include "app/session/packed_text.h"
+#include "app/session/session_file.h"
 #include "raft/base/text.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/figure_commands.h"
@@ -90,6 +91,7 @@ struct ScriptInLines {
     // The page on screen has the lines from this index up to `insert_index`; nullopt if there is
     // none.
     std::optional<std::size_t> page_start_index{};
+    KeptBranches kept_branches = KeptBranches::kAll;
 };
 
 // A history records a page only as a `say`. This restores the lines that belonged to it.
@@ -165,8 +167,9 @@ class PageRestorer {
     ScriptLines setting_lines_{};
 };
 
-// Writes the current branch as a script, including what lies ahead of the current position.
-Result<ScriptInLines> RunInLines(const Session& session) {
+// Writes the run as a script, including what lies ahead of the current position. `insert_index` is
+// valid only for `KeptBranches::kCurrent`.
+Result<ScriptInLines> RunInLines(const Session& session, KeptBranches kept) {
     const LoadedScript original = OriginalOf(session);
     const sim::Script& script = original.script;
     const bool is_linear = CountLines<sim::MakeCluster>(script) < 2 && script.scenes.empty() &&
@@ -184,13 +187,6 @@ Result<ScriptInLines> RunInLines(const Session& session) {
         result.lines.push_back(line);
     }
     const sim::History& history = session.history();
-    PageRestorer restorer(script);
-    restorer.Append(ScriptTo(history, history.cursor()), true, result.lines);
-    restorer.AppendSettings(result.lines);
-    result.insert_index = result.lines.size();
-    if (history.IsFutureUndone()) return result;
-    const sim::HistoryCursor end{history.branch(),
-                                 history.branches()[history.branch()].end_position};
     ScriptLines remaining_lines =
         session.document().runner().RemainingLines(history, history.branch());
     // A side run has no script, but the later pages must stay.
@@ -199,9 +195,23 @@ Result<ScriptInLines> RunInLines(const Session& session) {
              std::span(script.lines).subspan(session.lesson().narrator().page_end_line()))
             remaining_lines.push_back(line.text);
     }
-    if (remaining_lines.empty() && end.position.action_count == history.position().action_count)
+    const sim::HistoryCursor end = EndOfRun(history);
+    const bool has_other_branches =
+        std::ranges::count(history.branches(), false, &sim::Branch::is_pruned) > 1;
+    if (has_other_branches) result.kept_branches = kept;
+    const bool writes_tree = has_other_branches && kept == KeptBranches::kAll;
+    PageRestorer restorer(script);
+    restorer.Append(
+        WithExplicitSetup(history, writes_tree ? ScriptToPlayTree(history, end.position, {})
+                                               : ScriptTo(history, history.cursor())),
+        true, result.lines);
+    restorer.AppendSettings(result.lines);
+    result.insert_index = result.lines.size();
+    if (history.IsFutureUndone() ||
+        (remaining_lines.empty() && end.position.action_count == history.position().action_count))
         return result;
-    restorer.Append(ScriptTo(history, end, {}, history.position()), true, result.lines);
+    if (!writes_tree)
+        restorer.Append(ScriptTo(history, end, {}, history.position()), true, result.lines);
     restorer.Append(remaining_lines, !session.document().modified(), result.lines);
     return result;
 }
@@ -224,7 +234,8 @@ Result<ScriptInLines> SessionInLines(const Session& session) {
                           !narrator.active() && session.history().at_end() &&
                           session.history().now() == 0 &&
                           session.document().runner().finished(session.history());
-    if (!at_setup) return RunInLines(session);
+    // A script with several branches could be edited only at its steps.
+    if (!at_setup) return RunInLines(session, KeptBranches::kCurrent);
     return ScriptInLines{SplitLines(script.source_text),
                          text_lines_through(script.script.lines.size())};
 }
@@ -316,6 +327,15 @@ void EnsureTitle(ScriptInLines& script, const Session& session) {
     script.lines.insert(script.lines.begin(), header.begin(), header.end());
     script.insert_index += header.size();
     if (script.page_start_index) *script.page_start_index += header.size();
+}
+
+// States the default seed if the script has none, so that it gives the same run after another one.
+void EnsureSeed(ScriptLines& lines) {
+    const auto cluster =
+        std::ranges::find_if(lines, &sim::Command::Is<sim::MakeCluster>, CommandIn);
+    if (cluster != lines.end() &&
+        std::ranges::none_of(lines, &sim::Command::Is<sim::SetSeed>, CommandIn))
+        lines.insert(cluster, sim::Print(sim::SetSeed{sim::Cluster().seed()}));
 }
 
 Result<std::string> CheckedText(const ScriptLines& lines) {
@@ -422,7 +442,7 @@ std::vector<sim::Command> StepCommands(const Session& session) {
     return commands;
 }
 
-Result<Done> EditStep(Session& session, const views::EditStep& edit) {
+Result<KeptBranches> EditStep(Session& session, const views::EditStep& edit) {
     using Kind = views::EditStep::Kind;
     const Session& shown_session = session.reproducible_session();
     auto script_in_lines = SessionInLines(shown_session);
@@ -445,22 +465,27 @@ Result<Done> EditStep(Session& session, const views::EditStep& edit) {
     // Successive edits are one piece of work.
     if (session.script().is_edited_in_app && !shown_session.document().modified())
         edited_script.value().predecessor.document_id = session.document().id();
+    const std::shared_ptr<UserFile> file = session.document().EnsureUserFile();
+    file->lacks_edit = true;
+    if (script.kept_branches != KeptBranches::kAll) file->text_hash = 0;
+    edited_script.value().user_file = file;
     const std::size_t page = LastPageWithin(edited_script.value().script, script.insert_index);
     session.lesson().SetNarrates(true);
     session.Open(std::move(edited_script.value()), page);
-    return Done{};
+    return script.kept_branches;
 }
 
 Result<std::string> AuthoredScriptText(const Session& session, const std::string& title,
-                                       bool as_lesson) {
+                                       bool as_lesson, KeptBranches kept) {
     const LoadedScript& open_script = session.script();
     const bool is_unchanged = !open_script.source_text.empty() && !session.document().modified();
     auto script_in_lines =
         is_unchanged ? Result<ScriptInLines>(ScriptInLines{SplitLines(open_script.source_text)})
-                     : RunInLines(session);
+                     : RunInLines(session, kept);
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
     EnsureTitle(script_in_lines.value(), session);
     ScriptLines& lines = script_in_lines.value().lines;
+    EnsureSeed(lines);
     const auto erase_header = [&](std::string_view prefix) {
         std::erase_if(lines, [&](const std::string& line) { return line.starts_with(prefix); });
     };

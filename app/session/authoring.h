@@ -5,6 +5,7 @@
 // returns to the run before the edit.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,14 +27,18 @@ namespace app::session {
 // no page is shown, or the user has acted or moved in time since.
 [[nodiscard]] std::vector<raft::sim::Command> StepCommands(const Session& session);
 
-// Carries out `edit`, and opens the result at the page that it concerns. Returns an error, and
-// changes nothing, if the result would not be a valid script.
-[[nodiscard]] Result<Done> EditStep(Session& session, const views::EditStep& edit);
+// Which branches of a run a script has.
+enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 
-// Returns a script for the whole current branch, with its captions, notes and questions. An empty
-// `title` keeps the script's own.
+// Carries out `edit`, and opens the result at the page that it concerns. Returns which branches of
+// the run that has. Returns an error, and changes nothing, if it would not be a valid script.
+[[nodiscard]] Result<KeptBranches> EditStep(Session& session, const views::EditStep& edit);
+
+// Returns a script for the run, with its captions, notes and questions. An empty `title` keeps the
+// script's own.
 [[nodiscard]] Result<std::string> AuthoredScriptText(const Session& session,
-                                                     const std::string& title, bool as_lesson);
+                                                     const std::string& title, bool as_lesson,
+                                                     KeptBranches kept = KeptBranches::kCurrent);
 
 // Returns the script `text` with every text and header field in `language` alone, or in English
 // where it has no such translation. Comments and spacing stay as they are.

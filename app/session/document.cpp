@@ -3,11 +3,11 @@
 #include "app/session/document.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
 #include "app/os/files.h"
 #include "app/session/session_file.h"
+#include "raft/base/text.h"
 #include "raft/course/narrator.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/message_commands.h"
@@ -40,13 +40,14 @@ void Document::Reset(LoadedScript script, bool same_id) {
     modified_ = user_controls_timers_ = was_resumed_ = false;
     notice_ = {};
     script_problem_.reset();
-    last_command_ = saved_path_ = overwrite_path_ = "";
+    last_command_.clear();
 }
 
 Document Document::CopyForSideRun() const {
     Document copy = *this;
     copy.id_ = NextDocumentId();
     copy.script_.predecessor = {};
+    copy.script_.user_file.reset();
     copy.playback_.Pause();
     copy.undo_stack_.Clear();
     copy.modified_ = false;
@@ -58,7 +59,8 @@ void Document::Detach() {
     script_ = {.path_or_id = script_.path_or_id,
                .title = script_.title,
                .kind = script_.kind == RunKind::kSandbox ? RunKind::kSandbox : RunKind::kScenario,
-               .script = script_.script};
+               .script = script_.script,
+               .user_file = script_.user_file};
     playback_.Pause();
     runner_.Abandon(history_.branch());
     notice_ = {};
@@ -468,51 +470,46 @@ void Document::ReportFileError(raft::LocalizedText sentence) {
 }
 
 std::string Document::SuggestedPath(const std::string& extension) const {
-    const bool has_saved_path = extension == ".raft" && !saved_path_.empty();
-    return has_saved_path ? saved_path_
-                          : UnusedPath(script_.title.english(), ExportFolder(), extension);
+    const UserFile* const file = script_.user_file.get();
+    if (extension == ".raft" && file != nullptr && !file->path.empty()) return file->path;
+    return UnusedPath(script_.title.english(), ExportFolder(), extension);
 }
 
-bool Document::MayWrite(const std::string& path) {
-    std::error_code error;
-    const std::string example = "new" + std::filesystem::path(path).extension().string();
-    if (const auto overwrite_check = CheckSafeToOverwrite(path, {}, example, "");
-        !overwrite_check.ok()) {
-        ReportFileError(overwrite_check.error());
-        return false;
-    }
-    if (std::exchange(overwrite_path_, path) == path || !std::filesystem::exists(path, error))
-        return true;
-    ReportFileError(
-        raft::FormatText(_("{path} already exists; save under this name again to replace it"),
-                         {{"path", raft::LocalizedText(path)}}));
-    return false;
+bool Document::OwnsFile(const std::string& path) const {
+    const UserFile* const file = script_.user_file.get();
+    if (file == nullptr || file->path != path) return false;
+    const auto text = ReadWholeFile(path);
+    return text.ok() && raft::Fnv1a(text.value()) == file->text_hash;
 }
 
-void Document::SaveAs(const std::string& typed_path, std::string text) {
+const std::shared_ptr<UserFile>& Document::EnsureUserFile() {
+    if (script_.user_file == nullptr) script_.user_file = std::make_shared<UserFile>();
+    return script_.user_file;
+}
+
+bool Document::SaveAs(const std::string& typed_path, const std::string& authored_text) {
     // A scene's script would lack the history before the scene.
-    if (initial_cluster_)
-        return ReportError(
+    if (initial_cluster_) {
+        ReportError(
             _("this replay starts in the middle of a run and cannot be saved; return to the run "
               "and save that"));
-    const std::string path = FullPath(typed_path, ".raft");
-    if (!MayWrite(path)) return;
-    const bool saves_replay = text.empty();
-    if (saves_replay)
-        text = ReplayScriptText(history_, EndOfRun(history_), script_.title.english(), runner_);
-    // Append the rest of the script, unless the user has changed the run.
-    if (saves_replay && !modified_ && !RecordsAnswers(script_.kind)) {
-        for (const std::string& line : runner_.RemainingLines(history_, history_.branch())) {
-            text += line + "\n";
-        }
+        return false;
     }
-    const auto written = WriteFileAtomically(path, text);
-    if (!written.ok()) return ReportFileError(written.error());
-    saved_path_ = path;
+    const std::string path = FullPath(typed_path, ".raft");
+    // The rest of the script may no longer fit a run that the user has changed.
+    const bool keeps_rest = !modified_ && !RecordsAnswers(script_.kind);
+    const std::string text =
+        authored_text.empty() ? SavedScriptText(*this, keeps_rest) : authored_text;
+    if (const auto written = WriteFileAtomically(path, text); !written.ok()) {
+        ReportFileError(written.error());
+        return false;
+    }
+    *EnsureUserFile() = {.path = path, .text_hash = raft::Fnv1a(text)};
     notice_ = {raft::FormatText(_("Saved as {path}. To replay it: raftarium run {path}"),
                                 {{"path", raft::LocalizedText(path)}}),
                raft::sim::Tone::kGood};
     notice_.is_user_response = notice_.may_contain_path = true;
+    return true;
 }
 
 }  // namespace app::session

@@ -129,12 +129,14 @@ class Document {
     void SetLastCommand(std::string text) { last_command_ = std::move(text); }
     // The default path for saving this run, with the file extension `extension`.
     [[nodiscard]] std::string SuggestedPath(const std::string& extension = ".raft") const;
-    // Whether `path` may be written. An existing file may be replaced only if the same path is
-    // requested twice in a row. On false, the notice says why.
-    bool MayWrite(const std::string& path);
-    // Saves `text` or, if that is empty, the whole current branch as a script. The notice reports
-    // the result.
-    void SaveAs(const std::string& typed_path, std::string text = {});
+    // Whether the file at `path` has exactly what this run has last saved there.
+    [[nodiscard]] bool OwnsFile(const std::string& path) const;
+    // Returns `script().user_file`, which is created if it is null.
+    const std::shared_ptr<UserFile>& EnsureUserFile();
+    // Saves `authored_text` or, if that is empty, the run with all its branches as a script.
+    // Returns whether it has, and the notice says so. It replaces any file, so ask first unless
+    // `OwnsFile`.
+    bool SaveAs(const std::string& typed_path, const std::string& authored_text = {});
 
     // ---- Accessors ----
 
@@ -226,8 +228,6 @@ class Document {
     bool was_resumed_ = false;
     raft::sim::Notice notice_{};
     std::string last_command_{};
-    std::string saved_path_{};      // Where the script was last saved.
-    std::string overwrite_path_{};  // The path last passed to `MayWrite`.
 };
 
 }  // namespace app::session

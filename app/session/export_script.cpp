@@ -65,7 +65,7 @@ Result<std::string> ExportScriptText(Session& session, const views::UiState& ui,
     // The pauses mark the places of the new bookmarks.
     const std::string pause = raft::sim::Print(raft::sim::PauseHere{});
     std::size_t moment_count = 0;
-    for (const std::string& line : raft::sim::ScriptTo(history, end, positions)) {
+    for (const std::string& line : WithExplicitSetup(history, ScriptTo(history, end, positions))) {
         if (line == pause) {
             text += BookmarkLines(session, request.moments.at(moment_count++));
         } else if (!line.starts_with("bookmark ")) {

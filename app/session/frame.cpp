@@ -422,11 +422,10 @@ void EndClip(views::UiState& ui) {
     ui.clip_progress.reset();
 }
 
-// Returns false, with a notice, if `path` exists and the user has not yet confirmed to replace it.
-bool MayExportTo(Session& session, views::UiState& ui, const std::string& path) {
-    ui.last_export_path.clear();
-    std::error_code error;
-    return !std::filesystem::exists(path, error) || session.document().MayWrite(path);
+void Ask(views::UiState& ui, views::Confirmation confirmation) {
+    ui.confirmation = std::move(confirmation);
+    ui.is_screen_blank = false;
+    ui.Open(views::Dialog::kConfirmation);
 }
 
 void ReportExport(Session& session, views::UiState& ui, const std::string& path,
@@ -451,6 +450,8 @@ void AdvanceClip(Session& session, views::UiState& ui) {
     ReportExport(session, ui, clip.path,
                  progress.ok() ? Result<Done>(Done{}) : Error{progress.error()});
     EndClip(ui);
+    // That question says that the export is still running.
+    if (ui.confirmation.intent.Is<views::Quit>()) ui.Close(views::Dialog::kConfirmation);
 }
 
 // Passes each group of intents to its owner, and carries out the app's own.
@@ -458,8 +459,11 @@ struct Dispatcher {
     Session& session;
     views::UiState& ui;
     const Platform& platform;
+    bool is_confirmed = false;  // The user has answered a `views::Confirmation` for the intent.
 
     void operator()(const views::SessionIntent& intent) const {
+        if (std::holds_alternative<views::Quit>(intent) && !is_confirmed)
+            return RequestQuit(session, ui);
         const auto* const request = std::get_if<views::OpenScenario>(&intent);
         if (PassesTitleSlide(intent)) return;
         if (request == nullptr) return session.Apply(intent);
@@ -492,13 +496,54 @@ struct Dispatcher {
         return request->kind == Kind::kNext && std::exchange(ui.shows_title_slide, false);
     }
 
+    // Returns whether `intent` may write `path` now. If not, a notice says why, or a question is
+    // asked. Every path that the user has typed passes here; the others are chosen to be unused.
+    [[nodiscard]] bool MayWrite(const std::string& path, const views::Intent& intent) const {
+        // The messages of the previous save would pass for the result of this one.
+        ui.last_export_path.clear();
+        ui.toast_text.clear();
+        session.Notify({});
+        if (std::error_code error; !std::filesystem::exists(path, error)) return true;
+        const std::string example = "new" + std::filesystem::path(path).extension().string();
+        if (const auto check = CheckSafeToOverwrite(path, {}, example, ""); !check.ok()) {
+            session.Notify({check.error(), raft::sim::Tone::kBad});
+            return false;
+        }
+        if (is_confirmed) return true;
+        Ask(ui, {.title = _("Replace the file?"),
+                 .paragraphs = {raft::FormatText(
+                     _("{path} already exists. Replacing it discards its contents."),
+                     {{"path", raft::LocalizedText(path)}})},
+                 .button_label = _("Replace"),
+                 .intent = intent});
+        return false;
+    }
+    // Like `MayWrite`, for saving `run`, which needs no question to replace its own file.
+    [[nodiscard]] bool MaySave(const Document& run, const std::string& typed_path,
+                               const views::Intent& intent) const {
+        const std::string path = FullPath(typed_path, ".raft");
+        return Dispatcher{session, ui, platform, is_confirmed || run.OwnsFile(path)}.MayWrite(
+            path, intent);
+    }
+
+    void Handle(views::Confirm /*intent*/) const {
+        ui.Close(views::Dialog::kConfirmation);
+        const views::AnyIntent& intent = ui.confirmation.intent;
+        std::visit(Dispatcher{session, ui, platform, true}, intent);
+    }
+    void Handle(const views::SaveScript& save) const {
+        Document& run = session.visible_session().document();
+        // The prompt stays until the run is saved, so that the user can try another name.
+        ui.Open(views::Dialog::kSave);
+        if (MaySave(run, save.path, save) && run.SaveAs(save.path)) ui.Close(views::Dialog::kSave);
+    }
     void Handle(const views::HandIn& hand_in) const { HandInAs(session, ui, hand_in.student_name); }
     void Handle(const views::SaveExport& save) const {
         views::ExportRequest request = save.request;
         std::string& path = request.options.output_path;
         path = FullPath(path, "");
         Session& shown = session.visible_session();
-        if (!MayExportTo(shown, ui, path)) return;
+        if (!MayWrite(path, save)) return;
         if (!request.options.video) {
             if (platform.save_figure)
                 ReportExport(session, ui, path, platform.save_figure(shown, ui, request));
@@ -511,7 +556,7 @@ struct Dispatcher {
     }
     void Handle(const views::SaveExportScript& save) const {
         const std::string path = FullPath(save.path, "");
-        if (!MayExportTo(session.visible_session(), ui, path)) return;
+        if (!MayWrite(path, save)) return;
         const auto text = ExportScriptText(session.visible_session(), ui, save.request);
         ReportExport(session, ui, path,
                      text.ok() ? WriteFileAtomically(path, text.value()) : Error{text.error()});
@@ -545,26 +590,40 @@ struct Dispatcher {
         if (!open.starts_playback) session.Apply(views::Pause{});
     }
     void Handle(const views::EditStep& edit) const {
-        const auto done = EditStep(session, edit);
+        // An edited file is saved under its own name, unless the platform only has a copy of it.
+        const std::string& source = session.script().path_or_id;
+        UserFile& file = *session.document().EnsureUserFile();
+        if (std::error_code error; file.path.empty() && !platform.choose_file &&
+                                   !session.script().saved_session && source.ends_with(".raft") &&
+                                   std::filesystem::is_regular_file(source, error))
+            file.path = ResolvePath(source);
+        const auto kept = EditStep(session, edit);
         const raft::LocalizedText message =
-            !done.ok() ? done.error()
+            !kept.ok() ? kept.error()
+            : kept.value() == KeptBranches::kCurrent
+                ? _("The edited script has only this branch. Undo returns to the run with all "
+                    "branches.")
             : edit.kind == views::EditStep::Kind::kDelete
                 ? _("The step was deleted.")
                 : _("To keep or share your steps, choose Menu > Save as a script.");
         ui.toast_text = message.In(ui.language);
-        if (done.ok()) ui.Close(views::Dialog::kAuthoring);
+        if (kept.ok()) ui.Close(views::Dialog::kAuthoring);
     }
     void Handle(const views::ShareScript& share) const {
         Session& shared_session = session.reproducible_session();
-        auto text = AuthoredScriptText(shared_session, share.title, share.as_lesson);
-        if (text.ok() && share.only_language)
-            text = InOneLanguage(text.value(), *share.only_language);
-        if (text.ok() && share.path.empty())
-            return ShareScriptLink(text.value(), 0, LinkMedium::kClipboard, ui);
-        if (text.ok()) shared_session.document().SaveAs(share.path, text.value());
-        const raft::sim::Notice& notice = shared_session.document().notice();
-        ui.toast_text = (text.ok() ? notice.text : text.error()).In(ui.language);
-        if (text.ok() && notice.tone != raft::sim::Tone::kBad) ui.Close(views::Dialog::kAuthoring);
+        const bool is_link = share.path.empty();
+        auto text = AuthoredScriptText(shared_session, share.title, share.as_lesson,
+                                       is_link ? KeptBranches::kCurrent : KeptBranches::kAll);
+        if (!text.ok()) {
+            ui.toast_text = text.error().In(ui.language);
+            return;
+        }
+        if (share.only_language) text = InOneLanguage(text.value(), *share.only_language);
+        if (is_link) return ShareScriptLink(text.value(), 0, LinkMedium::kClipboard, ui);
+        Document& run = shared_session.document();
+        if (!MaySave(run, share.path, share)) return;
+        if (run.SaveAs(share.path, text.value())) ui.Close(views::Dialog::kAuthoring);
+        ui.toast_text = run.notice().text.In(ui.language);
     }
     void Handle(const views::SteerWhatIf& request) const {
         session.visible_session().comparison().Steer(request);
@@ -573,6 +632,33 @@ struct Dispatcher {
 };
 
 }  // namespace
+
+std::optional<views::Confirmation> QuestionBeforeQuit(const Session& session,
+                                                      const views::UiState& ui) {
+    views::Confirmation question{
+        .title = _("Quit Raftarium?"), .button_label = _("Quit"), .intent = views::Quit{}};
+    std::vector<raft::LocalizedText>& reasons = question.paragraphs;
+    if (ui.clip_progress)
+        reasons.emplace_back(_("A clip is still being exported. Quitting cancels the export."));
+    if (const Document* const run = session.RunWithUnsavedEdit()) {
+        reasons.push_back(raft::FormatText(
+            _("Your changes to the steps of \"{title}\" are not saved as a script."),
+            {{"title", run->script().title}}));
+        question.offers_save = run == &session.document();
+    }
+    if (!session.save_error().empty() && session.HasWork()) {
+        reasons.push_back(
+            raft::FormatText(_("Automatic saving has failed, so your work may be lost: {error}"),
+                             {{"error", session.save_error()}}));
+    }
+    if (reasons.empty()) return std::nullopt;
+    return question;
+}
+
+void RequestQuit(Session& session, views::UiState& ui) {
+    if (auto question = QuestionBeforeQuit(session, ui)) return Ask(ui, std::move(*question));
+    session.Apply(views::Quit{});
+}
 
 void SetFallbackGlyphs(MergeGlyphs merge) {
     merge_fallback_glyphs = merge;

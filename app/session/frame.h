@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -80,6 +81,14 @@ class Gui {
 // builds the whole UI and applies the intents. Call it between ImGui's `NewFrame` and `Render`.
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros elapsed);
+
+// Returns what the user would lose by quitting now, as a question; nullopt if nothing. A run that
+// autosave keeps needs none, since the next start resumes it. Edited steps do, because their author
+// expects them in a file.
+[[nodiscard]] std::optional<views::Confirmation> QuestionBeforeQuit(const Session& session,
+                                                                    const views::UiState& ui);
+// Asks that question or, if there is none, sets `Session::quit_requested`.
+void RequestQuit(Session& session, views::UiState& ui);
 
 // Like `RunFrame`, but builds the screen without its controls, and changes nothing in the session.
 // It uses the slides that `RunFrame` has laid out and kept in `lecturer_ui`.

@@ -202,8 +202,9 @@ void MainLoop::Save() {
     const bool moved_aside = MoveDamagedSessionAside(session_, session_file_);
     session_file_.SaveIfDue(session_, elapsed);
     settings_.SaveIfDue(ui_, elapsed);
-    const raft::LocalizedText save_error =
-        session_file_.last_error().empty() ? settings_.last_error() : session_file_.last_error();
+    raft::LocalizedText save_error = session_file_.last_error();
+    if (save_error.empty()) save_error = settings_.last_error();
+    if (save_error.empty()) save_error = storage_error_;
     // Redraw to show the message.
     if (moved_aside || save_error != session_.save_error()) Wake();
     session_.SetSaveError(save_error);

@@ -4,6 +4,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "app/session/frame.h"
 #include "app/session/projector.h"
@@ -126,6 +127,9 @@ class MainLoop {
     void Save();
     // Saves all changes now and waits for the writes.
     void Flush();
+    // Says why the files that were written do not last, as in a browser whose storage fails; empty
+    // if they do. `Save` then reports it like a failed write.
+    void SetStorageError(raft::LocalizedText error) { storage_error_ = std::move(error); }
 
     // Call on any input. Frames are then drawn until it has taken effect.
     void Wake();
@@ -148,6 +152,7 @@ class MainLoop {
     Platform platform_;
     Stopwatch stopwatch_{};
     Stopwatch save_stopwatch_{};  // Time since the last call of `Save`.
+    raft::LocalizedText storage_error_{};
     InputSequencer input_sequencer_;
     int settle_frames_left_;                    // Frames still to draw after the last input.
     std::vector<std::string> dropped_paths_{};  // Opened together in the next frame.

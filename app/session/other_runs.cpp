@@ -17,11 +17,33 @@ std::string UndoLabelForOpening(const LoadedScript& script) {
 
 // ---- Keeping runs ----
 
-Session::OtherRun::Work Session::WorkOnScreen() const {
+Work Session::WorkOnScreen() const {
     const bool has_user_work = document_->modified() || script().is_edited_in_app ||
                                !lesson_->narrator().answers().empty();
-    if (!has_user_work || is_unchanged_since_link()) return OtherRun::Work::kNone;
-    return lesson_->InLesson() ? OtherRun::Work::kLesson : OtherRun::Work::kOwnRun;
+    if (!has_user_work || is_unchanged_since_link()) return Work::kNone;
+    return lesson_->InLesson() ? Work::kLesson : Work::kOwnRun;
+}
+
+bool Session::HasWork() const {
+    // A saved session that has not been replayed is from an earlier visit.
+    const auto has_work = [](const OtherRun& run) {
+        return run.unsaved_work != Work::kNone &&
+               (!run.document.script().saved_session || run.document.was_resumed());
+    };
+    return WorkOnScreen() != Work::kNone || reproducible_session().WorkOnScreen() != Work::kNone ||
+           std::ranges::any_of(earlier_runs_, has_work);
+}
+
+const Document* Session::RunWithUnsavedEdit() const {
+    const auto is_unsaved = [](const Document& run) {
+        const LoadedScript& script = run.script();
+        return script.is_edited_in_app && script.user_file && script.user_file->lacks_edit;
+    };
+    if (is_unsaved(*document_)) return document_.get();
+    for (auto run = earlier_runs_.rbegin(); run != earlier_runs_.rend(); ++run) {
+        if (is_unsaved(run->document)) return &run->document;
+    }
+    return nullptr;
 }
 
 Session::OtherRun Session::CopyRun() const {
@@ -38,7 +60,7 @@ void Session::KeepRun(OtherRun replaced, const std::string& step) {
 void Session::KeepEndedSideRuns() {
     // A side run takes only a click, so it must not push out runs that took work.
     for (Document& run : lesson_->TakeEndedSideRuns()) {
-        KeepRun({.document = std::move(run), .unsaved_work = OtherRun::Work::kSideRun},
+        KeepRun({.document = std::move(run), .unsaved_work = Work::kFewClicks},
                 UndoLabelForOpening(script()));
     }
 }
@@ -51,14 +73,14 @@ void Session::EndSideRun() {
 void Session::RetireLaterRuns(const std::string& step) {
     for (OtherRun& run : std::exchange(later_runs_, {})) {
         run.undo_label = step;
-        if (run.unsaved_work != OtherRun::Work::kNone) earlier_runs_.push_back(std::move(run));
+        if (run.unsaved_work != Work::kNone) earlier_runs_.push_back(std::move(run));
     }
     TrimEarlierRuns();
 }
 
-void Session::AddOldestRun(LoadedScript saved) {
+void Session::AddOldestRun(LoadedScript saved, Work work) {
     OtherRun run{.document = Document(document_->limits(), nullptr),
-                 .unsaved_work = OtherRun::Work::kOwnRun,
+                 .unsaved_work = work,
                  .undo_label = UndoLabelForOpening(
                      earlier_runs_.empty() ? (next_session_ ? next_session_->script() : script())
                                            : earlier_runs_.front().document.script())};
@@ -125,7 +147,7 @@ std::string Session::UndoOrRedoText(bool redo) const {
 }
 
 bool Session::undo_restores_work() const {
-    return CanSwapRuns(false) && earlier_runs_.back().unsaved_work == OtherRun::Work::kOwnRun &&
+    return CanSwapRuns(false) && earlier_runs_.back().unsaved_work == Work::kOwnRun &&
            earlier_runs_.back().document.modified();
 }
 

@@ -16,6 +16,7 @@
 //     # end
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -46,6 +47,10 @@ struct SavedSession {
     std::vector<PendingScript> pending_scripts{};
     Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
 };
+
+// What the user would lose with a run, in ascending order. A side run and an exercise take only a
+// few clicks.
+enum class Work : std::uint8_t { kNone, kFewClicks, kLesson, kOwnRun };
 
 // Parses the metadata of a saved session. Returns nullopt if `text` is not a saved session, and an
 // error if it is a damaged one.

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -42,6 +43,15 @@ struct Predecessor {
     std::size_t document_id = 0;  // The `Document::id` of a run that it supersedes; 0 if none.
 };
 
+// The file to which the user saves a run. Editing a step keeps it, as editing a text does.
+struct UserFile {
+    std::string path{};  // Absolute; empty if there is none yet.
+    // `Fnv1a` of the text that the run has last written there. 0 if the file may have something
+    // that the run lacks.
+    std::uint64_t text_hash = 0;
+    bool lacks_edit = false;  // A step has been edited since the last save.
+};
+
 // A parsed script with its metadata.
 struct LoadedScript {
     std::string path_or_id{};  // The path, scenario id or link from which it can be loaded again.
@@ -62,6 +72,8 @@ struct LoadedScript {
     std::string source_text{};
     bool is_edited_in_app = false;  // Steps were added in the window, so the text is in no file.
     Predecessor predecessor{};
+    // Shared by the versions of a script that differ by edited steps. May be null.
+    std::shared_ptr<UserFile> user_file{};
 };
 
 // Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.

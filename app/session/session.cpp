@@ -303,8 +303,7 @@ void Session::ReplaceWith(Session other) {
     other.later_runs_ = std::move(later_runs_);
     const std::string step = UndoLabelForOpening(other.script());
     other.RetireLaterRuns(step);
-    if (const OtherRun::Work work = WorkOnScreen();
-        work != OtherRun::Work::kNone || document_->worth_saving()) {
+    if (const Work work = WorkOnScreen(); work != Work::kNone || document_->worth_saving()) {
         other.KeepRun({std::move(*document_), lesson_->narrator(), work}, step);
     }
     other.DropOlderCopies();
@@ -361,6 +360,9 @@ void Session::Restart() {
         LoadedScript script_copy = script();
         script_copy.homework.session_id = 0;
         script_copy.predecessor = {};
+        // Only edited steps survive a restart, so anything else that was saved is another run's.
+        if (!script_copy.is_edited_in_app) script_copy.user_file.reset();
+        if (script_copy.user_file && document_->modified()) script_copy.user_file->text_hash = 0;
         return LoadInBackground(std::move(script_copy));
     }
     // Reopen the original scenario if it is known; otherwise rewind.

@@ -130,6 +130,11 @@ class Session {
                                                 .may_contain_path = true});
     }
     [[nodiscard]] bool quit_requested() const { return quit_requested_; }
+    // The newest run with a step that has been edited since the program started and is in no file
+    // of the user's; null if there is none.
+    [[nodiscard]] const Document* RunWithUnsavedEdit() const;
+    // Whether the user has acted or answered in this run or in an earlier one that is kept.
+    [[nodiscard]] bool HasWork() const;
 
     // ---- Opening and saving ----
 
@@ -143,7 +148,7 @@ class Session {
     void ReplaceWith(Session other);
     // Lets `undo` reach `saved`, after all other runs. It is replayed only then. REQUIRES: it is a
     // saved session.
-    void AddOldestRun(LoadedScript saved);
+    void AddOldestRun(LoadedScript saved, Work work);
     // Replaces this session with `script`, at `page` if that is above 1. For a damaged script it
     // offers the valid prefix; an error becomes the notice.
     void Open(OpenedScript script, std::size_t page = 0);
@@ -230,9 +235,6 @@ class Session {
 
     // A run that is not on screen.
     struct OtherRun {
-        // What the user would lose with it, in ascending order.
-        enum class Work : std::uint8_t { kNone, kSideRun, kLesson, kOwnRun };
-
         Document document;
         raft::course::Narrator narrator{};
         Work unsaved_work = Work::kNone;
@@ -242,7 +244,7 @@ class Session {
 
     // ---- Other runs (other_runs.cpp) ----
 
-    [[nodiscard]] OtherRun::Work WorkOnScreen() const;
+    [[nodiscard]] Work WorkOnScreen() const;
     [[nodiscard]] OtherRun CopyRun() const;
     // Call when `step` has replaced the run `replaced`. Makes that the newest earlier run.
     void KeepRun(OtherRun replaced, const std::string& step);

@@ -73,18 +73,14 @@ bool HoldsAnswers(const std::optional<SavedSession>& saved) {
     return saved && !saved->homework.answers.empty() && !saved->homework.in_sandbox;
 }
 
-// What the user would lose with a file, in ascending order.
-enum class Effort : std::uint8_t { kNone, kFewClicks, kWork };
-
-Effort EffortIn(const std::string& path) {
-    const auto saved = SavedSessionIn(path);
-    if (!saved) return Effort::kNone;
-    if (saved->scenario_source.starts_with(kPracticePrefix)) return Effort::kFewClicks;
-    if (HoldsAnswers(saved)) return Effort::kWork;
+Work WorkIn(const std::optional<SavedSession>& saved) {
+    if (!saved) return Work::kNone;
+    if (saved->scenario_source.starts_with(kPracticePrefix)) return Work::kFewClicks;
+    if (HoldsAnswers(saved)) return Work::kLesson;
     // Actions on a page are a side run or an unfinished task.
-    if (saved->user_acted) return saved->homework.page > 0 ? Effort::kFewClicks : Effort::kWork;
+    if (saved->user_acted) return saved->homework.page > 0 ? Work::kFewClicks : Work::kOwnRun;
     // Steps that were added in the window are stored as a link.
-    return saved->scenario_source.starts_with(kStoryPrefix) ? Effort::kWork : Effort::kNone;
+    return saved->scenario_source.starts_with(kStoryPrefix) ? Work::kOwnRun : Work::kNone;
 }
 
 // Makes `path` the first file of its archive, and shifts the others up to the first free number.
@@ -111,7 +107,7 @@ std::error_code AddToArchive(const std::string& path) {
 }
 
 // Removes the archived file whose text has `superseded_hash`, if there is one. Then, while an
-// archive is too large, removes the oldest of its files that took the least effort.
+// archive is too large, removes the oldest of its files that took the least work.
 void TrimArchives(const std::string& path, std::uint64_t superseded_hash) {
     std::error_code error;
     for (const Archive& archive : {kPreviousRuns, kHomeworkFiles}) {
@@ -126,9 +122,9 @@ void TrimArchives(const std::string& path, std::uint64_t superseded_hash) {
         }
         std::ranges::reverse(paths);
         while (paths.size() > archive.size_max) {
-            std::vector<Effort> efforts(paths.size());
-            std::ranges::transform(paths, efforts.begin(), EffortIn);
-            remove(paths.begin() + (std::ranges::min_element(efforts) - efforts.begin()));
+            std::vector<Work> work(paths.size());
+            std::ranges::transform(paths, work.begin(), WorkIn, SavedSessionIn);
+            remove(paths.begin() + (std::ranges::min_element(work) - work.begin()));
         }
     }
 }
@@ -464,24 +460,58 @@ raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history) {
     return {history.branch(), history.branches()[history.branch()].end_position};
 }
 
+// Returns the position after the commands of time 0, but at most `limit`.
+static raft::sim::Position EndOfSetup(const raft::sim::History& history,
+                                      const raft::sim::Position& limit) {
+    raft::sim::Position end{};
+    for (const auto& action : history.branches().front().actions) {
+        if (action.position_after.at > 0 || action.position_after.step_count > 0 ||
+            action.position_after > limit)
+            break;
+        end = action.position_after;
+    }
+    return end;
+}
+
 std::string ReplayScriptText(const raft::sim::History& history,
                              const raft::sim::HistoryCursor& cursor, const std::string& title,
                              const raft::sim::ScriptRunner& runner) {
-    using raft::sim::Position;
-    // Pause at time 0, after the setup commands.
-    Position beginning{};
-    for (const auto& action : history.branches()[history.PathTo(cursor.branch).front()].actions) {
-        if (action.position_after.at > 0 || action.position_after.step_count > 0 ||
-            action.position_after > cursor.position)
-            break;
-        beginning = action.position_after;
-    }
-    std::vector<Position> pauses = runner.PausePositions(history, cursor);
+    const raft::sim::Position beginning = EndOfSetup(history, cursor.position);
+    std::vector<raft::sim::Position> pauses = runner.PausePositions(history, cursor);
     std::erase(pauses, beginning);
     pauses.push_back(beginning);
     std::string text = "# title: " + title + "\n";
     for (const std::string& line : raft::sim::ScriptTo(history, cursor, pauses))
         text += line + "\n";
+    return text;
+}
+
+std::string SavedScriptText(const Document& run, bool keeps_rest) {
+    const raft::sim::History& history = run.history();
+    std::vector<raft::sim::HistoryCursor> ends;
+    for (raft::sim::BranchId id = 0; id < history.branches().size(); ++id) {
+        const raft::sim::Branch& branch = history.branches()[id];
+        if (id == history.branch()) {
+            ends.push_back(EndOfRun(history));
+        } else if (!branch.is_pruned) {
+            ends.push_back({id, branch.end_position});
+        }
+    }
+    std::vector<raft::sim::HistoryCursor> pauses{{0, EndOfSetup(history, ends.front().position)}};
+    for (const raft::sim::HistoryCursor& end : ends) {
+        for (const raft::sim::Position& position : run.runner().PausePositions(history, end))
+            pauses.push_back({end.branch, position});
+        if (ends.size() > 1) pauses.push_back(end);
+    }
+    std::vector<std::string> rest;
+    if (keeps_rest) rest = run.runner().RemainingLines(history, history.branch());
+    const raft::sim::HistoryCursor last =
+        rest.empty() ? EndOfRun(history) : run.runner().ScriptCursor(history);
+    std::string text = "# title: " + run.script().title.english() + "\n";
+    for (const std::string& line :
+         WithExplicitSetup(history, ScriptToPlayTree(history, last.position, pauses)))
+        text += line + "\n";
+    for (const std::string& line : rest) text += line + "\n";
     return text;
 }
 
@@ -566,12 +596,14 @@ void AddAutosavedRuns(Session& session, const std::string& last_session_path, bo
     for (const std::string& path : paths) {
         std::error_code error;
         if (files::file_size(path, error) > kQuickReadBytesMax || error) continue;
-        auto script = LoadScript(path);
-        if (!script.ok() || !script.value().saved_session) continue;
-        const SavedSession& saved = *script.value().saved_session;
-        const bool has_work = saved.user_acted || saved.scenario_source.starts_with(kStoryPrefix);
-        if (has_work && (saved.homework.lesson_text.empty() || saved.homework.in_sandbox))
-            session.AddOldestRun(std::move(script.value()));
+        // The comments tell which files are worth parsing.
+        const auto saved = SavedSessionIn(path);
+        const Work work = WorkIn(saved);
+        if (work == Work::kNone ||
+            (!saved->homework.lesson_text.empty() && !saved->homework.in_sandbox))
+            continue;
+        if (auto script = LoadScript(path); script.ok() && script.value().saved_session)
+            session.AddOldestRun(std::move(script.value()), work);
     }
 }
 

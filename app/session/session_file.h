@@ -120,6 +120,11 @@ void RestoreProgress(LoadedScript& script);
                                            const std::string& title,
                                            const raft::sim::ScriptRunner& runner);
 
+// Like `ReplayScriptText`, for a file that the user keeps. It states the cluster and the seed,
+// plays each branch in turn, with a pause at its end, and ends on the current one. With
+// `keeps_rest`, the lines of the open script that have not run yet follow.
+[[nodiscard]] std::string SavedScriptText(const Document& run, bool keeps_rest);
+
 // The default directory for exports: the current one if it is writable, else the home directory.
 [[nodiscard]] std::string ExportFolder();
 

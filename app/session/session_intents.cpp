@@ -130,7 +130,6 @@ struct Session::IntentHandler {
     void operator()(const views::ResolveDamagedFile& answer) const {
         session.ResolveDamagedFile(answer.open_readable_part);
     }
-    void operator()(const views::SaveScript& save) const { document.SaveAs(save.path); }
     void operator()(views::Restart /*intent*/) const { session.Restart(); }
     void operator()(views::ReturnToSandbox /*intent*/) const { session.ReturnToSandbox(); }
     void operator()(const views::ReturnToRun& request) const {

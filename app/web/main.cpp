@@ -601,6 +601,19 @@ EMSCRIPTEN_KEEPALIVE void save_now() {
     web_app->loop->Flush();
 }
 
+// Whether the browser's database currently fails to keep the program's files.
+EMSCRIPTEN_KEEPALIVE void set_storage_fails(bool fails) {
+    raft::LocalizedText error;
+    if (fails) error = raft::_("the browser's storage is not responding");
+    web_app->loop->SetStorageError(std::move(error));
+}
+
+// Whether the browser should ask before it closes the page.
+EMSCRIPTEN_KEEPALIVE bool asks_before_quit() {
+    return !web_app->session.quit_requested() &&
+           app::session::QuestionBeforeQuit(web_app->session, web_app->ui).has_value();
+}
+
 // Sets the clipboard text. Called before the frame in which ImGui sees the paste keys.
 EMSCRIPTEN_KEEPALIVE void pasted(const char* typed) {
     web_app->clipboard = typed;

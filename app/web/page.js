@@ -55,6 +55,7 @@ function draw({keepsHtml = false} = {}) {
   clearTimeout(sleepTimer);
   frameRequest = 0;
   if (!isRunning || !drawsFrames || canvas.hidden) return;
+  program._set_storage_fails(storageFails);
   const seconds = program._draw_frame();
   drawProjector();
   if (!keepsHtml) updateHtml(program);
@@ -425,8 +426,17 @@ window.addEventListener('popstate', () => {
 
 let store = null;  // Null if nothing is persisted, as in an embedded page.
 let changed = false;
+let storageFails = false;  // The program shows this on every screen.
+
+function setStorageFails(fails) {
+  if (fails === storageFails) return;
+  storageFails = fails;
+  if (isRunning) wake();
+}
 
 function reportStorageFailure() {
+  if (storageFails) return;
+  setStorageFails(true);
   notify("The browser's storage is not responding, so new work will not be saved. Earlier work " +
              'is unaffected; try opening a new tab.',
          '浏览器存储没有响应，新的进度不会保存。之前保存的内容不受影响，可以打开新标签页再试。');
@@ -442,16 +452,13 @@ function filesIn(folder) {
   });
 }
 
-let storageFailureReported = false;
-
 function persistFiles() {
   if (!changed || !store) return;
   changed = false;
   const files = filesIn(program.ENV.HOME).map(([path, bytes]) => [store.home + path, bytes]);
-  store.write(new Map(files)).catch(() => {
+  store.write(new Map(files)).then(() => setStorageFails(false), () => {
     store?.close();
-    if (!storageFailureReported) reportStorageFailure();
-    storageFailureReported = true;
+    reportStorageFailure();
   });
 }
 
@@ -479,6 +486,11 @@ function leave() {
 }
 document.addEventListener('visibilitychange', () => document.hidden && leave());
 window.addEventListener('pagehide', leave);
+// The browser words this question itself. An embedded page must not hold up the one around it.
+window.addEventListener('beforeunload', event => {
+  if (embedded || !isRunning) return;
+  if (recorder?.state === 'recording' || program._asks_before_quit()) event.preventDefault();
+});
 // Reload a page restored from the back-forward cache: another visit may have saved newer data.
 window.addEventListener('pageshow', event => {
   if (!event.persisted || !store) return;
@@ -719,6 +731,7 @@ const page = {
     wake();
   },
   end() {
+    if (storageFails) return fatal('You can close this page.', '你可以关闭此页面。');
     fatal('Your work is saved. You can close this page, or reload it to continue.',
           '进度已保存。你可以关闭此页面，或刷新页面以继续。');
   },
@@ -777,6 +790,7 @@ async function awaitStore(reading) {
     if (!late || late.files.size) return late?.close();
     store = late;  // There is nothing to overwrite.
     aside.hidden = true;
+    storageFails = false;
     wake();
   });
 }

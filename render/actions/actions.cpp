@@ -263,7 +263,8 @@ std::vector<ActionSpec> HistoryActions() {
                                _("Switch to, compare, rename or delete a branch."), {},
                                Dialog::kBranches, Action::kBranches)),
         WithScope(ActionScope::kSandbox,
-                  DialogAction(_("Save as a script"), _("Save the run so far as a script file."),
+                  DialogAction(_("Save as a script"),
+                               _("Save the run with all its branches as a script file."),
                                {kCtrl | ImGuiKey_S}, Dialog::kSave, Action::kSave)),
         authoring_action,
         hand_in,
@@ -908,6 +909,10 @@ static bool HandleNarrationKeys(const View& view) {
 }
 
 void HandleKeys(const View& view) {
+    if (view.ui.top_dialog() == Dialog::kConfirmation) {
+        if (EscapePressed()) view.ui.CloseTop();
+        return;
+    }
     if (view.app_state.damaged_file_error != nullptr) {
         // The damaged-file dialog is modal.
         const ActionSpec& quit = SpecOf(Action::kQuit);

@@ -1,6 +1,7 @@
-// The list of branches and bookmarks, the one-line text prompts, and the damaged-file dialog.
+// The list of branches and bookmarks, the one-line text prompts, and the modal questions.
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -348,9 +349,9 @@ void DrawPrompt(const View& view, Vec2 screen) {
     }
 }
 
-// ---- The damaged-file dialog, above a backdrop that blocks the pointer ----
+// ---- Questions, above a backdrop that blocks the pointer ----
 
-static void DrawDamagedVeil(const View& view, Vec2 screen) {
+static void DrawVeil(const View& view, Vec2 screen) {
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(ToImgui(screen));
     const Theme& theme = view.theme;
@@ -363,46 +364,81 @@ static void DrawDamagedVeil(const View& view, Vec2 screen) {
     ImGui::PopStyleColor();
 }
 
-void DrawDamagedFileDialog(const View& view, Vec2 screen) {
+namespace {
+
+struct AnswerButton {
+    const char* id = "";
+    MsgId label{};
+    bool is_primary = false;
+    std::function<void()> on_click{};
+};
+
+}  // namespace
+
+static void DrawModalQuestion(const View& view, Vec2 screen, const MsgId& title,
+                              const std::vector<raft::LocalizedText>& paragraphs,
+                              const std::vector<AnswerButton>& buttons) {
     const Theme& theme = view.theme;
-    const std::string error_text = view.translator.Say(*view.app_state.damaged_file_error);
-    const std::string readable_part_text =
-        view.translator.Say(*view.app_state.readable_part_description);
     const float button_height = 34 * theme.scale;
     const float dialog_width = std::min(520 * theme.scale, screen.x - 2 * theme.spacing.large);
     const float width = dialog_width - 2 * theme.spacing.large;
-    const auto height_of = [&](const std::string& text) {
-        if (text.empty()) return 0.0F;
-        return WrappedHeight(view, text, FontKind::kRegular, theme.font_size.body, width) +
+    const auto height_of = [&](const raft::LocalizedText& text) {
+        return WrappedHeight(view, view.translator.Say(text), FontKind::kRegular,
+                             theme.font_size.body, width) +
                theme.spacing.medium;
     };
-    const float height = theme.font_size.title + theme.spacing.medium + height_of(error_text) +
-                         button_height + theme.spacing.small + 2 * theme.spacing.large +
-                         height_of(readable_part_text);
-    DrawDamagedVeil(view, screen);
-    BeginDialog(view, "###damaged-sheet", screen * 0.5F, {0.5F, 0.5F}, {dialog_width, height});
-    Vec2 at = DrawDialogTitle(view, view.Say(_("This file is damaged")));
-    const auto paragraph = [&](const std::string& text, Color color) {
-        if (text.empty()) return;
-        DrawWrappedText(view, at, text, FontKind::kRegular, theme.font_size.body, color, width);
+    float height = theme.font_size.title + theme.spacing.medium + button_height +
+                   theme.spacing.small + 2 * theme.spacing.large;
+    for (const raft::LocalizedText& text : paragraphs) height += height_of(text);
+    DrawVeil(view, screen);
+    BeginDialog(view, "###question-sheet", screen * 0.5F, {0.5F, 0.5F}, {dialog_width, height});
+    Vec2 at = DrawDialogTitle(view, view.Say(title));
+    for (const raft::LocalizedText& text : paragraphs) {
+        DrawWrappedText(view, at, view.translator.Say(text), FontKind::kRegular,
+                        theme.font_size.body, theme.text, width);
         at.y += height_of(text);
-    };
-    paragraph(error_text, theme.text);
-    paragraph(readable_part_text, theme.text_muted);
-    at.y += theme.spacing.small;
-    const float button_width = 170 * theme.scale;
-    if (!readable_part_text.empty()) {
-        if (TextButton(view, "###open-good", view.Say(_("Open the readable part")),
-                       {at, at + Vec2{button_width, button_height}}, {.primary = true})) {
-            view.PostIntent(ResolveDamagedFile{true});
-        }
-        at.x += button_width + theme.spacing.small;
     }
-    if (TextButton(view, "###leave-it", view.Say(_("Cancel")),
-                   {at, at + Vec2{button_width * 0.6F, button_height}})) {
-        view.PostIntent(ResolveDamagedFile{false});
+    at.y += theme.spacing.small;
+    const TextStyle font{theme.text, theme.font_size.small, FontKind::kSemiBold};
+    for (const AnswerButton& button : buttons) {
+        const char* const label = view.Say(button.label);
+        const Vec2 size{WindowCanvas(view).MeasureText(label, font).x + 2 * theme.spacing.large,
+                        button_height};
+        if (TextButton(view, button.id, label, {at, at + size}, {.primary = button.is_primary}))
+            button.on_click();
+        at.x += size.x + theme.spacing.small;
     }
     EndDialog();
+}
+
+void DrawDamagedFileDialog(const View& view, Vec2 screen) {
+    std::vector paragraphs{*view.app_state.damaged_file_error};
+    std::vector<AnswerButton> buttons;
+    if (!view.app_state.readable_part_description->empty()) {
+        paragraphs.push_back(*view.app_state.readable_part_description);
+        buttons.push_back({"###open-good", _("Open the readable part"), true,
+                           [&] { view.PostIntent(ResolveDamagedFile{true}); }});
+    }
+    buttons.push_back(
+        {"###leave-it", _("Cancel"), false, [&] { view.PostIntent(ResolveDamagedFile{false}); }});
+    DrawModalQuestion(view, screen, _("This file is damaged"), paragraphs, buttons);
+}
+
+void DrawConfirmation(const View& view, Vec2 screen) {
+    const Confirmation& question = view.ui.confirmation;
+    const auto save = [&] {
+        view.ui.Open(Page::kSession);
+        OpenAuthoringDialogToSave(view);
+    };
+    std::vector<AnswerButton> buttons;
+    if (question.offers_save) buttons.push_back({"###save-first", _("Save"), true, save});
+    // The second click of a double click on a Save button below is no answer.
+    buttons.push_back({"###confirm", question.button_label, false, [&] {
+                           if (!IsRepeatedClick()) view.PostIntent(Confirm{});
+                       }});
+    buttons.push_back({"###cancel", _("Cancel"), !question.offers_save,
+                       [&] { view.ui.Close(Dialog::kConfirmation); }});
+    DrawModalQuestion(view, screen, question.title, question.paragraphs, buttons);
 }
 
 void OpenBookmarkDialog(const View& view) {

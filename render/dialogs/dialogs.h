@@ -18,9 +18,11 @@ void DrawBranchList(const View& view, Vec2 screen);
 void DrawPrompt(const View& view, Vec2 screen);
 // REQUIRES: `AppState::damaged_file_error` is set.
 void DrawDamagedFileDialog(const View& view, Vec2 screen);
+// Asks the question in `UiState::confirmation`.
+void DrawConfirmation(const View& view, Vec2 screen);
 // Opens the prompt for a bookmark's name, prefilled with the current time.
 void OpenBookmarkDialog(const View& view);
-// Opens the prompt for a script path, prefilled with an unused one.
+// Opens the prompt for a script path, prefilled with the run's file or else an unused one.
 void OpenSaveDialog(const View& view);
 void DrawExportDialog(const View& view, Vec2 screen);
 // Opens the dialog that exports figures, clips and slides, and pauses playback.

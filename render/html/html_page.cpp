@@ -30,6 +30,7 @@ struct HtmlPageState {
 
 bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
     return dialog == Dialog::kSettings || dialog == Dialog::kHandIn ||
+           dialog == Dialog::kConfirmation ||
            (dialog == Dialog::kDefinition && layout == HtmlLayout::kLesson);
 }
 
@@ -188,6 +189,14 @@ void WriteHandInDialog(const View& view, HtmlWriter& html) {
     view.ui.Close(Dialog::kHandIn);
 }
 
+void WriteConfirmation(const View& view, HtmlWriter& html) {
+    const Confirmation& question = view.ui.confirmation;
+    html.Add("h2", view.Say(question.title));
+    for (const raft::LocalizedText& text : question.paragraphs)
+        AddAnnounced(view, html, "p", view.translator.Say(text));
+    if (html.Button("confirm", view.Say(question.button_label))) view.PostIntent(Confirm{});
+}
+
 void WriteTopDialog(const View& view, HtmlWriter& html) {
     // Other jobs are brief, and would make a dialog flash.
     if (HtmlLayoutOf(view) != HtmlLayout::kDrawn && view.app_state.fuzz_progress != nullptr)
@@ -197,7 +206,9 @@ void WriteTopDialog(const View& view, HtmlWriter& html) {
     if (dialog == Dialog::kHandIn) WriteHandInDialog(view, html);
     if (dialog == Dialog::kDefinition) WriteDefinition(view, html);
     if (dialog == Dialog::kSettings) WriteSettings(view, html);
-    if (html.Button("close", view.Say(_("Close")))) view.ui.Close(dialog);
+    if (dialog == Dialog::kConfirmation) WriteConfirmation(view, html);
+    if (html.Button("close", view.Say(dialog == Dialog::kConfirmation ? _("Cancel") : _("Close"))))
+        view.ui.Close(dialog);
 }
 
 void WriteTextViewSwitch(const View& view, HtmlWriter& html) {
@@ -263,6 +274,12 @@ void WriteHtmlPage(const View& view) {
     if (page.layout != HtmlLayout::kStart) WriteTextViewSwitch(view, html);
     if (page.layout != HtmlLayout::kDrawn) WritePreferenceButtons(view, html);
     html.Close();
+    if (const raft::LocalizedText& error = view.app_state.save_error; !error.empty()) {
+        AddAnnounced(
+            view, html, "p",
+            view.translator.Say(raft::FormatText(_("Not saved: {error}"), {{"error", error}})),
+            "unsaved");
+    }
     page.parts[HtmlPage::kHeader] = html.Take();
 
     if (page.layout == HtmlLayout::kLesson) WriteNarration(view, html);

@@ -15,6 +15,7 @@
 #include "render/panels/why_not_card.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
+#include "render/state/html_state.h"
 #include "render/state/view_kinds.h"
 
 namespace render::views {
@@ -195,6 +196,7 @@ struct TopBarState {
     float tools_x = 0;
     bool shows_navigation = true;  // If false, the main menu lists the navigation instead.
     bool shows_share = true;       // The same for Share.
+    int frame_number = -1;         // ImGui's, when the bar was last drawn.
 };
 
 // Fills the bar from both ends. As the window narrows, the pills shorten, the app's name
@@ -637,6 +639,27 @@ void DrawTopBar(const View& view, const Rect& rect) {
     BeginPanel("###top", rect, view.theme.panel_fill);
     TopBar(view, rect).Draw();
     EndPanel();
+    view.ViewState<TopBarState>().frame_number = ImGui::GetFrameCount();
+}
+
+void DrawSaveFailure(const View& view, Vec2 screen) {
+    if (view.app_state.save_error.empty() || !view.shows_controls || view.ui.captures_frame ||
+        HtmlLayoutOf(view) != HtmlLayout::kDrawn ||
+        view.ViewState<TopBarState>().frame_number == ImGui::GetFrameCount())
+        return;
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
+    const TextStyle style{theme.panel_fill, theme.font_size.small, FontKind::kSemiBold,
+                          Align::kCenter};
+    const char* const text = view.Say(_("Not saved"));
+    // A flat tab at the upper edge fits above the heading of every page.
+    const float half_width = canvas.MeasureText(text, style).x / 2 + theme.spacing.medium;
+    const Rect tab{{screen.x / 2 - half_width, 0}, {screen.x / 2 + half_width, 1.2F * style.size}};
+    canvas.FillRect({{tab.min.x, -tab.max.y}, tab.max}, theme.corner_radius, theme.alarm);
+    canvas.Text(tab.center(), text, style);
+    if (ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
+        tab.Inset(-theme.spacing.small).Contains(FromImgui(ImGui::GetMousePos())))
+        view.ui.toast_text = view.translator.Say(view.app_state.save_error);
 }
 
 void DrawTopMenu(const View& view, Vec2 screen) {

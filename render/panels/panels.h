@@ -15,7 +15,9 @@ namespace render::views {
 // Draws the navigation, the title, the safety badge and the menus' buttons into the current window.
 // The start page draws it too; its height is `TopBarHeight`.
 void DrawTopBar(const View& view, const Rect& rect);
-// Return that bar's title, which is empty in the plain sandbox, and the texts of its badges.
+// Shows `AppState::save_error` above any screen that has no top bar. Call it after the screen.
+void DrawSaveFailure(const View& view, Vec2 screen);
+// Return the top bar's title, which is empty in the plain sandbox, and the texts of its badges.
 [[nodiscard]] std::string TitleWithSystem(const View& view);
 [[nodiscard]] std::vector<std::string> StatusTexts(const View& view);
 // Draws Back, Play, Step, the time, the speed, Undo, the timeline and Branches.

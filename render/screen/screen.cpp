@@ -392,6 +392,8 @@ auto DrawFunctionOf(Dialog dialog) -> void (*)(const View&, Vec2) {
             return DrawSlideOverview;
         case Dialog::kDefinition:
             return DrawDefinition;
+        case Dialog::kConfirmation:
+            return DrawConfirmation;
     }
     RAFT_CHECK(false);
 }
@@ -410,13 +412,15 @@ void DrawScreenToast(const View& view, const ScreenLayout& layout, Vec2 screen) 
 }
 
 void DrawDialogs(const View& view, Vec2 screen) {
-    if (view.app_state.damaged_file_error != nullptr) return DrawDamagedFileDialog(view, screen);
+    const bool is_asking = view.ui.top_dialog() == Dialog::kConfirmation;
+    if (view.app_state.damaged_file_error != nullptr && !is_asking)
+        return DrawDamagedFileDialog(view, screen);
     if (const auto top = view.ui.top_dialog(); top && !view.ViewState<HtmlPage>().has_dialog) {
         const auto draw = DrawFunctionOf(*top);
         // The what-if page draws the options itself, for its second run.
         if (top != Dialog::kOptions || view.ui.page != Page::kWhatIf) draw(view, screen);
     }
-    DrawJobDialog(view, screen);
+    if (!is_asking) DrawJobDialog(view, screen);
 }
 
 // Returns the names that replace S1, S2 and so on. Long real names do not.
@@ -541,6 +545,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     DrawDialogs(context, size);
     DrawHoveredDefinition(context, size);
     DrawScreenToast(context, layout, size);
+    DrawSaveFailure(context, size);
     ui.keyboard_focus.EndFrame(theme);
     ui.needs_another_frame = ui.needs_another_frame || ui.requested_dialog;
     return intents;

@@ -119,13 +119,6 @@ struct GoToEvent {
     bool operator==(const GoToEvent&) const = default;
 };
 
-// Saves the run up to the current position as a script at `path`. A notice reports the location.
-struct SaveScript {
-    std::string path{};
-
-    bool operator==(const SaveScript&) const = default;
-};
-
 // Answers the damaged-file dialog: opens the readable part if `open_readable_part` is set, else
 // cancels.
 struct ResolveDamagedFile {
@@ -230,10 +223,10 @@ struct Quit {};
 // `Command` is a parsed command; `RunCommandText` is one that the user typed.
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
-                 StepToNext, GoToTime, GoToEvent, SaveScript, ResolveDamagedFile, SetAutoSpeed,
-                 SetSpeed, OpenScenario, Restart, ReturnToSandbox, ReturnToRun, CancelJob,
-                 StartFuzzing, NarratorRequest, GoToSlide, GiveAnswer, WatchRun, OpenFailingRun,
-                 ChangeAnswer, ScrubPage, Quit>;
+                 StepToNext, GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed,
+                 OpenScenario, Restart, ReturnToSandbox, ReturnToRun, CancelJob, StartFuzzing,
+                 NarratorRequest, GoToSlide, GiveAnswer, WatchRun, OpenFailingRun, ChangeAnswer,
+                 ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/analyses.cpp) ----
 
@@ -328,6 +321,16 @@ using UiIntent =
                  OpenModelChecker, ShowExperiment, EditDisk, ReconstructCluster, ToggleTheme>;
 
 // ---- Intents for the app itself: exports and two pages (app/session/frame.cpp) ----
+
+// Saves the run with all its branches as a script at `path`. A notice reports the result.
+struct SaveScript {
+    std::string path{};
+
+    bool operator==(const SaveScript&) const = default;
+};
+
+// Carries out the intent of `UiState::confirmation`.
+struct Confirm {};
 
 // Saves the student's work in this lesson as a file for the teacher, under the student's
 // `student_name`.
@@ -469,9 +472,10 @@ struct SteerWhatIf {
     bool operator==(const SteerWhatIf&) const = default;
 };
 
-using AppIntent = std::variant<HandIn, SaveExport, SaveExportScript, CancelClip, ShowExportFolder,
-                               RecordVideo, CopyLink, ShowQrCode, ExportPackage, OpenState,
-                               EditStep, ShareScript, ActOnDemo, SteerWhatIf>;
+using AppIntent =
+    std::variant<SaveScript, Confirm, HandIn, SaveExport, SaveExportScript, CancelClip,
+                 ShowExportFolder, RecordVideo, CopyLink, ShowQrCode, ExportPackage, OpenState,
+                 EditStep, ShareScript, ActOnDemo, SteerWhatIf>;
 
 // ---- Any intent ----
 

@@ -79,7 +79,8 @@ enum class Dialog : std::uint8_t {
     kPackage,
     kQrCode,
     kAllSlides,
-    kDefinition
+    kDefinition,
+    kConfirmation  // It covers even the dialogs of a job and of a damaged file.
 };
 
 // ---- UI state ----
@@ -138,6 +139,15 @@ struct Detour {
 struct QrCode {
     std::size_t width = 0;
     std::vector<bool> is_dark{};  // Row by row.
+};
+
+// A question that comes before an intent with which the user could lose something.
+struct Confirmation {
+    raft::MsgId title{};
+    std::vector<raft::LocalizedText> paragraphs{};
+    raft::MsgId button_label{};  // Of the button that posts `Confirm`.
+    Intent intent{};
+    bool offers_save = false;  // Another button leads to saving the edited script.
 };
 
 // Seconds for which a tooltip stays after the pointer stops moving.
@@ -214,6 +224,7 @@ struct UiState {
     raft::Property evidence_property{};
     QrCode qr_code{};
     Definition definition{};
+    Confirmation confirmation{};
 
     ViewStateStore view_state{};          // Backs `View::ViewState`.
     ViewStateStore session_view_state{};  // Backs `View::SessionViewState`; reset for each session.

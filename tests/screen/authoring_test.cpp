@@ -62,6 +62,7 @@ TEST_CASE("authoring: Edit opens a slide's question, and keeps only unchanged tr
     CHECK(FindFrameText("Deletethisstep") == delete_button);
     driver.Type("How many?");  // The field has the focus, with its text selected.
     Click(driver, "Replace");
+    session.FinishWork();  // On a slow machine, the lecture is still loading.
     const raft::course::Narration page = session.narration();
     CHECK((page.page == 23 && page.choices.size() == 5));
     CHECK(page.prompt.In(kChinese) == "How many?");

@@ -164,6 +164,8 @@ TEST_CASE_FIXTURE(ExportFixture, "export: choices are remembered, and no file is
     driver.Press(ImGuiKey_Enter);
     Settle();
     CHECK(FindFrameText("alreadyexists"));
+    Click("Replace");
+    CHECK(ui.last_export_path.ends_with("raftarium-split-3.svg"));
     views::UiState next_launch;
     CHECK(session::ApplySettings(session::SettingsText(ui), next_launch).empty());
     CHECK(next_launch.figure_extension == ".svg");

@@ -161,8 +161,18 @@ class TreeWriter {
           branches_(history.branches()),
           writer_(Beginning(history)),
           points_(branches_.size()),
-          left_at_(branches_.size()) {}
+          left_at_(branches_.size()) {
+        for (const Branch& branch : branches_) {
+            ends_.push_back(branch.end_position);
+            final_positions_.emplace_back(
+                std::min(branch.last_visited_position, branch.end_position));
+        }
+        final_positions_[history.branch()] = history.position();
+    }
 
+    // Call before `Write`. See `ScriptToPlayTree`.
+    void PrepareForPlayback(const Position& last_position,
+                            const std::vector<HistoryCursor>& pauses);
     std::vector<std::string> Write();
 
   private:
@@ -189,7 +199,22 @@ class TreeWriter {
     // Last visited position; empty if the script ends up there anyway.
     std::vector<Where> last_visited_{};
     std::vector<Position> left_at_;  // Where the script leaves each branch before returning to it.
+    std::vector<Position> ends_{};   // How far each branch is written.
+    // Where the script finally leaves each branch; nullopt if that does not matter.
+    std::vector<std::optional<Position>> final_positions_{};
 };
+
+void TreeWriter::PrepareForPlayback(const Position& last_position,
+                                    const std::vector<HistoryCursor>& pauses) {
+    if (history_.IsFutureUndone()) ends_[history_.branch()] = history_.position();
+    final_positions_.assign(branches_.size(), std::nullopt);
+    final_positions_[history_.branch()] = last_position;
+    for (const HistoryCursor& pause : pauses) {
+        std::vector<Point>& points = points_[history_.OwnerOf(pause)];
+        if (std::ranges::count(points, pause.position, &Point::position) == 0)
+            points.push_back({pause.position, false, Print(PauseHere{}), pause.position});
+    }
+}
 
 void TreeWriter::CollectBookmarks() {
     for (BranchId id = 0; id < branches_.size(); ++id) {
@@ -203,7 +228,7 @@ void TreeWriter::CollectBookmarks() {
 }
 
 TreeWriter::Where TreeWriter::WordFor(const HistoryCursor& cursor, const std::string& text) {
-    if (cursor.position == branches_[cursor.branch].end_position) return "end";
+    if (cursor.position == ends_[cursor.branch]) return "end";
     std::string unique_name = text;
     while (!bookmark_names_.insert(unique_name).second) unique_name += "*";
     points_[history_.OwnerOf(cursor)].push_back(
@@ -221,21 +246,17 @@ void TreeWriter::Plan() {
         const Branch& branch = branches_[id];
         if (branch.is_pruned) continue;
         branch_numbers[id] = std::to_string(++written_count);
-        left_at_[id] = branch.end_position;
+        left_at_[id] = ends_[id];
         if (!branch.parent.has_value()) continue;
         left_at_[*branch.parent] = branch.fork_position;
         fork_targets_[id] =
             WordFor({*branch.parent, branch.fork_position}, "fork " + branch_numbers[id]);
     }
     for (BranchId id = 0; id < branches_.size(); ++id) {
-        const Branch& branch = branches_[id];
-        const bool is_current = id == history_.branch();
-        const Position last_visited =
-            is_current ? history_.position()
-                       : std::min(branch.last_visited_position, branch.end_position);
-        if (branch.is_pruned || last_visited == left_at_[id]) continue;
-        last_visited_[id] =
-            WordFor({id, last_visited}, is_current ? "here" : "left " + branch_numbers[id]);
+        const Position position = final_positions_[id].value_or(left_at_[id]);
+        if (branches_[id].is_pruned || position == left_at_[id]) continue;
+        last_visited_[id] = WordFor(
+            {id, position}, id == history_.branch() ? "here" : "left " + branch_numbers[id]);
     }
     for (BranchId id = 0; id < branches_.size(); ++id) {
         for (const struct HistoryAction& action : branches_[id].actions) {
@@ -267,8 +288,10 @@ void TreeWriter::Begin(BranchId branch) {
 
 void TreeWriter::WriteBranch(BranchId branch) {
     writer_.SetPosition(branches_[branch].fork_position);
-    for (const Point& point : points_[branch]) writer_.Do(point);
-    writer_.Move(branches_[branch].end_position);
+    for (const Point& point : points_[branch]) {
+        if (point.position_after <= ends_[branch]) writer_.Do(point);
+    }
+    writer_.Move(ends_[branch]);
 }
 
 void TreeWriter::GoBack(BranchId branch) {
@@ -347,6 +370,24 @@ std::vector<std::string> ScriptTo(const History& history, const HistoryCursor& c
 
 std::vector<std::string> ScriptForTree(const History& history) {
     return TreeWriter(history).Write();
+}
+
+std::vector<std::string> ScriptToPlayTree(const History& history, const Position& last_position,
+                                          const std::vector<HistoryCursor>& pauses) {
+    TreeWriter writer(history);
+    writer.PrepareForPlayback(last_position, pauses);
+    return writer.Write();
+}
+
+std::vector<std::string> WithExplicitSetup(const History& history, std::vector<std::string> lines) {
+    const Cluster& initial_cluster = Beginning(history);
+    const std::vector<std::string> setup = Writer(initial_cluster).Take();
+    if (setup.empty())
+        lines.insert(lines.begin(), Print(MakeCluster{initial_cluster.initial_membership()}));
+    // The seed comes first, because creating the cluster already draws the election timeouts.
+    const std::string seed = Print(SetSeed{initial_cluster.seed()});
+    if (setup.empty() || setup.front() != seed) lines.insert(lines.begin(), seed);
+    return lines;
 }
 
 }  // namespace raft::sim

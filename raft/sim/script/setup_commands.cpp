@@ -120,7 +120,7 @@ static std::vector<GivenServer> CompletedStates(const Simulation& sim) {
 Status SetSeed::Do(Simulation& sim) const {
     sim.seed = seed;
     // A run that has begun keeps its random streams.
-    if (sim.has_begun) return Status::Ok();
+    if (sim.has_begun || sim.imported_trace) return Status::Ok();
     sim.network.Reseed(sim.seed);
     sim.clients.Reseed(sim.seed);
     sim.safety_monitor = {};

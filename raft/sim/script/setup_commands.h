@@ -28,6 +28,9 @@ struct SetSeed {
     std::uint64_t seed = 0;
 
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
+    // A saved script begins with it, and may be pasted after any cluster.
+    static constexpr bool kAllowedOnTrace = true;
+    static constexpr bool kAllowedInDrawing = true;
     Status Do(Simulation& sim) const;
     bool operator==(const SetSeed&) const = default;
 };

@@ -67,7 +67,7 @@ grep -q 'use --out-dir' err || fail "-o takes a directory"
 
 # ---- Saved files state their format ----
 
-"$program" export a.raft --all-branches -o session.raft
+"$program" export a.raft --session -o session.raft
 grep -qx '# format: 1' session.raft || fail "session.raft states no format"
 
 # ---- Equivalent commands ----

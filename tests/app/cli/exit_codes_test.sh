@@ -63,7 +63,7 @@ expect 2 run "$folder/early.raft"
 grep -q 'is truncated' "$folder/err" || { echo "no word of the missing end"; failures=1; }
 expect 0 export first-election -o "$folder/way.raft"
 expect 0 run "$folder/way.raft"
-expect 0 export "$folder/good.raft" --all-branches -o "$folder/tree.raft"
+expect 0 export "$folder/good.raft" --session -o "$folder/tree.raft"
 expect 0 run "$folder/tree.raft"
 printf '# raftarium session\n# title: x\nrun 10ms\n# branch: main\n# then: crash S1\n# end\n' >"$folder/kept.raft"
 expect 0 export "$folder/kept.raft" -o "$folder/kept-way.raft"
@@ -94,7 +94,7 @@ done
 expect 0 export "$folder/good.raft" -o "$folder/way.raft"
 expect 0 export "$folder/good.raft" -o "$folder/way"
 expect 0 export "$folder/good.raft" -o "$folder/way"
-expect 0 export "$folder/good.raft" --all-branches -o "$folder/tree.raft"
+expect 0 export "$folder/good.raft" --session -o "$folder/tree.raft"
 expect 0 export "$folder/good.raft" -o -
 grep -q '^run ' "$folder/out" || { echo "- is not standard output"; failures=1; }
 exit $((failures > 0))

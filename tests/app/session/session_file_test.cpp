@@ -275,7 +275,7 @@ TEST_CASE("session file: saved as a script, a run is there again, and begins at 
     const TempDir folder;
     session::Session session = SessionWithHistory();
     CHECK(session.document().SuggestedPath().ends_with("-1.raft"));
-    session.Apply(views::SaveScript{folder.At("mine")});
+    session.document().SaveAs(folder.At("mine"));
     REQUIRE(session.document().notice().tone == raft::sim::Tone::kGood);
     CHECK(session.document().SuggestedPath() == folder.At("mine.raft"));
     session::Session again(ScriptOf(folder.Read("mine.raft")));
@@ -284,8 +284,8 @@ TEST_CASE("session file: saved as a script, a run is there again, and begins at 
     again.document().FinishScript();
     CHECK_FALSE(again.document().script_problem().has_value());
     CHECK(StateOf(again.cluster()) == StateOf(session.cluster()));
-    CHECK(again.history().branches().size() == 1);
-    session.Apply(views::SaveScript{folder.At("no/such/folder")});
+    CHECK(EndsOf(again.history()) == EndsOf(session.history()));
+    session.document().SaveAs(folder.At("no/such/folder"));
     CHECK(session.document().notice().text.english().starts_with("cannot write"));
 }
 
@@ -297,22 +297,11 @@ TEST_CASE("session file: a script has the whole run, wherever the playhead is") 
         if (acts) session.Apply(views::RunCommandText{"crash S3"});
         session.Apply(views::GoToTime{10 * kMillisecond});
         const std::string name = acts ? "acted.raft" : "watched.raft";
-        session.Apply(views::SaveScript{folder.At(name)});
+        session.document().SaveAs(folder.At(name));
         const session::Session again = PlayedToEnd(folder.Read(name));
         CHECK_FALSE(again.cluster().servers()[0].up());
         CHECK_FALSE(again.cluster().servers()[acts ? 2 : 1].up());
     }
-}
-
-TEST_CASE("session file: another file is replaced only by whoever says it twice") {
-    const TempDir folder;
-    folder.Write("notes.raft", "cluster 3\n");
-    session::Session session = SessionWithHistory();
-    session.Apply(views::SaveScript{folder.At("notes.raft")});
-    CHECK(session.document().notice().text.english().find("already exists") != std::string::npos);
-    CHECK(folder.Read("notes.raft") == "cluster 3\n");
-    session.Apply(views::SaveScript{folder.At("notes.raft")});
-    CHECK(folder.Read("notes.raft").starts_with("# title: "));
 }
 
 TEST_CASE("session file: what was prepared is saved with its bookmarks, its pauses and its rest") {
@@ -322,7 +311,7 @@ TEST_CASE("session file: what was prepared is saved with its bookmarks, its paus
                  "put x 1\nrun 1s\nbookmark \"done\"\npause-here\nput x 2\nrun 1s\n");
     session::Session session(ScriptOf(folder.Read("lecture.raft")));
     session.document().SkipTo(session.history().now() + kSecond);
-    session.Apply(views::SaveScript{folder.At("again.raft")});
+    session.document().SaveAs(folder.At("again.raft"));
     const std::string saved = folder.Read("again.raft");
     CAPTURE(saved);
     const auto count = [&](const std::string& line) {

@@ -224,7 +224,7 @@ TEST_CASE("branches: the dialog for a damaged file is modal") {
     screen.Frame();
     screen.Frame();
     CHECK(screen.ShowsText("no server S9"));
-    const Rect dialog = WindowRect("###damaged-sheet");
+    const Rect dialog = WindowRect("###question-sheet");
     CHECK(ClickItem(screen, dialog, {"###open-good"}) == Intents{ResolveDamagedFile{true}});
     CHECK(ClickItem(screen, dialog, {"###leave-it"}) == Intents{ResolveDamagedFile{false}});
     CHECK(screen.Click(screen.Layout().playback_bar.center()).empty());
@@ -232,7 +232,7 @@ TEST_CASE("branches: the dialog for a damaged file is modal") {
     CHECK(screen.Press(ImGuiKey_Escape) == Intents{ResolveDamagedFile{false}});
     good = {};
     screen.Frame();
-    CHECK_FALSE(FindItem(screen, WindowRect("###damaged-sheet"), {"###open-good"}));
+    CHECK_FALSE(FindItem(screen, WindowRect("###question-sheet"), {"###open-good"}));
 }
 
 }  // namespace render::views::branches_test

@@ -1,0 +1,119 @@
+// Tests that a saved script has every branch, and gives the same events wherever it is pasted.
+#include <doctest/doctest.h>
+
+#include <string>
+#include <vector>
+
+#include "app/session/authoring.h"
+#include "app/session/session_file.h"
+#include "raft/sim/events/describe.h"
+#include "tests/app/session_fixtures.h"
+#include "tests/raft/sim/command_generator.h"
+#include "tests/seeds.h"
+
+namespace app::saved_script_test {
+
+namespace {
+
+namespace sim = raft::sim;
+
+void Type(session::Session& session, const Lines& lines) {
+    for (const std::string& line : lines) {
+        session.Apply(views::RunCommandText{line});
+        session.FinishWork();
+    }
+}
+
+// Returns the branches with their bookmarks and events, but without an undone future. Event ids
+// count from the cluster's creation, since they continue from the previous cluster.
+Lines BranchesAndEvents(sim::History& history) {
+    const sim::EventId base = history.branches().front().fork_event;
+    Lines lines{"on " + history.branches()[history.branch()].name};
+    for (sim::BranchId id = 0; id < history.branches().size(); ++id) {
+        const sim::Branch branch = history.branches()[id];
+        if (branch.is_pruned) continue;
+        lines.push_back(branch.name + " from " +
+                        (branch.parent ? history.branches()[*branch.parent].name : "nothing"));
+        for (const sim::Bookmark& bookmark : branch.bookmarks)
+            lines.push_back(bookmark.name + " after " + std::to_string(bookmark.event - base));
+        const bool is_undone = id == history.branch() && history.IsFutureUndone();
+        const sim::EventId last = is_undone ? history.cluster().last_event() : branch.end_event;
+        for (const sim::Event& event : history.Events(id, branch.fork_event + 1, last)) {
+            lines.push_back(std::to_string(event.id - base) + " at " + std::to_string(event.at) +
+                            " by " + std::to_string(event.cause == 0 ? 0 : event.cause - base) +
+                            ": " + sim::Describe(event).text);
+        }
+    }
+    return lines;
+}
+
+void CheckGives(const std::string& script, const Lines& expected) {
+    const Lines actual = BranchesAndEvents(PlayedToEnd(script).history());
+    const auto [ours, theirs] = std::ranges::mismatch(actual, expected);
+    CHECK((ours == actual.end() ? "the end" : *ours) ==
+          (theirs == expected.end() ? "the end" : *theirs));
+}
+
+std::string Lecture(const char* id) {
+    return std::string(session::FindScenario(id).value());
+}
+
+}  // namespace
+
+TEST_CASE("saved script: a random run has the same events on every branch, wherever it is pasted") {
+    const Lines prefixes{"", Lecture("lecture-1"), Lecture("lecture-2"),
+                         "seed 9\ncluster 3\ngiven S1 term 1 log [2] draw-only\n",
+                         "cluster 3\nrecorded\n"};
+    const TempDir folder;
+    std::size_t runs_with_branches = 0;
+    const std::uint64_t run_count = SeedsFromEnvironment().value_or(40);
+    for (std::uint64_t seed = 1; seed <= run_count; ++seed) {
+        sim::CommandGenerator drawn(seed);
+        session::Session session(ScriptOf("pause-here\n"));
+        Type(session, drawn.SetUp());
+        for (std::int64_t i = drawn.In(20, 50); i > 0; --i)
+            Type(session, {drawn.Next(session.history())});
+        if (seed % 3 == 0) Type(session, {"crash S1", "run 20ms", "undo"});
+        session.document().SaveAs(folder.At("run.raft"));
+        const std::string saved = folder.Read("run.raft");
+        CAPTURE(seed);
+        CAPTURE(saved);
+        runs_with_branches += EndsOf(session.history()).size() > 1 ? 1U : 0U;
+        const Lines expected = BranchesAndEvents(session.history());
+        for (const std::string& prefix : prefixes) CheckGives(prefix + saved, expected);
+        // Saving it again adds nothing.
+        session::Session opened = PlayedToEnd(saved);
+        opened.document().SaveAs(folder.At("again.raft"));
+        CHECK(ScriptOf(folder.Read("again.raft")).script.lines.size() <=
+              ScriptOf(saved).script.lines.size());
+    }
+    CHECK(runs_with_branches > run_count / 2);
+}
+
+TEST_CASE("saved script: one that has been played only in part is saved again in full") {
+    const TempDir folder;
+    session::Session session = SessionWithHistory();
+    session.document().SaveAs(folder.At("first.raft"));
+    session::Session opened(ScriptOf(folder.Read("first.raft")));
+    opened.document().SkipTo(50 * sim::kMillisecond);
+    opened.document().SaveAs(folder.At("second.raft"));
+    CheckGives(folder.Read("second.raft"), BranchesAndEvents(session.history()));
+}
+
+TEST_CASE("saved script: with questions, it also has every branch and its seed") {
+    const std::string script =
+        "cluster 3\nask \"Who?\"\nchoice \"S1\" right\nchoice \"S2\" wrong\n";
+    session::Session session = PlayedToEnd(script);
+    const auto text = [&] {
+        return session::AuthoredScriptText(session, "", false, session::KeptBranches::kAll).value();
+    };
+    CHECK(StateOf(PlayedToEnd(Lecture("lecture-1") + text() + "run 1s\n").cluster()) ==
+          StateOf(PlayedToEnd(script + "run 1s\n").cluster()));
+    Type(session, {"run 400ms", "crash S1", "run 100ms", "goto 300ms", "crash S2", "run 50ms"});
+    REQUIRE(session.history().branches().size() == 2);
+    CHECK(text().find("choice \"S1\" right") != std::string::npos);
+    CHECK(EndsOf(PlayedToEnd(Lecture("lecture-1") + text()).history()) ==
+          EndsOf(session.history()));
+}
+
+}  // namespace app::saved_script_test

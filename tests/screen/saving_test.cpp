@@ -1,0 +1,257 @@
+// Tests the questions before a file is replaced and before quitting, and that a failure to save
+// shows on every screen.
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <string>
+#include <utility>
+
+#include "app/session/scenarios.h"
+#include "render/state/html_state.h"
+#include "tests/app/session_fixtures.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
+
+namespace app::saving_test {
+
+namespace {
+
+using views::Dialog;
+using views::Page;
+
+// The window, in an empty current directory.
+struct Window {
+    explicit Window(const std::string& source = "") {
+        std::filesystem::current_path(folder.At(""));
+        session.Narrate();
+        if (!source.empty()) session.Apply(views::OpenScenario{source});
+        Settle();
+    }
+    ~Window() { std::filesystem::current_path(previous_folder); }
+    Window(const Window&) = delete;
+    Window& operator=(const Window&) = delete;
+
+    void Settle() {
+        session.FinishWork();
+        for (int i = 0; i < 4; ++i) driver.DrawFrame(0);
+    }
+    void Click(const std::string& text) {
+        const auto at = FindFrameText(text);
+        REQUIRE_MESSAGE(at.has_value(), text);
+        // Long enough for the click not to be part of a double click.
+        driver.DrawFrame(raft::sim::kSecond / 2);
+        driver.Click(*at + render::Vec2{2, 2});
+        Settle();
+    }
+    void Do(const std::string& line) {
+        session.Apply(views::RunCommandText{line});
+        Settle();
+    }
+    void Press(ImGuiKey key) {
+        driver.Press(key);
+        Settle();
+    }
+    // Presses Ctrl+S, types `name` over the proposed one, and presses Enter.
+    void Save(const std::string& name = "") {
+        driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+        Settle();
+        if (ui.IsOpen(Dialog::kAuthoring)) return Click("Save");
+        driver.Type(name + "\n");
+        Settle();
+    }
+    void AddCaption(const std::string& text) {
+        ui.toast_text.clear();  // It names the menu too.
+        Settle();
+        for (const char* const label : {"Menu", "Addacaption"}) Click(label);
+        driver.Type(text + "\n");
+        Settle();
+    }
+    // Returns whether Ctrl+Q has quit at once.
+    bool Quit() {
+        driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Q);
+        Settle();
+        return session.quit_requested();
+    }
+    [[nodiscard]] bool asks() const { return ui.top_dialog() == Dialog::kConfirmation; }
+    [[nodiscard]] bool FileHas(const std::string& name, const std::string& text) const {
+        return folder.Read(name).find(text) != std::string::npos;
+    }
+
+    std::filesystem::path previous_folder = std::filesystem::current_path();
+    TempDir folder;
+    session::Session session{ScriptOf("cluster 3\npause-here\n")};
+    views::UiState ui{.reduced_motion = true};
+    InputDriver driver{session, ui};
+};
+
+}  // namespace
+
+TEST_CASE("saving: a run replaces its own file without a question, and no other") {
+    Window window;
+    window.Save("demo");
+    window.Do("crash S1");
+    window.Save();
+    CHECK(window.ui.dialogs.empty());
+    CHECK(window.FileHas("demo.raft", "crash S1"));
+
+    SUBCASE("a new cluster") {
+        window.Do("cluster 7");
+    }
+    SUBCASE("a restart") {
+        window.session.Apply(views::Restart{});
+    }
+    SUBCASE("another script") {
+        window.session.Apply(views::OpenScenario{"figure-8"});
+    }
+    window.Settle();
+    const std::string first = window.folder.Read("demo.raft");
+    window.Save();
+    CHECK(window.folder.Read("demo.raft") == first);
+    // Neither Enter nor a second attempt is an answer.
+    for (int attempt = 0; attempt < 2; ++attempt) {
+        window.Save("demo");
+        window.Press(ImGuiKey_Enter);
+        CHECK(window.asks());
+        window.Press(ImGuiKey_Escape);
+        CHECK(window.ui.top_dialog() == Dialog::kSave);
+        window.Press(ImGuiKey_Escape);
+        CHECK(window.folder.Read("demo.raft") == first);
+    }
+    window.Save("demo");
+    window.Click("Replace");
+    CHECK(window.ui.dialogs.empty());
+    const std::string second = window.folder.Read("demo.raft");
+    CHECK(second != first);
+
+    // The first run has lost the file.
+    window.Do("undo");
+    REQUIRE_FALSE(window.session.cluster().servers()[0].up());
+    window.Save();
+    CHECK(window.asks());
+    CHECK(window.folder.Read("demo.raft") == second);
+}
+
+TEST_CASE("saving: a file that another program has changed is not replaced without a question") {
+    Window window;
+    window.Save("demo");
+    window.folder.Write("demo.raft", "# mine\n");
+    window.Save();
+    CHECK(window.asks());
+    CHECK(window.folder.Read("demo.raft") == "# mine\n");
+}
+
+TEST_CASE("saving: edited steps go to the file that was opened") {
+    Window window;
+    window.folder.Write("talk.raft", "cluster 3\nsay \"One\"\n");
+    window.session.Apply(views::OpenScenario{"talk.raft"});
+    window.AddCaption("Two");
+    window.Save();
+    REQUIRE(window.asks());
+    window.Click("Replace");
+    window.AddCaption("Three");
+    window.Save();
+    CHECK(window.ui.dialogs.empty());
+    CHECK(window.FileHas("talk.raft", "say \"One\"\nsay \"Two\"\nsay \"Three\"\n"));
+}
+
+TEST_CASE("saving: an edit that omits a branch says so, and asks before it replaces the file") {
+    Window window;
+    for (const char* const line : {"run 100ms", "goto 50ms", "crash S1"}) window.Do(line);
+    window.Save("demo");
+    window.AddCaption("Down");
+    CHECK(window.ui.toast_text.find("only this branch") != std::string::npos);
+    window.Save();
+    CHECK(window.asks());
+}
+
+TEST_CASE("quitting: a run that autosave keeps, or a saved edit, needs no question") {
+    Window window;
+    window.Do("crash S1");
+    SUBCASE("actions") {}
+    SUBCASE("a saved edit") {
+        window.AddCaption("Down");
+        window.Save();
+    }
+    SUBCASE("an undone edit") {
+        window.AddCaption("Down");
+        window.Do("undo");
+    }
+    CHECK(window.Quit());
+}
+
+TEST_CASE("quitting: it asks first if something would be lost") {
+    Window window;
+    window.Do("crash S1");
+    SUBCASE("an edit") {
+        window.AddCaption("Down");
+    }
+    SUBCASE("an edit of an earlier run") {
+        window.AddCaption("Down");
+        window.Do("cluster 7");
+    }
+    SUBCASE("autosave fails") {
+        window.session.SetSaveError(raft::LocalizedText("no space"));
+    }
+    REQUIRE_FALSE(window.Quit());
+    window.Press(ImGuiKey_Escape);
+    CHECK_FALSE(window.asks());
+    REQUIRE_FALSE(window.Quit());
+    window.Click("Quit");
+    CHECK(window.session.quit_requested());
+}
+
+TEST_CASE("quitting: it asks while a clip is being exported, and not afterwards") {
+    Window window;
+    window.Do("run 1s");
+    for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "Save"})
+        window.Click(label);
+    REQUIRE(window.ui.clip_progress.has_value());
+    session::RequestQuit(window.session, window.ui);  // As the window's close button does.
+    CHECK(window.asks());
+    while (window.ui.clip_progress) window.driver.DrawFrame(0);
+    CHECK_FALSE(window.asks());
+    CHECK(window.Quit());
+}
+
+TEST_CASE("quitting: the question about an edit leads to saving it") {
+    Window window;
+    window.AddCaption("Start");
+    REQUIRE_FALSE(window.Quit());
+    window.Click("Save");
+    REQUIRE(window.ui.top_dialog() == Dialog::kAuthoring);
+    window.Click("Save");
+    CHECK(window.Quit());
+}
+
+TEST_CASE("saving: a failure shows on every screen") {
+    const auto check = [](Window& window) {
+        for (const bool fails : {false, true}) {
+            window.session.SetSaveError(fails ? raft::LocalizedText("no space")
+                                              : raft::LocalizedText());
+            auto& html = window.ui.view_state.Of<views::HtmlPage>();
+            html.is_enabled = false;
+            window.Settle();
+            CHECK(FindFrameText("Notsaved").has_value() == fails);
+            html.is_enabled = true;
+            window.Settle();
+            CHECK((html.parts[views::HtmlPage::kHeader].find("Not saved: no space") !=
+                   std::string::npos) == fails);
+        }
+    };
+    for (const std::string source : {"leader-crash", "lesson-03-terms", "lecture-1"}) {
+        CAPTURE(source);
+        Window window(source);
+        check(window);
+        window.ui.in_present_mode = !window.ui.in_present_mode;
+        check(window);
+    }
+    for (const Page page : {Page::kStart, Page::kMockExam, Page::kWhatIf, Page::kExperiments,
+                            Page::kStateEditor, Page::kDiskEditor}) {
+        CAPTURE(static_cast<int>(page));
+        Window window;
+        window.ui.Open(page);
+        check(window);
+    }
+}
+
+}  // namespace app::saving_test
