@@ -9,6 +9,9 @@
 //
 // Nor do they often deliver a message of a rare type after its receiver has moved on, which the
 // protocol's rarest verdicts need. So every ninth run repeats a sequence that does.
+//
+// Nor do they often make safety depend on what one server remembers across a restart. So every
+// tenth run, of whichever kind it would be, repeats a sequence that does that instead.
 
 #include "raft/verify/fuzz/fuzzer.h"
 #include "raft/sim/cluster/property_verdict.h"
@@ -16,6 +19,7 @@
 #include <algorithm>
 #include <array>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "raft/base/random.h"
@@ -100,8 +104,9 @@ class RandomChoice {
 // The features and the workload of one run. Numbers are percentages.
 struct RunFeatures {
     RunFeatures(std::uint64_t seed, Rng& rng)
-        : compares_sides(seed % 3 == 0),
-          delivers_late(seed % 9 == 1),
+        : tests_persistence(seed % 10 == 5),
+          compares_sides(seed % 3 == 0 && !tests_persistence),
+          delivers_late(seed % 9 == 1 && !tests_persistence),
           uses_leases(rng.Percent(compares_sides ? 75 : 30)),
           drift_bound(uses_leases ? rng.Pick(std::array<PartsPerMillion, 4>{1'100'000, 1'500'000,
                                                                             2'000'000, 3'000'000})
@@ -118,8 +123,11 @@ struct RunFeatures {
           send_once_percent(rng.Pick(std::array{10, 50, 100})) {}
 
     // Whether the run repeats a sequence of actions, which needs a working cluster, and not `Step`.
-    [[nodiscard]] bool has_sequences() const { return compares_sides || delivers_late; }
+    [[nodiscard]] bool has_sequences() const {
+        return tests_persistence || compares_sides || delivers_late;
+    }
 
+    bool tests_persistence;         // The run consists of `RestartBetweenMajorities`.
     bool compares_sides;            // The run consists of `CutOffAndCompare`.
     bool delivers_late;             // The run consists of `DeliverLate`.
     bool uses_leases;               // Reads rely on leases, and so on timers and clocks.
@@ -136,6 +144,7 @@ struct RunFeatures {
 
 constexpr int kStepsMax = 150;
 constexpr int kSequencesMax = 5;
+constexpr int kDeliveriesMax = 8;
 constexpr std::int64_t kClients = 3;
 
 bool IsLeader(const sim::Server& server) {
@@ -180,6 +189,7 @@ class FuzzRun {
         const int step_count = features_.has_sequences() ? kSequencesMax : kStepsMax;
         Action step = features_.compares_sides ? &FuzzRun::CutOffAndCompare : &FuzzRun::Step;
         if (features_.delivers_late) step = &FuzzRun::DeliverLate;
+        if (features_.tests_persistence) step = &FuzzRun::RestartBetweenMajorities;
         for (int n = 0;
              n < step_count && cluster_.now() < end_time && cluster_.violations().empty(); ++n)
             (this->*step)();
@@ -1300,6 +1310,76 @@ class FuzzRun {
             if (IsLeader(server) || rng_.OneIn(2)) Do(sim::TakeSnapshot{server.id(), std::nullopt});
         }
         Heal();
+    }
+
+    // ---- Restarting the server that two majorities share ----
+
+    // Raft is safe because two majorities share a server, which remembers what it has told the
+    // first when the second asks (§5.2, §5.4.3). This moves one server back and forth between two
+    // majorities that share as little else as possible, and restarts it each time, just after its
+    // persistent state has changed.
+    void RestartBetweenMajorities() {
+        if (!EstablishLeader()) return;
+        if (rng_.OneIn(3)) DoNotableAction();
+        const NodeId shared = rng_.OneIn(2) ? ServerToContact() : AnyServer();
+        std::vector<NodeId> order = ServersWhere([](NodeId) { return true; });
+        rng_.Shuffle(order);
+        for (std::int64_t n = rng_.In(2, 4); n > 0; --n) {
+            std::ranges::reverse(order);
+            const std::vector<NodeId> side =
+                MajorityFor(cluster_.server(shared).node(), order, false);
+            if (side.empty()) return;
+            Separate(side);
+            // A crash loses the messages in flight to the server, so the next majority must send
+            // its own afterwards.
+            Do(sim::Hold{{.to = shared}});
+            for (std::int64_t k = rng_.In(1, 2); k > 0; --k) WriteOrCampaign(rng_.Pick(side));
+            DeliverUntilStateChanges(shared);
+            // Usually the write completes and the reply leaves before the crash.
+            if (!rng_.OneIn(4)) AwaitDisk(shared);
+            Do(sim::Crash{shared, std::nullopt});
+            Do(sim::Release{});
+            Wait(2 * HopDuration());
+            Do(sim::Restart{shared});
+        }
+        ReadEverywhere();
+    }
+
+    // Gives `id` a reason to send requests, and waits for up to a heartbeat and its replies.
+    void WriteOrCampaign(NodeId id) {
+        if (IsLeader(cluster_.server(id))) {
+            WriteTo(id);
+        } else {
+            Do(sim::FireTimeout{id});
+        }
+        Wait(UpTo(2 * (node_options().heartbeat_interval + HopDuration())));
+    }
+
+    // Delivers the messages in flight to `id` one by one, in random order. Stops soon after its
+    // term, vote or log has changed.
+    void DeliverUntilStateChanges(NodeId id) {
+        const auto persistent_state = [&] {
+            const Node& node = cluster_.server(id).node();
+            return std::tuple{node.current_term(), node.voted_for(), node.log().last(),
+                              node.log().base()};
+        };
+        const auto old_state = persistent_state();
+        for (int n = 0; n < kDeliveriesMax; ++n) {
+            const std::vector<sim::Network::Slot> slots = cluster_.network().Matching({.to = id});
+            if (!slots.empty()) {
+                const Message& message = cluster_.network().at(rng_.Pick(slots)).message;
+                Do(sim::Deliver{{{}, {TypeOf(message), message.from, id}}});
+            }
+            if (persistent_state() != old_state && rng_.OneIn(2)) return;
+            // Without a wait, the next message arrives while a write is still pending.
+            if (slots.size() < 2 || rng_.OneIn(2)) Wait(UpTo(2 * HopDuration()));
+        }
+    }
+
+    // Runs until the pending writes of `id` are durable, unless its disk is unusually slow.
+    void AwaitDisk(NodeId id) {
+        const auto is_synced = [&] { return !cluster_.server(id).disk().has_pending_writes(); };
+        if (!is_synced()) RunUntil(2 * HopDuration(), is_synced);
     }
 
     Rng rng_;  // Independent of the cluster's generators.

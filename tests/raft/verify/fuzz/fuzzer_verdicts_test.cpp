@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <variant>
 
 #include "raft/sim/verdicts/verdicts.h"
@@ -59,23 +60,48 @@ class VerdictCounts {
     std::map<std::string, std::uint64_t> runs_{};
 };
 
+// Whether a server saved a term without a vote, then voted in that term, restarted, and was asked
+// by another candidate of the term. Only such a run needs a write that saves nothing but a vote.
+bool AsksAgainAfterRestart(const sim::Cluster& cluster) {
+    std::set<std::pair<NodeId, Term>> saved_without_vote;
+    std::set<std::pair<NodeId, Term>> restarted_with_vote;
+    for (const sim::Event& event : cluster.events()) {
+        const auto* const write = std::get_if<sim::PersistEvent>(&event.body);
+        if (write != nullptr && !write->hard_state.voted_for)
+            saved_without_vote.emplace(*event.server, write->hard_state.term);
+        const auto* const start = std::get_if<sim::LifecycleEvent>(&event.body);
+        if (start != nullptr && start->change == sim::LifecycleChange::kRestarted &&
+            start->hard_state.voted_for)
+            restarted_with_vote.emplace(*event.server, start->hard_state.term);
+        const auto* const vote = std::get_if<VoteJudged>(std::get_if<NodeEvent>(&event.body));
+        if (vote == nullptr || vote->is_pre_vote || vote->verdict != VoteVerdict::kAlreadyVoted)
+            continue;
+        const std::pair key{*event.server, vote->candidacy.term};
+        if (saved_without_vote.contains(key) && restarted_with_vote.contains(key)) return true;
+    }
+    return false;
+}
+
 }  // namespace
 
 TEST_CASE("fuzzer: the rarest verdicts of the protocol are reached regularly") {
     constexpr std::uint64_t kRunsMin = 3000;  // Fewer are too few to compare rates.
     const std::uint64_t run_count = SeedsFromEnvironment().value_or(kRunsMin);
     VerdictCounts counts;
+    std::uint64_t asked_again_count = 0;
     for (std::uint64_t seed = 1; seed <= run_count; ++seed) {
         sim::Cluster cluster;
         for (const sim::Command& command : ToScriptCommands(RunFuzzer(seed).script, std::nullopt))
             REQUIRE(cluster.Do(command).ok());
         counts.Add(cluster);
+        if (AsksAgainAfterRestart(cluster)) asked_again_count += 1;
     }
     std::string table;
     for (const auto& [name, runs] : counts.runs())
         table += "\n" + std::to_string(runs) + " runs reach " + name;
-    MESSAGE(table);
+    MESSAGE(table, "\n", asked_again_count, " runs ask a restarted voter again");
     if (run_count < kRunsMin) return;
+    CHECK(asked_again_count > 0);
 
     // Rarer verdicts mostly need an injected bug, a forged message, a wiped disk, a profile, or a
     // command that the fuzzer does not send because it would be rejected.
