@@ -54,7 +54,6 @@ raftarium_library(render_views
     course/page_content.cpp
     course/page_controls.cpp
     course/phenomenon_note.cpp
-    course/real_systems_page.cpp
     course/scrubber.cpp
     course/search.cpp
     course/slide.cpp

@@ -17,6 +17,7 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/events/why_not.h"
 #include "raft/sim/history/script_runner.h"
+#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/setup_commands.h"
@@ -121,10 +122,13 @@ std::string JumpSeparator(const raft::sim::History& history, Language language) 
          {"branch", history.branches()[history.branch()].name}});
 }
 
-// With --json the output holds only JSON, so the checks that were skipped go to standard error.
+// The notice of a profile goes to standard error. With --json the output holds only JSON, so the
+// checks that were skipped go there too.
 void AddVerdicts(const raft::sim::Cluster& cluster, const RunOptions& options,
                  raft::sim::ScriptVerdicts& verdicts) {
     verdicts.Add(cluster);
+    if (const auto notice = ProfileNotice(cluster.simulation()); !notice.empty())
+        PrintError(notice.In(options.language) + "\n");
     if (!options.json) return;
     for (const auto& sentence : raft::sim::IncompleteChecks(cluster))
         PrintError(sentence.In(options.language) + "\n");

@@ -39,6 +39,7 @@
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
 #include "render/panels/panels.h"
@@ -119,6 +120,21 @@ void ShowOpeningToast(Session& session, views::UiState& ui, bool opened_by_user)
                              {{"key", views::ShortcutLabel(views::Action::kUndo, ui.language)}})
                 .In(ui.language);
     }
+}
+
+struct ShownProfileNotice {
+    raft::LocalizedText text{};
+};
+
+// Says once that the run has left the situations that its profile covers. A lesson or a slide has
+// its own account of the system.
+void ShowProfileNotice(const Session& session, views::UiState& ui) {
+    if (ui.page != views::Page::kSession || ui.slide || session.lesson().InLesson()) return;
+    const raft::LocalizedText notice = ProfileNotice(session.cluster().simulation());
+    raft::LocalizedText& shown = ui.session_view_state.Of<ShownProfileNotice>().text;
+    if (notice.empty() || notice == shown) return;
+    shown = notice;
+    ui.toast_text = notice.In(ui.language);
 }
 
 // A story with one title for all its steps, such as a reconstructed history, is read with buttons.
@@ -741,6 +757,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     session.Advance(is_covered || opens_table ? 0 : elapsed);
     if (platform.package_player != nullptr) platform.package_player->Update(session);
     FollowSession(session, ui);
+    ShowProfileNotice(session.visible_session(), ui);
     CheckTitleSlide(session, ui);
     if (opens_table && session.document().runner().finished(session.history()))
         views::ApplyToUiState(ui, views::ReconstructCluster{});

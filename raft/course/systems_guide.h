@@ -1,7 +1,7 @@
 // The guide to real systems, which reports how they behave, and the scripts that simulate its rows.
 //
 // The guide is assets/data/real_systems.json, a list of sections that are read into the
-// structs below. The "Real systems" pages show it, and docs/real-systems.md is generated from it.
+// structs below. docs/real-systems.md is generated from it.
 #pragma once
 
 #include <optional>

@@ -6,6 +6,7 @@ raftarium_library(raft_sim
     cluster/options.cpp
     cluster/print.cpp
     cluster/property_verdict.cpp
+    cluster/situation.cpp
     cluster/status.cpp
     cluster/table_completion.cpp
     events/cluster_sentences.cpp

@@ -360,10 +360,6 @@ std::vector<ActionSpec> ToolActions() {
         view.PostIntent(Pause{});
         view.PostIntent(CompareBranches{history.branches()[*branch.parent].name, branch.name});
     };
-    const auto open_real_systems = [](const View& view) {
-        view.ui.Open(Page::kRealSystems);
-        view.ui.real_systems_profile_index = view.cluster.options().profile_index;
-    };
     return {
         PageAction(_("State editor"),
                    _("Type or paste a table of logs, to run it, draw it or get its answer key."),
@@ -376,10 +372,6 @@ std::vector<ActionSpec> ToolActions() {
         PageAction(_("Experiments"),
                    _("Measure many runs, for example to reproduce Figure 16 of the paper."), {},
                    Page::kExperiments, Action::kExperiments),
-        WithId(Action::kRealSystems,
-               MakeAction(_("Real systems"),
-                          _("See how etcd, Vault and others differ from the paper."), {},
-                          open_real_systems)),
     };
 }
 

@@ -71,7 +71,6 @@ enum class Action : std::uint8_t {
     kWhatIf,
     kModelChecker,
     kExperiments,
-    kRealSystems,
     kPresent,
     kStartPresenting,
     kAllSlides,

@@ -10,6 +10,7 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/picture/cluster_display.h"
@@ -597,6 +598,16 @@ void AddProtocolOptionRows(const sim::ClusterOptions& options, MenuBuilder& menu
                    _("When off, adding or removing one voter skips the joint phase."), kMembership);
 }
 
+void AddProfileRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
+    menu.Head(_("Profiles of real systems"));
+    for (std::uint8_t i = 0; i < sim::Profiles().size(); ++i) {
+        MenuRow& row = menu.Add(i == 0 ? menu.Say(_("Raft paper")) : sim::Profiles()[i].Release(),
+                                sim::Command(sim::UseProfile{i}));
+        row.checked = i == options.profile_index;
+        row.is_radio_button = true;
+    }
+}
+
 void AddBugRows(const raft::BugSet& bugs, MenuBuilder& menu) {
     using enum sim::BugTopic;
     for (const auto& [topic, heading] :
@@ -643,6 +654,7 @@ Menu ClusterMenuOf(const View& view, const MenuPlace& place) {
             break;
         case MenuPage::kProtocolOptions:
             AddProtocolOptionRows(cluster.options(), builder);
+            AddProfileRows(cluster.options(), builder);
             break;
         case MenuPage::kClientOptions:
             AddClientOptionRows(cluster, builder);

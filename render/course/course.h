@@ -65,7 +65,5 @@ void DrawScenarioPicker(const View& view, Vec2 screen);
 void DrawFileBrowser(const View& view, Vec2 screen);
 // Draws `AppState::phenomenon`, if it is new to the user, in a corner of `stage`.
 void DrawPhenomenonNote(const View& view, const Rect& stage);
-// Draws measurements of real systems in the start page's window.
-void DrawRealSystemsPage(const View& view, Vec2 screen);
 
 }  // namespace render::views

@@ -839,8 +839,6 @@ void DrawStartPage(const View& view, Vec2 screen) {
     ImGui::PopStyleVar();
     if (view.ui.page == Page::kMockExam) {
         DrawMockExamPage(view, screen);
-    } else if (view.ui.page == Page::kRealSystems) {
-        DrawRealSystemsPage(view, screen);
     } else if (HtmlLayoutOf(view) == HtmlLayout::kStart) {
         DrawDemo(view, view.ViewState<StartPage>().demo_ui, {{}, screen});
     } else {

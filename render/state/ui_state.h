@@ -41,7 +41,6 @@ enum class Page : std::uint8_t {
     kSession,  // The sandbox, a scenario or a lesson.
     kStart,
     kMockExam,
-    kRealSystems,
     kWhatIf,
     kExperiments,
     kStateEditor,
@@ -50,7 +49,7 @@ enum class Page : std::uint8_t {
 
 // Returns whether `page` is the start page, or one from which Escape leads to the start page.
 [[nodiscard]] constexpr bool IsCoursePage(Page page) {
-    return page >= Page::kStart && page <= Page::kRealSystems;
+    return page == Page::kStart || page == Page::kMockExam;
 }
 
 // A window or menu above the page. The dialogs of a running job and of a damaged file are not
@@ -219,8 +218,7 @@ struct UiState {
     std::optional<Dialog> requested_dialog{};
 
     // What the pages and dialogs show. Each has a meaning only while its page or dialog is open.
-    std::uint8_t real_systems_profile_index = 0;  // Into `Profiles()`, or 0 for the overview.
-    Slot edited_disk_slot = 0;                    // The server at which the disk editor begins.
+    Slot edited_disk_slot = 0;  // The server at which the disk editor begins.
     raft::Property evidence_property{};
     QrCode qr_code{};
     Definition definition{};

@@ -11,6 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "raft/base/data_file.h"
+#include "raft/base/random.h"
+#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "tests/raft/sim/helpers.h"
 
@@ -27,6 +30,38 @@ bool Holds(Cluster& cluster, const std::string& script) {
         if (!done) return false;
     }
     return cluster.violations().empty();
+}
+
+// The time from killing the leader of a three-server cluster until another server leads.
+struct MeasuredFailover {
+    std::int64_t min_ms = 0;
+    std::int64_t median_ms = 0;
+    std::int64_t max_ms = 0;
+    std::int64_t trial_count = 0;
+};
+
+MeasuredFailover FailoverOf(const Profile& profile) {
+    const DataValue file = ReadDataFile("profiles.json");
+    const std::string release = profile.name.substr(profile.system().size() + 1);
+    const DataValue& data = file.At(profile.system()).At("releases").At(release).At("failover");
+    return {data.At("min_ms").Integer(), data.At("median_ms").Integer(),
+            data.At("max_ms").Integer(), data.At("trials").Integer()};
+}
+
+// Simulates that experiment once. Gives up after about a virtual minute.
+Micros SimulatedFailover(std::uint8_t profile_index, std::uint64_t seed) {
+    Simulation sim({.voter_count = 3}, seed, OptionsLike(profile_index), 0, false);
+    const auto run_until_leader = [&sim] {
+        const Micros start = sim.now;
+        while (!sim.servers.leader() && sim.now < start + 60 * kSecond) sim.StepEvent();
+        return sim.now - start;
+    };
+    run_until_leader();
+    // Crash at a random point between two heartbeats, after the timers have drifted apart.
+    const Micros timeout = sim.options.node.election_timeout_max;
+    sim.RunUntil(sim.now + Rng(seed).In(2 * timeout, 4 * timeout));
+    if (const auto leader = sim.servers.leader()) REQUIRE(sim.Do(Crash{*leader}).ok());
+    return run_until_leader();
 }
 
 }  // namespace
@@ -71,9 +106,9 @@ TEST_CASE("real systems: failover times are in the measured range as often as ex
     for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
         const std::string& name = Profiles()[position].name;
         CAPTURE(name);
-        MeasuredFailover real = Profiles()[position].failover;
-        int median_min_ms = real.median_ms - real.median_ms * 15 / 100;
-        int median_max_ms = real.median_ms + real.median_ms * 15 / 100;
+        MeasuredFailover real = FailoverOf(Profiles()[position]);
+        std::int64_t median_min_ms = real.median_ms - real.median_ms * 15 / 100;
+        std::int64_t median_max_ms = real.median_ms + real.median_ms * 15 / 100;
         if (const auto second = second_series.find(name); second != second_series.end()) {
             real.min_ms = std::min(real.min_ms, second->second.min_ms);
             real.max_ms = std::max(real.max_ms, second->second.max_ms);

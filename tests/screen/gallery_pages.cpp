@@ -64,10 +64,6 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     };
     add("start", "first-election",
         [](session::Session&, UiState& ui) { ui.Open(views::Page::kStart); });
-    add("like-vault", "first-election", [](session::Session&, UiState& ui) {
-        ui.Open(views::Page::kRealSystems);
-        ui.real_systems_profile_index = 1;
-    });
     add("palette", "first-election", dialog(views::Dialog::kPalette));
     add("actions", "first-election", dialog(views::Dialog::kMainMenu));
     add("open", "first-election", dialog(views::Dialog::kOpen));

@@ -46,6 +46,22 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
     }
 }
 
+TEST_CASE("sandbox: a notice says once that the run has left what its profile covers") {
+    session::Session session{ScriptOf("cluster 3\nlike etcd\n")};
+    views::UiState ui;
+    InputDriver driver{session, ui};
+    const auto toast_after = [&](const std::string& line) {
+        ui.toast_text.clear();
+        session.Apply(views::RunCommandText{line});
+        driver.DrawFrame();
+        return ui.toast_text;
+    };
+    for (const char* const line : {"timeout S1", "run 1s", "crash S3"})
+        CHECK(toast_after(line).empty());
+    CHECK(toast_after("remove S2").starts_with("The profile of etcd 3.5.30 does not cover adding"));
+    for (const char* const line : {"run 1s", "pause S1"}) CHECK(toast_after(line).empty());
+}
+
 TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a milestone goes there") {
     session::Session session{ScriptOf("seed 2\ncluster 5 simple\n")};
     views::UiState ui;

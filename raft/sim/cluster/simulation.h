@@ -22,6 +22,7 @@
 #include "raft/sim/cluster/network.h"
 #include "raft/sim/cluster/options.h"
 #include "raft/sim/cluster/servers.h"
+#include "raft/sim/cluster/situation.h"
 #include "raft/sim/cluster/stalls.h"
 #include "raft/sim/cluster/status.h"
 #include "raft/sim/cluster/time.h"
@@ -144,6 +145,8 @@ struct Simulation {
     Clients clients{};
     SafetyMonitor safety_monitor{};
     StallDetector stall_detector{};
+    // What the run has met since its profile was chosen, in order of first occurrence.
+    std::vector<Situation> situations{};
     // Occurrence counts, for stepping to the next occurrence.
     std::uint64_t delivered_count = 0;
     std::uint64_t role_change_count = 0;

@@ -557,6 +557,7 @@ Status Wipe::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     Server& target = sim.servers[server];
     sim.servers.WipeDisk(sim, target);
+    RecordSituation(sim, Situation::kLostData);
     return Status::Ok();
 }
 

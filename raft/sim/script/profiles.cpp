@@ -6,11 +6,9 @@
 
 #include "raft/base/check.h"
 #include "raft/base/data_file.h"
-#include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
@@ -29,18 +27,63 @@ std::vector<std::string> ReadSettings(const DataValue* list) {
     return settings;
 }
 
-MeasuredFailover ReadFailover(const DataValue& failover) {
-    const auto number = [&](const char* key) {
-        return static_cast<int>(failover.At(key).Integer());
-    };
-    return {number("min_ms"), number("median_ms"), number("max_ms"), number("trials"),
-            failover.At("day").String()};
+struct SituationSpec {
+    Situation situation{};
+    std::string_view name{};  // In profiles.json.
+    MsgId description{};      // A noun phrase.
+};
+
+constexpr SituationSpec kSituationSpecs[] = {
+    {Situation::kThreeServers, "three-servers", _("a cluster of three")},
+    {Situation::kFiveServers, "five-servers", _("a cluster of five")},
+    {Situation::kOtherSize, "other-size", _("a cluster of this size")},
+    {Situation::kServerDown, "server-down", _("a crash or shutdown")},
+    {Situation::kAllDown, "all-down", _("a crash of all servers")},
+    {Situation::kPause, "pause", _("a paused server")},
+    {Situation::kPartition, "partition", _("a network partition")},
+    {Situation::kPartialPartition, "partial-partition", _("a partial or one-way partition")},
+    {Situation::kUnreliableLink, "unreliable-link",
+     _("lost, delayed, duplicated or reordered messages between servers")},
+    {Situation::kLimitedBandwidth, "limited-bandwidth", _("limited bandwidth")},
+    {Situation::kLostReply, "lost-reply", _("a lost reply to a client")},
+    {Situation::kClientMessageFault, "client-message-fault",
+     _("a lost client request or a delayed client message")},
+    {Situation::kClockDrift, "clock-drift", _("clock drift")},
+    {Situation::kSlowDisk, "slow-disk", _("a slow disk")},
+    {Situation::kFullDisk, "full-disk", _("a full disk")},
+    {Situation::kBrokenDisk, "broken-disk", _("a failing or damaged disk")},
+    {Situation::kLostData, "lost-data", _("a server that has lost its data")},
+    {Situation::kAddition, "addition", _("adding a server")},
+    {Situation::kRemoval, "removal", _("removing a server")},
+    {Situation::kPromotion, "promotion", _("promoting a learner by hand")},
+    {Situation::kOtherChange, "other-change", _("demoting or replacing voters")},
+    {Situation::kChangeDuringFault, "change-during-fault",
+     _("adding or removing a server while a link is cut or another member is down or paused")},
+};
+
+MsgId DescribeSituation(Situation situation) {
+    const auto* const spec =
+        std::ranges::find(kSituationSpecs, situation, &SituationSpec::situation);
+    RAFT_CHECK(spec != std::end(kSituationSpecs));
+    return spec->description;
+}
+
+std::vector<Situation> ReadSituations(const DataValue& list) {
+    std::vector<Situation> situations;
+    for (const DataValue& name : list.Items()) {
+        const auto* const spec =
+            std::ranges::find(kSituationSpecs, name.String(), &SituationSpec::name);
+        if (spec == std::end(kSituationSpecs)) name.Fail("unknown situation");
+        situations.push_back(spec->situation);
+    }
+    return situations;
 }
 
 Profile ReadRelease(const DataValue& system, const DataValue& release) {
     system.CheckKeys({"title", "speed", "release_changes", "releases"});
-    release.CheckKeys(
-        {"version", "day", "documented", "measured", "fitted", "not_simulated", "failover"});
+    // Only tests read "failover", to compare the simulation with it.
+    release.CheckKeys({"version", "day", "situations", "documented", "measured", "fitted",
+                       "not_simulated", "failover"});
     const DataValue* const changes = system.Find("release_changes");
     return {.name = system.key() + "-" + release.key(),
             .title = system.At("title").String(),
@@ -50,7 +93,7 @@ Profile ReadRelease(const DataValue& system, const DataValue& release) {
             .measured_settings = ReadSettings(release.Find("measured")),
             .fitted_settings = ReadSettings(release.Find("fitted")),
             .unmodeled_behavior = release.At("not_simulated").Text(),
-            .failover = ReadFailover(release.At("failover")),
+            .situations = ReadSituations(release.At("situations")),
             .playback_speed = system.At("speed").Integer(),
             .release_differences = changes != nullptr ? changes->Text() : LocalizedText()};
 }
@@ -134,7 +177,17 @@ ClusterOptions OptionsLike(std::uint8_t profile_index, ClusterOptions options) {
 }
 
 std::vector<LocalizedText> DescribeProfileSources(const Profile& profile) {
-    std::vector<LocalizedText> paragraphs;
+    LocalizedText situations;
+    for (const Situation situation : profile.situations) {
+        const LocalizedText item = DescribeSituation(situation);
+        situations = situations.empty() ? item
+                                        : FormatText(_("{first}, {last}"),
+                                                     {{"first", situations}, {"last", item}});
+    }
+    std::vector<LocalizedText> paragraphs{
+        FormatText(_("Covers these situations, in which the real system was measured: "
+                     "{situations}. A run that meets another shows a notice."),
+                   {{"situations", situations}})};
     const auto add = [&](const MsgId& pattern, const std::vector<std::string>& settings) {
         std::string list;
         for (const std::string& setting : settings) list += (list.empty() ? "" : ", ") + setting;
@@ -179,19 +232,16 @@ LocalizedText ProfileHeading(const Profile& profile) {
          {"day", profile.measurement_date}});
 }
 
-Micros SimulatedFailover(std::uint8_t profile_index, std::uint64_t seed) {
-    Simulation sim({.voter_count = 3}, seed, OptionsLike(profile_index), 0, false);
-    const auto run_until_leader = [&sim] {
-        const Micros start = sim.now;
-        while (!sim.servers.leader() && sim.now < start + 60 * kSecond) sim.StepEvent();
-        return sim.now - start;
-    };
-    run_until_leader();
-    // Crash at a random point between two heartbeats, after the timers have drifted apart.
-    const Micros timeout = sim.options.node.election_timeout_max;
-    sim.RunUntil(sim.now + Rng(seed).In(2 * timeout, 4 * timeout));
-    if (const auto leader = sim.servers.leader()) (void)sim.Do(Crash{*leader});
-    return run_until_leader();
+LocalizedText ProfileNotice(const Simulation& sim) {
+    const Profile& profile = Profiles()[sim.options.profile_index];
+    for (const Situation situation : sim.situations) {
+        if (std::ranges::count(profile.situations, situation) > 0) continue;
+        return FormatText(
+            _("The profile of {system} does not cover {situation}. The real system "
+              "may behave differently."),
+            {{"system", profile.Release()}, {"situation", DescribeSituation(situation)}});
+    }
+    return {};
 }
 
 }  // namespace raft::sim

@@ -14,17 +14,9 @@
 
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/options.h"
+#include "raft/sim/cluster/situation.h"
 
 namespace raft::sim {
-
-// Measured time from killing the leader of a three-server cluster until another server leads.
-struct MeasuredFailover {
-    int min_ms = 0;
-    int median_ms = 0;
-    int max_ms = 0;
-    int trial_count = 0;
-    std::string measurement_date{};  // "2026-12-23"
-};
 
 // Simulator options that approximate one release of a real system.
 struct Profile {
@@ -37,7 +29,9 @@ struct Profile {
     std::vector<std::string> measured_settings{};
     std::vector<std::string> fitted_settings{};  // Tuned to reproduce the measured times.
     LocalizedText unmodeled_behavior{};  // Observed behavior that the profile does not model.
-    MeasuredFailover failover{};
+    // The situations that the profile covers: those of the experiments in docs/real-systems.md
+    // that were run on this release and have a simulation.
+    std::vector<Situation> situations{};
     // Playback speed, in virtual microseconds per real millisecond.
     std::int64_t playback_speed = 0;
     // How the system's measured releases differ; may be empty.
@@ -64,13 +58,14 @@ struct Profile {
 // Profiles().size().
 [[nodiscard]] ClusterOptions OptionsLike(std::uint8_t profile_index, ClusterOptions options = {});
 
-// Returns one paragraph each on what was documented, measured, fitted, assumed and not modeled. The
-// first three are omitted when empty.
+// Returns one paragraph each on the situations covered, and on what was documented, measured,
+// fitted, assumed and not modeled. Those without content are omitted.
 [[nodiscard]] std::vector<LocalizedText> DescribeProfileSources(const Profile& profile);
 // Returns a line that names the system, its version and the date of measurement.
 [[nodiscard]] LocalizedText ProfileHeading(const Profile& profile);
 
-// Simulates the experiment behind `Profile::failover` once. Gives up after about a virtual minute.
-[[nodiscard]] Micros SimulatedFailover(std::uint8_t profile_index, std::uint64_t seed);
+// Returns a notice that names the first situation of the run that its profile does not cover. It is
+// empty if there is none, and stays the same until the next `like`.
+[[nodiscard]] LocalizedText ProfileNotice(const Simulation& sim);
 
 }  // namespace raft::sim

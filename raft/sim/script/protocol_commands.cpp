@@ -322,6 +322,26 @@ static Status Postpone(Simulation& sim, const ChangeMembers& command) {
     return Status::Ok();
 }
 
+// Records the situations of `change`, which a leader with the configuration `current` starts.
+static void RecordChange(Simulation& sim, const MembershipChange& change,
+                         const Configuration& current) {
+    using enum Situation;
+    if (change.kind == ChangeKind::kPromote) return RecordSituation(sim, kPromotion);
+    if (change.kind == ChangeKind::kDemote || change.kind == ChangeKind::kReplace)
+        return RecordSituation(sim, kOtherChange);
+    RecordSituation(sim, change.kind == ChangeKind::kRemove ? kRemoval : kAddition);
+    if (change.kind == ChangeKind::kRemove && current.IsVoter(change.server) &&
+        current.voters.size() < 3)
+        RecordSituation(sim, kOtherSize);
+    const auto is_other_member_down = [&](const Server& server) {
+        return server.id() != change.server && (!server.up() || server.paused()) &&
+               (current.IsVoter(server.id()) || current.IsLearner(server.id()));
+    };
+    if (!sim.network.cut_links().empty() ||
+        std::any_of(sim.servers.begin(), sim.servers.end(), is_other_member_down))
+        RecordSituation(sim, kChangeDuringFault);
+}
+
 Status ChangeMembers::Do(Simulation& sim) const {
     if (when_ready && via_server) return Refused(_("when-ready cannot be combined with via"));
     // A joining server may be new, provided that it takes the next unused id.
@@ -359,6 +379,7 @@ Status ChangeMembers::Do(Simulation& sim) const {
         return Refused(FormatText(
             error, {{"asked", PrintServer(leader_id)}, {"whom", PrintServer(change.server)}}));
     }
+    RecordChange(sim, change, node.configuration());
     sim.servers.MakeServersUpTo(sim, last);
     sim.servers.Enqueue(sim, sim.servers[leader_id], Input::Kind::kChange, sim.command_event)
         .change = std::make_shared<const MembershipChange>(resolved_change);

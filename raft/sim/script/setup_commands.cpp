@@ -420,6 +420,7 @@ constexpr CommandSpec kLikeCommand{
 
 Status UseProfile::Do(Simulation& sim) const {
     sim.options = OptionsLike(profile_index, sim.options);
+    sim.situations.clear();
     sim.servers.SetNodeOptions(sim);
     if (!sim.has_begun) return SetSeed{sim.seed}.Do(sim);
     sim.servers.ResetTimersForNewTimeouts(sim);

@@ -81,6 +81,11 @@ expect 2 render lesson-01-leader-election -o "$folder/x.png" --page 999
 grep -q 'has [0-9]* texts' "$folder/err" || { echo "no word of how many pages there are"; failures=1; }
 expect 2 render first-election -o "$folder/x.png" --page 0
 
+# A run that leaves what its profile covers succeeds, with one notice.
+printf '%s\n' 'cluster 3' 'timeout S1' 'run 1s' 'crash S3' 'remove S2' 'pause S1' >"$folder/removal.raft"
+expect 0 run "$folder/removal.raft" --like etcd
+[ "$(grep -c 'etcd 3.5.30 does not cover' "$folder/err")" = 1 ] || { echo "not one notice"; failures=1; }
+
 # An export overwrites only a file of the same kind, and never its input.
 cp "$folder/good.raft" "$folder/read.raft"
 cp "$folder/kept.raft" "$folder/other.raft"

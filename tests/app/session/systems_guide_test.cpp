@@ -4,6 +4,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <map>
 #include <regex>
 #include <set>
 
@@ -27,8 +28,9 @@ std::set<std::string> FiguresIn(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("systems guide: each row is translated, and its link runs") {
+TEST_CASE("systems guide: each row is translated, its link runs, and its profile covers it") {
     int played = 0;
+    std::map<std::string, std::set<raft::sim::Situation>> situations_by_release;
     for (const raft::course::SystemsGuideSection& section : raft::course::SystemsGuide()) {
         for (const raft::course::SystemsGuideRow& row : section.rows) {
             INFO(row.scenario_id, ": ", row.behavior.english());
@@ -46,11 +48,18 @@ TEST_CASE("systems guide: each row is translated, and its link runs") {
                       row.system);
                 CHECK(session.cluster().violations().empty() !=
                       (row.scenario_id == "like:seaweedfs-4.18:restart"));
+                for (const auto situation : session.cluster().simulation().situations)
+                    situations_by_release[row.system].insert(situation);
             }
             played += 1;
         }
     }
     CHECK(played > 160);
+    // A profile claims the situations that were measured on its release, and no others.
+    for (const raft::sim::Profile& profile : raft::sim::Profiles()) {
+        const std::set claimed(profile.situations.begin(), profile.situations.end());
+        CHECK_MESSAGE(claimed == situations_by_release[profile.Release()], profile.name);
+    }
     CHECK_FALSE(session::LoadScript("like:vault:nothing").ok());
     CHECK_FALSE(session::LoadScript("like:").ok());
 }

@@ -206,17 +206,4 @@ TEST_CASE("scenario list: scenarios are grouped by topic") {
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kScenarios));
 }
 
-TEST_CASE("start page: a real system has a page, which starts a cluster like it") {
-    StartScreen start;
-    start.ui.Open(Page::kRealSystems);
-    start.Frame();
-    start.Click({"###etcd-3.5"});
-    for (int frame = 0; frame < 10; ++frame) start.Frame();
-    CHECK(start.ShowsText("etcd 3.5.30"));
-    CHECK(start.ShowsText("12 failovers measured on 2026-12-25, 0.96 to 1.53 s, median 1.08 s."));
-    CHECK(start.ShowsText("200 simulated failovers"));
-    CHECK(start.Click({"###start-like"}) == Intents{OpenScenario{"like:etcd-3.5"}});
-    CHECK(start.ui.page == Page::kSession);
-}
-
 }  // namespace render::views::start_page_test

@@ -63,7 +63,7 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
         }
         REQUIRE(ui.dialogs.empty());
         REQUIRE(ui.page == page);
-        if (page == Page::kMockExam || page == Page::kRealSystems) {
+        if (page == Page::kMockExam) {
             screen.Press(ImGuiKey_Escape);
             REQUIRE(ui.page == Page::kStart);
         }
