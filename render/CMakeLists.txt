@@ -53,7 +53,6 @@ raftarium_library(render_views
     course/mock_exam_page.cpp
     course/page_content.cpp
     course/page_controls.cpp
-    course/phenomenon_note.cpp
     course/scrubber.cpp
     course/search.cpp
     course/slide.cpp

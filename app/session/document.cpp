@@ -396,8 +396,7 @@ void Document::OnCommand(const Command& command) {
     if (EffectOf(command) == raft::sim::CommandEffect::kJump) playback_.Pause();
     const bool advances_time = KindOf(command) == raft::sim::CommandKind::kTime;
     if (IsAction(command) || (advances_time && history_.at_end())) {
-        // What the script has shown so far is not the user's work.
-        if (!std::exchange(modified_, true)) feed_.phenomena().ForgetLatest();
+        modified_ = true;
         runner_.IgnoreFailures(history_.branch());
     }
     if (Unscheduled(command).Is<raft::sim::HoldTimers, raft::sim::ReleaseTimers>())

@@ -79,7 +79,6 @@ void EventFeed::Sync(History& history, raft::sim::Notice& notice) {
     } else {
         for (const Event& event : history.cluster().events()) UpdateNotice(event, notice);
         recent_events_.Add(history.cluster().events());
-        phenomena_.Observe(history.cluster());
     }
     branch_ = history.branch();
     history.ClearEvents();
@@ -88,7 +87,6 @@ void EventFeed::Sync(History& history, raft::sim::Notice& notice) {
 void EventFeed::Rebuild(History& history, raft::sim::Notice& notice) {
     const EventId last_event_id = history.cluster().last_event();
     const auto branch = history.branch();
-    phenomena_.Rewind(history.cluster(), branch_ == branch ? last_event_id : 0);
     // After a short seek on the same branch, most of the list can be reused.
     const bool can_reuse_list = branch_ == branch && !recent_events_.empty();
     if (can_reuse_list && last_event_id > recent_events_.last_event_id() &&

@@ -5,7 +5,6 @@
 #include <deque>
 #include <vector>
 
-#include "raft/course/phenomena.h"
 #include "raft/sim/events/recent_events.h"
 #include "raft/sim/history/history.h"
 
@@ -41,7 +40,6 @@ class EventFeed {
   public:
     [[nodiscard]] const raft::sim::RecentEvents& recent_events() const { return recent_events_; }
     [[nodiscard]] raft::sim::RecentEvents& recent_events() { return recent_events_; }
-    [[nodiscard]] raft::course::PhenomenonWatch& phenomena() { return phenomena_; }
     // Returns any past or future event of the current branch, or null. The pointer stays valid for
     // about twenty further lookups.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::History& history, raft::sim::EventId id);
@@ -55,7 +53,6 @@ class EventFeed {
     void Clear() {
         recent_events_.Clear();
         page_cache_.Clear();
-        phenomena_ = {};
     }
     // Declares the list up to date, so that past seeks do not trigger a rebuild.
     void MarkInSync(const raft::sim::History& history) {
@@ -68,7 +65,6 @@ class EventFeed {
 
     raft::sim::RecentEvents recent_events_{};
     EventPageCache page_cache_{};
-    raft::course::PhenomenonWatch phenomena_{};
     std::uint64_t jump_count_ = 0;    // `History::jump_count()` at the last sync.
     raft::sim::BranchId branch_ = 0;  // The branch that the list shows.
 };

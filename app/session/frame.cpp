@@ -330,7 +330,6 @@ views::AppState AppStateOf(Session& outermost, const views::UiState& ui, const P
         .notice = document.notice(),
         .narration = NarrationOf(session, package),
         .scrubber = scrubber.StateAt(session.history().position()),
-        .phenomenon = document.modified() ? document.feed().phenomena().latest() : std::nullopt,
         .undo_command = session.undo_text(),
         .redo_command = session.redo_text(),
         .damaged_file_error = load_failure ? &load_failure->error : nullptr,

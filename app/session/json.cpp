@@ -386,7 +386,9 @@ struct AddBody {
         json["from"] = raft::sim::PrintEnd(event.from, event.client);
         json["to"] = raft::sim::PrintEnd(event.to, event.client);
     }
-    void operator()(const raft::sim::CommandEvent& event) const { json["text"] = event.text; }
+    void operator()(const raft::sim::CommandEvent& event) const {
+        json["text"] = Print(event.command);
+    }
     void operator()(const raft::sim::TimerFired& event) const {
         json["timer"] = NameOf(event.timer);
     }

@@ -12,7 +12,6 @@ raftarium_library(raft_course
     homework.cpp
     narrator.cpp
     page_track.cpp
-    phenomena.cpp
     practice.cpp
     quiz.cpp
     requested_action.cpp

@@ -155,9 +155,9 @@ LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& clust
     LocalizedText entry;
     if (fact.kind == sim::Fact::Kind::kHolds || fact.kind == sim::Fact::Kind::kCommitted) {
         const Entry& wanted_entry = *fact.log.front().entry;
-        entry = wanted_entry.configuration() != nullptr
-                    ? LocalizedText(_("the new configuration"))
-                    : LocalizedText(sim::PrintEntryContent(wanted_entry));
+        entry = LocalizedText(sim::PrintEntryContent(wanted_entry));
+        if (const Configuration* const wanted = wanted_entry.configuration())
+            entry = wanted->joint() ? _("the joint configuration") : _("the new configuration");
     }
     const auto leader = cluster.leader();
     const Term leader_term = leader ? cluster.server(*leader).node().current_term() : 0;

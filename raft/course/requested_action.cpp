@@ -32,8 +32,17 @@ std::optional<NodeId> ServerActedOn(const sim::Command& command) {
     return ServerFieldOf<sim::Crash, sim::Restart, sim::StopServer, sim::Pause, sim::Resume,
                          sim::Isolate, sim::Wipe, sim::SetClockRate, sim::SetServerFsync,
                          sim::SetDiskFault, sim::FireTimeout, sim::SendHeartbeats,
-                         sim::TakeSnapshot, sim::TickServer, sim::PersistNow, sim::ApplyNow>(
-        command);
+                         sim::TakeSnapshot, sim::TickServer, sim::PersistNow, sim::ApplyNow,
+                         sim::SetFixedTimeout, sim::Edit>(command);
+}
+
+std::optional<sim::Cut> LinkActedOn(const sim::Command& command) {
+    if (const auto* const cut = command.As<sim::Cut>()) return *cut;
+    if (const auto* const heal = command.As<sim::Heal>()) return heal->link;
+    if (const auto* const set = command.As<sim::SetLinkLatency>()) return {{set->from, set->to}};
+    if (const auto* const set = command.As<sim::SetLinkLoss>()) return {{set->from, set->to}};
+    if (const auto* const set = command.As<sim::SetLinkBandwidth>()) return {{set->from, set->to}};
+    return std::nullopt;
 }
 
 std::optional<sim::MessageSelector> MessagesActedOn(const sim::Command& command) {
@@ -106,10 +115,8 @@ std::vector<Target> TargetsOfAction(const sim::Command& command, const sim::Clus
         });
         return targets;
     }
-    const auto* const heal = command.As<sim::Heal>();
-    const sim::Cut* const link =
-        heal != nullptr && heal->link ? &*heal->link : command.As<sim::Cut>();
-    if (link == nullptr) return {};
+    const std::optional<sim::Cut> link = LinkActedOn(command);
+    if (!link) return {};
     // A client's link is in the menu of its server.
     if (link->client != ClientId{})
         return {{TargetKind::kServer, Number(std::max(link->from, link->to)) - 1, 0}};
@@ -140,6 +147,20 @@ bool IsSameAction(const sim::Command& command, const sim::Command& requested,
     const std::vector<Target> targets = TargetsOfAction(command, cluster);
     return std::ranges::find_first_of(targets, TargetsOfAction(requested, cluster)) !=
            targets.end();
+}
+
+bool IsDeterminedByTargets(const sim::Command& command) {
+    return command.Is<sim::Deliver, sim::Drop, sim::Duplicate, sim::Release, sim::Cut, sim::Heal,
+                      sim::Partition, sim::Isolate, sim::ChangeMembers>();
+}
+
+LessonOffer OfferInLessons(const sim::Command& command) {
+    if (command.Is<sim::Crash, sim::Restart, sim::Resume, sim::FireTimeout, sim::Cut, sim::Heal,
+                   sim::Drop, sim::Deliver>())
+        return LessonOffer::kAlways;
+    return command.Is<sim::Isolate, sim::ClientCommand, sim::GetValue, sim::Release>()
+               ? LessonOffer::kInOwnRun
+               : LessonOffer::kIfNeeded;
 }
 
 }  // namespace raft::course

@@ -1,6 +1,9 @@
 // The step of a lesson that the student performs (`act`): its targets, and the commands that count.
+//
+// requested_action_test.cpp has a row for each action, so a new one cannot be overlooked here.
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <vector>
 
@@ -25,5 +28,16 @@ namespace raft::course {
 // `requested`.
 [[nodiscard]] bool ChangeSameLinks(std::span<const sim::Command> commands,
                                    const sim::Command& requested, const sim::Cluster& cluster);
+
+// Returns whether the targets of `command` say all about it, so that it has no value of its own.
+[[nodiscard]] bool IsDeterminedByTargets(const sim::Command& command);
+
+// When the menus of a lesson offer a type of command.
+enum class LessonOffer : std::uint8_t {
+    kIfNeeded,  // If the task's solution uses it.
+    kInOwnRun,  // Also where the student may try things out.
+    kAlways,
+};
+[[nodiscard]] LessonOffer OfferInLessons(const sim::Command& command);
 
 }  // namespace raft::course

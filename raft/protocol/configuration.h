@@ -106,6 +106,13 @@ template <typename ValueOf>
     return std::min(incoming_value, QuorumOf(configuration.outgoing_voters, value_of));
 }
 
+// Whether `agrees` holds for a majority of the voters, in both sets of a joint configuration. False
+// if there are no voters. `agrees` maps a NodeId to a bool.
+template <typename Predicate>
+[[nodiscard]] bool MajorityAgrees(const Configuration& configuration, const Predicate& agrees) {
+    return QuorumValue(configuration, [&](NodeId id) { return agrees(id) ? 1 : 0; }) == 1;
+}
+
 // ---- Formatting, in script syntax ----
 
 [[nodiscard]] std::string PrintServer(NodeId id);                    // "S3"

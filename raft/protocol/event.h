@@ -398,6 +398,9 @@ struct ChangeJudged {
     bool is_before_first_commit = false;   // Accepted only because of the bug change-before-commit.
     bool by_autopilot = false;             // As in MembershipChange.
     bool overlaps_pending_change = false;  // Accepted only because of the bug overlapping-changes.
+    // kReplace: the servers that would become voters, and those that would cease to be.
+    ServerMask joining_mask = 0;
+    ServerMask leaving_mask = 0;
 };
 
 enum class CatchUpReason : std::uint8_t {

@@ -211,9 +211,13 @@ class Node {
         return configuration_pending() &&
                configurations_.HasUnappliedThrough(std::min(last_applied_, commit_index_));
     }
+    // The latest configuration at or below `index`, or the earliest known one.
+    [[nodiscard]] const Configuration& ConfigurationAsOf(Index index) const {
+        return *configurations_.AsOf(index).configuration;
+    }
     // The latest configuration at or below commit_index().
     [[nodiscard]] const Configuration& committed_configuration() const {
-        return *configurations_.AsOf(commit_index_).configuration;
+        return ConfigurationAsOf(commit_index_);
     }
     // The latest snapshot taken or installed, or null.
     [[nodiscard]] const std::shared_ptr<const Snapshot>& snapshot() const { return snapshot_; }

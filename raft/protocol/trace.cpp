@@ -197,6 +197,14 @@ ChangeJudged Change(const Node& node, const MembershipChange& change, ChangeVerd
     event.is_before_first_commit = accepted && !node.CommittedOwnTerm();
     event.overlaps_pending_change = accepted && node.configuration_pending();
     event.by_autopilot = change.by_autopilot;
+    if (change.kind != ChangeKind::kReplace) return event;
+    const Configuration both{change.voters, node.configuration().voters};
+    const auto is_new = [&](NodeId id) { return Contains(both.voters, id); };
+    const auto is_old = [&](NodeId id) { return Contains(both.outgoing_voters, id); };
+    // If a server does not fit in a mask, both masks stay empty.
+    if (VotersWhere(both, [&](NodeId id) { return is_old(id) != is_new(id); }) == 0) return event;
+    event.joining_mask = VotersWhere(both, [&](NodeId id) { return !is_old(id); });
+    event.leaving_mask = VotersWhere(both, [&](NodeId id) { return !is_new(id); });
     return event;
 }
 

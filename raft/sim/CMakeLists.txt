@@ -10,12 +10,14 @@ raftarium_library(raft_sim
     cluster/status.cpp
     cluster/table_completion.cpp
     events/cluster_sentences.cpp
+    events/command_sentences.cpp
     events/election_sentences.cpp
     events/member_and_read_sentences.cpp
     events/milestones.cpp
     events/replication_sentences.cpp
     events/rule_table.cpp
     events/rule_trace.cpp
+    events/split_votes.cpp
     events/translator.cpp
     events/why_not.cpp
     events/why_not_client.cpp
@@ -60,6 +62,7 @@ raftarium_library(raft_sim
     verdicts/replication_verdicts.cpp
   O2
     cluster/autopilot.cpp
+    cluster/circumstances.cpp
     cluster/clients.cpp
     cluster/cluster.cpp
     cluster/cluster_event.cpp

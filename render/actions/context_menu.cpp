@@ -299,11 +299,10 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
                                  std::ranges::count(narration.solution, *command) > 0);
     }
     if (command->Is<sim::GetValue>() && !row.on_main_page) return false;
-    if (command
-            ->Is<sim::Restart, sim::Resume, sim::FireTimeout, sim::Heal, sim::Drop, sim::Deliver>())
-        return true;
-    if ((narration.in_sandbox || narration.allows_side_run) &&
-        command->Is<sim::Isolate, sim::ClientCommand, sim::GetValue, sim::Release>())
+    using raft::course::LessonOffer;
+    const LessonOffer offer = raft::course::OfferInLessons(*command);
+    if (offer == LessonOffer::kAlways ||
+        (offer == LessonOffer::kInOwnRun && (narration.in_sandbox || narration.allows_side_run)))
         return true;
     return std::ranges::any_of(narration.solution, [&](const sim::Command& solution_step) {
         return IsLike(solution_step, *command);
@@ -337,9 +336,7 @@ bool HasSameValues(const sim::Command& command, const sim::Command& requested) {
         const sim::GetValue& own = *command.As<sim::GetValue>();
         return own.key == read->key && own.mode == read->mode;
     }
-    return command == requested ||
-           requested.Is<sim::Deliver, sim::Drop, sim::Duplicate, sim::Release, sim::Cut, sim::Heal,
-                        sim::Partition, sim::Isolate, sim::ChangeMembers>();
+    return command == requested || raft::course::IsDeterminedByTargets(requested);
 }
 
 // Replaces the rows that would perform the page's action by one, at the top, with its own values.

@@ -63,7 +63,5 @@ void DrawMockExamPage(const View& view, Vec2 screen);
 void WriteMockExam(const View& view, HtmlWriter& html);
 void DrawScenarioPicker(const View& view, Vec2 screen);
 void DrawFileBrowser(const View& view, Vec2 screen);
-// Draws `AppState::phenomenon`, if it is new to the user, in a corner of `stage`.
-void DrawPhenomenonNote(const View& view, const Rect& stage);
 
 }  // namespace render::views

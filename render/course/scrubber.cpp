@@ -32,6 +32,10 @@ std::string SentenceInLesson(const View& view, const Milestone& milestone) {
         case Kind::kCandidacy:
             if (!view.Shows(kTerms)) return without_term(_("{server} tried to become the leader."));
             break;
+        case Kind::kSplitVote:
+            if (!view.Shows(kTerms))
+                return view.Say(_("The votes were split, and no candidate had a majority."));
+            break;
         case Kind::kElected:
             if (!view.Shows(kTerms)) return without_term(_("{server} became the leader."));
             break;

@@ -14,7 +14,6 @@
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 #include "render/actions/cluster_actions.h"
@@ -71,33 +70,33 @@ std::string StalledPromotion(const View& view, const raft::Node& leader) {
 
 std::string AwaitsLeaderSentence(const View& view, const raft::sim::Request& request) {
     return view.translator.Say(
-        _("There is no leader. {client} will send \"{command}\" as soon as one is elected."),
-        {{"client", raft::PrintClient(request.client)}, {"command", request.command()}});
+        _("There is no leader. {client} will send its request as soon as one is elected."),
+        {{"client", raft::PrintClient(request.client)}});
 }
 
 // Says why the latest waiting membership change cannot start; empty if none waits, or if it can.
 std::string WaitingChangeSentence(const View& view) {
     if (view.cluster.waiting_changes().empty() || WhyChangeWaits(view.cluster).empty()) return {};
-    return view.translator.Say(_("{reason} \"{command}\" will start as soon as it can."),
-                               {{"reason", view.Say(WhyChangeWaits(view.cluster))},
-                                {"command", Print(view.cluster.waiting_changes().back().command)}});
+    const raft::MembershipChange& change = *view.cluster.waiting_changes().back().waiting_change;
+    return view.translator.Say(
+        _("{reason} The change {change} will start as soon as it can."),
+        {{"reason", view.Say(WhyChangeWaits(view.cluster))},
+         {"change", view.translator.Say(raft::sim::PurposeOfChange(change))}});
 }
 
 // Describes a command that has no more notable event than itself.
 std::string CommandSentence(const View& view, const raft::sim::Event& event) {
     namespace sim = raft::sim;
-    const auto parsed = sim::ParseLine(std::get<sim::CommandEvent>(event.body).text);
-    const auto* const command = parsed ? std::get_if<sim::Command>(&*parsed) : nullptr;
-    if (command == nullptr) return view.translator.Describe(event).text;
-    if (command->Is<sim::ClientCommand, sim::GetValue>() && !view.cluster.requests().empty() &&
+    const sim::Command& command = std::get<sim::CommandEvent>(event.body).command;
+    if (command.Is<sim::ClientCommand, sim::GetValue>() && !view.cluster.requests().empty() &&
         view.cluster.requests().back().awaits_leader)
         return AwaitsLeaderSentence(view, view.cluster.requests().back());
-    if (command->Is<sim::ChangeMembers>() && !WaitingChangeSentence(view).empty())
+    if (command.Is<sim::ChangeMembers>() && !WaitingChangeSentence(view).empty())
         return WaitingChangeSentence(view);
     // A drag across several links is one gesture.
     const auto past = MilestonesOf(view).past();
     const bool is_milestone = !past.empty() && past.back().event == event.id;
-    return view.translator.Say(is_milestone ? past.back().text : DescribeCommand(*command));
+    return view.translator.Say(is_milestone ? past.back().text : command.Describe().text);
 }
 
 std::string LeaderlessSummary(const View& view) {

@@ -143,6 +143,28 @@ struct MilestoneTexts {
     std::array<float, 3> followed_state{};  // When the current line was last scrolled into view.
 };
 
+// Adds a line with a link to the lesson about `milestone`, if there is one and the user may leave.
+void DrawLessonLink(const View& view, const sim::Milestone& milestone, float indent, float width) {
+    if (milestone.lesson_id.empty() || !view.shows_controls || view.ui.in_present_mode) return;
+    const auto& scenarios = view.app_state.scenarios;
+    const auto lesson = std::ranges::find(scenarios, milestone.lesson_id, &Scenario::id);
+    if (lesson == scenarios.end() || lesson->id == view.app_state.script_path_or_id) return;
+    const TextStyle style{view.theme.accent, view.theme.font_size.small, FontKind::kSemiBold};
+    const std::string title = view.translator.Say(
+        _("Lesson {n}: {title}"),
+        {{"n", lesson->lesson_number}, {"title", lesson->title.In(view.ui.language)}});
+    ImguiCanvas canvas = WindowCanvas(view);
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    ImGui::PushID(static_cast<int>(milestone.event));
+    if (TextLink(view, "###milestone-lesson", Ellipsize(canvas, title, style, width),
+                 FromImgui(corner) + Vec2{indent, style.size / 2}, style)
+            .clicked)
+        view.PostIntent(OpenScenario{lesson->id});
+    ImGui::PopID();
+    ImGui::SetCursorScreenPos(corner);
+    ImGui::Dummy({1, style.size + view.theme.spacing.tight});
+}
+
 void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones,
                     const Rect& body) {
     const Theme& theme = view.theme;
@@ -151,11 +173,12 @@ void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones
     if (texts.revision != branch.revision() || texts.translator != view.translator)
         texts = {branch.revision(), view.translator, {}, texts.followed_state};
     const EventId current = branch.past().empty() ? 0 : branch.past().back().event;
-    const std::array state{static_cast<float>(current), body.width(), body.height()};
-    const bool follows =
-        std::exchange(texts.followed_state, state) != state || ImGui::IsWindowAppearing();
     const float indent = theme.spacing.large + theme.spacing.medium;
     const float text_width = ImGui::GetContentRegionAvail().x - indent - theme.spacing.small;
+    // A scrollbar that appears narrows the text, which can then take more lines.
+    const std::array state{static_cast<float>(current), text_width, body.height()};
+    const bool follows =
+        std::exchange(texts.followed_state, state) != state || ImGui::IsWindowAppearing();
     ImguiCanvas canvas = WindowCanvas(view);
     EventRows rows(view, body, text_width, theme.font_size.body);
     for (const sim::Milestone& milestone : milestones) {
@@ -165,11 +188,9 @@ void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones
         // A click on a line must not move it, and the line is then under the pointer.
         const bool scrolls = is_current && follows &&
                              (!ImGui::IsWindowHovered() || &milestone == &milestones.back());
-        const auto box =
-            rows.Add(milestone.event, text, FontKind::kRegular, GoToEvent{milestone.event},
-                     scrolls ? std::optional(1.0F) : std::nullopt);
-        if (!box) continue;
-        const bool hovered = ImGui::IsItemHovered();
+        const auto box = rows.Add(milestone.event, text, FontKind::kRegular,
+                                  GoToEvent{milestone.event}, std::nullopt);
+        const bool hovered = box && ImGui::IsItemHovered();
         if (const Event* const event =
                 hovered ? view.app_state.find_event(milestone.event) : nullptr) {
             TooltipForLastItem(view, view.translator
@@ -178,6 +199,10 @@ void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones
                                                {"event", view.translator.Describe(*event).text}})
                                          .c_str());
         }
+        DrawLessonLink(view, milestone, indent, text_width);
+        if (scrolls && view.export_canvas == nullptr)
+            ImGui::SetScrollFromPosY(ImGui::GetCursorScreenPos().y - body.min.y, 1);
+        if (!box) continue;
         if (is_current || hovered)
             DrawRowHighlight(canvas, theme, box->Inset(theme.spacing.hairline), theme.corner_radius,
                              is_current);

@@ -266,7 +266,6 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     if (IsShown(layout.logs)) DrawFunctionOf(UpperSideView(view.ui))(view, layout.logs);
     if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
     DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
-    if (!view.ui.captures_frame) DrawPhenomenonNote(view, layout.main_view);
     DrawWaitingChanges(view, layout.main_view);
     if (IsShown(layout.suggestion)) DrawSuggestion(view, layout.suggestion);
     if (IsShown(layout.caption)) {

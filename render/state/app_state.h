@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/course/phenomena.h"
 #include "raft/sim/events/recent_events.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/history.h"
@@ -207,7 +206,6 @@ struct AppState {
     Notice notice{};
     Narration narration{};
     ScrubberState scrubber{};
-    std::optional<raft::course::Phenomenon> phenomenon{};  // The latest that the user has produced.
     // The commands that undo and redo would affect; empty if there is none.
     std::string undo_command{};
     std::string redo_command{};

@@ -62,6 +62,20 @@ TEST_CASE("sandbox: a notice says once that the run has left what its profile co
     for (const char* const line : {"run 1s", "pause S1"}) CHECK(toast_after(line).empty());
 }
 
+TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
+    session::Session session =
+        PlayedToEnd("cluster 3 simple\ntimeout S1\ntimeout S2\ntimeout S3\nrun 50ms\n");
+    views::UiState ui;
+    InputDriver driver{session, ui};
+    for (int i = 0; i < 3; ++i) driver.DrawFrame();
+    REQUIRE(FindFrameText("hadasplitvote"));
+    const auto link = FindFrameText("Lesson2:");
+    REQUIRE(link);
+    driver.Click(*link + render::Vec2{2, 4});
+    driver.DrawFrame();
+    CHECK(session.script().path_or_id == "lesson-02-split-votes");
+}
+
 TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a milestone goes there") {
     session::Session session{ScriptOf("seed 2\ncluster 5 simple\n")};
     views::UiState ui;

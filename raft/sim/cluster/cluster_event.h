@@ -16,6 +16,8 @@
 #include "raft/protocol/ready.h"
 #include "raft/protocol/safety.h"
 #include "raft/protocol/state_machine.h"
+#include "raft/sim/cluster/circumstances.h"
+#include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/time.h"
 
@@ -203,11 +205,9 @@ struct LinkEvent {
     ClientId client{};  // If set, it is at the end that is `NodeId{}`.
 };
 
-// A user or script command, in text form. It is the root cause of the events that follow from it.
+// An action of the user or a script. It is the root cause of the events that follow from it.
 struct CommandEvent {
-    std::string text{};
-    bool is_setting = false;     // `set` or `like`.
-    bool stages_timers = false;  // Holds or releases timers on all servers.
+    Command command{};
 };
 
 // A safety property was violated.
@@ -338,6 +338,7 @@ struct Event {
     // have the bugs of all servers.
     BugSet bugs{};
     bool uses_pipelining = false;  // `NodeOptions::UsesPipelining` at the time.
+    std::shared_ptr<const Circumstances> circumstances{};  // Null for most kinds of event.
 };
 
 // Calls `visit` with the event's payload, unwrapping a nested `raft::NodeEvent`. `visit` must have

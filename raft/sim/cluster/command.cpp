@@ -19,6 +19,10 @@ Command::Command(const Command& other) noexcept = default;
 Command& Command::operator=(const Command& other) noexcept = default;
 Command::~Command() = default;
 
+Command Command::Owned() const {
+    return value_.use_count() == 0 ? Command(*type_, type_->copy(value_.get())) : *this;
+}
+
 Status Command::DoOn(Simulation& sim) const {
     if (type_->kind == CommandKind::kHistory) {
         return Refused(_("this cluster has no history to navigate"));

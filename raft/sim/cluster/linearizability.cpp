@@ -33,11 +33,11 @@ MsgId Naming(const std::optional<Operation>& operation) {
     if (!operation.has_value()) return kRead;
     switch (operation->kind) {
         case Operation::Kind::kPut:
-            return _("{client}'s put {key} {argument}");
+            return _("{client}'s write {key}={argument}");
         case Operation::Kind::kIncrement:
-            return _("{client}'s increment {key} {argument}");
+            return _("{client}'s increment of {key} by {argument}");
         case Operation::Kind::kDelete:
-            return _("{client}'s delete {key}");
+            return _("{client}'s deletion of {key}");
     }
     return kRead;
 }

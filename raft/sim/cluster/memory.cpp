@@ -19,8 +19,6 @@ std::size_t BytesOf(const Message& message) {
 }
 
 std::size_t BytesOf(const Event& event) {
-    if (const auto* command = std::get_if<CommandEvent>(&event.body))
-        return sizeof(Event) + command->text.size();
     if (const auto* request = std::get_if<RequestEvent>(&event.body))
         return sizeof(Event) + request->command.size();
     const auto* message = std::get_if<MessageEvent>(&event.body);

@@ -51,6 +51,9 @@ class Disk {
     // What the disk will hold once all waiting writes are durable.
     [[nodiscard]] HardState HardStateAfterWrites() const;
     [[nodiscard]] Index LastIndexAfter() const;
+    [[nodiscard]] std::optional<Term> TermAfterWrites(Index index) const {
+        return TermAfter(pending_writes_.size(), index);
+    }
 
     // Writes that were issued and are not durable yet, in order.
     [[nodiscard]] const std::vector<Write>& pending_writes() const { return pending_writes_; }

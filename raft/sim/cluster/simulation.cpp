@@ -227,7 +227,7 @@ EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::Node
 
 void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
     events.push_back({last_event, cause, now, server, event, false, options.BugsOn(server),
-                      options.node.UsesPipelining()});
+                      options.node.UsesPipelining(), CircumstancesOf(*this, server, event)});
 }
 
 EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& in_flight,
@@ -352,9 +352,7 @@ Status Simulation::Do(const Command& command) {
     const bool is_action = KindOf(command) == CommandKind::kAction;
     command_event = 0;
     if (is_action) {
-        command_event = Emit(std::nullopt, 0, [&] {
-            return CommandEvent{Print(command), command.type().is_setting, command.stages_timers()};
-        });
+        command_event = Emit(std::nullopt, 0, [&] { return CommandEvent{command.Owned()}; });
     }
     Status status = command.DoOn(*this);
     if (is_action && !status.ok()) {

@@ -493,22 +493,20 @@ constexpr DescriptionTemplate kHealed = {_("The link from {from} to {to} was hea
 
 // ---- Other events ----
 
-constexpr DescriptionTemplate kCommand = {_("Command: {text}"), kNoRule, Tone::kNotable};
 constexpr DescriptionTemplate kViolation = {
-    _("{name} was violated: {detail}{clash}"),
+    _("{name} was violated: {detail}"),
     {_("Raft guarantees this property as long as every server follows the protocol and no disk "
        "loses data. A violation means that one of these assumptions was broken, for example by an "
        "injected bug."),
      "Fig. 3", "Fig. 3.2"},
     Tone::kBad};
 constexpr DescriptionTemplate kNotLinearizable = {
-    _("Linearizability was violated: {detail}{clash}"),
+    _("Linearizability was violated: {detail}"),
     {_("Linearizability means that each operation appears to take effect exactly once, at some "
        "instant between its request and its reply. It can fail if a bug is injected, a disk loses "
        "data, or clock drift exceeds the bound that a lease assumes."),
      "§8", "§6.3"},
     Tone::kBad};
-constexpr MsgId kConflictingEvent = _(" (conflicts with event {clash})");
 
 constexpr DescriptionTemplate kSay = {_("{text}"), kNoRule, Tone::kNotable};
 
@@ -586,7 +584,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const LinkEvent& 
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const CommandEvent& event) {
-    return formatter.Say(kCommand, {{"text", event.text}});
+    return {.text = formatter.In(event.command.Describe().text), .tone = Tone::kNotable};
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const TimerFired& event) {
@@ -595,14 +593,9 @@ EventDescription DescribeBody(const EventFormatter& formatter, const TimerFired&
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ViolationEvent& event) {
     const bool is_linearizability = event.property == Property::kLinearizability;
-    const std::string conflicting_event =
-        event.conflicting_event == 0
-            ? ""
-            : formatter.FormatText(kConflictingEvent, {{"clash", event.conflicting_event}});
-    return formatter.Say(is_linearizability ? kNotLinearizable : kViolation,
-                         {{"name", formatter.In(NamesOf(event.property))},
-                          {"detail", formatter.In(event.detail)},
-                          {"clash", conflicting_event}});
+    return formatter.Say(
+        is_linearizability ? kNotLinearizable : kViolation,
+        {{"name", formatter.In(NamesOf(event.property))}, {"detail", formatter.In(event.detail)}});
 }
 
 LocalizedText DescribeCause(const Diagnosis& diagnosis) {

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
+#include "raft/protocol/membership_change.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/verdicts/verdicts.h"
 
@@ -38,6 +39,12 @@ struct EventDescription {
 
 // Returns a clause in the past tense, such as "no voter was running".
 [[nodiscard]] LocalizedText DescribeCause(const Diagnosis& diagnosis);
+// Returns a phrase such as "to add S4 as a learner".
+[[nodiscard]] LocalizedText PurposeOfChange(const MembershipChange& change);
+// Returns "the joint configuration", "the new configuration" or, if only learners differ, a name
+// such as "the configuration that adds S4 as a learner". REQUIRES: `event` appended a
+// configuration.
+[[nodiscard]] LocalizedText NameOfConfiguration(const Event& event);
 
 // Summarizes a message's fields, other than its term, in up to four short lines.
 [[nodiscard]] std::vector<LocalizedText> ParaphraseMessage(const Message& message);

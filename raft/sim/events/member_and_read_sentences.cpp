@@ -1,9 +1,11 @@
 // Descriptions of membership changes, leadership transfers, read-only queries and leases.
 
 #include <string>
+#include <vector>
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
+#include "raft/sim/events/translator.h"
 
 namespace raft::sim {
 
@@ -26,6 +28,16 @@ constexpr MsgId kOverlapping =
       "overlapping-changes){first}.");
 
 constexpr MsgId kCatchesUpFirst = _("; new servers first catch up as learners");
+
+LocalizedText JudgedPurpose(const ChangeJudged& event) {
+    if (event.joining_mask == 0 && event.leaving_mask == 0)
+        return FormatText(SpecOf(event.kind).text, {{"whom", PrintServer(event.server)}});
+    return FormatText(event.leaving_mask == 0   ? _("to add {joining}")
+                      : event.joining_mask == 0 ? _("to remove {leaving}")
+                                                : _("to add {joining} and remove {leaving}"),
+                      {{"joining", ListOfServers(ServersIn(event.joining_mask))},
+                       {"leaving", ListOfServers(ServersIn(event.leaving_mask))}});
+}
 
 // ---- Catching up ----
 
@@ -86,16 +98,32 @@ DescriptionTemplate AutopilotTemplate(ChangeKind kind) {
 
 }  // namespace
 
+LocalizedText NameOfConfiguration(const Event& event) {
+    if (event.circumstances == nullptr) return _("a configuration");
+    const Configuration& now = event.circumstances->configuration;
+    const Configuration& before = event.circumstances->previous_configuration;
+    if (now.joint()) return _("the joint configuration");
+    if (before.joint() || now.voters != before.voters || now.learners == before.learners)
+        return _("the new configuration");
+    const bool adds = now.learners.size() > before.learners.size();
+    std::vector<NodeId> learners = adds ? now.learners : before.learners;
+    std::erase_if(learners, [&](NodeId id) { return now.IsLearner(id) && before.IsLearner(id); });
+    return FormatText(!adds ? _("the configuration that removes the learner {learners}")
+                      : learners.size() == 1
+                          ? _("the configuration that adds {learners} as a learner")
+                          : _("the configuration that adds {learners} as learners"),
+                      {{"learners", ListOfServers(learners)}});
+}
+
 EventDescription DescribeBody(const EventFormatter& formatter, const ChangeJudged& event) {
     const std::string server = PrintServer(event.server);
     if (event.by_autopilot) return formatter.Say(AutopilotTemplate(event.kind), {{"whom", server}});
-    const MsgId& change = SpecOf(event.kind).text;
     DescriptionTemplate description = SpecOf(event.verdict).Description();
     if (event.overlaps_pending_change)
         description = {kOverlapping, SpecOf(ChangeVerdict::kInProgress).citation, Tone::kBad};
     if (event.is_before_first_commit) description = kChangeBeforeCommit;
     return formatter.Say(description,
-                         {{"change", formatter.FormatText(change, {{"whom", server}})},
+                         {{"change", formatter.In(JudgedPurpose(event))},
                           {"whom", server},
                           {"first", event.needs_catch_up ? formatter.In(kCatchesUpFirst) : ""}});
 }

@@ -8,14 +8,8 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/translator.h"
-#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/manual_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/script.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 
@@ -29,6 +23,15 @@ constexpr std::size_t kRememberedMax = 64;
 constexpr std::size_t kNamedServersMax = 5;
 constexpr std::size_t kNamedEntriesMax = 3;
 
+constexpr std::string_view kSplitVoteLesson = "lesson-02-split-votes";
+constexpr std::string_view kTwoLeadersLesson = "lesson-03-terms";
+constexpr std::string_view kCompletenessLesson = "lesson-09-leader-completeness";
+constexpr std::string_view kFigure8Lesson = "lesson-10-figure-8";
+constexpr std::string_view kSnapshotLesson = "lesson-16-snapshots";
+constexpr std::string_view kReadIndexLesson = "lesson-17-read-index";
+constexpr std::string_view kLeaseLesson = "lesson-18-leases";
+constexpr std::string_view kWeakReadLesson = "lesson-19-stale-reads";
+
 template <class T>
 void Remember(std::vector<T>& items, T item) {
     if (items.size() == kRememberedMax) items.erase(items.begin());
@@ -37,10 +40,7 @@ void Remember(std::vector<T>& items, T item) {
 
 // Returns the servers of `mask`, or none if there are too many to name.
 std::vector<NodeId> NameableServers(ServerMask mask) {
-    std::vector<NodeId> servers;
-    for (std::uint32_t number = 1; mask != 0; ++number, mask >>= 1U) {
-        if ((mask & 1U) != 0) servers.push_back(NodeId{number});
-    }
+    const std::vector<NodeId> servers = ServersIn(mask);
     return servers.size() <= kNamedServersMax ? servers : std::vector<NodeId>();
 }
 
@@ -50,83 +50,45 @@ LocalizedText EntriesByIndex(Index first, Index last) {
                : FormatText(_("entries {first} to {last}"), {{"first", first}, {"last", last}});
 }
 
-LocalizedText DescribeLink(const MsgId& text, const Cut& cut) {
-    return FormatText(
-        text, {{"from", PrintEnd(cut.from, cut.client)}, {"to", PrintEnd(cut.to, cut.client)}});
+LocalizedText JoinSentences(const LocalizedText& sentence, const LocalizedText& next) {
+    return FormatText(_("{sentence} {next}"), {{"sentence", sentence}, {"next", next}});
 }
 
-LocalizedText DescribeRequest(const Command& command) {
-    if (const auto* const write = command.As<ClientCommand>()) {
-        return FormatText(write->to ? _("{client} proposed {entry} to {server}.")
-                                    : _("{client} proposed {entry}."),
-                          {{"client", PrintClient(write->client.value_or(ClientId{1}))},
-                           {"entry", PrintEntryContent(write->operation)},
-                           {"server", PrintServer(write->to.value_or(NodeId{}))}});
+// `request` is its name, such as "C1's write x=1".
+LocalizedText DescribeFailure(NodeId server, const LocalizedText& request,
+                              const RequestEvent& body) {
+    MsgId text = body.read_mode ? _("{request} got no result from {server}.")
+                                : _("{request} got no result from {server}, so the client could "
+                                    "not tell whether it was executed.");
+    if (body.status == RequestStatus::kRefused) {
+        text = body.leader_hint
+                   ? _("{server} rejected {request}, and named {leader} as the leader.")
+                   : _("{server} rejected {request}.");
     }
-    const GetValue& read = *command.As<GetValue>();
-    return FormatText(read.from ? _("{client} asked {server} for the value of {key}.")
-                                : _("{client} asked for the value of {key}."),
-                      {{"client", PrintClient(read.client.value_or(ClientId{1}))},
-                       {"key", PrintValue(read.key)},
-                       {"server", PrintServer(read.from.value_or(NodeId{}))}});
+    if (body.status == RequestStatus::kExpired)
+        text = _("{request} was rejected: its session had expired.");
+    if (body.status == RequestStatus::kSuperseded)
+        text = _("{request} was rejected: its session had already executed a later command.");
+    return FormatText(text, {{"request", request},
+                             {"server", PrintServer(server)},
+                             {"leader", PrintServer(body.leader_hint.value_or(NodeId{}))}});
 }
 
-LocalizedText DescribeCommittedConfiguration(NodeId leader, const Configuration& configuration) {
-    const FormatArg server{"server", PrintServer(leader)};
-    const FormatArg voters{"voters", ListOfServers(configuration.voters)};
-    if (configuration.joint()) {
-        return FormatText(
-            _("{server} committed a joint configuration. Old voters: {old}. New voters: {voters}."),
-            {server, voters, {"old", ListOfServers(configuration.outgoing_voters)}});
-    }
-    return FormatText(
-        configuration.learners.empty()
-            ? _("{server} committed a new configuration. Voters: {voters}.")
-            : _("{server} committed a new configuration. Voters: {voters}. Learners: {learners}."),
-        {server, voters, {"learners", ListOfServers(configuration.learners)}});
+LocalizedText DescribeCommittedConfiguration(NodeId leader, const LocalizedText& name,
+                                             const Configuration& configuration) {
+    return FormatText(configuration.joint()
+                          ? _("{server} committed {name}. Old voters: {old}. New voters: {voters}.")
+                      : configuration.learners.empty()
+                          ? _("{server} committed {name}. Voters: {voters}.")
+                          : _("{server} committed {name}. Voters: {voters}. Learners: {learners}."),
+                      {{"server", PrintServer(leader)},
+                       {"name", name},
+                       {"old", ListOfServers(configuration.outgoing_voters)},
+                       {"voters", ListOfServers(configuration.voters)},
+                       {"learners", ListOfServers(configuration.learners)}});
 }
 
 }  // namespace
-
-LocalizedText DescribeCommand(const Command& command) {
-    if (command.Is<ClientCommand, GetValue>()) return DescribeRequest(command);
-    if (const auto* const set_bug = command.As<SetBug>()) {
-        return FormatText(
-            set_bug->enabled ? _("The bug {name} was injected. {description}")
-                             : _("The bug {name} was fixed."),
-            {{"name", BugName(set_bug->bug)}, {"description", SpecOf(set_bug->bug).description}});
-    }
-    if (const auto* const partition = command.As<Partition>()) {
-        std::string groups;
-        for (const auto& side : partition->sides)
-            groups += (groups.empty() ? "" : " ") + PrintSet(side);
-        return FormatText(_("The network was partitioned: {groups}."),
-                          {{"groups", LocalizedText(groups)}});
-    }
-    if (const auto* const isolate = command.As<Isolate>()) {
-        return FormatText(_("{server} was cut off from all other servers."),
-                          {{"server", PrintServer(isolate->server)}});
-    }
-    if (const auto* const cut = command.As<Cut>()) {
-        return DescribeLink(cut->one_way ? _("The link from {from} to {to} was cut.")
-                                         : _("The link between {from} and {to} was cut."),
-                            *cut);
-    }
-    if (command.type().is_setting)
-        return FormatText(_("An option was changed: {text}."), {{"text", Print(command)}});
-    if (command.Is<ChangeMembers>()) return _("A membership change was requested.");
-    if (const auto* const transfer = command.As<TransferLeadershipCommand>()) {
-        return FormatText(_("A transfer of leadership to {server} was requested."),
-                          {{"server", PrintServer(transfer->target)}});
-    }
-    const auto* const heal = command.As<Heal>();
-    if (heal == nullptr)
-        return FormatText(_("The command \"{text}\" was executed."), {{"text", Print(command)}});
-    if (!heal->link) return _("The network was healed.");
-    return DescribeLink(heal->link->one_way ? _("The link from {from} to {to} was restored.")
-                                            : _("The link between {from} and {to} was restored."),
-                        *heal->link);
-}
 
 // ---- Writing ----
 
@@ -137,6 +99,10 @@ bool MilestoneWriter::Continues(const Event& event, MilestoneKind kind) const {
 
 void MilestoneWriter::Write(const Event& event, MilestoneKind kind, Tone tone, LocalizedText text,
                             Term term) {
+    if (!milestones_.empty() && milestones_.back().event == event.id) {
+        text = JoinSentences(milestones_.back().text, text);
+        milestones_.pop_back();
+    }
     if (milestones_.size() == kMilestonesMax) {
         milestones_.erase(milestones_.begin(), milestones_.begin() + kMilestonesMax / 2);
         has_dropped_milestones_ = true;
@@ -175,10 +141,7 @@ void MilestoneWriter::Add(const Event& event) {
         AddRequest(event, *request);
     } else if (const auto* const command = std::get_if<CommandEvent>(&event.body)) {
         AddCommand(event, *command);
-    } else if (const auto* const lifecycle = std::get_if<LifecycleEvent>(&event.body)) {
-        using enum LifecycleChange;
-        if (lifecycle->change == kCrashed || lifecycle->change == kWiped)
-            leaders_.erase(*event.server);
+    } else if (std::holds_alternative<LifecycleEvent>(event.body)) {
         described();
     } else if (const auto* const observed = std::get_if<ObservedEvent>(&event.body)) {
         if (observed->state || observed->has_commit) described();
@@ -190,6 +153,7 @@ void MilestoneWriter::Add(const Event& event) {
         undescribed_command_ = 0;
         described();
     }
+    AddSplitVotes(event);
 }
 
 void MilestoneWriter::AddNodeEvent(const Event& event, const NodeEvent& body) {
@@ -243,31 +207,37 @@ void MilestoneWriter::AddNodeEvent(const Event& event, const NodeEvent& body) {
 
 void MilestoneWriter::AddCommand(const Event& event, const CommandEvent& body) {
     undescribed_command_ = 0;
-    const auto parsed = ParseLine(body.text);
-    const auto* const command = parsed ? std::get_if<Command>(&*parsed) : nullptr;
-    if (command == nullptr || body.stages_timers || (body.is_setting && event.at == 0)) return;
-    // These make happen by hand what otherwise happens by itself.
-    if (command->Is<TickServer, SetFixedTimeout, PersistNow, ApplyNow, Deliver, DeliverRequest,
-                    Hold, Release, HoldTimers, ReleaseTimers, FireTimeout, SendHeartbeats, At>())
+    const Command& command = body.command;
+    ActionDescription description = command.Describe();
+    if (description.as_milestone == AsMilestone::kOmitted ||
+        (command.type().is_setting && event.at == 0))
         return;
-    const auto* const cut = command->As<Cut>();
+    const auto* const cut = command.As<Cut>();
     if (cut != nullptr && !cut->one_way && cut->client == ClientId{})
         return AddCut(event, cut->from, cut->to);
-    if (const auto* const write = command->As<ClientCommand>())
-        Remember(requests_,
-                 {PrintOperation(write->operation), PrintEntryContent(write->operation)});
-    if (const auto* const read = command->As<GetValue>())
-        Remember(requests_, {"get " + PrintName(read->key)});
-    const bool is_fault = command->Is<Cut, Partition, Isolate, SetBug>();
+    if (const auto* const write = command.As<ClientCommand>()) {
+        const std::string label = PrintEntryContent(write->operation);
+        const std::string client = PrintClient(write->client.value_or(ClientId{1}));
+        Remember(requests_, {PrintOperation(write->operation), label,
+                             FormatText(_("{client}'s write {entry}"),
+                                        {{"client", client}, {"entry", label}})});
+    }
+    if (const auto* const read = command.As<GetValue>()) {
+        const std::string client = PrintClient(read->client.value_or(ClientId{1}));
+        Remember(requests_, {"get " + PrintName(read->key), "",
+                             FormatText(_("{client}'s read of {key}"),
+                                        {{"client", client}, {"key", PrintValue(read->key)}})});
+    }
+    const bool is_fault = description.as_milestone == AsMilestone::kFault;
     Write(event, MilestoneKind::kAction, is_fault ? Tone::kBad : Tone::kPlain,
-          DescribeCommand(*command));
-    if (!is_fault && !command->Is<ClientCommand, GetValue, Heal>()) undescribed_command_ = event.id;
+          std::move(description.text));
+    if (description.as_milestone == AsMilestone::kUntilEffect) undescribed_command_ = event.id;
 }
 
 // A drag across several links posts one command for each, and is still one milestone.
 void MilestoneWriter::AddCut(const Event& event, NodeId from, NodeId to) {
     if (cut_links_.empty() || !Continues(event, MilestoneKind::kAction))
-        Write(event, MilestoneKind::kAction, Tone::kBad, DescribeCommand(Cut{from, to}));
+        Write(event, MilestoneKind::kAction, Tone::kBad, Cut{from, to}.Describe().text);
     cut_links_.insert(std::minmax(from, to));
     if (cut_links_.size() == 1) return;
     // If the links are all those between two groups, one group is the neighbors of any server.
@@ -291,6 +261,7 @@ void MilestoneWriter::AddCut(const Event& event, NodeId from, NodeId to) {
 }
 
 void MilestoneWriter::AddRequest(const Event& event, const RequestEvent& body) {
+    if (body.step == RequestStep::kAnswered && body.is_stale) AddStaleRead(event, body);
     auto request = std::ranges::find(requests_, body.request_id, &Request::id);
     if (request == requests_.end()) {
         request = std::ranges::find_if(requests_, [&](const Request& issued) {
@@ -312,10 +283,28 @@ void MilestoneWriter::AddRequest(const Event& event, const RequestEvent& body) {
                          {{"client", PrintClient(body.client)},
                           {"value", PrintData(body.value.value_or(""))},
                           {"server", PrintServer(*event.server)}}));
-    } else if (!is_known) {
-        Write(event, MilestoneKind::kOther, Tone::kBad, DescribeInAllLanguages(event));
+    } else if (!is_known && !body.is_stale) {
+        Write(event, MilestoneKind::kOther, Tone::kBad,
+              DescribeFailure(*event.server, request->name, body));
     }
     requests_.erase(request);
+}
+
+void MilestoneWriter::AddStaleRead(const Event& event, const RequestEvent& body) {
+    const MsgId text = body.value ? _("{client} got a stale read from {server}: the value {value}, "
+                                      "although a newer write was already committed.")
+                                  : _("{client} got a stale read from {server}: no value, although "
+                                      "a write was already committed.");
+    Write(event, MilestoneKind::kOther, Tone::kBad,
+          FormatText(text, {{"client", PrintClient(body.client)},
+                            {"value", PrintData(body.value.value_or(""))},
+                            {"server", PrintServer(*event.server)}}));
+    const ReadMode mode = *body.read_mode;
+    const bool uses_lease = mode == ReadMode::kLease || mode == ReadMode::kFollowerLease;
+    const bool may_be_stale = mode == ReadMode::kValidated || mode == ReadMode::kSnapshot;
+    milestones_.back().lesson_id = uses_lease     ? kLeaseLesson
+                                   : may_be_stale ? kWeakReadLesson
+                                                  : kReadIndexLesson;
 }
 
 // ---- Elections ----
@@ -328,9 +317,6 @@ void MilestoneWriter::AddRoleChange(const Event& event, const RoleChanged& body)
     for (NamedEntry& entry : entries_) {
         if (entry.leader == server && entry.id.term < body.term) entry.is_pending = false;
     }
-    leaders_.erase(server);
-    const std::vector<NodeId> others(leaders_.begin(), leaders_.end());
-    if (body.to == Role::kLeader) leaders_.insert(server);
     if (body.reason == RoleReason::kStarted || body.reason == RoleReason::kGiven) return;
     if (body.to == Role::kFollower) {
         if (body.from != Role::kLeader) return;
@@ -348,11 +334,17 @@ void MilestoneWriter::AddRoleChange(const Event& event, const RoleChanged& body)
         voters.empty() ? FormatText(_("{server} was elected leader of term {term}."), {name, term})
                        : FormatText(_("{server} was elected leader of term {term} by {voters}."),
                                     {name, term, {"voters", ListOfServers(voters)}});
-    if (!others.empty()) {
-        text = FormatText(_("{election} {others} had not stepped down."),
-                          {{"election", text}, {"others", ListOfServers(others)}});
+    const bool has_rivals = event.circumstances && !event.circumstances->other_leaders.empty();
+    if (has_rivals) {
+        const std::vector<NodeId>& others = event.circumstances->other_leaders;
+        text = FormatText(
+            others.size() == 1
+                ? _("{election} It was a second leader: {others} had not stepped down.")
+                : _("{election} It was not the only leader: {others} had not stepped down."),
+            {{"election", text}, {"others", ListOfServers(others)}});
     }
     Write(event, MilestoneKind::kElected, Tone::kNotable, std::move(text), body.term);
+    if (has_rivals) milestones_.back().lesson_id = kTwoLeadersLesson;
 }
 
 // A server that is cut off starts elections forever, so only the first few are milestones.
@@ -385,6 +377,17 @@ void MilestoneWriter::AddVote(const Event& event, const VoteJudged& body) {
                      {{"server", PrintServer(*event.server)},
                       {"candidate", PrintServer(body.candidacy.candidate_id)}}),
           body.candidacy.term);
+}
+
+void MilestoneWriter::AddSplitVotes(const Event& event) {
+    for (const SplitVote& split : split_votes_.Add(event)) {
+        Write(event, MilestoneKind::kSplitVote, Tone::kNotable,
+              FormatText(_("Term {term} had a split vote: {candidates} divided the votes, and none "
+                           "had a majority."),
+                         {{"term", split.term}, {"candidates", ListOfServers(split.candidates)}}),
+              split.term);
+        milestones_.back().lesson_id = kSplitVoteLesson;
+    }
 }
 
 // ---- Entries ----
@@ -422,57 +425,69 @@ void MilestoneWriter::AddMessage(const Event& event, const MessageEvent& body) {
     const Message& message = body.message;
     if (body.fate == MessageFate::kSent && body.due_at)
         longest_latency_ = std::max(longest_latency_, *body.due_at - body.sent_at);
-    if (body.fate == MessageFate::kDropped && undescribed_command_ != 0) {
-        WriteEffect(
-            event, Tone::kBad,
-            FormatText(_("A message from {from} to {to} was dropped."),
-                       {{"from", PrintServer(message.from)}, {"to", PrintServer(message.to)}}));
-    }
-    const auto* const append = std::get_if<AppendEntries>(&message.body);
-    if (append == nullptr || append->entries.empty()) return;
-    for (NamedEntry& entry : entries_) {
-        if (!entry.is_configuration || entry.id.index <= append->prev_log.index) continue;
-        const Index offset = entry.id.index - append->prev_log.index - 1;
-        if (offset >= append->entries.size() || append->entries[offset].term != entry.id.term)
-            continue;
-        if (const Configuration* const configuration = append->entries[offset].configuration())
-            entry.configuration = *configuration;
-    }
+    const bool is_dropped = body.fate == MessageFate::kDropped;
+    if (undescribed_command_ == 0 || event.cause != undescribed_command_ ||
+        (!is_dropped && body.fate != MessageFate::kDuplicated))
+        return;
+    WriteEffect(event, Tone::kBad,
+                FormatText(is_dropped ? _("A message from {from} to {to} was dropped.")
+                                      : _("A message from {from} to {to} was duplicated."),
+                           {{"from", PrintServer(message.from)}, {"to", PrintServer(message.to)}}));
 }
 
 void MilestoneWriter::AddLogChange(const Event& event, const LogChanged& body) {
     using enum LogReason;
     const NodeId server = *event.server;
+    if (body.reason == kConflict || body.reason == kInstalled) AddLostEntries(event, body);
+    // Also before an append: a crash can have removed entries without an event.
+    if (body.reason != kCompacted && body.reason != kKept) {
+        for (NamedEntry& entry : entries_) {
+            if (entry.id.index >= body.first_changed_index) entry.holders.erase(server);
+        }
+    }
     if (body.reason == kProposed || body.reason == kNoop || body.reason == kConfiguration) {
         first_appended_index_.try_emplace(body.last_term, body.first_changed_index);
         if (first_appended_index_.size() > kRememberedMax)
             first_appended_index_.erase(first_appended_index_.begin());
         if (body.reason == kProposed) return;
         Name(event, {body.last_term, body.last_changed_index},
-             body.reason == kNoop ? _("the no-op entry") : _("the new configuration"));
-        entries_.back().is_configuration = body.reason == kConfiguration;
-        return;
-    }
-    if (body.reason == kReplicated) {
+             body.reason == kNoop ? _("the no-op entry") : NameOfConfiguration(event));
+        if (body.reason == kConfiguration && event.circumstances)
+            entries_.back().configuration = event.circumstances->configuration;
+    } else if (body.reason == kReplicated) {
         // A log with an entry of some term has all earlier entries of that term (§5.3).
         for (NamedEntry& entry : entries_) {
             if (entry.id.term == body.last_term && entry.id.index <= body.last_index)
                 entry.holders.insert(server);
         }
-        return;
     }
-    const bool is_empty = body.last_changed_index < body.first_changed_index;
-    if (is_empty || (!body.is_truncation() && body.reason != kInstalled)) return;
-    if (body.reason == kConflict) {
-        Write(event, MilestoneKind::kOverwritten, Tone::kBad,
-              FormatText(_("The leader overwrote {entries} in {server}'s log."),
-                         {{"server", PrintServer(server)},
-                          {"entries", NameOfEntries(server, body.first_changed_index,
-                                                    body.last_changed_index)}}));
+}
+
+void MilestoneWriter::AddLostEntries(const Event& event, const LogChanged& body) {
+    const NodeId server = *event.server;
+    const Circumstances found = event.circumstances ? *event.circumstances : Circumstances{};
+    const EntryId lost = found.first_lost_entry;
+    const bool by_snapshot = body.reason == LogReason::kInstalled;
+    const Index first = by_snapshot ? lost.index : body.first_changed_index;
+    if (first == 0 || first > body.last_changed_index) return;
+    LocalizedText text =
+        FormatText(by_snapshot ? _("The leader's snapshot erased {entries} from {server}'s log.")
+                               : _("The leader overwrote {entries} in {server}'s log."),
+                   {{"server", PrintServer(server)},
+                    {"entries", NameOfEntries(server, first, body.last_changed_index)}});
+    std::string_view lesson_id = by_snapshot ? kSnapshotLesson : "";
+    if (!found.storing_majority.empty() && std::ranges::count(lost_majority_entries_, lost) == 0) {
+        Remember(lost_majority_entries_, lost);
+        text = FormatText(_("{removal} Yet a majority had stored {entry}: {servers}."),
+                          {{"removal", text},
+                           {"entry", NameOfEntries(server, first, first)},
+                           {"servers", ListOfServers(found.storing_majority)}});
+        // In Figure 8 the entry is not committed, unless a leader counts old entries by mistake.
+        const bool is_figure_8 = first > committed_index_ || event.bugs.Has(Bug::kCountOldTerms);
+        lesson_id = is_figure_8 ? kFigure8Lesson : kCompletenessLesson;
     }
-    for (NamedEntry& entry : entries_) {
-        if (entry.id.index >= body.first_changed_index) entry.holders.erase(server);
-    }
+    Write(event, MilestoneKind::kOverwritten, Tone::kBad, std::move(text));
+    milestones_.back().lesson_id = lesson_id;
 }
 
 void MilestoneWriter::AddCommit(const Event& event, const CommitAdvanced& body) {
@@ -507,14 +522,9 @@ void MilestoneWriter::AddCommit(const Event& event, const CommitAdvanced& body) 
     }
     const auto latest = std::find_if(named.rbegin(), named.rend(), has_configuration);
     if (latest == named.rend()) return;
-    LocalizedText text = DescribeCommittedConfiguration(server, *(*latest)->configuration);
-    // An event has at most one milestone.
-    if (!milestones_.empty() && milestones_.back().event == event.id) {
-        text = FormatText(_("{sentence} {next}"),
-                          {{"sentence", milestones_.back().text}, {"next", text}});
-        milestones_.pop_back();
-    }
-    Write(event, MilestoneKind::kConfiguration, Tone::kGood, std::move(text), body.entry_term);
+    Write(event, MilestoneKind::kConfiguration, Tone::kGood,
+          DescribeCommittedConfiguration(server, (*latest)->name, *(*latest)->configuration),
+          body.entry_term);
 }
 
 void MilestoneWriter::AddHeldBack(const Event& event, const CommitHeldBack& body) {

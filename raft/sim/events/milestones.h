@@ -12,13 +12,14 @@
 #include <set>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster_event.h"
-#include "raft/sim/cluster/command.h"
 #include "raft/sim/events/recent_events.h"
+#include "raft/sim/events/split_votes.h"
 #include "raft/sim/history/history.h"
 
 namespace raft::sim {
@@ -28,11 +29,12 @@ struct Milestone {
         kAction,  // A command of the user or the script.
         kCandidacy,
         kVoteRefused,  // Because of the election restriction (§5.4.1).
+        kSplitVote,
         kElected,
         kSteppedDown,
         kCommitted,
-        kStuck,  // A leader cannot commit an entry.
-        kOverwritten,
+        kStuck,        // A leader cannot commit an entry.
+        kOverwritten,  // By a leader's entries, or by its snapshot.
         kSnapshotInstalled,
         kConfiguration,  // A configuration was committed.
         kOther,          // A read, a failure, a stall, a violation or an imported event.
@@ -44,6 +46,7 @@ struct Milestone {
     Term term = 0;  // The term that it concerns, or 0.
     Tone tone = Tone::kPlain;
     LocalizedText text{};
+    std::string_view lesson_id{};  // The scenario id of the lesson about it, or empty.
 };
 
 // Derives milestones from events alone, so they do not depend on how a position was reached.
@@ -67,6 +70,7 @@ class MilestoneWriter {
     struct Request {
         std::string command{};  // As in `RequestEvent`.
         std::string label{};    // "x=1"; empty for a read.
+        LocalizedText name{};   // "C1's write x=1"
         RequestId id = 0;       // 0 until its first event.
     };
     // An entry worth naming: a command's write, a no-op or a configuration.
@@ -76,8 +80,7 @@ class MilestoneWriter {
         Micros appended_at = 0;
         NodeId leader{};             // The server that appended it.
         std::set<NodeId> holders{};  // The servers that are known to have it.
-        bool is_configuration = false;
-        std::optional<Configuration> configuration{};  // Known once it has been sent.
+        std::optional<Configuration> configuration{};
         // Its leader has neither committed it nor been reported unable to.
         bool is_pending = true;
         int heartbeat_rounds = 0;  // Of its leader, while it is pending.
@@ -87,12 +90,15 @@ class MilestoneWriter {
     void AddCommand(const Event& event, const CommandEvent& body);
     void AddCut(const Event& event, NodeId from, NodeId to);
     void AddRequest(const Event& event, const RequestEvent& body);
+    void AddStaleRead(const Event& event, const RequestEvent& body);
     void AddMessage(const Event& event, const MessageEvent& body);
     void AddHeartbeatRound(const Event& event, const Diagnosis& why_no_commit);
     void AddRoleChange(const Event& event, const RoleChanged& body);
     void AddCandidacy(const Event& event, const RoleChanged& body);
     void AddVote(const Event& event, const VoteJudged& body);
+    void AddSplitVotes(const Event& event);
     void AddLogChange(const Event& event, const LogChanged& body);
+    void AddLostEntries(const Event& event, const LogChanged& body);
     void AddCommit(const Event& event, const CommitAdvanced& body);
     void AddHeldBack(const Event& event, const CommitHeldBack& body);
 
@@ -104,6 +110,7 @@ class MilestoneWriter {
     [[nodiscard]] LocalizedText NameOfEntries(NodeId server, Index first, Index last) const;
     // Whether the last milestone is of this kind, and at the time of `event`.
     [[nodiscard]] bool Continues(const Event& event, Milestone::Kind kind) const;
+    // If `event` already has a milestone, the new one replaces it and includes its text.
     void Write(const Event& event, Milestone::Kind kind, Tone tone, LocalizedText text,
                Term term = 0);
     // Replaces the last milestone's text, and extends it to `event`.
@@ -115,13 +122,13 @@ class MilestoneWriter {
     bool has_dropped_milestones_ = false;
     std::uint64_t revision_ = 0;
 
-    EventId undescribed_command_ = 0;                  // Its milestone only quotes it so far.
+    EventId undescribed_command_ = 0;                  // Its effect may reword its milestone.
     std::set<std::pair<NodeId, NodeId>> cut_links_{};  // Of the last milestone.
     std::vector<Request> requests_{};                  // The latest that are unanswered.
     std::vector<NamedEntry> entries_{};                // The latest.
     std::map<Term, Index> first_appended_index_{};     // For the latest terms.
 
-    std::set<NodeId> leaders_{};  // The running servers that consider themselves leaders.
+    SplitVoteDetector split_votes_{};
     // By server: its elections since it last knew a leader.
     std::map<NodeId, int> election_counts_{};
     std::map<NodeId, ServerMask> voters_by_candidate_{};
@@ -129,7 +136,9 @@ class MilestoneWriter {
 
     Micros longest_latency_ = 0;  // Of any message so far.
     Index committed_index_ = 0;   // The highest commitIndex so far.
-    EntryId held_back_entry_{};   // The latest, with its leader's term.
+    // The latest entries that were reported as lost although a majority had stored them.
+    std::vector<EntryId> lost_majority_entries_{};
+    EntryId held_back_entry_{};  // The latest, with its leader's term.
 };
 
 // The milestones of a history's current branch, before and after its cursor.
@@ -158,8 +167,5 @@ class BranchMilestones {
     bool starts_late_ = false;
     std::size_t past_count_ = 0;
 };
-
-// Describes a request or a change to the network in words, and quotes any other command.
-[[nodiscard]] LocalizedText DescribeCommand(const Command& command);
 
 }  // namespace raft::sim

@@ -82,9 +82,12 @@ EventDescription DescribeBody(const EventFormatter& formatter, const AppendJudge
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const LogChanged& event) {
+    const bool is_configuration = event.reason == LogReason::kConfiguration;
     return formatter.Say(
         SpecOf(event.reason).Description(),
         {{"indices", formatter.EntryRange(event.first_changed_index, event.last_changed_index)},
+         {"configuration",
+          is_configuration ? formatter.In(NameOfConfiguration(formatter.event())) : ""},
          {"from", event.first_changed_index},
          {"first", event.first_index},
          {"last", event.last_index},

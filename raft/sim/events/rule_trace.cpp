@@ -1165,8 +1165,9 @@ void NoteSuspects(const std::vector<Bug>& bugs, Language language, RuleTrace& tr
 }
 
 void RuleTracer::operator()(const CommandEvent& event) {
+    const auto* const set_bug = event.command.As<SetBug>();
     for (const RuleEdit& edit : RuleEdits()) {
-        if ((event.text + " ").starts_with(Print(SetBug{edit.bug}) + " ")) {
+        if (set_bug != nullptr && set_bug->enabled && set_bug->bug == edit.bug) {
             return Note(HandlerOf(edit.rule).id, _("The injected bug alters these rules."));
         }
     }

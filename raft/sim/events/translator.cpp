@@ -75,6 +75,14 @@ LocalizedText ListOfServers(const std::vector<NodeId>& servers) {
     return JoinWithAnd(names);
 }
 
+std::vector<NodeId> ServersIn(ServerMask mask) {
+    std::vector<NodeId> servers;
+    for (std::uint32_t number = 1; mask != 0; ++number, mask >>= 1U) {
+        if ((mask & 1U) != 0) servers.push_back(NodeId{number});
+    }
+    return servers;
+}
+
 // ---- Classroom names ----
 
 namespace {
@@ -226,14 +234,6 @@ bool IsIdWithSuffix(const std::string& name, std::string_view id) {
     return name.starts_with(id) && !IsWordPart(name[id.size()]);
 }
 
-// Whether a server is named like the id of another one.
-bool HasNameOfOtherId(const std::vector<std::string>& names) {
-    return std::ranges::any_of(names, [&](const std::string& name) {
-        const std::string* const other = CustomName(name, &names);
-        return other != nullptr && other != &name;
-    });
-}
-
 // Parses a command, or the condition of an `expect`, whose servers have `names`.
 std::optional<Command> ParseWithNames(const std::string& line,
                                       const std::vector<std::string>& names) {
@@ -349,18 +349,7 @@ EventDescription Translator::Describe(const Event& event) const {
     EventDescription description = sim::Describe(event, language_);
     if (!use_classroom_names_ && server_names_ == nullptr) return description;
     description.rule_text = Relabel(std::move(description.rule_text));
-    // Do not relabel the command, since it must remain valid input.
-    const auto* command = std::get_if<CommandEvent>(&event.body);
-    const std::size_t at = command == nullptr ? 0 : description.text.find(command->text);
-    if (at == std::string::npos || command == nullptr) {
-        description.text = Relabel(std::move(description.text));
-        return description;
-    }
-    const std::string line = server_names_ != nullptr && HasNameOfOtherId(*server_names_)
-                                 ? WithNamedArguments(command->text, *server_names_)
-                                 : command->text;
-    description.text = Relabel(description.text.substr(0, at)) + line +
-                       Relabel(description.text.substr(at + command->text.size()));
+    description.text = Relabel(std::move(description.text));
     return description;
 }
 

@@ -43,6 +43,8 @@ inline constexpr MsgId kLanguageShort = _("EN", "the name of this language, in s
 [[nodiscard]] LocalizedText JoinWithAnd(const std::vector<LocalizedText>& items);
 // Returns "S1, S2 and S4", or "S1 to S6". REQUIRES: `servers` is sorted.
 [[nodiscard]] LocalizedText ListOfServers(const std::vector<NodeId>& servers);
+// Returns the servers of `mask`, sorted.
+[[nodiscard]] std::vector<NodeId> ServersIn(ServerMask mask);
 
 // ---- Classroom names: servers are pupils, the leader is the monitor, logs are notebooks ----
 

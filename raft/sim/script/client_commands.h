@@ -22,6 +22,7 @@ struct ClientCommand {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const ClientCommand&) const = default;
 };
 
@@ -38,6 +39,7 @@ struct GetValue {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const GetValue&) const = default;
 };
 
@@ -49,6 +51,7 @@ struct Register {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Register&) const = default;
 };
 
@@ -60,6 +63,7 @@ struct Retry {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Retry&) const = default;
 };
 
@@ -72,6 +76,7 @@ struct Load {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Load&) const = default;
 };
 

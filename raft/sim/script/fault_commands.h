@@ -21,6 +21,7 @@ struct Crash {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Crash&) const = default;
 };
 
@@ -30,6 +31,7 @@ struct Restart {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Restart&) const = default;
 };
 
@@ -40,6 +42,7 @@ struct StopServer {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const StopServer&) const = default;
 };
 
@@ -49,6 +52,7 @@ struct Pause {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Pause&) const = default;
 };
 
@@ -58,6 +62,7 @@ struct Resume {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Resume&) const = default;
 };
 
@@ -71,6 +76,7 @@ struct Cut {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Cut&) const = default;
 };
 
@@ -80,6 +86,7 @@ struct Heal {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Heal&) const = default;
 };
 
@@ -90,6 +97,7 @@ struct Partition {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Partition&) const = default;
 };
 
@@ -99,6 +107,7 @@ struct Isolate {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Isolate&) const = default;
 };
 
@@ -110,6 +119,7 @@ struct SetLinkLatency {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetLinkLatency&) const = default;
 };
 
@@ -121,6 +131,7 @@ struct SetLinkLoss {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetLinkLoss&) const = default;
 };
 
@@ -133,6 +144,7 @@ struct SetLinkBandwidth {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetLinkBandwidth&) const = default;
 };
 
@@ -143,6 +155,7 @@ struct SetClockRate {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetClockRate&) const = default;
 };
 
@@ -153,6 +166,7 @@ struct SetServerFsync {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetServerFsync&) const = default;
 };
 
@@ -164,6 +178,7 @@ struct SetDiskFault {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetDiskFault&) const = default;
 };
 
@@ -174,6 +189,7 @@ struct Wipe {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Wipe&) const = default;
 };
 

@@ -21,6 +21,7 @@ struct TickServer {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const TickServer&) const = default;
 };
 
@@ -31,6 +32,7 @@ struct SetFixedTimeout {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetFixedTimeout&) const = default;
 };
 
@@ -40,6 +42,7 @@ struct PersistNow {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const PersistNow&) const = default;
 };
 
@@ -50,6 +53,7 @@ struct ApplyNow {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const ApplyNow&) const = default;
 };
 
@@ -64,6 +68,7 @@ struct Edit {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Edit&) const = default;
 };
 
@@ -74,6 +79,7 @@ struct Inject {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Inject& other) const;
 };
 

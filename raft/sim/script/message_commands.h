@@ -18,6 +18,7 @@ struct Deliver {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Deliver&) const = default;
 };
 
@@ -28,6 +29,7 @@ struct DeliverRequest {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const DeliverRequest&) const = default;
 };
 
@@ -37,6 +39,7 @@ struct Drop {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Drop&) const = default;
 };
 
@@ -46,6 +49,7 @@ struct Duplicate {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Duplicate&) const = default;
 };
 
@@ -56,6 +60,7 @@ struct Delay {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Delay&) const = default;
 };
 
@@ -65,6 +70,7 @@ struct Hold {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Hold&) const = default;
 };
 
@@ -74,6 +80,7 @@ struct Release {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Release&) const = default;
 };
 
@@ -84,6 +91,7 @@ struct HoldTimers {
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] bool stages_timers() const { return !filter.server; }
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const HoldTimers&) const = default;
 };
 
@@ -94,6 +102,7 @@ struct ReleaseTimers {
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] bool stages_timers() const { return !filter.server; }
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const ReleaseTimers&) const = default;
 };
 

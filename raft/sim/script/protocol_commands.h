@@ -15,6 +15,7 @@ struct FireTimeout {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const FireTimeout&) const = default;
 };
 
@@ -24,6 +25,7 @@ struct SendHeartbeats {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SendHeartbeats&) const = default;
 };
 
@@ -35,6 +37,7 @@ struct TransferLeadershipCommand {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const TransferLeadershipCommand&) const = default;
 };
 
@@ -46,6 +49,7 @@ struct TakeSnapshot {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const TakeSnapshot&) const = default;
 };
 
@@ -62,6 +66,7 @@ struct ChangeMembers {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const ChangeMembers&) const = default;
 };
 
@@ -74,6 +79,7 @@ struct SetBug {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetBug&) const = default;
 };
 

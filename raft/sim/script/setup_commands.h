@@ -50,6 +50,7 @@ struct SetOption {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kIsSetting = true;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetOption&) const = default;
 };
 
@@ -70,6 +71,7 @@ struct UseProfile {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kIsSetting = true;
     Status Do(Simulation& sim) const;
+    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const UseProfile&) const = default;
 };
 

@@ -99,7 +99,7 @@ constexpr VerdictSpec<LogReason> kLogReasons[] = {
      _("{server} was set up with a log that ends at index {last}."),
      kNoRule},
     {LogReason::kConfiguration, "configuration", kNotable, kNormal, {},
-     _("{server} appended a new configuration to its log as {indices} in term {term}."),
+     _("{server} appended {configuration} to its log as {indices} in term {term}."),
      {_("A configuration is replicated like any other log entry. In Raft, it takes effect on a "
         "server as soon as it is in that server's log."), "§6", "§4.1"}},
     {LogReason::kCompacted, "compacted", kPlain, kNormal, {Rule::kKeepLog, kPassed},

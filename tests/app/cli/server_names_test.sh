@@ -18,7 +18,7 @@ printf '%s\n' 'cluster 3' 'name S1 "P1"' 'name S2 "P2"' 'name S3 "P3"' >named.ra
 with() { cat named.raft && printf '%s\n' "$@"; }
 
 with 'given P1 log [1]' 'given P2 log [1 2]' 'why not leader' 'timeout P2' 'run 100ms' \
-    'expect leader P1' | "$program" run - 2>&1 | grep -v 'timeout S2' >run.txt
+    'expect leader P1' | "$program" run - >run.txt 2>&1
 has run.txt 'P2 became leader' '{P1 P2}' 'expected "leader P1"'
 has_no_ids run.txt
 

@@ -51,10 +51,11 @@ TEST_CASE("milestones: a partition, two leaders and an overwritten entry, in pla
         "S1 committed the no-op entry, which S1, S3 and S5 had stored.\n"
         "C1 proposed x=1 to S1.\n"
         "S1 committed x=1, which S1, S3 and S5 had stored.\n"
-        "The network was partitioned: {S1 S2} {S3 S4 S5}.\n"
+        "The network was partitioned: S1 and S2 on one side, S3, S4 and S5 on the other.\n"
         "C1 proposed x=2 to S1.\n"
         "S3 started an election for term 2.\n"
-        "S3 was elected leader of term 2 by S3, S4 and S5. S1 had not stepped down.\n"
+        "S3 was elected leader of term 2 by S3, S4 and S5. It was a second leader: S1 had not "
+        "stepped down.\n"
         "S3 committed the no-op entry, which S3, S4 and S5 had stored.\n"
         "S1 could not commit x=2: it was connected to only 2 of the voters, itself included, and a "
         "majority is 3.\n"
@@ -72,11 +73,12 @@ TEST_CASE("milestones: a snapshot and a membership change") {
                          "S3 installed S1's snapshot of entries 1 to 2.\n"
                          "S1 started a membership change to add S4; new servers first catch up as "
                          "learners.\n"
-                         "S1 committed a new configuration. Voters: S1, S2 and S3. Learners: S4.\n"
+                         "S1 committed the configuration that adds S4 as a learner. Voters: S1, S2 "
+                         "and S3. Learners: S4.\n"
                          "S4 installed S1's snapshot of entries 1 to 2.\n"
-                         "S1 committed a joint configuration. Old voters: S1, S2 and S3. New "
+                         "S1 committed the joint configuration. Old voters: S1, S2 and S3. New "
                          "voters: S1 to S4.\n"
-                         "S1 committed a new configuration. Voters: S1 to S4.\n"));
+                         "S1 committed the new configuration. Voters: S1 to S4.\n"));
 }
 
 TEST_CASE("milestones: a drag across several links is one line") {

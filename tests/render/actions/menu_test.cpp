@@ -155,7 +155,7 @@ TEST_CASE("action bar: Propose works before the first election, and waits for th
     CHECK(box.Button("###propose") == "put x 1");
     box.Play("run 1ms\n");
     box.Frame();
-    CHECK(box.ShowsText("C1 will send \"put x 1\" as soon as one is elected."));
+    CHECK(box.ShowsText("C1 will send its request as soon as one is elected."));
     box.Play("run 1s\n");
     CHECK(box.Request(0).status == raft::sim::RequestStatus::kDone);
 }
@@ -519,7 +519,8 @@ TEST_CASE("action bar: a change that cannot start yet waits, and the caption say
     box.Play("run until leader S1\n");
     box.Play("remove S2 when-ready\n");
     box.Frame();
-    CHECK(box.ShowsText("an entry of its term. \"remove S2\" will start as soon as it can."));
+    CHECK(box.ShowsText(
+        "an entry of its term. The change to remove S2 will start as soon as it can."));
     box.Button("###snapshot");
     CHECK(box.ui.toast_text.starts_with("Wait until an entry is committed"));
 }

@@ -104,12 +104,12 @@ TEST_CASE("why: the chain leads through vote, request and timer to the command, 
     screen.ui.why_event_id = LastElection(screen);
     screen.Frame();
     for (const char* said : {"received RequestVoteReply", "election timer expired", "S1 crashed.",
-                             "Command: crash S1", "root", "paper §5.", "dissertation §3."}) {
+                             "S1 was made to crash.", "root", "paper §5.", "dissertation §3."}) {
         CHECK_MESSAGE(screen.ShowsText(said), std::string(said));
     }
     screen.ui.why_event_id = 1'000'000;
     screen.Frame();
-    CHECK_FALSE(screen.ShowsText("Command: crash S1"));
+    CHECK_FALSE(screen.ShowsText("S1 was made to crash."));
 }
 
 TEST_CASE("why: every step can be asked about, and links to its time") {

@@ -48,7 +48,7 @@ TEST_CASE("caption: summarizes the state when nothing has happened for a while")
 TEST_CASE("caption: describes commands in sentences") {
     HeadlessScreen screen;
     CHECK(CaptionAfter(screen, "run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
-          "The network was partitioned: {S1 S2} {S3 S4 S5}.");
+          "The network was partitioned: S1 and S2 on one side, S3, S4 and S5 on the other.");
     CHECK(CaptionAfter(screen, "heal") == "The network was healed.");
     CHECK(CaptionAfter(screen, "isolate S2") == "S2 was cut off from all other servers.");
     CHECK(CaptionAfter(screen, "break forget-vote")

@@ -158,7 +158,7 @@ TEST_CASE("events: a command is the cause of its immediate effects") {
     cluster.ClearEvents();
     Do(cluster, {"cut S1 S2"});
     REQUIRE(cluster.events().size() == 3);
-    CHECK(std::get<CommandEvent>(cluster.events()[0].body).text == "cut S1 S2");
+    CHECK(Print(std::get<CommandEvent>(cluster.events()[0].body).command) == "cut S1 S2");
     CHECK(cluster.events()[1].cause == cluster.events()[0].id);
     CHECK(cluster.events()[2].cause == cluster.events()[0].id);
 }

@@ -80,9 +80,10 @@ TEST_CASE("linearizability: a stale read conflicts with the put that it missed")
     const auto conflicting_event = history.Return(read, "1", 310, 5);
 
     REQUIRE(conflicting_event.has_value());
-    CHECK(conflicting_event->detail.english() ==
-          "C2 read x=1 from S5 (request sent at 300ms), but C1's put x 2 had already completed at "
-          "250ms.");
+    CHECK(
+        conflicting_event->detail.english() ==
+        "C2 read x=1 from S5 (request sent at 300ms), but C1's write x=2 had already completed at "
+        "250ms.");
     CHECK(conflicting_event->conflicting_event == 250);
 }
 
@@ -111,7 +112,7 @@ TEST_CASE("linearizability: reads of two clients agree on the order of two puts"
 
     const OperationId read = history.Read(4, 30);
     CHECK(Detail(history.Return(read, "1", 40)) ==
-          "C4 read x=1 from S1 (request sent at 30ms), but C2's put x 2 had already completed at "
+          "C4 read x=1 from S1 (request sent at 30ms), but C2's write x=2 had already completed at "
           "20ms.");
 }
 
@@ -120,7 +121,7 @@ TEST_CASE("linearizability: a command that is executed twice shows in its answer
     history.key = "n";
     const OperationId increment = history.Increment(1, 5, 10);
     CHECK(Detail(history.Return(increment, "10", 20)) ==
-          "S1's reply 10 to C1's increment n 5 (sent at 10ms) is impossible: all increments "
+          "S1's reply 10 to C1's increment of n by 5 (sent at 10ms) is impossible: all increments "
           "together add up to only 5.");
 }
 
@@ -160,7 +161,8 @@ TEST_CASE("linearizability: a deleted key reads as absent") {
     CHECK(history.Fits(right, std::nullopt, 60));
     const OperationId wrong = history.Read(2, 70);
     CHECK(Detail(history.Return(wrong, "1", 80)) ==
-          "C2 read x=1 from S1 (request sent at 70ms), but C1's delete x had already completed at "
+          "C2 read x=1 from S1 (request sent at 70ms), but C1's deletion of x had already "
+          "completed at "
           "40ms.");
 }
 
@@ -168,16 +170,17 @@ TEST_CASE("linearizability: reading a key as absent after a put is a violation")
     History history = AfterPut("1");
     const OperationId read = history.Read(2, 50);
     CHECK(Detail(history.Return(read, std::nullopt, 60)) ==
-          "C2 read no value for x from S1 (request sent at 50ms), but C1's put x 1 had already "
+          "C2 read no value for x from S1 (request sent at 50ms), but C1's write x=1 had already "
           "completed at 20ms.");
 }
 
 TEST_CASE("linearizability: a put must return the value that it wrote") {
     History history;
     const OperationId put = history.Put(1, "1", 10);
-    CHECK(Detail(history.Return(put, "2", 20)) ==
-          "S1's reply 2 to C1's put x 1 (sent at 10ms) is impossible: the command does not produce "
-          "that value.");
+    CHECK(
+        Detail(history.Return(put, "2", 20)) ==
+        "S1's reply 2 to C1's write x=1 (sent at 10ms) is impossible: the command does not produce "
+        "that value.");
 }
 
 TEST_CASE("linearizability: keys are independent") {
@@ -271,7 +274,7 @@ TEST_CASE("linearizability: a rejected put that was read is a violation") {
     const OperationId put = history.Put(1, "2", 10);
     CHECK(history.Fits(history.Read(2, 20), "2", 30));
     CHECK(Detail(history.monitor.Fail(put, {.server = NodeId{1}})) ==
-          "S1 rejected C1's put x 2, but earlier replies show that it took effect.");
+          "S1 rejected C1's write x=2, but earlier replies show that it took effect.");
 }
 
 TEST_CASE("linearizability: a stale read is found among many concurrent operations") {

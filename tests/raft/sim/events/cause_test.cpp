@@ -25,7 +25,8 @@ Cluster WithLeader(NodeId impatient = kS2) {
 
 // Returns a short label for an event: its kind, or the text of a command.
 std::string Word(const Event& event) {
-    if (const auto* command = std::get_if<CommandEvent>(&event.body)) return command->text;
+    if (const auto* command = std::get_if<CommandEvent>(&event.body))
+        return Print(command->command);
     if (const auto* message = std::get_if<MessageEvent>(&event.body)) {
         return std::string(KindName(event)) + " " + NameOf(TypeOf(message->message));
     }

@@ -261,8 +261,7 @@ std::vector<Row> FaultRows() {
         Bilingual("S1 and S3 both lead term 2.", "S1 和 S3 都是任期 2 的领导者。"), 41};
     return {
         {MakeSimEvent(S1, conflicting_event), "violation",
-         "Election Safety was violated: S1 and S3 both lead term 2. (conflicts with event 41)",
-         "Fig. 3", "Fig. 3.2"},
+         "Election Safety was violated: S1 and S3 both lead term 2.", "Fig. 3", "Fig. 3.2"},
         {MakeSimEvent(S1, ViolationEvent{raft::Property::kLinearizability,
                                          Bilingual("C1 read x=1 from S3.", "C1 从 S3 读到 x=1。")}),
          "violation", "Linearizability was violated: C1 read x=1 from S3.", "§8", "§6.3"},

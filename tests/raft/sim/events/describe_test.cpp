@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/sim/script/fault_commands.h"
 #include "tests/raft/sim/describe_events.h"
 #include "tests/translation_checks.h"
 
@@ -272,7 +273,8 @@ std::vector<Row> WorldRows() {
          "The link from S1 to S3 was cut.", "§5.2", "§3.4"},
         {MakeSimEvent(S1, LinkEvent{LinkChange::kHealed, S1, S3}), "heal",
          "The link from S1 to S3 was healed.", "", ""},
-        {MakeSimEvent({}, CommandEvent{"crash S3"}), "command", "Command: crash S3", "", ""},
+        {MakeSimEvent({}, CommandEvent{Crash{NodeId{3}}}), "command", "S3 was made to crash.", "",
+         ""},
         {MakeSimEvent(S1, TimerFired{Timer::kElection}), "timeout", "S1's election timer expired.",
          "§5.2", "§3.4"},
         {MakeSimEvent(S1, TimerFired{Timer::kHeartbeat}), "timeout",
@@ -360,7 +362,7 @@ TEST_CASE("describe: heartbeats are details, elections are headlines") {
     CHECK(ImportanceOf(MakeNodeEvent(S1, CommitAdvanced{})) == EventImportance::kNormal);
     CHECK(ImportanceOf(MakeSimEvent(S1, AppliedEvent{})) == EventImportance::kDetail);
     CHECK(ImportanceOf(MakeSimEvent(S1, LinkEvent{})) == EventImportance::kDetail);
-    CHECK(ImportanceOf(MakeSimEvent({}, CommandEvent{"partition {S1} {S2}"})) ==
+    CHECK(ImportanceOf(MakeSimEvent({}, CommandEvent{Isolate{NodeId{1}}})) ==
           EventImportance::kNormal);
     CHECK(ImportanceOf(MakeNodeEvent(S3, LeaderChanged{S1, 2})) == EventImportance::kNormal);
     CHECK(ImportanceOf(MakeNodeEvent(S1, LeaderChanged{S1, 2})) == EventImportance::kDetail);

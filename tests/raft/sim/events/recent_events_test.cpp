@@ -5,6 +5,7 @@
 
 #include "raft/base/i18n.h"
 #include "raft/sim/events/translator.h"
+#include "raft/sim/script/fault_commands.h"
 #include "tests/translation_checks.h"
 
 namespace raft::sim::recent_events_test {
@@ -132,10 +133,9 @@ TEST_CASE("text: classroom labels preserve plurals, capitals, property names and
     CHECK(said("S3 当选任期 4 的领导者，S1 的日志更旧", kChinese) ==
           "查理当选学期 4 的班长，爱丽丝的笔记本更旧");
     raft::sim::Event event;
-    event.body = raft::sim::CommandEvent{"crash S3"};
-    CHECK(raft::sim::Translator(raft::Language::kEnglish, true)
-              .Describe(event)
-              .text.find("crash S3") != std::string::npos);
+    event.body = raft::sim::CommandEvent{raft::sim::Crash{raft::NodeId{3}}};
+    CHECK(raft::sim::Translator(raft::Language::kEnglish, true).Describe(event).text ==
+          "Charlie was made to crash.");
 }
 
 }  // namespace raft::sim::recent_events_test

@@ -77,7 +77,7 @@ void CheckRoot(ClusterWithLeader& led, const CondensedChain& told, const std::st
     const Event root = EventOf(led.history, told.steps.back().event.id);
     const auto* const done = std::get_if<CommandEvent>(&root.body);
     REQUIRE_MESSAGE(done != nullptr, Describe(root).text);
-    CHECK(done->text == command);
+    CHECK(Print(done->command) == command);
 }
 
 }  // namespace

@@ -193,7 +193,8 @@ TEST_CASE("edit: the event describes the new contents of the disk") {
     Do(cluster, {"edit S3 term 4 vote S1 log [1:x=1 2:x=2]"});
     const Event& command = cluster.events()[0];
     const Event& edit = cluster.events()[1];
-    CHECK(std::get<CommandEvent>(command.body).text == "edit S3 term 4 vote S1 log [1:x=1 2:x=2]");
+    CHECK(Print(std::get<CommandEvent>(command.body).command) ==
+          "edit S3 term 4 vote S1 log [1:x=1 2:x=2]");
     REQUIRE(std::holds_alternative<EditEvent>(edit.body));
     CHECK(edit.cause == command.id);
     CHECK(edit.server == kS3);

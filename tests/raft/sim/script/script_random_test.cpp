@@ -1,10 +1,11 @@
 // Round-trip test: 10,000 random commands of every type are printed, parsed, compared and printed
-// again.
+// again. The same commands test the sentences of the actions.
 #include <doctest/doctest.h>
 
 #include <set>
 #include <string>
 
+#include "raft/sim/events/describe.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/expect_commands.h"
@@ -14,11 +15,13 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 #include "raft/sim/script/trace_commands.h"
+#include "tests/raft/sim/events/script_syntax.h"
 #include "tests/raft/sim/random_values.h"
 #include "tests/translation_checks.h"
 
@@ -333,7 +336,83 @@ Command Any(ValueGenerator& draw) {
     }
 }
 
+// Checks the sentence of the action's event in both languages, and returns the English one.
+std::string CheckedSentence(const Command& command) {
+    const LocalizedText text = DescribeInAllLanguages({.body = CommandEvent{command}});
+    INFO(Print(command), " -> ", text.english());
+    CheckChinese(text);
+    CheckChineseWording(text.In(kChinese));
+    CHECK(text.english().ends_with('.'));
+    for (const std::string& sentence : {text.english(), text.In(kChinese)}) {
+        CHECK(ScriptSyntaxIn(sentence) == "");
+        // A keyword alone, and "add S6", are also English.
+        if (Print(command).find(' ') != std::string::npos && !command.Is<ChangeMembers>())
+            CHECK(sentence.find(Print(command)) == std::string::npos);
+    }
+    return text.english();
+}
+
 }  // namespace
+
+TEST_CASE("sentences: every action has one, without script syntax") {
+    std::set<const Command::Type*> untested;
+    for (const CommandSpec& row : CommandSpecs()) {
+        for (const CommandForm& form : row.forms) {
+            if (form.type != nullptr && form.type->kind == CommandKind::kAction)
+                untested.insert(form.type);
+        }
+    }
+    const auto check = [&](const Command& command) {
+        if (KindOf(command) == CommandKind::kAction) CheckedSentence(command);
+        untested.erase(&command.type());
+    };
+    for (const CommandSpec& row : CommandSpecs()) {
+        if (!row.is_query()) check(std::get<Command>(*ParseLine(row.example)));
+    }
+    for (const char* const line :
+         {"hold election timers S2", "release leader timers", "load 0/s", "deliver request 1 to S2",
+          "break forget-vote on S2", "partition {S1} {S2 S3} {S4}", "bandwidth S1 S2 0"})
+        check(std::get<Command>(*ParseLine(line)));
+    for (std::size_t i = 0; i < Profiles().size(); ++i)
+        check(UseProfile{static_cast<std::uint8_t>(i)});
+    ValueGenerator draw(7);
+    for (int i = 0; i < 3000; ++i) {
+        const Command command = Any(draw);
+        // Their random keys and values are quoted as they are. The examples have covered them.
+        if (!command.Is<ClientCommand, GetValue>()) check(command);
+    }
+    CHECK(untested.empty());
+}
+
+TEST_CASE("sentences: every option and every choice has its own") {
+    std::set<std::string> sentences;
+    for (const OptionSpec& spec : kOptions) {
+        std::vector<std::string> values(spec.Choices().begin(), spec.Choices().end());
+        if (values.empty()) values = {spec.syntax.example, "0", "0ms", "0%"};
+        for (const std::string& value : values) {
+            const auto parsed = ParseLine("set " + std::string(spec.name) + " " + value);
+            const auto* const command = std::get_if<Command>(&*parsed);
+            REQUIRE((command != nullptr || value.starts_with('0')));
+            if (command == nullptr) continue;
+            const std::string sentence = CheckedSentence(*command);
+            INFO(sentence);
+            const std::string_view name = spec.name;
+            if (name.find('-') != name.npos && name != "catch-up")
+                CHECK(sentence.find(name) == std::string::npos);
+            if (!value.starts_with('0')) CHECK(sentences.insert(sentence).second);
+        }
+    }
+    const auto sentence_of = [](const char* line) {
+        return CheckedSentence(std::get<Command>(*ParseLine(line)));
+    };
+    CHECK(sentence_of("set membership single") ==
+          "Membership changes were set to go one server at a time.");
+    CHECK(sentence_of("set checkquorum on") == "CheckQuorum was turned on.");
+    CHECK(sentence_of("set delivery manual") == "The delivery of messages was made manual.");
+    CHECK(sentence_of("set snapshot-every 0") == "Automatic snapshots were turned off.");
+    CHECK(sentence_of("set latency 0ms..5ms") ==
+          "The network latency was set to between 0ms and 5ms.");
+}
 
 TEST_CASE("script: whatever is printed parses to the same, and prints the same again") {
     ValueGenerator draw(42);

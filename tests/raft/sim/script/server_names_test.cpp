@@ -81,15 +81,15 @@ TEST_CASE("names: keys and values stay verbatim") {
               .find("of P1, owner is \"S1\"") != std::string::npos);
 }
 
-TEST_CASE("names: a command is echoed with names if its ids are other servers' names") {
+TEST_CASE("names: the sentence of a command renames servers once, and no key or value") {
     const std::vector<std::string> names{"S0", "S1", "S2"};
     const auto echo = [&](const char* line) {
         return Translator(Language::kEnglish, false, &names)
-            .Describe({.body = CommandEvent{line}})
+            .Describe({.body = CommandEvent{std::get<Command>(*ParseLine(line))}})
             .text;
     };
-    CHECK(echo("crash S2") == R"(Command: crash "S1")");
-    CHECK(echo("put S2 S3 to S1") == R"(Command: put S2 S3 to S0)");
+    CHECK(echo("crash S2") == "S1 was made to crash.");
+    CHECK(echo("put S2 S3 to S1") == R"(C1 proposed "S2"="S3" to S0.)");
 }
 
 }  // namespace raft::sim::server_names_test

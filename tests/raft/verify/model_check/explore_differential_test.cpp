@@ -267,11 +267,12 @@ verify::Bounds BoundsOf(const Cluster& start, const Cluster& later) {
             if (timer->timer != Timer::kTransfer)
                 (timer->timer == Timer::kElection ? used.max_timeouts : used.max_heartbeats) += 1;
         } else if (const auto* command = std::get_if<CommandEvent>(&event.body)) {
-            step = command->text.starts_with("timeout") || command->text.starts_with("restart") ||
-                   command->text.starts_with("heartbeat");
-            used.max_heartbeats += command->text.starts_with("heartbeat") ? 1 : 0;
-            used.max_timeouts += command->text.starts_with("timeout") ? 1 : 0;
-            used.max_crashes += command->text.starts_with("crash") ? 1 : 0;
+            const std::string line = Print(command->command);
+            step = line.starts_with("timeout") || line.starts_with("restart") ||
+                   line.starts_with("heartbeat");
+            used.max_heartbeats += line.starts_with("heartbeat") ? 1 : 0;
+            used.max_timeouts += line.starts_with("timeout") ? 1 : 0;
+            used.max_crashes += line.starts_with("crash") ? 1 : 0;
         } else if (const auto* request = std::get_if<RequestEvent>(&event.body)) {
             step = request->step == RequestStep::kAppended;
             used.max_retries += step && !accepted.insert(request->request_id).second ? 1 : 0;
