@@ -434,7 +434,11 @@ void Wait(const session::MainLoop& loop, bool is_visible, bool watches_file) {
     auto timeout_seconds = loop.seconds_until_frame();
     if (watches_file)
         timeout_seconds = std::min(timeout_seconds.value_or(kFilePollSeconds), kFilePollSeconds);
-    timeout_seconds ? glfwWaitEventsTimeout(*timeout_seconds) : glfwWaitEvents();
+    if (timeout_seconds) {
+        glfwWaitEventsTimeout(*timeout_seconds);
+    } else {
+        glfwWaitEvents();
+    }
 }
 
 // Reloads the open script when its file changes. If the new version does not load, shows the error

@@ -41,7 +41,7 @@ constexpr double kPointsPerUnit = 0.775;
 using session::AnnotationLines;
 using session::AnnotationsBefore;
 using session::AnnotationsHere;
-using session::WithoutThoseOfPages;
+using session::WithoutPageAnnotations;
 
 // One point in time that the figure shows.
 struct Shot {
@@ -125,7 +125,7 @@ Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions
         return shots;
     }
     // The annotations of the last page may be false at the chosen time.
-    for (const auto* line : WithoutThoseOfPages(script, AnnotationsBefore(script, "")))
+    for (const auto* line : WithoutPageAnnotations(script, AnnotationsBefore(script, "")))
         shots.back().annotations.push_back(line);
     return shots;
 }

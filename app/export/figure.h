@@ -28,7 +28,7 @@ struct Figure {
     double width_mm = 0;  // In millimetres.
     bool use_serif_font = false;
     std::string title{};
-    std::string alt_text{};  // Alt text.
+    std::string alt_text{};
     std::vector<raft::LocalizedText>
         warnings{};     // For the author: labels and notes that were left out.
     std::string csv{};  // The numbers behind a chart.
@@ -57,10 +57,10 @@ struct FigureSteps {
     using Drawing = std::shared_ptr<render::DisplayList>;
     struct Step {
         std::vector<Drawing> views{};  // One for each of `FigureOptions::views`.
-        std::vector<std::vector<views::HitArea>> hit_areas{};  // The same.
-        Drawing bug_banner{};    // Names the injected bugs, unless one of the views does.
-        Drawing legend{};        // Of the logs.
-        std::string alt_text{};  // Alt text.
+        std::vector<std::vector<views::HitArea>> hit_areas{};  // For each of `views`.
+        Drawing bug_banner{};  // Names the injected bugs, unless one of the views does.
+        Drawing legend{};      // Explains the marks in the logs.
+        std::string alt_text{};
     };
     std::vector<Step> steps{};
     std::vector<raft::LocalizedText> warnings{};

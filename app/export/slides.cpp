@@ -463,7 +463,7 @@ std::vector<views::ViewKind> OwnViews(const SlideStep& step, const DeckPart& par
 
 // How the slides of a section are laid out.
 struct SectionLayout {
-    Vec2 figure_size{};  // Of the figure.
+    Vec2 figure_size{};
     // Pixels per drawing unit in the logs. At 1.5, their smallest text is 2.5% of a slide's height.
     float logs_scale = 1.5F;
     // The script has chosen the title and the content of these slides.
@@ -895,7 +895,7 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     if (section.slides.front().example.is_numbered)
         layout.figure_size.y -= views::kExampleLabelHeight;
     const bool is_recap = first.view_id == NameOf(raft::sim::SlideTitle::View::kRecap) &&
-                          part.views.empty() && !steps.front().session->narration().in_side_run();
+                          part.views.empty() && !steps.front().session->narration().has_left_page();
     const std::vector<SlideStep> earlier_steps =
         is_recap ? StepsToRecap(steps.front(), options.language) : std::vector<SlideStep>();
     const auto drawn =
@@ -1054,11 +1054,11 @@ class SlideShow {
         const bool is_as_written = !is_moving &&
                                    session.cluster().last_event() == page.last_event &&
                                    session.cluster().now() == page.time;
-        if (!narration.in_side_run() && (is_as_written || !page.shows_cluster)) {
+        if (!narration.has_left_page() && (is_as_written || !page.shows_cluster)) {
             moving_composer_.reset();
             return {page.slide, &page.slide->picture};
         }
-        const bool adds_ring = narration.in_side_run() && !page.shows_ring;
+        const bool adds_ring = narration.has_left_page() && !page.shows_ring;
         if (!moving_section_ || !moving_section_->Has(number) ||
             moving_section_->adds_ring != adds_ring) {
             moving_section_ = adds_ring ? LayOutSideRun(number) : LayOutSection(number);

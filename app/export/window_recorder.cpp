@@ -90,7 +90,6 @@ VideoFormat BestRecordingFormat() {
     return has_ffmpeg ? VideoFormat::kMp4 : VideoFormat::kGif;
 }
 
-// One recording.
 struct WindowRecorder::ActiveRecording {
     VideoFormat format{};
     PixelSize size{};

@@ -59,7 +59,7 @@ struct LabRun {
 struct LabFinding {
     LabRun run{};                             // Traced, unless the failure never occurred again.
     std::size_t original_step_count = 0;      // Before shrinking.
-    std::uint32_t original_server_count = 0;  // Likewise; 0 if it was not shrunk.
+    std::uint32_t original_server_count = 0;  // Before shrinking; 0 if it was not shrunk.
     bool is_reproducible = false;             // Whether a second run gave the same trace.
 };
 

@@ -104,7 +104,6 @@ class FileWatcher {
     // is the wall-clock time since the last call. A different `path` restarts the watch; "" watches
     // nothing.
     bool Changed(const std::string& path, raft::Micros elapsed);
-    // The polling interval.
     static constexpr raft::Micros kPollInterval = 120 * raft::kMillisecond;
 
   private:

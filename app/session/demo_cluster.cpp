@@ -18,7 +18,11 @@ void DemoCluster::Advance(raft::sim::Micros elapsed, bool had_input, bool reduce
     Document& document = session_.document();
     // One simulated second is enough for several rounds of an election.
     if (reduced_motion && changed) document.SkipTo(session_.history().now() + raft::sim::kSecond);
-    reduced_motion || idle_time_ >= kIdleLimit ? document.Pause() : document.Play();
+    if (reduced_motion || idle_time_ >= kIdleLimit) {
+        document.Pause();
+    } else {
+        document.Play();
+    }
     session_.Advance(elapsed);
 }
 

@@ -154,9 +154,9 @@ void FollowSession(Session& session, views::UiState& ui) {
         NoteAnswers(session, ui);
         const auto& id = session.script().path_or_id;
         const raft::course::Narration narration = session.reproducible_session().narration();
-        ui.shows_all_panels = ui.shows_all_panels && narration.in_sandbox;
+        ui.shows_all_panels = ui.shows_all_panels && narration.in_side_run;
         // A presentation resumes with the slide as written, whatever was tried among the panels.
-        if (narration.in_side_run() && !narration.slide.title.empty() && !ui.slide &&
+        if (narration.has_left_page() && !narration.slide.title.empty() && !ui.slide &&
             std::exchange(ui.shows_all_panels, !ui.in_present_mode) && ui.in_present_mode)
             session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
         const bool lesson_ended = narration.state == raft::course::Narration::State::kEnded;
@@ -351,7 +351,7 @@ struct ScriptFigure {
     std::size_t document_id = 0;
     raft::Language language{};
     std::size_t line_count = 0;  // See `SettingsLineCount`.
-    bool in_side_run = false;
+    bool has_left_page = false;
     views::FigureSettings settings{};
     bool has_annotations = false;
 };
@@ -361,7 +361,8 @@ void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& ap
     ScriptFigure& figure = ui.view_state.Of<ScriptFigure>();
     const std::size_t line_count = SettingsLineCount(session);
     if (figure.document_id != session.document().id() || figure.language != ui.language ||
-        figure.line_count != line_count || figure.in_side_run != session.lesson().has_left_page()) {
+        figure.line_count != line_count ||
+        figure.has_left_page != session.lesson().has_left_page()) {
         const raft::sim::Script& script = session.script().script;
         figure = {session.document().id(),
                   ui.language,
@@ -385,7 +386,7 @@ void CheckTitleSlide(Session& session, views::UiState& ui) {
     const raft::course::Narration narration = session.visible_session().narration();
     ui.shows_title_slide = ui.in_present_mode && session.script().kind == RunKind::kLecture &&
                            !session.script().title.empty() && narration.page == 1 &&
-                           !narration.can_go_back && !narration.in_sandbox;
+                           !narration.can_go_back && !narration.in_side_run;
 }
 
 // Lets the views draw the slides of the script.
@@ -485,7 +486,11 @@ struct Dispatcher {
         const views::OpenScenario open = ForStudent(*request, ui);
         const PackagePlayer* const package = platform.package_player;
         if (package != nullptr && package->Open(session, open.path)) return;
-        IsLink(open.path) ? OpenLink(session, ui, open.path) : session.Apply(open);
+        if (IsLink(open.path)) {
+            OpenLink(session, ui, open.path);
+        } else {
+            session.Apply(open);
+        }
     }
     void operator()(const views::AnalysisIntent& intent) const { session.analyses().Apply(intent); }
     void operator()(const views::UiIntent& intent) const {

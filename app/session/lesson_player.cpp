@@ -41,7 +41,7 @@ void LessonPlayer::WithNarrator(const std::function<void()>& action) {
     document_.ReportScriptProblem();
     document_.Sync();
     if (narrator_.active() && narrator_.ended() && !HasClosingPage(document_.script().kind) &&
-        !is_side_run_) {
+        !has_origin_) {
         narrator_ = raft::course::Narrator();
         document_.ReleaseScriptTimers(false);
     }
@@ -194,7 +194,7 @@ raft::course::Narration LessonPlayer::narration() const {
     }
     if (is_scene_ && narration.judged_answer.verdict == raft::course::Narration::Verdict::kNone)
         narration.judged_answer = judged_answer_;
-    narration.in_sandbox = is_side_run_ && !narrator_.active();
+    narration.in_side_run = has_origin_ && !narrator_.active();
     narration.allows_side_run =
         narration.allows_side_run && ProtectsPages() && !document_.cluster().is_read_only();
     if (const auto start = narrator_.side_run_start()) {
@@ -234,7 +234,7 @@ Homework LessonPlayer::homework() const {
     if (progress.session_id == 0 || !narrates_) return progress;
     const raft::course::Narration narration = narrator_.CurrentNarration();
     progress.page = narration.page + (narrator_.ended() ? 1 : 0);
-    progress.in_sandbox = narration.in_sandbox;
+    progress.in_side_run = narration.in_side_run;
     progress.answers = narrator_.answers();
     progress.pending_commands = narrator_.TaskCommandsSoFar(document_.history());
     return progress;
@@ -286,7 +286,7 @@ Session* LessonPlayer::BeginSideRun() {
     player.example_ = example_;
     player.judged_answer_ = judged_answer_;
     player.is_scene_ = is_scene_;
-    player.is_side_run_ = player.narrates_ = true;
+    player.has_origin_ = player.narrates_ = true;
     player.WithNarrator([&] { player.narrator_.LeavePage(player.narrator_context()); });
     player.document_.SetNotice({});
     // If the side run began on the way to the next page, that way starts over on return.
@@ -302,7 +302,7 @@ Session& LessonPlayer::BeginScene(LoadedScript script,
     Session& scene = *side_run_;
     scene.document().CopySpeedFrom(document_);
     LessonPlayer& player = scene.lesson();
-    player.is_side_run_ = player.is_scene_ = player.narrates_ = true;
+    player.has_origin_ = player.is_scene_ = player.narrates_ = true;
     scene.Begin(std::move(script));
     return scene;
 }

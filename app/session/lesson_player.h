@@ -144,7 +144,7 @@ class LessonPlayer {
     PageScrubber scrubber_{};
     std::optional<raft::course::Example> example_{};
     bool narrates_ = false;
-    bool is_side_run_ = false;
+    bool has_origin_ = false;  // This run is a side run of another.
     bool is_scene_ = false;
     raft::course::Narration::JudgedAnswer
         judged_answer_{};  // The answer that this scene responds to.

@@ -123,7 +123,7 @@ constexpr std::array<LinkParameter, 13> kLinkParameters{
       }},
      {"freely", "", "Start a run of your own from that page.",
       [](const std::string& value, Link& link) {
-          link.in_sandbox = true;
+          link.in_side_run = true;
           return value.empty();
       }},
      {"at", "3.2s", "Go to this simulated time.",
@@ -266,7 +266,7 @@ std::string FormatLink(const Link& link) {
     if (!link.embedded_script.empty()) add_parameter("story", PackText(link.embedded_script));
     if (link.page > 0)
         add_parameter("page", link.page == kLinkLastPage ? "end" : std::to_string(link.page));
-    if (link.in_sandbox) text += "&freely";
+    if (link.in_side_run) text += "&freely";
     if (link.time) add_parameter("at", raft::sim::PrintDuration(*link.time));
     if (link.after_action_count) add_parameter("after", std::to_string(*link.after_action_count));
     std::string actions;
@@ -414,7 +414,7 @@ void LinkNavigator::Follow(Session& session, const Link& link) {
         session.Narrate();
         jobs.SeekPage(std::max<std::size_t>(link.page, 1));
     }
-    if (!link.in_sandbox) return FollowFromPage(session, link);
+    if (!link.in_side_run) return FollowFromPage(session, link);
     jobs.AppendAction([&session, link] {
         Session* const side_run = session.lesson().BeginSideRun();
         if (side_run == nullptr) return FollowFromPage(session, link);
@@ -613,7 +613,7 @@ std::size_t LinkNavigator::PageIn(const Session& session, const LoadedScript& sc
     const raft::course::Narration narration = session.lesson().narrator().CurrentNarration();
     if (narration.state == raft::course::Narration::State::kEnded) return kLinkLastPage;
     const auto waits_at = [&](std::size_t page) {
-        const auto reopened = At({.page = page, .in_sandbox = narration.in_sandbox}, script);
+        const auto reopened = At({.page = page, .in_side_run = narration.in_side_run}, script);
         return reopened.ok() && reopened.value().lesson().narrator().page_end_line() ==
                                     session.lesson().narrator().page_end_line();
     };
@@ -628,7 +628,7 @@ std::optional<Link> LinkNavigator::LinkFrom(const Session& session, Link link,
                                             const LoadedScript& script) {
     const raft::course::Narration narration = session.lesson().narrator().CurrentNarration();
     link.page = PageIn(session, script);
-    link.in_sandbox = link.page > 0 && narration.in_sandbox;
+    link.in_side_run = link.page > 0 && narration.in_side_run;
     if (link.page > 0 && ReachesSameState(session, At(link, script))) return link;
     Link timed_link = link;
     timed_link.time = session.history().now();
@@ -653,7 +653,7 @@ std::optional<Link> LinkNavigator::LinkFrom(const Session& session, Link link,
     Position start_position = unmodified_session.history().position();
     // `freely` releases held timers at the page, which is too early for a run that began after it.
     const bool releases_timers_later =
-        link.in_sandbox && unmodified_session.cluster().has_held_timers() &&
+        link.in_side_run && unmodified_session.cluster().has_held_timers() &&
         (common_count == session_actions.size() || next_action_position > start_position ||
          !session_actions[common_count]->command.Is<raft::sim::ReleaseTimers>());
     if (link.page == 0 || common_count < script_actions.size() ||

@@ -35,7 +35,7 @@ struct Link {
     std::string script_url{};
     std::string embedded_script{};  // The decompressed script.
     std::size_t page = 0;           // From 1; 0: do not stop at a page.
-    bool in_sandbox = false;
+    bool in_side_run = false;
     std::optional<raft::sim::Micros> time{};
     std::optional<std::size_t> after_action_count{};
     // The items of "do=".

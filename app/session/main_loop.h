@@ -78,9 +78,9 @@ void ApplyZoom(ImDrawData& data, const render::Rect& region, render::Vec2 frameb
 
 // The current size and density of the window or canvas.
 struct Surface {
-    render::Vec2 size{};              // In pointer coordinates.
-    render::Vec2 framebuffer_size{};  // Framebuffer size.
-    float density = 1;                // Pointer units per logical pixel.
+    render::Vec2 size{};  // In pointer coordinates.
+    render::Vec2 framebuffer_size{};
+    float density = 1;  // Pointer units per logical pixel.
 };
 
 // Returns the UI scale factor, in pointer coordinates. It grows with the window, because a large

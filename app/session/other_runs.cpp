@@ -12,7 +12,7 @@
 namespace app::session {
 
 std::string UndoLabelForOpening(const LoadedScript& script) {
-    return "open " + raft::sim::PrintText(script.title.english());
+    return "open " + raft::sim::Quote(script.title.english());
 }
 
 // ---- Keeping runs ----

@@ -70,7 +70,7 @@ constexpr Archive kOtherWindows{"last-"};  // See `LockedFile`. These are never 
 
 // A side run only repeats the answers of its lesson.
 bool HoldsAnswers(const std::optional<SavedSession>& saved) {
-    return saved && !saved->homework.answers.empty() && !saved->homework.in_sandbox;
+    return saved && !saved->homework.answers.empty() && !saved->homework.in_side_run;
 }
 
 Work WorkIn(const std::optional<SavedSession>& saved) {
@@ -261,7 +261,7 @@ void LeadBackToLesson(LoadedScript& script) {
         script = std::move(scenario_script.value());
         return;
     }
-    if (homework.lesson_text.empty() || homework.in_sandbox) return;
+    if (homework.lesson_text.empty() || homework.in_side_run) return;
     auto builtin = LoadBuiltin(scenario);
     if (builtin.ok() && builtin.value().homework.lesson_text != homework.lesson_text) {
         script = std::move(builtin.value());  // The page and the answers fit only the saved text.
@@ -289,7 +289,8 @@ void RestoreAutosavedHomework(LoadedScript& script) {
         const auto text = ReadScriptFile(path);
         auto saved = text.ok() ? ParsePartialSession(text.value()) : std::nullopt;
         const Homework& best = script.homework;
-        if (!saved || saved->homework.lesson_text != best.lesson_text || saved->homework.in_sandbox)
+        if (!saved || saved->homework.lesson_text != best.lesson_text ||
+            saved->homework.in_side_run)
             continue;
         if (best.session_id != 0 && (saved->homework.session_id != best.session_id ||
                                      saved->homework.answers.size() <= best.answers.size()))
@@ -600,7 +601,7 @@ void AddAutosavedRuns(Session& session, const std::string& last_session_path, bo
         const auto saved = SavedSessionIn(path);
         const Work work = WorkIn(saved);
         if (work == Work::kNone ||
-            (!saved->homework.lesson_text.empty() && !saved->homework.in_sandbox))
+            (!saved->homework.lesson_text.empty() && !saved->homework.in_side_run))
             continue;
         if (auto script = LoadScript(path); script.ok() && script.value().saved_session)
             session.AddOldestRun(std::move(script.value()), work);

@@ -74,10 +74,18 @@ struct Session::IntentHandler {
         // Play runs a slide's cluster.
         if (!lesson.InLesson() && lesson.DivertsActions())
             return session.BeginSideRun()->document().Play();
-        narrating() ? lesson.narrator().SetRunning(true) : document.Play();
+        if (narrating()) {
+            lesson.narrator().SetRunning(true);
+        } else {
+            document.Play();
+        }
     }
     void operator()(views::Pause /*intent*/) const {
-        narrating() ? lesson.narrator().SetRunning(false) : document.Pause();
+        if (narrating()) {
+            lesson.narrator().SetRunning(false);
+        } else {
+            document.Pause();
+        }
     }
     void operator()(views::SetAutoSpeed /*intent*/) const { document.SetAutoSpeed(); }
     void operator()(const views::SetSpeed& set) const {

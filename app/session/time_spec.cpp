@@ -148,7 +148,8 @@ AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::st
     return bookmark.empty() ? annotations : AnnotationLines();
 }
 
-AnnotationLines WithoutThoseOfPages(const raft::sim::Script& script, AnnotationLines annotations) {
+AnnotationLines WithoutPageAnnotations(const raft::sim::Script& script,
+                                       AnnotationLines annotations) {
     for (const auto& line : script.lines) {
         if (line.command.Is<raft::sim::Say, raft::sim::Question, raft::sim::ActionPrompt>())
             std::erase_if(annotations, [&](const auto* note) { return note < &line; });
@@ -199,7 +200,7 @@ AnnotationLines AnnotationsHere(Session& session) {
     if (runner.finished(history) && runner.ScriptCursor(history).position == history.position())
         found = AnnotationsBefore(script, "");
     // A note that precedes a page has been shown there.
-    if (session.lesson().narrates()) found = WithoutThoseOfPages(script, found);
+    if (session.lesson().narrates()) found = WithoutPageAnnotations(script, found);
     for (const auto& bookmark : history.branches()[history.OwnerOf(history.cursor())].bookmarks) {
         if (bookmark.position != history.position()) continue;
         const AnnotationLines annotations = AnnotationsBefore(script, bookmark.name);

@@ -28,8 +28,8 @@ using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 [[nodiscard]] AnnotationLines AnnotationsBefore(const raft::sim::Script& script,
                                                 const std::string& bookmark);
 // Removes the annotations that precede a page of `script`, and so belong to it.
-[[nodiscard]] AnnotationLines WithoutThoseOfPages(const raft::sim::Script& script,
-                                                  AnnotationLines annotations);
+[[nodiscard]] AnnotationLines WithoutPageAnnotations(const raft::sim::Script& script,
+                                                     AnnotationLines annotations);
 // Returns how many of the script's lines decide names, fields and what is hidden: in a lesson
 // or on a slide with a title, those up to its current page, and otherwise up to the next `cluster`.
 [[nodiscard]] std::size_t SettingsLineCount(Session& session);

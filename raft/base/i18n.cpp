@@ -214,11 +214,18 @@ std::string FormatPattern(
     const std::function<std::string(std::string_view text)>& map_literal) {
     std::string result;
     const auto add = [&](std::string_view piece) {
-        language == Language::kEnglish ? void(result += piece)
-                                       : AppendWithCjkSpacing(result, piece);
+        if (language == Language::kEnglish) {
+            result += piece;
+        } else {
+            AppendWithCjkSpacing(result, piece);
+        }
     };
     const auto add_literal = [&](std::string_view literal) {
-        map_literal ? add(map_literal(literal)) : add(literal);
+        if (map_literal) {
+            add(map_literal(literal));
+        } else {
+            add(literal);
+        }
     };
     while (true) {
         const std::size_t open = pattern.find('{');

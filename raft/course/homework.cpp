@@ -15,7 +15,7 @@ namespace raft::course {
 namespace {
 
 constexpr std::string_view kHomeworkPrefix = "# homework: ";
-constexpr std::string_view kInSandboxSuffix = " freely";
+constexpr std::string_view kSideRunSuffix = " freely";
 constexpr std::string_view kNamePrefix = "# name: ";
 constexpr std::string_view kSubmittedAtPrefix = "# handed-in: ";
 constexpr std::string_view kRestartCountPrefix = "# restarts: ";
@@ -43,7 +43,7 @@ void ParseSessionIdAndPage(std::string_view text, Homework& homework) {
     const std::string_view number = TakeUpTo(text, ' ');
     std::from_chars(number.data(), number.data() + number.size(), homework.session_id, 16);
     homework.page = sim::ParseExactNumber<std::size_t>(TakeUpTo(text, ' ')).value_or(1);
-    homework.in_sandbox = !text.empty();
+    homework.in_side_run = !text.empty();
 }
 
 void ParseAnswerRecord(std::string_view text, Homework& homework) {
@@ -108,7 +108,7 @@ void AppendHomework(std::string& text, const Homework& homework) {
         text += '\n';
     };
     add(kHomeworkPrefix, Hex(homework.session_id) + " " + std::to_string(homework.page) +
-                             std::string(homework.in_sandbox ? kInSandboxSuffix : ""));
+                             std::string(homework.in_side_run ? kSideRunSuffix : ""));
     if (!homework.student_name.empty()) add(kNamePrefix, homework.student_name);
     if (!homework.submitted_at.empty()) add(kSubmittedAtPrefix, homework.submitted_at);
     if (homework.restart_count > 0)

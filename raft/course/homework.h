@@ -55,7 +55,7 @@ struct Homework {
     std::string lesson_text{};     // The full script; empty if the session is not a lesson.
     std::uint64_t session_id = 0;  // Random session id; 0 until the student starts.
     std::size_t page = 0;          // The current page; one past the last when finished.
-    bool in_sandbox = false;       // The student has left that page for the sandbox.
+    bool in_side_run = false;      // The student has left that page for a side run.
     std::vector<AnswerRecord> answers{};
     std::vector<std::string> pending_commands{};  // Commands given so far in an unfinished task.
     std::string student_name{};                   // The student's name, if submitted.

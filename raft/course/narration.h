@@ -162,7 +162,7 @@ struct Narration {
     std::string lesson_number{};  // As in `Scenario`; only for display.
     bool is_scene = false;        // This is a scene: a short script that responds to an answer.
     // The user runs the cluster, in a side run or in a scene without pages, and can return.
-    bool in_sandbox = false;
+    bool in_side_run = false;
     // A text about this cluster was marked `not-raft`, with or without an injected bug.
     bool departs_from_raft = false;
     LocalizedText takeaway{};            // The rule that the lesson teaches.
@@ -175,8 +175,8 @@ struct Narration {
     bool is_homework = false;  // The script is not built in, so it can be submitted at its end.
 
     // Whether there is a page to show, or the way back from a side run.
-    [[nodiscard]] bool is_shown() const { return state != State::kInactive || in_sandbox; }
-    [[nodiscard]] bool in_side_run() const { return in_sandbox && page_count > 0; }
+    [[nodiscard]] bool is_shown() const { return state != State::kInactive || in_side_run; }
+    [[nodiscard]] bool has_left_page() const { return in_side_run && page_count > 0; }
     [[nodiscard]] bool IsAbout(sim::ScreenPart part) const {
         return std::ranges::count(subjects, part) > 0;
     }

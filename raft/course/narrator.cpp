@@ -895,7 +895,7 @@ static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
 }
 
 Narration Narrator::CurrentNarration() const {
-    Narration narration{.page_count = page_count_, .in_sandbox = side_run_start_.has_value()};
+    Narration narration{.page_count = page_count_, .in_side_run = side_run_start_.has_value()};
     if (look_ahead_ != nullptr) narration.state = Narration::State::kAnimating;
     if (!has_pages_ || pages_.empty()) return narration;
     const Page& page = current_page();

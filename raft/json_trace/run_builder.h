@@ -26,7 +26,7 @@ class RunBuilder {
     struct Server {
         std::string name{};
         std::string instance_id{};
-        Micros last_event_at = kDistantPast;  // Of its last event.
+        Micros last_event_at = kDistantPast;
         Term term = 0;
         TraceEventKind role = TraceEventKind::kNone;  // `kNone` before its first state.
         bool crashed = false;                         // Its lines are ignored until it restarts.

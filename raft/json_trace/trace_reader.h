@@ -57,9 +57,9 @@ class TraceReader {
         std::string name{};
         bool start_reported = false;   // A line of the test framework announced it.
         bool result_reported = false;  // A line of the test framework gave its result.
-        std::map<std::string, std::string> instance_id_by_server{};  // By server.
-        std::map<std::string, Micros> last_time_by_server{};         // Of each server's last line.
-        std::string last_test_message{};                             // That the test logged.
+        std::map<std::string, std::string> instance_id_by_server{};
+        std::map<std::string, Micros> last_time_by_server{};  // Of each server's last line.
+        std::string last_test_message{};                      // That the test logged.
     };
 
     // What is known about the file being read.

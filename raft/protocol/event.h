@@ -76,8 +76,8 @@ struct TermChanged {
 struct VoteJudged {
     Candidacy candidacy{};
     VoteVerdict verdict = VoteVerdict::kGranted;
-    Ballot voter_state{};              // The voter's state before the decision.
-    bool is_pre_vote = false;          // A pre-vote.
+    Ballot voter_state{};  // The voter's state before the decision.
+    bool is_pre_vote = false;
     bool overrode_stickiness = false;  // A leadership transfer overrode leader stickiness.
     // Microseconds since the last leader contact (kLeaderHeard, kLeaderNamed) or since the restart
     // (kRestarted); otherwise 0.
@@ -107,7 +107,7 @@ struct VoteCounted {
     std::uint32_t votes_needed = 0;         // The size of their majority.
     std::uint32_t outgoing_vote_count = 0;  // The same two for C_old if joint; otherwise 0.
     std::uint32_t outgoing_votes_needed = 0;
-    bool is_pre_vote = false;        // A pre-vote.
+    bool is_pre_vote = false;
     ServerMask granted_by_mask = 0;  // The servers whose votes have been counted so far.
 };
 
@@ -335,7 +335,7 @@ struct ProposalJudged {
 // The server took a snapshot of its state machine and compacted its log.
 struct SnapshotTaken {
     EntryId last_included{};
-    std::uint64_t size_bytes = 0;  // In bytes.
+    std::uint64_t size_bytes = 0;
 };
 
 enum class SnapshotVerdict : std::uint8_t {
@@ -453,23 +453,23 @@ enum class ReadMode : std::uint8_t {
 };
 
 enum class ReadReason : std::uint8_t {
-    kRoundBegun,          // readIndex is recorded, and a heartbeat round starts.
-    kJoinedRound,         // readIndex is recorded, and the read is batched into the next round.
-    kWaitsForOwnTerm,     // The leader must first commit an entry of its term.
-    kConfirmed,           // A majority replied to a round that started after the read.
-    kLeaderLeaseValid,    // The leader lease is valid (dissertation §6.4.1).
-    kNoLease,             // No valid lease: a leader falls back to ReadIndex, a follower redirects.
-    kLeaseRevoked,        // No lease, because of a leadership transfer in this term.
-    kNoLeases,            // No lease, because NodeOptions::HasLeases() is false.
-    kFollowerLeaseValid,  // The follower lease is valid.
-    kForwarded,           // A follower asked the leader for a readIndex.
-    kIndexLearned,        // The follower received that readIndex.
-    kOwnState,            // Bug read-own-state: served without confirming leadership.
-    kTooEarly,            // Bug read-before-commit: the leader does not wait for its first commit.
-    kNoLeader,            // Failed: no leader is known.
-    kNotLeader,           // Failed: the client is redirected to the leader.
-    kSteppedDown,         // Failed: the leader stepped down.
-    kLeaderLost,          // Failed: the follower's leader changed after it forwarded the read.
+    kRoundBegun,        // readIndex is recorded, and a heartbeat round starts.
+    kJoinedRound,       // readIndex is recorded, and the read is batched into the next round.
+    kWaitsForOwnTerm,   // The leader must first commit an entry of its term.
+    kConfirmed,         // A majority replied to a round that started after the read.
+    kLeaderLeaseValid,  // The leader lease is valid (dissertation §6.4.1).
+    kNoLease,           // No valid lease: a leader falls back to ReadIndex, a follower redirects.
+    kLeaseRevoked,      // No lease, because of a leadership transfer in this term.
+    kNoLeases,          // No lease, because NodeOptions::HasLeases() is false.
+    kFollowerLeaseValid,
+    kForwarded,     // A follower asked the leader for a readIndex.
+    kIndexLearned,  // The follower received that readIndex.
+    kOwnState,      // Bug read-own-state: served without confirming leadership.
+    kTooEarly,      // Bug read-before-commit: the leader does not wait for its first commit.
+    kNoLeader,      // Failed: no leader is known.
+    kNotLeader,     // Failed: the client is redirected to the leader.
+    kSteppedDown,   // Failed: the leader stepped down.
+    kLeaderLost,    // Failed: the follower's leader changed after it forwarded the read.
 };
 
 struct ReadJudged {

@@ -92,7 +92,10 @@ void Node::AdvanceCatchUp(NodeId server, Index match_index) {
     if (const auto result =
             change->Advance(server, match_index, log_.last_index(), clock_, options_)) {
         Emit(trace::CatchUpRound(*this, *result));
-        if (result->reason == CatchUpReason::kTooSlow) return change.reset();
+        if (result->reason == CatchUpReason::kTooSlow) {
+            change.reset();
+            return;
+        }
     }
     // One change at a time: the configuration that added the learners must be committed first.
     if (!change->AllCaughtUp() || configuration_pending()) return;

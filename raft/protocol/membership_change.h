@@ -46,8 +46,8 @@ struct ChangePlan {
 struct CatchUp {
     NodeId server{};
     std::uint32_t round = 1;
-    Index target_index = 0;       // The leader's last index at the start of the round.
-    Micros round_started_at = 0;  // The start of the round.
+    Index target_index = 0;  // The leader's last index at the start of the round.
+    Micros round_started_at = 0;
     bool caught_up = false;
 };
 

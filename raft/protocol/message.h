@@ -106,7 +106,7 @@ struct ReadIndex {
 
 struct ReadIndexReply {
     std::uint64_t read_id = 0;
-    Index read_index = 0;  // readIndex.
+    Index read_index = 0;
 
     bool operator==(const ReadIndexReply&) const = default;
 };

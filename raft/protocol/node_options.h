@@ -36,7 +36,7 @@ enum class Stickiness : std::uint8_t {
 
 // How the leader orders its own disk write and replication (dissertation §10.2.1).
 enum class LeaderDisk : std::uint8_t {
-    kParallel,  // In parallel.
+    kParallel,  // Entries are sent while they are being written.
     kFirst,     // Entries are sent only once they are durable. Heartbeats are not delayed.
     kBlocks,    // The entries being written are sent; later AppendEntries wait for the write.
 };

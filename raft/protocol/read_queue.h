@@ -17,7 +17,7 @@ namespace raft {
 struct PendingRead {
     std::uint64_t read_id = 0;  // Its identifier on the server `from`.
     NodeId from{};              // The follower that forwarded it, or the leader itself.
-    Index read_index = 0;       // readIndex.
+    Index read_index = 0;
     // The round that a majority must reply to; 0 until the leader commits an entry of its term.
     std::uint64_t round = 0;
 

@@ -354,7 +354,7 @@ std::vector<ActionSpec> ToolActions() {
     what_if.handler = [toggle = what_if.handler](const View& view) {
         const sim::History& history = view.app_state.history;
         const sim::Branch& branch = history.branches()[history.branch()];
-        if (!view.app_state.narration.in_side_run() || !view.InLesson() || !branch.parent ||
+        if (!view.app_state.narration.has_left_page() || !view.InLesson() || !branch.parent ||
             branch.actions.empty() || view.ui.page == Page::kWhatIf)
             return toggle(view);
         view.PostIntent(Pause{});
@@ -768,7 +768,7 @@ void HandleEscape(const View& view) {
         ui.why_not_goal.reset();
     } else if (ui.pointer_zoom > 1) {
         ui.pointer_zoom = 1;
-    } else if (view.app_state.narration.in_side_run() && view.InLesson()) {
+    } else if (view.app_state.narration.has_left_page() && view.InLesson()) {
         LeaveSideRun(view);
     } else if (ui.in_present_mode) {
         // A clicker's start button sends Escape and F5 in turn, but never Escape twice.
@@ -861,7 +861,7 @@ static bool HandleSlideKeys(const View& view) {
 static bool HandleNarrationKeys(const View& view) {
     using State = Narration::State;
     const Narration& narration = view.app_state.narration;
-    const bool is_side_run = narration.in_side_run() && view.InLesson();
+    const bool is_side_run = narration.has_left_page() && view.InLesson();
     if ((narration.state == State::kInactive && !is_side_run) || ImGui::GetIO().WantTextInput)
         return false;
     if (is_side_run && IsPressed(ImGuiKey_Space)) return false;  // It plays and pauses.

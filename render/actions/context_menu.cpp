@@ -302,7 +302,7 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
     using raft::course::LessonOffer;
     const LessonOffer offer = raft::course::OfferInLessons(*command);
     if (offer == LessonOffer::kAlways ||
-        (offer == LessonOffer::kInOwnRun && (narration.in_sandbox || narration.allows_side_run)))
+        (offer == LessonOffer::kInOwnRun && (narration.in_side_run || narration.allows_side_run)))
         return true;
     return std::ranges::any_of(narration.solution, [&](const sim::Command& solution_step) {
         return IsLike(solution_step, *command);
@@ -464,7 +464,11 @@ Menu LessonMenuOf(const View& view, const Target& target) {
 void PerformMenuRow(const View& view, const MenuRow& row) {
     if (row.prerequisite_command) view.Do(*row.prerequisite_command);
     const auto* const command = row.intent.As<sim::Command>();
-    command != nullptr ? DoClusterCommand(view, *command) : view.PostIntent(row.intent);
+    if (command != nullptr) {
+        DoClusterCommand(view, *command);
+    } else {
+        view.PostIntent(row.intent);
+    }
     if (command != nullptr && command->Is<sim::MakeCluster>()) view.PostIntent(Play{});
 }
 
@@ -488,7 +492,7 @@ void DrawMenu(const View& view) {
         // Otherwise the message would arrive before the user has chosen.
         const bool message_is_moving =
             ui.menu_target.kind == TargetKind::kMessage && view.app_state.playing;
-        if (message_is_moving && (!view.InLesson() || view.app_state.narration.in_side_run()))
+        if (message_is_moving && (!view.InLesson() || view.app_state.narration.has_left_page()))
             view.PostIntent(Pause{});
     }
     const bool is_lesson_menu = view.InLesson() && state.place.page == MenuPage::kMain;

@@ -146,8 +146,11 @@ void AddMembershipRows(const View& view, const sim::Server& server, MenuBuilder&
         menu.Add(_("Transfer leadership here"), sim::TransferLeadershipCommand{id},
                  WhyNoTransfer(cluster, server));
     }
-    configuration.IsVoter(id) ? add(Kind::kDemote, _("Demote to learner"))
-                              : add(Kind::kPromote, _("Promote to voter"));
+    if (configuration.IsVoter(id)) {
+        add(Kind::kDemote, _("Demote to learner"));
+    } else {
+        add(Kind::kPromote, _("Promote to voter"));
+    }
     add(Kind::kRemove, _("Remove from the cluster")).on_main_page = true;
 }
 
@@ -682,8 +685,11 @@ void KeepRowsOf(const View& view, MenuPage page, Menu& menu) {
     if (page == MenuPage::kFaults || menu.rows.size() == all_rows.size()) return;
     MenuBuilder builder(view, menu);
     builder.Separate();
-    page == MenuPage::kMain ? builder.AddPage(_("More…", "action bar"), MenuPage::kMore)
-                            : builder.AddPage(_("Rare faults…"), MenuPage::kFaults);
+    if (page == MenuPage::kMain) {
+        builder.AddPage(_("More…", "action bar"), MenuPage::kMore);
+    } else {
+        builder.AddPage(_("Rare faults…"), MenuPage::kFaults);
+    }
 }
 
 }  // namespace

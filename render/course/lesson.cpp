@@ -78,8 +78,11 @@ class NarrationStrip {
     }
 
     void Draw() {
-        scrolls_ ? BeginScrollingText(view_, "###telling", bounds(), ContentKey())
-                 : BeginPanel("###telling", bounds(), theme_.panel_fill);
+        if (scrolls_) {
+            BeginScrollingText(view_, "###telling", bounds(), ContentKey());
+        } else {
+            BeginPanel("###telling", bounds(), theme_.panel_fill);
+        }
         ImguiCanvas canvas = WindowCanvas(view_);
         canvas_ = &canvas;
         canvas_->Line(bounds().min, {bounds().max.x, bounds().min.y},
@@ -103,7 +106,11 @@ class NarrationStrip {
         DrawFooter({{area_.min.x, footer_top}, area_.max});
         if (scrolls_) canvas_->PopClip();
         canvas_ = nullptr;
-        scrolls_ ? EndScrollingText(area_.max.y + theme_.spacing.small) : EndPanel();
+        if (scrolls_) {
+            EndScrollingText(area_.max.y + theme_.spacing.small);
+        } else {
+            EndPanel();
+        }
     }
 
   private:
@@ -296,7 +303,7 @@ class NarrationStrip {
                 canvas_->MeasureText(back_label, link_style).x + theme_.spacing.medium;
         }
         // A phone has no room for this link at the right end.
-        if (narration_.in_sandbox && IsNarrow() && !scrolls_) {
+        if (narration_.in_side_run && IsNarrow() && !scrolls_) {
             const LinkResult link = TextLink(view_, "###tell-sandbox", view_.Say(_("Sandbox")),
                                              {footer.min.x, y}, link_style);
             if (link.clicked) view_.ui.shows_all_panels = true;
@@ -333,7 +340,7 @@ class NarrationStrip {
                                  free_area.min.x + half_width);
         const Rect button{{x - half_width, free_area.min.y}, {x + half_width, free_area.max.y}};
         style.size *= std::min((button.width() - 2 * theme_.spacing.small) / label_width, 1.0F);
-        const bool returns = narration_.in_sandbox;
+        const bool returns = narration_.in_side_run;
         if (InvisibleButtonAt(returns ? "###tell-return" : "###tell-on", button))
             returns ? LeaveSideRun(view_) : AdvanceNarration(view_);
         canvas_->FillRect(button, theme_.corner_radius, theme_.accent);
@@ -469,7 +476,7 @@ float NarrationHeight(const View& view) {
     const float text_height =
         (narration.state == State::kInactive ? 128.0F : 150.0F) * view.theme.scale;
     const float window_height = ImGui::GetIO().DisplaySize.y;
-    const bool has_choices = !narration.in_sandbox && !ChoicesOf(narration, false).empty();
+    const bool has_choices = !narration.in_side_run && !ChoicesOf(narration, false).empty();
     // A row of choices needs room of its own, or the font would shrink to make it fit.
     const float height =
         has_choices ? std::max(text_height, std::min(208 * view.theme.scale, window_height / 3))
@@ -479,7 +486,7 @@ float NarrationHeight(const View& view) {
 }
 
 void DrawNarration(const View& view, const Rect& area) {
-    if (!view.app_state.narration.in_sandbox || view.InLesson())
+    if (!view.app_state.narration.in_side_run || view.InLesson())
         return NarrationStrip(view, area, area.height()).Draw();
     const Theme& theme = view.theme;
     BeginPanel("###telling", area, theme.panel_fill);

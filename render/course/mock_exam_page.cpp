@@ -410,7 +410,11 @@ void DrawMockExamPage(const View& view, Vec2 screen) {
         ImGui::SetScrollY(0);
     ExamSheet sheet(view, exam, {left, ImGui::GetCursorScreenPos().y + theme.spacing.medium},
                     width);
-    exam.page_index == exam.questions.size() ? sheet.DrawResults() : sheet.DrawQuestion();
+    if (exam.page_index == exam.questions.size()) {
+        sheet.DrawResults();
+    } else {
+        sheet.DrawQuestion();
+    }
     ImGui::SetCursorScreenPos(ToImgui(sheet.end()));
     ImGui::Dummy({1, 1});
     EndPanel();

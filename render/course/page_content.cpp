@@ -111,7 +111,7 @@ class PageWriter {
 
     [[nodiscard]] std::vector<PageText> Texts() const {
         std::vector<PageText> texts;
-        if (narration_.in_sandbox) {
+        if (narration_.in_side_run) {
             Add(texts, _("This is your own run."), theme_.accent);
             // The caption names fields that the course may not have introduced.
             if (IsOwnRun(view_) && !CaptionIsError(view_)) {
@@ -166,7 +166,11 @@ class PageWriter {
             Add(texts, view_.ui.hand_in_confirmation, theme_.success, kMinorFontScale);
         } else {
             AddVerdict(texts);
-            narration_.state == State::kTaskDone ? AddSolvedTaskTexts(texts) : AddPageTexts(texts);
+            if (narration_.state == State::kTaskDone) {
+                AddSolvedTaskTexts(texts);
+            } else {
+                AddPageTexts(texts);
+            }
         }
         return texts;
     }
@@ -246,7 +250,7 @@ class PageWriter {
 
     // Returns the label of the link to the previous page, or "" if there is none.
     [[nodiscard]] const char* StepBackLabel() const {
-        if (!narration_.can_go_back || narration_.in_sandbox) return "";
+        if (!narration_.can_go_back || narration_.in_side_run) return "";
         return view_.Say(_("Back"));
     }
 
@@ -298,7 +302,7 @@ class PageWriter {
             link("###tell-clock", room_.names_keys ? with_key : plain,
                  playing ? Intent{Pause{}} : Intent{Play{}});
         };
-        if (narration_.in_sandbox) {
+        if (narration_.in_side_run) {
             if (!narrow)
                 links.push_back({"###tell-sandbox", _("Open in sandbox"), {}, ShowAllPanels});
             clock_link();
@@ -366,7 +370,11 @@ PageContent PageContentOf(const View& view, const PageRoom& room) {
 }
 
 void Follow(const View& view, const PageLink& link) {
-    link.handler != nullptr ? link.handler(view) : view.PostIntent(link.intent);
+    if (link.handler != nullptr) {
+        link.handler(view);
+    } else {
+        view.PostIntent(link.intent);
+    }
 }
 
 std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {

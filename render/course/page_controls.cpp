@@ -144,7 +144,7 @@ void DrawPageControls(const View& view) {
         DrawActionMark(WithTheme(view, PictureTheme(view)), mark,
                        "###action-mark-" + std::to_string(++number));
     // The narration strip has this button, but neither a slide nor a bare view shows one.
-    if (view.app_state.narration.in_side_run() && view.InLesson() &&
+    if (view.app_state.narration.has_left_page() && view.InLesson() &&
         (view.OnSlide() || view.ui.slide))
         DrawReturnButton(view);
 }

@@ -137,8 +137,11 @@ void DrawSlideChoices(const UiContext& ui_context, Canvas& canvas,
                      color);
         }
         const Vec2 letter{row.min.x + 0.85F * size, row.center().y};
-        is_wrong ? canvas.Arc(letter, 0.56F * size, {}, {color, 2})
-                 : canvas.Disc(letter, 0.58F * size, color);
+        if (is_wrong) {
+            canvas.Arc(letter, 0.56F * size, {}, {color, 2});
+        } else {
+            canvas.Disc(letter, 0.58F * size, color);
+        }
         canvas.Text(letter, ChoiceLetter(i),
                     {is_wrong ? color : theme.panel_fill, 0.85F * size, FontKind::kSemiBold,
                      Align::kCenter});

@@ -153,8 +153,11 @@ bool IsSlideDiagram(std::string_view view_id) {
 void DrawSlideDiagram(const Theme& theme, Canvas& canvas, std::string_view view_id,
                       Language language, const Rect& area) {
     SlideDiagram diagram(theme, canvas, language, area);
-    view_id == NameOf(raft::sim::SlideTitle::View::kArchitecture) ? diagram.DrawArchitecture()
-                                                                  : diagram.DrawJointConsensus();
+    if (view_id == NameOf(raft::sim::SlideTitle::View::kArchitecture)) {
+        diagram.DrawArchitecture();
+    } else {
+        diagram.DrawJointConsensus();
+    }
 }
 
 }  // namespace render::views

@@ -65,7 +65,7 @@ SlideContent CurrentSlide(const View& view) {
     if (view.ui.shows_title_slide) return {.title = view.translator.Say(app_state.title)};
     SlideContent slide = SlideContentOf(app_state.narration, view.translator);
     if (view.ui.slide && view.ui.slide->caption) slide.caption = {*view.ui.slide->caption};
-    if (app_state.narration.in_side_run()) slide.caption = {CaptionText(view)};
+    if (app_state.narration.has_left_page()) slide.caption = {CaptionText(view)};
     const auto picture = slide.bullet_points.empty() ? app_state.slide_picture() : nullptr;
     if (picture) slide.picture = *picture;
     return slide;

@@ -114,7 +114,11 @@ class AuthoringDialog {
         ImGui::Dummy({1, 1});
         EndPanel();
         cursor_ = footer.min;
-        state_.tab == Tab::kSave ? DrawShareButtons() : DrawStepButtons();
+        if (state_.tab == Tab::kSave) {
+            DrawShareButtons();
+        } else {
+            DrawStepButtons();
+        }
     }
 
   private:

@@ -21,7 +21,7 @@ using raft::sim::Branch;
 using raft::sim::BranchId;
 using raft::sim::History;
 
-constexpr float kIconSize = 13;  // Icon size.
+constexpr float kIconSize = 13;
 constexpr float kRowHeight = 28;
 
 struct BranchState {

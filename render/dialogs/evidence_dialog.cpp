@@ -35,7 +35,7 @@ struct EvidenceState {
 
 // ---- Violations ----
 
-// Returns the event that reported `violation`, or null if the story no longer has it.
+// Returns the event that reported `violation`, or null if it is no longer among the recent ones.
 const Event* EventOf(const RecentEvents& recent_events, const raft::Violation& violation) {
     const auto found = std::find_if(
         recent_events.major_events().begin(), recent_events.major_events().end(),

@@ -376,7 +376,11 @@ class ExportSheet {
     [[nodiscard]] ExportRequest Request() const {
         ExportRequest request{.options = {.language = ui_.language}, .is_slide_deck = is_slides()};
         if (is_slides()) return request;
-        is_clip() ? AddClipOptions(request.options) : AddFigureOptions(request);
+        if (is_clip()) {
+            AddClipOptions(request.options);
+        } else {
+            AddFigureOptions(request);
+        }
         const auto has = [this](ViewKind kind) {
             return std::ranges::count(chosen_views(), kind) > 0;
         };
@@ -425,7 +429,11 @@ class ExportSheet {
         }
         if (!is_slides()) {
             ChooseViews(buttons);
-            is_clip() ? ChooseClipOptions(buttons) : ChooseFigureOptions(buttons);
+            if (is_clip()) {
+                ChooseClipOptions(buttons);
+            } else {
+                ChooseFigureOptions(buttons);
+            }
         }
         buttons.DrawHeading(_("Format"));
         for (const ExportFormat& format : formats()) {

@@ -39,7 +39,11 @@ class ModelCheckerDialog {
         if (!view_.ui.model_checker_query.empty())
             Ask(std::exchange(view_.ui.model_checker_query, {}));
         const std::vector<std::string_view> tokens = raft::SplitWords(state_.question);
-        ChecksRule() ? DrawRule(*raft::sim::BugNamed(tokens[1])) : DrawQuestion();
+        if (ChecksRule()) {
+            DrawRule(*raft::sim::BugNamed(tokens[1]));
+        } else {
+            DrawQuestion();
+        }
         const bool is_outdated = state_.last_event_at_query != view_.cluster.last_event();
         if (state_.query != nullptr && !ChecksRule() && is_outdated) Ask(state_.question, true);
         if (const auto* const job = view_.app_state.analyses.model_check) DrawAnswer(*job);

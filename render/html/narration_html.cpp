@@ -54,7 +54,7 @@ void WritePageText(const View& view, HtmlWriter& html, const PageText& text,
     html.Close();
     // A caption repeats the announced events, and a page that is being left was announced before.
     const bool is_caption =
-        narration.in_sandbox && !IsOwnRun(view) && text.font == FontKind::kRegular;
+        narration.in_side_run && !IsOwnRun(view) && text.font == FontKind::kRegular;
     if (!is_caption && narration.state != Narration::State::kAnimating)
         AnnounceIfNew(view, text.content);
 }
@@ -82,7 +82,11 @@ void WriteLogChoice(const View& view, HtmlWriter& html, std::string_view text) {
 
 void WriteChoiceLabel(const View& view, HtmlWriter& html, const Narration::Choice& choice) {
     const std::string text = view.translator.Say(choice.text);
-    IsLogChoice(text) ? WriteLogChoice(view, html, text) : html.Text(WithWholeEquations(text));
+    if (IsLogChoice(text)) {
+        WriteLogChoice(view, html, text);
+    } else {
+        html.Text(WithWholeEquations(text));
+    }
     if (!choice.detail.empty()) html.Add("small", " " + view.translator.Say(choice.detail));
 }
 
@@ -167,7 +171,7 @@ void WritePageNavigation(const View& view, HtmlWriter& html, const PageContent& 
                                   : content.main_label;
     const char* const key = narration.state == Narration::State::kEnded ? "finish" : "next";
     if (!label.empty() && html.Button(key, label, {{"class", "primary"}}))
-        narration.in_sandbox ? LeaveSideRun(view) : AdvanceNarration(view);
+        narration.in_side_run ? LeaveSideRun(view) : AdvanceNarration(view);
     html.Open("div");
     for (auto link = content.links.rbegin(); link != content.links.rend(); ++link) {
         if (html.Button(link->id, view.Say(link->label), {{"class", "quiet"}})) Follow(view, *link);

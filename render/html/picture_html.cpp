@@ -318,7 +318,7 @@ std::vector<std::string> NetworkItems(const View& view, const std::vector<RingLa
                     {{"from", view.translator.Server(from)}, {"to", view.translator.Server(to)}}));
         }
         // On a page, a slow link is mere staging.
-        if (!view.InLesson() || view.app_state.narration.in_side_run())
+        if (!view.InLesson() || view.app_state.narration.has_left_page())
             AppendPhrase(view, state, LinkNote(view, a, b));
         if (!state.empty()) items.push_back(Labeled(view, TargetName(view, link), state));
     }
@@ -372,7 +372,11 @@ std::vector<std::string> MessageItems(const View& view) {
         const bool is_focused = view.IsHighlighted(target) || IsActionTarget(view, target);
         if (const auto* const message = ClientMessageAt(view.cluster, target)) {
             const std::string text = ClientMessageText(view, *message);
-            is_focused ? add_focused(text) : items.push_back(text);
+            if (is_focused) {
+                add_focused(text);
+            } else {
+                items.push_back(text);
+            }
             continue;
         }
         const raft::sim::InFlightMessage& flight = *FlightAt(view.cluster, target);
@@ -386,7 +390,11 @@ std::vector<std::string> MessageItems(const View& view) {
             for (const raft::LocalizedText& line : raft::sim::ParaphraseMessage(flight.message))
                 AppendClause(view, text, view.translator.Say(line));
         }
-        is_focused ? add_focused(text) : items.push_back(text);
+        if (is_focused) {
+            add_focused(text);
+        } else {
+            items.push_back(text);
+        }
     }
     const raft::sim::Event* const event = focused_count == 0 ? FocusedMessageEvent(view) : nullptr;
     if (const auto* const about =

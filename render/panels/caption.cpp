@@ -201,7 +201,7 @@ const Notice* NoticeInCaption(const View& view) {
         return say != nullptr && say->text == notice.text;
     };
     const bool repeats_narration =
-        view.app_state.narration.in_side_run()
+        view.app_state.narration.has_left_page()
             ? std::ranges::any_of(view.app_state.recent_events.major_events(), is_its_text)
             : notice.text == view.app_state.narration.text;
     const bool is_hidden = notice.is_outdated || notice.may_contain_path || repeats_narration;
@@ -267,7 +267,7 @@ std::string CaptionText(const View& view) {
     if (const auto* const action = RequestedActionOf(view);
         action != nullptr && view.OnSlide() && app_state.narration.text.empty())
         return view.translator.Say(action->prompt);
-    if (view.OnSlide() && !view.ui.slide && !app_state.narration.in_side_run()) {
+    if (view.OnSlide() && !view.ui.slide && !app_state.narration.has_left_page()) {
         const bool is_moving = app_state.narration.state == Narration::State::kAnimating;
         return is_moving ? "" : view.translator.Say(app_state.narration.text);
     }
@@ -403,8 +403,8 @@ void DrawSpeedControl(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
     const AppState& app_state = view.app_state;
     // The narrator sets its own pace from page to page.
-    const bool is_narrated =
-        app_state.narration.state != Narration::State::kInactive && !app_state.narration.in_sandbox;
+    const bool is_narrated = app_state.narration.state != Narration::State::kInactive &&
+                             !app_state.narration.in_side_run;
     const std::string value = app_state.auto_speed || is_narrated
                                   ? view.Say(_("Auto", "playback speed"))
                                   : raft::sim::SpeedText(app_state.speed);

@@ -206,8 +206,11 @@ void DrawLinesWithTerms(const View& view, Canvas& canvas, std::span<const std::s
         return first_line_position + Vec2{0, line_height * static_cast<float>(line)};
     };
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        view.OnSlide() ? DrawWithSubscripts(canvas, position(i), lines[i], style)
-                       : canvas.Text(position(i), lines[i], style);
+        if (view.OnSlide()) {
+            DrawWithSubscripts(canvas, position(i), lines[i], style);
+        } else {
+            canvas.Text(position(i), lines[i], style);
+        }
     }
     // An audience cannot point at a term.
     if (!view.shows_controls || view.OnSlide()) return;

@@ -398,7 +398,11 @@ void DrawEvents(const View& view, const Rect& rect) {
     } else if (body.height() >= 1) {
         BeginPanel(lines.empty() ? "###milestones" : "###events-lines", body, theme.panel_fill,
                    true);
-        lines.empty() ? DrawMilestones(view, milestones, body) : DrawEventLines(view, lines, body);
+        if (lines.empty()) {
+            DrawMilestones(view, milestones, body);
+        } else {
+            DrawEventLines(view, lines, body);
+        }
         EndPanel();
     }
     EndPanel();

@@ -1,4 +1,4 @@
-// The inspector, which shows the selected item's fields above the "why?" card, and the
+// The Server tab, which shows the selected item's fields above the "why?" card, and the
 // tooltip for the hovered item.
 #include <algorithm>
 #include <map>
@@ -191,8 +191,8 @@ class Fields {
     float top_;
     float width_;
     bool has_two_columns_;
-    float short_field_width_;  // The width of a short field.
-    float pitch_;              // Line spacing.
+    float short_field_width_;
+    float pitch_;  // Line spacing.
     Vec2 cursor_;
     float left_;
     bool in_second_column_ = false;  // The next field goes into the second column.
@@ -771,7 +771,7 @@ std::vector<std::string> EntryTooltip(const View& view, const Node& node, raft::
 
 void DrawServerPanel(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
-    BeginPanel("###inspector", rect, theme.panel_fill);
+    BeginPanel("###server-panel", rect, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     const std::string title = TitleOfSelected(view);
     float bottom = rect.max.y - theme.spacing.small;

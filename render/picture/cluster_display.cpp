@@ -319,7 +319,8 @@ std::string StateMachineText(const View& view, const raft::sim::Server& server) 
 std::string RequestText(const View& view, const raft::sim::Request& request) {
     if (!view.style.says_read_and_write) return request.command();
     if (request.read_mode)
-        return view.translator.Say(_("read {key}"), {{"key", raft::sim::PrintValue(request.key)}});
+        return view.translator.Say(_("read {key}"),
+                                   {{"key", raft::sim::QuoteKeyOrValue(request.key)}});
     const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
     if (command == nullptr || command->operation.kind != raft::Operation::Kind::kPut)
         return request.command();

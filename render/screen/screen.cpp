@@ -501,8 +501,11 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         BeginScreen(theme, size);
         DrawAnnotated(context, PictureTheme(context), [&](const View& view) {
             if (view.OnSlide()) return DrawSlidePage(view, size);
-            view.InLesson() && !ui.slide->main_view_only ? DrawLesson(view, size)
-                                                         : DrawSlide(view, size);
+            if (view.InLesson() && !ui.slide->main_view_only) {
+                DrawLesson(view, size);
+            } else {
+                DrawSlide(view, size);
+            }
         });
         ImGui::End();
         return intents;

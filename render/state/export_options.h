@@ -157,10 +157,10 @@ struct ExportOptions {
     ThemeKind theme = ThemeKind::kLight;
     raft::Language language = raft::Language::kEnglish;
     raft::course::Target selection{};
-    std::string selected_name{};          // The server to select, if it is given by its name.
-    std::optional<ViewKind> dock_view{};  // The view in the dock.
-    std::optional<ViewKind> main_view{};  // The main view.
-    bool main_view_only = false;          // Draw only the main view.
+    std::string selected_name{};  // The server to select, if it is given by its name.
+    std::optional<ViewKind> dock_view{};
+    std::optional<ViewKind> main_view{};
+    bool main_view_only = false;
     std::vector<PanelSwitch> panel_switches{};
     // As `UiState::custom_server_positions`. Empty: the servers form a ring.
     std::vector<Vec2> server_positions{};
@@ -180,7 +180,6 @@ struct ExportOptions {
 [[nodiscard]] std::string LatexIncluding(std::string_view path, double width_mm);
 // Returns the Markdown for an image.
 [[nodiscard]] std::string MarkdownIncluding(std::string_view path, std::string_view alt_text);
-// Returns `path` without its folder.
 [[nodiscard]] std::string WithoutFolder(std::string_view path);
 
 }  // namespace render::views

@@ -9,9 +9,6 @@
 
 namespace render::views {
 
-// The smallest window that the layout is designed for, in logical pixels.
-inline constexpr Vec2 kMinWindowSize{1024, 768};
-
 // The fraction of the width that long logs get beside the cluster in lessons, slides and videos.
 inline constexpr float kLongLogsFraction = 0.66F;
 
@@ -65,7 +62,7 @@ struct ScreenLayout {
     Rect suggestion{};  // The row below it that suggests what to try next.
     Rect caption{};     // The caption, or the narration if there is one.
     Rect logs{};
-    Rect tabbed_panel{};  // The tabbed panel.
+    Rect tabbed_panel{};
     Rect playback_bar{};
     bool has_caption_in_events = false;  // The Events view shows the caption. Set by `DrawScreen`.
     bool is_compact = false;  // There is no room for both logs and dock, so the logs are a tab.

@@ -90,7 +90,7 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.shows_focused_server = style.shows_disk_badge = false;
     style.focuses_past_messages = style.shows_past_checks = false;
     // On a page, a slow link is mere staging. In a side run, it explains what happens.
-    style.shows_link_notes = view.app_state.narration.in_side_run();
+    style.shows_link_notes = view.app_state.narration.has_left_page();
     // After a violation, two sides may each have committed a different configuration.
     style.fades_non_members = view.cluster.violations().empty();
     // An exercise hides a server's state by leaving the server crashed and empty.

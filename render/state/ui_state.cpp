@@ -66,7 +66,7 @@ bool Shows(const UiState& ui, ViewKind view) {
 
 namespace {
 
-// Shows the "why?" card below the event list if that is visible, or else in the inspector.
+// Shows the "why?" card below the event list if that is visible, or else in the Server tab.
 void Ask(UiState& ui, std::uint64_t event) {
     ui.why_event_id = event;
     ui.why_not_goal.reset();  // That card would cover the answer.

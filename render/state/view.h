@@ -50,7 +50,7 @@ struct View : UiContext {
     // Returns whether the lesson layout is shown instead of the panels.
     [[nodiscard]] bool InLesson() const {
         const Narration& narration = app_state.narration;
-        const bool shows_side_run = narration.in_side_run() && !ui.shows_all_panels;
+        const bool shows_side_run = narration.has_left_page() && !ui.shows_all_panels;
         if (OnSlide()) return true;
         return HasLessonLayout(narration.kind) &&
                (narration.state != Narration::State::kInactive || shows_side_run);
@@ -58,7 +58,7 @@ struct View : UiContext {
     // Returns whether the student controls the cluster and its clock: in a task or a side run.
     [[nodiscard]] bool StudentHasControl() const {
         return app_state.narration.state == Narration::State::kTask ||
-               app_state.narration.in_sandbox;
+               app_state.narration.in_side_run;
     }
     // Returns whether the run is playing for someone who could pause it. Only milestones are then
     // put into words, and the event in focus is not marked.

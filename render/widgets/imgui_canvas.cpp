@@ -106,7 +106,11 @@ void ImguiCanvas::Polygon(std::span<const Vec2> points, Color fill) {
     DrawToExportCanvas([&](Canvas& export_canvas) { export_canvas.Polygon(points, fill); });
     for (const Vec2 point : points) list_.PathLineTo(ToImgui(point));
     // A concave polygon has to be triangulated, which is much slower.
-    IsConvex(points) ? list_.PathFillConvex(ToImgui(fill)) : list_.PathFillConcave(ToImgui(fill));
+    if (IsConvex(points)) {
+        list_.PathFillConvex(ToImgui(fill));
+    } else {
+        list_.PathFillConcave(ToImgui(fill));
+    }
 }
 
 void ImguiCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {

@@ -122,7 +122,11 @@ Theme MakeTheme(ThemeKind kind, float scale) {
 void ApplyStyle(const Theme& theme) {
     ImGuiStyle& style = ImGui::GetStyle();
     style = ImGuiStyle();
-    theme.is_dark ? ImGui::StyleColorsDark() : ImGui::StyleColorsLight();
+    if (theme.is_dark) {
+        ImGui::StyleColorsDark();
+    } else {
+        ImGui::StyleColorsLight();
+    }
     style.WindowRounding = 0;
     style.ChildRounding = 0;
     style.WindowBorderSize = 0;

@@ -67,11 +67,11 @@ struct Theme {
     Color track_fill{};  // Empty log rows and the unfilled part of a timer.
 
     // Text colors.
-    Color text{};            // On stage, panel, card and raised.
-    Color text_muted{};      // Labels and secondary text there.
-    Color text_on_term{};    // On any term's fill.
-    Color text_on_accent{};  // On accent.
-    Color tooltip_fill{};    // Tooltip background; its title and body colors follow.
+    Color text{};          // On stage, panel, card and raised.
+    Color text_muted{};    // Labels and secondary text there.
+    Color text_on_term{};  // On any term's fill.
+    Color text_on_accent{};
+    Color tooltip_fill{};  // Tooltip background; its title and body colors follow.
     Color tooltip_title_text{};
     Color tooltip_body_text{};
 

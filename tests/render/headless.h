@@ -18,6 +18,9 @@
 
 namespace render::views {
 
+// The smallest window that the desktop layout is designed for, in logical pixels.
+inline constexpr Vec2 kMinWindowSize{1024, 768};
+
 // Owns one ImGui context for its lifetime. Intents that change the UI state or start an analysis
 // are applied as in the application.
 class HeadlessScreen {

@@ -158,7 +158,7 @@ TEST_CASE("acting: a drag cuts links, and performs the step if it cuts the reque
         window.Drag(Lerp(a, b, -0.8F), Lerp(a, b, 1.8F));
         const session::Session& visible = window.session.visible_session();
         CHECK(visible.cluster().network().cut_links().size() == 4);
-        CHECK(visible.narration().in_side_run() == (action == "isolate S2"));
+        CHECK(visible.narration().has_left_page() == (action == "isolate S2"));
         CHECK((window.page().text.english() == "Done.") == (action != "isolate S2"));
     }
 }

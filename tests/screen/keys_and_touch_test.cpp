@@ -252,7 +252,7 @@ struct Student {
                 const bool has_mark = Find("###action-mark-1").has_value();
                 Use(has_mark ? "###action-mark-1" : "###action-button");
                 if (has_mark) ChooseFromMenu("");
-                REQUIRE_FALSE(now().in_sandbox);
+                REQUIRE_FALSE(now().in_side_run);
             } else {
                 GoOn();
             }

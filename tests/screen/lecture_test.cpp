@@ -334,7 +334,7 @@ TEST_CASE("lecture: a side run keeps the servers in place, and a slide's number 
     const render::Vec2 server = talk.HitAreas(TargetKind::kServer).at(1).from;
     talk.session.Apply(ScriptOf("crash S3").script.lines.back().command);
     talk.Wait();
-    REQUIRE(talk.session.visible_session().narration().in_side_run());
+    REQUIRE(talk.session.visible_session().narration().has_left_page());
     CHECK(Shows("Crashed"));
     CHECK(talk.HitAreas(TargetKind::kServer).at(1).from == server);
     talk.GoTo("12");

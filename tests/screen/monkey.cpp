@@ -242,7 +242,7 @@ void Tell(const Input& input) {
         if (input.modifier != ImGuiKey_None) std::printf(" %s", ImGui::GetKeyName(input.modifier));
         std::printf(" %s", ImGui::GetKeyName(static_cast<ImGuiKey>(input.number)));
     } else if (!input.text.empty()) {
-        std::printf(" %s", raft::sim::PrintText(input.text).c_str());
+        std::printf(" %s", raft::sim::Quote(input.text).c_str());
     } else if (input.kind != Kind::kRest) {
         std::printf(" %d at %.3f %.3f to %.3f %.3f", input.number, at[0], at[1], at[2], at[3]);
     }
@@ -419,7 +419,7 @@ void Trial::ReadToEnd() {
         DrawFrames(6);
     }
     // In a side run, which a scene can have too, Continue steps the cluster and never ends.
-    if (session_.visible_session().narration().in_sandbox)
+    if (session_.visible_session().narration().in_side_run)
         session_.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
     constexpr int kTextsMost = 400;
     for (int i = 0; session_.narration().page_count > 0; ++i) {

@@ -46,7 +46,7 @@ using DraftArgs = std::initializer_list<DraftArg>;
 [[nodiscard]] LocalizedText InEachLanguage(const std::function<std::string(Language)>& render);
 // Substitutes the placeholders in each translation of `pattern`.
 [[nodiscard]] LocalizedText Localize(const MsgId& pattern, DraftArgs args);
-// Likewise, and returns the result in script syntax, as it follows `say` or `hint`.
+// Returns the result of `Localize` in script syntax, as it follows `say` or `hint`.
 [[nodiscard]] std::string LocalizeForScript(const MsgId& pattern, DraftArgs args = {});
 
 // Builds a script while executing each line on its own cluster. Later lines can thus depend on the
@@ -59,7 +59,6 @@ class ScriptDraft {
 
     // Executes a line and appends it. If the cluster rejects it, the draft becomes invalid.
     ScriptDraft& Do(std::string_view pattern, DraftArgs args = {});
-    // Likewise for a parsed command.
     ScriptDraft& Do(const sim::Command& command);
     ScriptDraft& Run(Micros milliseconds) { return Do(sim::RunFor{milliseconds * kMillisecond}); }
     ScriptDraft& Say(const MsgId& text, DraftArgs args = {}) {

@@ -70,7 +70,7 @@ bool Request::had_no_effect() const {
 }
 
 std::string Request::command() const {
-    if (read_mode.has_value()) return "get " + PrintName(key);
+    if (read_mode.has_value()) return "get " + QuoteIfNeeded(key);
     const auto* const log_command = std::get_if<raft::LogCommand>(payload.get());
     return log_command != nullptr ? PrintOperation(log_command->operation)
                                   : "register " + PrintClient(client);
@@ -358,7 +358,11 @@ void Clients::DeliverMessage(Simulation& sim, Slot slot, Stepping stepping) {
         return ReportFate(sim, message, MessageFate::kLost, *cut);
     if (message.hop.type == ClientMessageType::kRequest)
         return DeliverRequest(sim, message, stepping);
-    is_forwarded ? RelayReply(sim, message) : OnReply(sim, message.content);
+    if (is_forwarded) {
+        RelayReply(sim, message);
+    } else {
+        OnReply(sim, message.content);
+    }
 }
 
 void Clients::DropMessage(Simulation& sim, Slot slot) {
@@ -762,9 +766,11 @@ void Clients::OnDriveModeChanged(Simulation& sim) {
     for (const QueueItem& item : queue_items) {
         if (item.kind == QueueItem::Kind::kClient) {
             if (!IsDue(item)) continue;
-            is_moving_reply(messages_[item.target])
-                ? DeliverMessage(sim, item.target, Stepping::kByStages)
-                : await_delivery(item.target);
+            if (is_moving_reply(messages_[item.target])) {
+                DeliverMessage(sim, item.target, Stepping::kByStages);
+            } else {
+                await_delivery(item.target);
+            }
         } else if (item.kind == QueueItem::Kind::kRetry &&
                    std::ranges::any_of(messages_.slots(), is_moving_reply)) {
             // The retry is due before an answer in flight, so that answer must not cancel it.

@@ -26,7 +26,7 @@ struct Simulation;
 struct Request {
     RequestId id = 0;
     ClientId client{};
-    NodeId last_contacted_server{};            // The server contacted last.
+    NodeId last_contacted_server{};
     std::shared_ptr<const Payload> payload{};  // Null for a read.
     std::optional<ReadMode> read_mode{};       // The read mode; nullopt if not a read.
     std::string key{};                         // Reads only.

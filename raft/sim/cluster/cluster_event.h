@@ -167,7 +167,7 @@ enum class RequestStep : std::uint8_t {
     kAnswered,          // It finished with `status`, and with `value` if it succeeded.
     kRejectedStale,     // A validated read returned older state than the client has seen.
     kRequestInTransit,  // `fate` befell the request on its way to `Event::server`.
-    kReplyInTransit,    // Likewise for that server's reply.
+    kReplyInTransit,    // `fate` befell that server's reply.
     // The entry `entry_id` executed the command, as `last_applied_entry.index` already had.
     kExecutedAgain,
 };

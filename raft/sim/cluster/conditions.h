@@ -52,7 +52,7 @@ class ConditionWatch {
 
   private:
     Condition condition_{};
-    EventId last_examined_event_ = 0;    // The last event examined.
+    EventId last_examined_event_ = 0;
     std::vector<EventId> event_seen_{};  // Per fact: the first matching event, or 0.
     std::size_t first_unmet_index_ = 0;
 };

@@ -59,7 +59,7 @@ struct GivenServer {
     [[nodiscard]] const Entry* At(Index index) const;
     // The last entry that is not a hole; {0, 0} if there has never been one.
     [[nodiscard]] EntryId last() const;
-    // Likewise, among the entries that are older than `newer_term`. REQUIRES: there is no hole.
+    // Returns the last entry that is older than `newer_term`. REQUIRES: there is no hole.
     [[nodiscard]] EntryId LastBefore(Term newer_term) const;
 
     bool operator==(const GivenServer&) const = default;

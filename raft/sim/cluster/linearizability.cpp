@@ -48,13 +48,13 @@ LocalizedText OperationNamed(const std::string& key, ClientId client,
                                  : operation            ? operation->value
                                                         : "";
     return FormatText(Naming(operation), {{"client", PrintClient(client)},
-                                          {"key", PrintData(key)},
-                                          {"argument", PrintData(argument)}});
+                                          {"key", QuoteIfLikeServer(key)},
+                                          {"argument", QuoteIfLikeServer(argument)}});
 }
 
 LocalizedText Shown(const Value& value) {
     if (!value.has_value()) return _("\"no such key\"");
-    return LocalizedText(PrintData(*value));
+    return LocalizedText(QuoteIfLikeServer(*value));
 }
 
 // "C2 read x=1 from S5 (request sent at 300ms)".
@@ -330,10 +330,10 @@ bool LinearizabilityMonitor::IsRefutedBySearch(std::size_t key_index, Micros at)
 
 void LinearizabilityMonitor::NoteUnchecked(const Key& key, Micros at, const MsgId& reason) {
     if (key.is_violated || !why_unchecked_.empty()) return;
-    why_unchecked_ =
-        FormatText(_("a reply for key {key} at {time} could not be matched to the "
-                     "order of the log, and {why}"),
-                   {{"key", PrintData(key.name)}, {"time", PrintDuration(at)}, {"why", reason}});
+    why_unchecked_ = FormatText(
+        _("a reply for key {key} at {time} could not be matched to the "
+          "order of the log, and {why}"),
+        {{"key", QuoteIfLikeServer(key.name)}, {"time", PrintDuration(at)}, {"why", reason}});
 }
 
 // ---- Explaining a violation ----
@@ -349,7 +349,7 @@ LinearizabilityViolation LinearizabilityMonitor::Explain(const Key& key) {
         const LocalizedText claim =
             FormatText(Claiming(is_write, result),
                        {{"client", PrintClient(call.client)},
-                        {"key", PrintData(key.name)},
+                        {"key", QuoteIfLikeServer(key.name)},
                         {"value", Shown(result)},
                         {"server", PrintServer(call.response.server)},
                         {"operation", OperationNamed(key.name, call.client, call.operation)},
@@ -376,7 +376,7 @@ LinearizabilityViolation LinearizabilityMonitor::Explain(const Key& key) {
     if (cited == nullptr) {
         return conflict_with(
             FormatText(_("no ordering of the operations on {key} explains that result."),
-                       {{"key", PrintData(key.name)}}),
+                       {{"key", QuoteIfLikeServer(key.name)}}),
             0);
     }
     constexpr MsgId kAnswered = _("{operation} had already completed at {time}.");

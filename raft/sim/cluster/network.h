@@ -277,7 +277,7 @@ class Network {
     Slab<InFlightMessage> messages_{};
     std::vector<MessageFilter> hold_filters_{};
     std::vector<std::uint8_t> is_cut_{};    // By `LinkIndex`, grown on demand.
-    std::vector<EventId> cut_events_{};     // Likewise.
+    std::vector<EventId> cut_events_{};     // By `LinkIndex`, grown on demand.
     std::vector<LinkSettings> settings_{};  // Only links that have overrides.
     // By `LinkIndex`: 1-based index into `settings_`, or 0.
     std::vector<std::uint16_t> settings_index_by_link_{};

@@ -39,14 +39,14 @@ bool MentionsServer(std::string_view text) {
 
 // Formats a key within an entry. "-x" is quoted because it would parse as the deletion of x.
 std::string PrintKey(const std::string& key) {
-    return key.starts_with('-') ? PrintText(key) : PrintValue(key);
+    return key.starts_with('-') ? Quote(key) : QuoteKeyOrValue(key);
 }
 
 // Quotes a label that would otherwise parse as a no-op, a deletion or the next entry's term.
 std::string PrintLabel(const std::string& label) {
     const bool is_ambiguous =
         EqualsIgnoreCase(label, "noop") || label.find_first_of("0123456789") == 0;
-    return is_ambiguous ? PrintText(label) : PrintKey(label);
+    return is_ambiguous ? Quote(label) : PrintKey(label);
 }
 
 std::string PrintSerial(std::uint64_t serial) {
@@ -92,7 +92,7 @@ std::string PrintEnd(NodeId server, ClientId client) {
     return server == NodeId{} ? PrintClient(client) : PrintServer(server);
 }
 
-std::string PrintText(std::string_view text) {
+std::string Quote(std::string_view text) {
     std::string quoted = "\"";
     for (const char c : text) {
         const std::size_t escape_index = std::string_view("\"\\\n\t\r").find(c);
@@ -105,32 +105,33 @@ std::string PrintText(std::string_view text) {
     return quoted + "\"";
 }
 
-std::string PrintName(std::string_view text) {
-    return IsBareWord(text) ? std::string(text) : PrintText(text);
+std::string QuoteIfNeeded(std::string_view text) {
+    return IsBareWord(text) ? std::string(text) : Quote(text);
 }
 
 std::string PrintStoredValue(const std::optional<std::string>& value) {
     if (!value) return "none";
-    return *value == "none" ? PrintText(*value) : PrintValue(*value);
+    return *value == "none" ? Quote(*value) : QuoteKeyOrValue(*value);
 }
 
-std::string PrintValue(const std::string& value) {
-    return MentionsServer(value) ? PrintText(value) : PrintName(value);
+std::string QuoteKeyOrValue(const std::string& value) {
+    return MentionsServer(value) ? Quote(value) : QuoteIfNeeded(value);
 }
 
-std::string PrintData(const std::string& text) {
-    return MentionsServer(text) ? PrintText(text) : text;
+std::string QuoteIfLikeServer(const std::string& text) {
+    return MentionsServer(text) ? Quote(text) : text;
 }
 
 std::string PrintOperation(const Operation& operation) {
     switch (operation.kind) {
         case Operation::Kind::kPut:
-            return "put " + PrintName(operation.key) + " " + PrintName(operation.value) +
+            return "put " + QuoteIfNeeded(operation.key) + " " + QuoteIfNeeded(operation.value) +
                    (operation.size == 0 ? "" : " size " + PrintSize(operation.size));
         case Operation::Kind::kIncrement:
-            return "increment " + PrintName(operation.key) + " " + std::to_string(operation.amount);
+            return "increment " + QuoteIfNeeded(operation.key) + " " +
+                   std::to_string(operation.amount);
         case Operation::Kind::kDelete:
-            return "delete " + PrintName(operation.key);
+            return "delete " + QuoteIfNeeded(operation.key);
     }
     return {};
 }
@@ -150,13 +151,13 @@ std::string PrintEntryContent(const Entry& entry) {
 std::string PrintEntryContent(const Operation& operation) {
     switch (operation.kind) {
         case Operation::Kind::kPut:
-            return PrintKey(operation.key) + "=" + PrintValue(operation.value);
+            return PrintKey(operation.key) + "=" + QuoteKeyOrValue(operation.value);
         case Operation::Kind::kIncrement:
             return PrintKey(operation.key) + "+=" + std::to_string(operation.amount);
         case Operation::Kind::kDelete:
             // A key that starts with ">" would form "->" with the preceding sign.
-            return "-" + (operation.key.starts_with('>') ? PrintText(operation.key)
-                                                         : PrintValue(operation.key));
+            return "-" + (operation.key.starts_with('>') ? Quote(operation.key)
+                                                         : QuoteKeyOrValue(operation.key));
     }
     return {};
 }
@@ -213,11 +214,11 @@ std::string PrintScreenTargets(const ScreenTargets& targets) {
 }
 
 std::string PrintPhrase(const LocalizedText& localized) {
-    std::string text = PrintText(localized.english());
+    std::string text = Quote(localized.english());
     for (std::size_t i = 1; i < Languages().size(); ++i) {
         const std::string* const translation = localized.LiteralIn(static_cast<Language>(i));
         if (translation != nullptr)
-            text.append(" ").append(Languages()[i]).append(" " + PrintText(*translation));
+            text.append(" ").append(Languages()[i]).append(" " + Quote(*translation));
     }
     return text;
 }
@@ -270,10 +271,10 @@ std::string PrintFact(const Fact& fact) {
             break;
         case Fact::Kind::kViolation:
             return fact.property_name.empty() ? "violation"
-                                              : "violation " + PrintText(fact.property_name);
+                                              : "violation " + Quote(fact.property_name);
         case Fact::Kind::kAnswered:
             return "answered" +
-                   (fact.property_name.empty() ? "" : " " + PrintText(fact.property_name)) +
+                   (fact.property_name.empty() ? "" : " " + Quote(fact.property_name)) +
                    (fact.replying_servers.empty() ? "" : " by " + PrintSet(fact.replying_servers));
         case Fact::Kind::kLog:
             return "log " + PrintServer(fact.server) + " " + PrintLogItems(fact.log);

@@ -21,15 +21,15 @@ namespace raft::sim {
 [[nodiscard]] std::string PrintBandwidth(Bandwidth bandwidth);     // "2MB/s" "unlimited"
 // Names one end of a link: `server`, or `client` if that is `NodeId{}`.
 [[nodiscard]] std::string PrintEnd(NodeId server, ClientId client);
-[[nodiscard]] std::string PrintText(std::string_view text);  // In quotes.
-[[nodiscard]] std::string PrintName(std::string_view text);  // In quotes only if it must be.
+[[nodiscard]] std::string Quote(std::string_view text);          // In quotes.
+[[nodiscard]] std::string QuoteIfNeeded(std::string_view text);  // In quotes only if it must be.
 // Formats a key's value: "1", or "none" if the key is absent.
 [[nodiscard]] std::string PrintStoredValue(const std::optional<std::string>& value);
 // Formats a key or a value for a sentence. It is quoted if it contains a server's id, because the
 // servers' names replace all ids outside quotes.
-[[nodiscard]] std::string PrintData(const std::string& text);
-// Like `PrintName`, but also quotes what `PrintData` does.
-[[nodiscard]] std::string PrintValue(const std::string& value);
+[[nodiscard]] std::string QuoteIfLikeServer(const std::string& text);
+// Like `QuoteIfNeeded`, but also quotes what `QuoteIfLikeServer` does.
+[[nodiscard]] std::string QuoteKeyOrValue(const std::string& value);
 [[nodiscard]] std::string PrintOperation(const Operation& operation);  // "put x 1"
 [[nodiscard]] std::string PrintEntry(const Entry& entry);              // "1:x=1" "3:noop" "2:-x"
 [[nodiscard]] std::string PrintEntryContent(const Entry& entry);       // The same without its term.

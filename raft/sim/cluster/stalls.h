@@ -75,9 +75,9 @@ class StallDetector {
     // A follower's attempt to store and commit everything up to `target_index`.
     struct Lag {
         Index target_index = 0;  // The leader's commitIndex when it was found behind; 0: it is not.
-        Micros last_progress_at = 0;  // Its last progress.
-        Index smallest_gap = 0;       // The closest that it has come to the leader's commitIndex.
-        Index snapshot_index = 0;     // The last index of the snapshot that it was last sent,
+        Micros last_progress_at = 0;
+        Index smallest_gap = 0;    // The closest that it has come to the leader's commitIndex.
+        Index snapshot_index = 0;  // The last index of the snapshot that it was last sent,
         std::uint64_t snapshot_bytes_stored = 0;  // how many bytes of it had arrived,
         std::uint32_t snapshot_count = 0;  // and how many snapshots it has been sent in a row.
         bool reported = false;

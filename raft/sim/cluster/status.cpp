@@ -38,8 +38,7 @@ Status NotReached(std::uint32_t event_limit) {
 }
 
 Status NoBookmark(const std::string& text) {
-    return {Status::Code::kUnknown,
-            FormatText(_("no bookmark {text}"), {{"text", PrintText(text)}})};
+    return {Status::Code::kUnknown, FormatText(_("no bookmark {text}"), {{"text", Quote(text)}})};
 }
 
 }  // namespace raft::sim

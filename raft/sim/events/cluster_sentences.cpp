@@ -127,9 +127,10 @@ EventDescription DescribeBody(const EventFormatter& formatter, const RequestEven
         return DescribeTransit(formatter, event);
     const std::string leader = formatter.Server(event.leader_hint);
     const std::string value =
-        event.value ? formatter.FormatText(kWithValue, {{"value", PrintData(*event.value)}}) : "";
+        event.value ? formatter.FormatText(kWithValue, {{"value", QuoteIfLikeServer(*event.value)}})
+                    : "";
     const std::string result_text =
-        event.value ? formatter.FormatText(kFound, {{"value", PrintData(*event.value)}})
+        event.value ? formatter.FormatText(kFound, {{"value", QuoteIfLikeServer(*event.value)}})
                     : std::string(formatter.In(kNotFound));
     return formatter.Say(
         event.read_mode ? ReadTemplate(event) : CommandTemplate(event),

@@ -203,7 +203,7 @@ ActionDescription GetValue::Describe() const {
     return {FormatText(from ? _("{client} asked {server} for the value of {key}.")
                             : _("{client} asked for the value of {key}."),
                        {{"client", PrintClient(client.value_or(ClientId{1}))},
-                        {"key", PrintValue(key)},
+                        {"key", QuoteKeyOrValue(key)},
                         {"server", PrintServer(from.value_or(NodeId{}))}}),
             AsMilestone::kPlain};
 }

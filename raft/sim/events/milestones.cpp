@@ -224,9 +224,10 @@ void MilestoneWriter::AddCommand(const Event& event, const CommandEvent& body) {
     }
     if (const auto* const read = command.As<GetValue>()) {
         const std::string client = PrintClient(read->client.value_or(ClientId{1}));
-        Remember(requests_, {"get " + PrintName(read->key), "",
-                             FormatText(_("{client}'s read of {key}"),
-                                        {{"client", client}, {"key", PrintValue(read->key)}})});
+        Remember(requests_,
+                 {"get " + QuoteIfNeeded(read->key), "",
+                  FormatText(_("{client}'s read of {key}"),
+                             {{"client", client}, {"key", QuoteKeyOrValue(read->key)}})});
     }
     const bool is_fault = description.as_milestone == AsMilestone::kFault;
     Write(event, MilestoneKind::kAction, is_fault ? Tone::kBad : Tone::kPlain,
@@ -281,7 +282,7 @@ void MilestoneWriter::AddRequest(const Event& event, const RequestEvent& body) {
               FormatText(body.value ? _("{client} read the value {value} from {server}.")
                                     : _("{client} read from {server} that the key had no value."),
                          {{"client", PrintClient(body.client)},
-                          {"value", PrintData(body.value.value_or(""))},
+                          {"value", QuoteIfLikeServer(body.value.value_or(""))},
                           {"server", PrintServer(*event.server)}}));
     } else if (!is_known && !body.is_stale) {
         Write(event, MilestoneKind::kOther, Tone::kBad,
@@ -297,7 +298,7 @@ void MilestoneWriter::AddStaleRead(const Event& event, const RequestEvent& body)
                                       "a write was already committed.");
     Write(event, MilestoneKind::kOther, Tone::kBad,
           FormatText(text, {{"client", PrintClient(body.client)},
-                            {"value", PrintData(body.value.value_or(""))},
+                            {"value", QuoteIfLikeServer(body.value.value_or(""))},
                             {"server", PrintServer(*event.server)}}));
     const ReadMode mode = *body.read_mode;
     const bool uses_lease = mode == ReadMode::kLease || mode == ReadMode::kFollowerLease;

@@ -88,7 +88,7 @@ class RecentEvents {
     // The formatted lines for one level of detail.
     struct LineCache {
         std::deque<EventLine> lines{};
-        EventId last_formatted_id = 0;  // The last event formatted.
+        EventId last_formatted_id = 0;
         Translator translator{};
     };
 

@@ -1111,8 +1111,8 @@ class BugWitness {
 
     const NodeOptions& options_;
     std::map<NodeId, VolatileState> servers_{};
-    VolatileState* server_ = nullptr;  // That of the current event.
-    BugSet injected_bugs_{};           // Likewise.
+    VolatileState* server_ = nullptr;  // Of the server of the current event.
+    BugSet injected_bugs_{};           // Those of that server.
     BugSet triggered_bugs_{};
 };
 

@@ -259,7 +259,7 @@ std::string WithNamedArguments(std::string line, const std::vector<std::string>&
         const std::optional<Command> command = ParseWithNames(line, names);
         if (!command) break;
         // A word is a server argument if the name means the same in its place.
-        for (const std::string& word : {*name, PrintText(*name)}) {
+        for (const std::string& word : {*name, Quote(*name)}) {
             std::string renamed = std::string(line).replace(at, length, word);
             if (ParseWithNames(renamed, names) != command) continue;
             line = std::move(renamed);

@@ -212,7 +212,11 @@ void Analyze(Analysis& why, const Goal& goal) {
 
 // Sets the preconditions and the answer of `result`.
 void Explain(Analysis& why, const Goal& goal, WhyNotResult& result) {
-    why.cluster.imported_trace() ? AnalyzeImportedTrace(why, goal) : Analyze(why, goal);
+    if (why.cluster.imported_trace()) {
+        AnalyzeImportedTrace(why, goal);
+    } else {
+        Analyze(why, goal);
+    }
     if (goal.kind == Goal::Kind::kLeader)
         why.answer = goal.server == NodeId{} ? WhoCanWin(why) : WhetherItCanWin(why, goal.server);
     result.answer = why.answer.empty() ? MainReason(why.preconditions) : std::move(why.answer);

@@ -208,7 +208,11 @@ void ExplainClientReply(Analysis& why, ClientId client) {
     }
     CheckClientLink(why, *request);
     if (request->is_single_attempt) CheckAcceptance(why, *request);
-    request->read_mode ? ExplainPendingRead(why, *request) : ExplainPendingWrite(why, *request);
+    if (request->read_mode) {
+        ExplainPendingRead(why, *request);
+    } else {
+        ExplainPendingWrite(why, *request);
+    }
     const bool is_overdue =
         why.cluster.now() - request->created_at > why.options.node.election_timeout_max;
     if (request->is_single_attempt && is_overdue && !request->lost_on &&

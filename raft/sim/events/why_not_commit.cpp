@@ -214,9 +214,11 @@ void ExplainAdmission(Analysis& why, NodeId leader, NodeId id) {
                         {A(leader)});
     }
     if (verdict == ChangeVerdict::kNoOwnCommit) RequireFirstCommit(why, leader);
-    node.configuration_pending()
-        ? ExplainReplicaCount(why, leader, node.latest_configuration_index())
-        : RequireQuorumContact(why, leader, kNeedsChange);
+    if (node.configuration_pending()) {
+        ExplainReplicaCount(why, leader, node.latest_configuration_index());
+    } else {
+        RequireQuorumContact(why, leader, kNeedsChange);
+    }
     for (const CatchUp& newcomer :
          change ? change->newcomers() : std::vector{CatchUp{id, 1, node.log().last_index()}}) {
         if (newcomer.caught_up || !why.cluster.Has(newcomer.server)) continue;
@@ -238,7 +240,11 @@ void ExplainCommit(Analysis& why, NodeId id, Index index) {
         is_superseded || (newest_leader && AreConnected(why.sim, id, *newest_leader));
     const auto leader = RequireLeader(why, is_follower ? NodeId{} : id);
     const NodeId sender = leader ? *leader : ExampleCandidate(why);
-    leader ? ExplainReplicaCount(why, sender, index) : RequireLogEntry(why, sender, index);
+    if (leader) {
+        ExplainReplicaCount(why, sender, index);
+    } else {
+        RequireLogEntry(why, sender, index);
+    }
     if (sender == id) return;
     if (leader && !why.NodeOf(sender).configuration().IsMember(id) &&
         why.NodeOf(sender).JudgeChange({ChangeKind::kAdd, id}) != ChangeVerdict::kAccepted) {

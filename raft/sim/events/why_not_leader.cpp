@@ -625,7 +625,11 @@ void ExplainDisruption(Analysis& why) {
                             _("{a} gets no heartbeats from {b}, and its elections can raise the "
                               "term of other servers."),
                             {A(id), B(leader)});
-            is_member ? CheckLink(why, leader, id) : ReportNonVoter(why, id, leader);
+            if (is_member) {
+                CheckLink(why, leader, id);
+            } else {
+                ReportNonVoter(why, id, leader);
+            }
             if (!is_member) CheckConfiguration(why, id);
         }
     }

@@ -20,7 +20,7 @@ namespace raft::sim {
 namespace {
 
 LocalizedText Named(const MsgId& text, const std::string& name) {
-    return FormatText(text, {{"name", PrintName(name)}});
+    return FormatText(text, {{"name", QuoteIfNeeded(name)}});
 }
 
 Status IsThere(const std::string& name) {
@@ -151,9 +151,9 @@ Status History::DoOne(const PruneBranch& command) {
     }
     for (const Branch& other : branches_) {
         if (other.is_pruned || other.parent != branch) continue;
-        return Refused(
-            FormatText(_("branch {other} forks from {name}; prune {other} first"),
-                       {{"other", PrintName(other.name)}, {"name", PrintName(command.name)}}));
+        return Refused(FormatText(
+            _("branch {other} forks from {name}; prune {other} first"),
+            {{"other", QuoteIfNeeded(other.name)}, {"name", QuoteIfNeeded(command.name)}}));
     }
     Branch& pruned = branches_[*branch];
     pruned.is_pruned = true;
@@ -198,7 +198,7 @@ Status History::DoOne(const SetBookmark& command) {
     if (const auto existing = FindBookmark(command.name)) {
         return Refused(FormatText(
             _("a bookmark named {text} already exists, at {time}"),
-            {{"text", PrintText(command.name)}, {"time", PrintDuration(existing->position.at)}}));
+            {{"text", Quote(command.name)}, {"time", PrintDuration(existing->position.at)}}));
     }
     std::size_t count = 0;
     for (const Branch& branch : branches_) count += branch.is_pruned ? 0 : branch.bookmarks.size();

@@ -123,7 +123,7 @@ class EventIndex {
     // summaries.
     void Truncate(EventId last_event, SendEventMap in_flight);
 
-    [[nodiscard]] EventId first_event() const { return first_event_; }  // Id of the first event.
+    [[nodiscard]] EventId first_event() const { return first_event_; }
     // `first_event() - 1` if empty.
     [[nodiscard]] EventId last_event() const { return last_event_; }
     [[nodiscard]] const std::vector<Page>& pages() const { return pages_; }

@@ -301,7 +301,11 @@ Status History::StepTowards(Steps& steps) {
     if (*due > steps.deadline) return NotReached(kStepsPerCommandMax);
     const EventId previous_event = current_.cluster.last_event();
     steps.steps_searched += 1;
-    steps.unit == StepUnit::kStage ? StepStage() : StepEvent();
+    if (steps.unit == StepUnit::kStage) {
+        StepStage();
+    } else {
+        StepEvent();
+    }
     const std::vector<Event>& events = current_.cluster.events();
     bool found = steps.unit == StepUnit::kStage || steps.unit == StepUnit::kEvent;
     for (auto event = events.rbegin(); event != events.rend() && event->id > previous_event;

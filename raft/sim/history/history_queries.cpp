@@ -251,7 +251,7 @@ BranchPair ReadBranchPair(TokenReader& reader, const History& history) {
         if (!branch) {
             reader.Fail(at,
                         FormatText(_("there is no branch named {name}; type branches to list them"),
-                                   {{"name", PrintName(name)}}),
+                                   {{"name", QuoteIfNeeded(name)}}),
                         SyntaxError::Code::kUnknown);
             return {};
         }

@@ -233,7 +233,7 @@ TreeWriter::Where TreeWriter::WordFor(const HistoryCursor& cursor, const std::st
     while (!bookmark_names_.insert(unique_name).second) unique_name += "*";
     points_[history_.OwnerOf(cursor)].push_back(
         {cursor.position, false, Print(SetBookmark{unique_name}), cursor.position});
-    return PrintText(unique_name);
+    return Quote(unique_name);
 }
 
 void TreeWriter::Plan() {

@@ -183,7 +183,7 @@ void ScriptRunner::Fail(const History& history, const Script::Line& line,
                                 ? FormatText(_("line {line}: {sentence}"),
                                              {{"line", line.line_number}, {"sentence", sentence}})
                                 : sentence;
-    problem_ = ScriptProblem{line.line_number, line.text, std::move(message)};
+    problem_ = ScriptProblem{line.line_number, std::move(message)};
     Abandon(history.branch());
 }
 

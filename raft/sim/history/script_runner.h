@@ -26,8 +26,7 @@ struct Task;
 // A line that failed, or an `expect` that does not hold.
 struct ScriptProblem {
     int line_number = 0;
-    std::string source_line{};  // The source line.
-    LocalizedText message{};    // "line 7: S1 does not lead; it is a follower in term 3".
+    LocalizedText message{};  // "line 7: S1 does not lead; it is a follower in term 3".
 };
 
 // The size of one slice of an incremental job: a few milliseconds of simulation.
@@ -152,7 +151,6 @@ class ScriptRunner {
         Position position{};
         State state{};
     };
-    // The script state of one branch.
     struct BranchScriptState {
         State state{};
         std::optional<Position> position{};  // The script's position; nullopt at the branch's end.

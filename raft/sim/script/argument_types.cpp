@@ -72,14 +72,14 @@ constexpr ArgumentType<StepUnit> kStepUnitArg{
 constexpr ArgumentType<std::string> kQuotedArg{
     "TEXT",
     [](TokenReader& reader, std::string& text) { text = reader.TakeText(_("a string in quotes")); },
-    [](const std::string& text) { return PrintText(text); }};
+    [](const std::string& text) { return Quote(text); }};
 
 constexpr ArgumentType<std::string> kQuotedNameArg{
     "TEXT",
     [](TokenReader& reader, std::string& name) {
         name = ReadBookmark(reader, _("a string in quotes"));
     },
-    [](const std::string& name) { return PrintText(name); }};
+    [](const std::string& name) { return Quote(name); }};
 
 constexpr ArgumentType<LocalizedText> kLocalizedArg{
     "TEXT [zh TEXT]",

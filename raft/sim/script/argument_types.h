@@ -28,8 +28,8 @@ Arguments ServerArgument(Struct& command) {
 // ---- Numbers and times ----
 
 extern const ArgumentType<std::uint64_t> kNumberArg;       // 0 to `kNumberMax`.
-extern const ArgumentType<Term> kTermArg;                  // Likewise.
-extern const ArgumentType<Index> kIndexArg;                // Likewise.
+extern const ArgumentType<Term> kTermArg;                  // 0 to `kNumberMax`.
+extern const ArgumentType<Index> kIndexArg;                // 0 to `kNumberMax`.
 extern const ArgumentType<std::uint32_t> kCountArg;        // 1 to `kCountMax`.
 extern const ArgumentType<std::uint32_t> kCountOrZeroArg;  // 0 to `kCountMax`.
 extern const ArgumentType<Micros> kDurationArg;            // 12.5ms, up to `kDurationMax`.

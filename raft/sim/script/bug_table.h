@@ -73,7 +73,6 @@ struct BugSpec {
 [[nodiscard]] inline const char* BugName(Bug bug) {
     return SpecOf(bug).name.c_str();
 }
-// Returns the names of all bugs.
 [[nodiscard]] std::vector<const char*> AllBugNames();
 // Returns the names of `bugs`, with `separator` between them.
 [[nodiscard]] std::string BugNames(std::span<const Bug> bugs, std::string_view separator);

@@ -37,12 +37,12 @@ static std::string ReadKeyOrValue(TokenReader& reader, const MsgId& what) {
 
 constexpr ArgumentType<std::string> kKeyArg{
     "KEY", [](TokenReader& reader, std::string& key) { key = ReadKeyOrValue(reader, kAKey); },
-    [](const std::string& key) { return PrintName(key); }};
+    [](const std::string& key) { return QuoteIfNeeded(key); }};
 
 constexpr ArgumentType<std::string> kValueArg{
     "VALUE",
     [](TokenReader& reader, std::string& value) { value = ReadKeyOrValue(reader, kAValue); },
-    [](const std::string& value) { return PrintName(value); }};
+    [](const std::string& value) { return QuoteIfNeeded(value); }};
 
 constexpr ArgumentType<std::int64_t> kAmountArg{
     "N", [](TokenReader& reader, std::int64_t& amount) { amount = ReadSignedInteger(reader); },

@@ -77,7 +77,7 @@ struct CommandSpec {
 // Returns why the command cannot be typed in the GUI, or an empty message if it can. The message
 // has a {word} placeholder.
 [[nodiscard]] MsgId WhyNotInteractive(const CommandSpec& spec);
-// Likewise, returns why the command cannot be scheduled with `at`.
+// Returns why the command cannot be scheduled with `at`; empty if it can.
 [[nodiscard]] MsgId WhyNotSchedulable(const CommandSpec& spec);
 
 // ---- Options ----

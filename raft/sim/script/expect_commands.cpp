@@ -32,7 +32,7 @@ constexpr ArgumentType<Struct> kKeyAndValueArg{
         if (quoted || value != "none") expect.value = std::move(value);
     },
     [](const Struct& expect) {
-        return PrintName(expect.key) + "=" + PrintStoredValue(expect.value);
+        return QuoteIfNeeded(expect.key) + "=" + PrintStoredValue(expect.value);
     }};
 
 constexpr ArgumentType<Configuration> kConfigurationArg{
@@ -139,7 +139,7 @@ Status ExpectState::Do(Simulation& sim) const {
     if (actual == value) return Status::Ok();
     return NotExpected(FormatText(_("in the state machine of {server}, {key} is {value}"),
                                   {{"server", PrintServer(server)},
-                                   VerbatimArg("key", PrintValue(key)),
+                                   VerbatimArg("key", QuoteKeyOrValue(key)),
                                    VerbatimArg("value", PrintStoredValue(actual))}));
 }
 
@@ -174,7 +174,7 @@ Status ExpectRead::Do(Simulation& sim) const {
     const auto unexpected = [&](const MsgId& message, const std::string& actual) {
         return Status{Status::Code::kExpect,
                       FormatText(message, {{"client", PrintClient(client)},
-                                           VerbatimArg("key", PrintName(key)),
+                                           VerbatimArg("key", QuoteIfNeeded(key)),
                                            VerbatimArg("value", actual)})};
     };
     const auto reader = std::find_if(sim.clients.all().begin(), sim.clients.all().end(),

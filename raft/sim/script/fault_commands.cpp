@@ -319,8 +319,11 @@ Status Partition::Do(Simulation& sim) const {
         for (const Server& to : sim.servers) {
             const bool on_same_side =
                 side_of[Number(from.id()) - 1] == side_of[Number(to.id()) - 1];
-            on_same_side ? HealDirection(sim, from.id(), to.id())
-                         : CutDirection(sim, from.id(), to.id());
+            if (on_same_side) {
+                HealDirection(sim, from.id(), to.id());
+            } else {
+                CutDirection(sim, from.id(), to.id());
+            }
         }
     }
     return Status::Ok();

@@ -223,7 +223,7 @@ Words WordsAfterQuery(const Words& earlier_words, const ParseContext& context) {
         for (std::string& name : ProfileNames()) words.push_back(std::move(name));
     }
     if (EqualsIgnoreCase(earlier_words.front(), "compare") && earlier_words.size() <= 2) {
-        for (const std::string& branch : context.branches) words.push_back(PrintName(branch));
+        for (const std::string& branch : context.branches) words.push_back(QuoteIfNeeded(branch));
     }
     return words;
 }

@@ -20,21 +20,20 @@ constexpr ArgumentType<std::string> kBranchNameArg{
     [](TokenReader& reader, std::string& name) {
         name = ReadBranchName(reader, _("a branch name"));
     },
-    [](const std::string& name) { return PrintName(name); }};
+    [](const std::string& name) { return QuoteIfNeeded(name); }};
 
 // The same, with the existing branches as completions.
 constexpr ArgumentType<std::string> kExistingBranchArg{
     "NAME",
     [](TokenReader& reader, std::string& name) {
         for (const std::string& branch : reader.context().branches)
-            reader.AddCompletion(PrintName(branch));
+            reader.AddCompletion(QuoteIfNeeded(branch));
         kBranchNameArg.read(reader, name);
     },
-    [](const std::string& name) { return PrintName(name); }};
+    [](const std::string& name) { return QuoteIfNeeded(name); }};
 
 void OfferBookmarks(TokenReader& reader) {
-    for (const std::string& text : reader.context().bookmarks)
-        reader.AddCompletion(PrintText(text));
+    for (const std::string& text : reader.context().bookmarks) reader.AddCompletion(Quote(text));
 }
 
 }  // namespace
@@ -73,7 +72,7 @@ static void ReadTimeOrBookmark(TokenReader& reader, GoTo& command) {
 
 constexpr ArgumentType<GoTo> kTimeOrBookmarkArg{
     "TIME|\"BOOKMARK\"", ReadTimeOrBookmark, [](const GoTo& command) {
-        return command.kind == GoTo::Kind::kBookmark ? PrintText(command.bookmark)
+        return command.kind == GoTo::Kind::kBookmark ? Quote(command.bookmark)
                                                      : PrintDuration(command.at);
     }};
 
@@ -194,7 +193,7 @@ constexpr ArgumentType<std::string> kExistingBookmarkArg{
         OfferBookmarks(reader);
         text = ReadBookmark(reader, _("a bookmark in quotes"));
     },
-    [](const std::string& text) { return PrintText(text); }};
+    [](const std::string& text) { return Quote(text); }};
 
 static Arguments UnmarkArguments(RemoveBookmark& command) {
     return {Required(command.name, kExistingBookmarkArg)};

@@ -348,7 +348,7 @@ static Arguments InjectArguments(Inject& inject) {
 }
 
 // Formats a field's value, or returns nullopt if it has its default value.
-static std::optional<std::string> PrintValue(const MessageField& field) {
+static std::optional<std::string> QuoteKeyOrValue(const MessageField& field) {
     if (auto* const* number = std::get_if<std::uint64_t*>(&field.value)) {
         if (**number != 0) return std::to_string(**number);
     } else if (auto* const* time = std::get_if<Micros*>(&field.value)) {
@@ -359,7 +359,7 @@ static std::optional<std::string> PrintValue(const MessageField& field) {
         if ((*entries)->empty()) return std::nullopt;
         return PrintEntries({(*entries)->begin(), (*entries)->end()});
     } else if (auto* const* data = std::get_if<std::shared_ptr<const std::string>*>(&field.value)) {
-        if (**data != nullptr) return PrintName(***data);
+        if (**data != nullptr) return QuoteIfNeeded(***data);
     } else {
         auto* config = std::get<std::shared_ptr<const Configuration>*>(field.value);
         if (*config != nullptr) return PrintConfiguration(**config);
@@ -371,7 +371,7 @@ std::string PrintFields(const Message& message) {
     Message copy = message;  // `FieldsOf` needs a mutable message.
     std::string text;
     for (const MessageField& field : raft::FieldsOf(copy)) {
-        const std::optional<std::string> value = PrintValue(field);
+        const std::optional<std::string> value = QuoteKeyOrValue(field);
         if (value) text += std::string(" ") + field.name + "=" + *value;
     }
     return text;

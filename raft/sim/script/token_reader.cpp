@@ -967,7 +967,7 @@ std::string ReadProperty(TokenReader& reader) {
     std::array<const char*, kPropertyCount + 1> names{};
     names.back() = kLivenessName;
     for (std::size_t i = 0; i < kPropertyCount; ++i) names.at(i) = NameOf(static_cast<Property>(i));
-    for (const char* const name : names) reader.AddCompletion(PrintText(name));
+    for (const char* const name : names) reader.AddCompletion(Quote(name));
 
     if (!reader.NextIs('"')) return {};
     const std::size_t at = reader.Offset();
@@ -982,7 +982,7 @@ std::string ReadProperty(TokenReader& reader) {
     if (text.empty() || EqualsIgnoreCase(text, kLivenessName))
         return text.empty() ? text : kLivenessName;
     reader.Fail(at, FormatText(_("unknown property {name}; the properties are {names}"),
-                               {{"name", PrintText(text)}, {"names", JoinWithOr(names)}}));
+                               {{"name", Quote(text)}, {"names", JoinWithOr(names)}}));
     return {};
 }
 

@@ -20,7 +20,7 @@ constexpr ArgumentType<std::vector<std::string>> kServerNamesArg{
     [](TokenReader& reader, std::vector<std::string>& names) {
         while (!reader.AtEnd()) names.push_back(reader.TakeText(_("a server's name in quotes")));
     },
-    [](const std::vector<std::string>& names) { return PrintEach(names, PrintText); }};
+    [](const std::vector<std::string>& names) { return PrintEach(names, Quote); }};
 
 static Arguments RecordedArguments(BeginTrace& trace) {
     return {OptionalFlag("logs", trace.has_logs), OptionalFlag("messages", trace.has_all_messages),
@@ -77,7 +77,7 @@ static std::string PrintSeenSent(const Observation::Sent& sent) {
     std::string text = std::string(NameOf(TypeOf(message))) + " " + PrintServer(message.to) + " " +
                        PrintDuration(sent.latency) + " {" + PrintFields(message).erase(0, 1) + "}";
     if (sent.is_lost) text += " lost";
-    return sent.raw_fields.empty() ? text : text + " as " + PrintText(sent.raw_fields);
+    return sent.raw_fields.empty() ? text : text + " as " + Quote(sent.raw_fields);
 }
 
 static Property ReadViolatedProperty(TokenReader& reader) {
@@ -151,7 +151,7 @@ constexpr ArgumentType<Observation> kBecauseArg{
 constexpr ArgumentType<Property> kPropertyArg{
     "\"PROPERTY\"",
     [](TokenReader& reader, Property& property) { property = ReadViolatedProperty(reader); },
-    [](const Property& property) { return PrintText(NameOf(property)); }};
+    [](const Property& property) { return Quote(NameOf(property)); }};
 
 static Arguments SeenArguments(Observation& observation) {
     return {Required(observation.server, kServerArg),

@@ -58,8 +58,8 @@ struct TableError {
 // - An entry that is only a term gets the command of another entry with its index and term.
 struct ParsedTable {
     std::vector<GivenServer> servers{};  // One for each row. An unreadable entry is a hole.
-    std::vector<GivenServer> entered{};  // Likewise, but blank cells remain omitted.
-    std::vector<std::string> names{};    // Likewise.
+    std::vector<GivenServer> entered{};  // As `servers`, but blank cells remain omitted.
+    std::vector<std::string> names{};    // One for each row.
     std::vector<TableError> errors{};
     std::vector<BrokenRule> broken_rules{};  // Empty while there are errors.
     bool has_only_terms = true;  // The table has no commands, currentTerms, votes or roles.

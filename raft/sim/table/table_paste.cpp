@@ -137,7 +137,8 @@ std::string PastedEntries(const std::string& cell) {
     if (words.size() < 2 || !ParseExactNumber<Term>(words[0]) || LooksLikeEntry(words[1]))
         return PrintEach(words, [](const std::string& word) { return word; });
     const std::string ascii = WithAsciiSeparators(cell);  // The words are parts of this text.
-    return words[0] + ":" + PrintName(Trim(std::string_view(ascii).substr(ascii.find(words[1]))));
+    return words[0] + ":" +
+           QuoteIfNeeded(Trim(std::string_view(ascii).substr(ascii.find(words[1]))));
 }
 
 bool HoldsSeveralEntries(const std::string& cell) {

@@ -134,8 +134,8 @@ class SideBySide {
                 violation.property == Property::kLinearizability
                     ? sim::DescribeInAllLanguages(event)
                     : FormatText(_("{what}."), {{"what", sim::DescribeInAllLanguages(event)}}));
-            counterexample_.expect_lines.push_back(
-                "expect violation " + sim::PrintText(raft::NameOf(violation.property)));
+            counterexample_.expect_lines.push_back("expect violation " +
+                                                   sim::Quote(raft::NameOf(violation.property)));
         }
         return std::move(counterexample_);
     }
@@ -233,9 +233,9 @@ ScriptLines Counterexample::Lines(bool with_narration, std::string_view precedin
     const auto unused_name = [&] {
         for (;;) {
             bookmark_count += 1;
-            std::string name = sim::PrintText(
-                bookmark_count == 1 ? "broken rule"
-                                    : "broken rule " + std::to_string(bookmark_count));
+            std::string name =
+                sim::Quote(bookmark_count == 1 ? "broken rule"
+                                               : "broken rule " + std::to_string(bookmark_count));
             if (preceding_script.find(name) == std::string_view::npos) return name;
         }
     };
@@ -303,7 +303,7 @@ Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& la
                lasso.terms_per_period > 0 ? kMajorEventRank : 3);
     Counterexample counterexample = replay.Finish();
     counterexample.expect_lines = {"run " + sim::PrintDuration(LivenessTimeout(prepared.cluster)),
-                                   "expect violation " + sim::PrintText(sim::kLivenessName)};
+                                   "expect violation " + sim::Quote(sim::kLivenessName)};
     counterexample.violation_descriptions = {FormatText(
         lasso.terms_per_period > 0
             ? _("This cycle repeats every {period} with ever higher terms, so no leader lasts.")

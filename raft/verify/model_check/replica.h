@@ -130,8 +130,8 @@ struct MoveOutput {
     // Indexes applied before they were committed.
     std::vector<Index> uncommitted_applied_indexes{};
     Index acknowledged_put_index = 0;  // The index of a put that was acknowledged, or 0.
-    std::optional<std::string> increment_result{};       // The result returned for the increment.
-    std::optional<std::uint32_t> started_read_number{};  // The number of the read that started.
+    std::optional<std::string> increment_result{};  // The result returned for the increment.
+    std::optional<std::uint32_t> started_read_number{};
     std::vector<ReadAnswer> read_answers{};
     bool visible_before_write =
         false;                      // Output was visible before the move's first write finished.

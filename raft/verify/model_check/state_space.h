@@ -123,8 +123,8 @@ class StateSpace {
     struct ServerFacts {
         // Monotonic: ordered by term, then candidate < leader < follower.
         std::uint64_t term_role_rank = 0;
-        std::uint64_t log_fingerprint = 0;  // The fingerprint of the log.
-        std::uint32_t target_bits = 0;      // See `SearchTarget::ContributionOf`.
+        std::uint64_t log_fingerprint = 0;
+        std::uint32_t target_bits = 0;  // See `SearchTarget::ContributionOf`.
         bool up = true;
         bool is_leader = false;
         bool is_transferring = false;  // It has a leadership transfer in progress.

@@ -75,7 +75,7 @@ class Reconstruction : public Job {
     void NarrowDown(bool is_unreachable);
     // Ends the search with `answer`, and answers for the entries.
     void Conclude(Answer answer);
-    // Likewise for `kUnknown`.
+    // Concludes with `kUnknown`.
     void GiveUp(LocalizedText why);
 
     std::vector<sim::GivenServer> goal_;

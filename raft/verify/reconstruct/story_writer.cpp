@@ -232,7 +232,7 @@ class StoryWriter {
         Do("cluster " + std::to_string(goal_.size()));
         for (std::size_t server = 0; server < std::min(names_.size(), goal_.size()); ++server) {
             if (!names_[server].empty() && names_[server] != SlotName(server))
-                Do("name " + SlotName(server) + " " + sim::PrintText(names_[server]));
+                Do("name " + SlotName(server) + " " + sim::Quote(names_[server]));
         }
     }
 

@@ -66,13 +66,13 @@ void Type(session::Session& session, const std::string& text) {
 void GoSomewhere(session::Session& session, TestRng& rng) {
     using views::NarratorRequest;
     const raft::course::Narration told = session.visible_session().narration();
-    const bool tells = told.in_sandbox || told.state != State::kInactive;
+    const bool tells = told.in_side_run || told.state != State::kInactive;
     switch (rng.In(tells ? 0 : 2, 9)) {
         case 0:
-            return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Kind::kReturn
-                                                                 : NarratorRequest::Kind::kNext});
+            return session.Apply(NarratorRequest{told.in_side_run ? NarratorRequest::Kind::kReturn
+                                                                  : NarratorRequest::Kind::kNext});
         case 1:
-            return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Kind::kReturn
+            return session.Apply(NarratorRequest{told.in_side_run ? NarratorRequest::Kind::kReturn
                                                  : rng.In(0, 1) == 0
                                                      ? NarratorRequest::Kind::kBack
                                                      : NarratorRequest::Kind::kBeginSideRun});
@@ -116,7 +116,7 @@ std::string CheckLinkHere(session::Session& outermost) {
     const raft::course::Narration told = there.narration();
     CHECK(told.text.english() == here.text.english());
     CHECK(told.prompt.english() == here.prompt.english());
-    CHECK(told.in_sandbox == here.in_sandbox);
+    CHECK(told.in_side_run == here.in_side_run);
     return text;
 }
 

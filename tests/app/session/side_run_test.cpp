@@ -80,7 +80,7 @@ void ActAtRandom(Session& session, raft::Rng& random) {
             (line == "undo" && !session.visible_session().document().undo_stack().can_undo()))
             continue;
         Type(session, line);
-        if (session.visible_session().narration().in_side_run())
+        if (session.visible_session().narration().has_left_page())
             Request(session, Navigation::kNext);
     }
 }
@@ -130,7 +130,7 @@ Walk WalkThrough(const std::string& id, Way way) {
         const Narration page = session.narration();
         if (way == Way::kStray && page.allows_side_run) {
             ActAtRandom(session, random);
-            walk.side_run_count += session.visible_session().narration().in_side_run() ? 1U : 0U;
+            walk.side_run_count += session.visible_session().narration().has_left_page() ? 1U : 0U;
             Request(session, Navigation::kReturn);
         }
         if (way == Way::kScrub) {
@@ -234,7 +234,7 @@ TEST_CASE("act: an equivalent command performs the step, and any other begins a 
         FinishAnimation(by_continue);
         Session session = LessonOf(pages);
         Type(session, one.other);
-        CHECK(session.visible_session().narration().in_side_run());
+        CHECK(session.visible_session().narration().has_left_page());
         CHECK_FALSE(session.visible_session().narration().requested_action);
         Request(session, Navigation::kReturn);
         Type(session, one.equivalent);
@@ -253,7 +253,7 @@ TEST_CASE("side run: it has running timers and nothing of the page, which return
     CHECK(session.visible_session().playing());
     session.Apply(views::Pause{});
     const Narration own = session.visible_session().narration();
-    CHECK(own.in_side_run());
+    CHECK(own.has_left_page());
     CHECK(own.text.empty());
     CHECK(own.highlighted_targets.empty());
     CHECK(session::AnnotationsHere(session.visible_session()).empty());
@@ -277,7 +277,7 @@ TEST_CASE("side run: neither a refused command nor an open question begins one")
     const auto is_refused = [&](const std::string& line) {
         const std::string page = PageOf(session);
         Type(session, line);
-        return !session.visible_session().narration().in_side_run() && PageOf(session) == page &&
+        return !session.visible_session().narration().has_left_page() && PageOf(session) == page &&
                session.visible_session().document().notice().tone == raft::sim::Tone::kBad;
     };
     CHECK(is_refused("restart S1"));
@@ -301,7 +301,7 @@ TEST_CASE("side run: it can begin between two pages, and after a task") {
     session.Advance(10 * kFrame);
     REQUIRE(session.visible_session().narration().state == State::kAnimating);
     Type(session, "crash S3");
-    CHECK(session.visible_session().narration().in_side_run());
+    CHECK(session.visible_session().narration().has_left_page());
     Request(session, Navigation::kReturn);
     CHECK(PageOf(session) == first_page);
     Request(session, Navigation::kNext);
@@ -336,7 +336,7 @@ TEST_CASE("side run: on a slide, forward and back step through it and then retur
     Request(session, Navigation::kBack);
     CHECK(PageOf(session) == slide);
     session.Apply(views::Play{});
-    CHECK(session.visible_session().narration().in_side_run());
+    CHECK(session.visible_session().narration().has_left_page());
     CHECK(session.visible_session().playing());
     Request(session, Navigation::kReturn);
     Request(session, Navigation::kNext);

@@ -165,7 +165,7 @@ inline std::string CommandGenerator::Move() {
 
 inline std::string CommandGenerator::Branch(const History& history) {
     const auto last = static_cast<std::int64_t>(history.branches().size()) - 1;
-    return PrintName(history.branches()[static_cast<std::size_t>(draw_.In(0, last))].name);
+    return QuoteIfNeeded(history.branches()[static_cast<std::size_t>(draw_.In(0, last))].name);
 }
 
 inline std::string CommandGenerator::Jump(const History& history) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "render/state/layout.h"
+#include "tests/render/headless.h"
 
 namespace render::views::ring_layout_test {
 

@@ -1,5 +1,6 @@
 // Tests that panels fill the window without overlapping, for a table of sizes and counts.
 #include "render/state/layout.h"
+#include "tests/render/headless.h"
 
 #include <doctest/doctest.h>
 

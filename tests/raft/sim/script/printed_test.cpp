@@ -82,14 +82,14 @@ TEST_CASE("printed: arbitrary keys and values round-trip, in states and in reads
     Cluster cluster = ManualCluster(1);
     Do(cluster, {"timeout S1"});
     for (int i = 0; i < 300; ++i) {
-        const std::string key = PrintName(draw.Text());
+        const std::string key = QuoteIfNeeded(draw.Text());
         std::string value = draw.Text();
         if (i % 20 == 0) value = "none";
         if (i % 50 == 1) value = std::string(300, 'y') + " " + value;
         if (i % 7 == 0) {
             Do(cluster, {"delete " + key + " no-session"});
         } else {
-            Do(cluster, {"put " + key + " " + PrintName(value) + " no-session"});
+            Do(cluster, {"put " + key + " " + QuoteIfNeeded(value) + " no-session"});
         }
         Do(cluster, {"get " + key});
         for (const std::string about : {"expect state S1 ", "expect read C1 "}) {
