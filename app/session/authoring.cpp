@@ -478,7 +478,8 @@ Result<KeptBranches> EditStep(Session& session, const views::EditStep& edit) {
 Result<std::string> AuthoredScriptText(const Session& session, const std::string& title,
                                        bool as_lesson, KeptBranches kept) {
     const LoadedScript& open_script = session.script();
-    const bool is_unchanged = !open_script.source_text.empty() && !session.document().modified();
+    const bool is_unchanged = !open_script.source_text.empty() && !session.document().modified() &&
+                              !session.document().has_edited_bookmarks();
     auto script_in_lines =
         is_unchanged ? Result<ScriptInLines>(ScriptInLines{SplitLines(open_script.source_text)})
                      : RunInLines(session, kept);

@@ -163,6 +163,8 @@ class Document {
     [[nodiscard]] const raft::sim::Event* FocusedEvent(bool paused);
     // A nonzero id, unique within the process. Opening a script or restarting assigns a new one.
     [[nodiscard]] std::size_t id() const { return id_; }
+    // Whether the user has set or removed a bookmark since the script began.
+    [[nodiscard]] bool has_edited_bookmarks() const { return has_edited_bookmarks_; }
     // Whether the user has acted on the cluster since the script began.
     [[nodiscard]] bool modified() const { return modified_; }
     // Whether this document was resumed from a saved session.
@@ -223,6 +225,7 @@ class Document {
     raft::sim::Speed default_speed_when_set_ = raft::sim::kSpeedDefault;
     bool stops_at_pauses_ = true;  // Whether playback stops at the script's pauses.
 
+    bool has_edited_bookmarks_ = false;
     bool modified_ = false;
     bool user_controls_timers_ = false;
     bool was_resumed_ = false;

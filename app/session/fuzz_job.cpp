@@ -32,10 +32,18 @@ void FuzzJob::RecordFailure(std::uint64_t seed, const raft::verify::FuzzResult& 
         raft::verify::Shrink(result.script, *result.failure, {.replays_max = kReplaysMax});
     failure_script_ =
         "# title: " + result.failure->name + ", found by random run " + std::to_string(seed) + "\n";
-    for (const raft::sim::Command& command : shrunk.commands) {
+    for (const raft::sim::Command& command : shrunk.commands)
         failure_script_ += raft::sim::Print(command) + "\n";
-        const auto* const set_bug = command.As<raft::sim::SetBug>();
-        if (set_bug != nullptr) fuzz_progress_.responsible_bugs.push_back(set_bug->bug);
+    // The bounded shrinking may have left a bug that does not matter.
+    for (const raft::Bug bug : options_.bugs.List()) {
+        raft::verify::FuzzScript without_bug = shrunk.script;
+        std::erase_if(without_bug.commands, [&](const raft::verify::TimedCommand& timed) {
+            const auto* const set_bug = timed.command.As<raft::sim::SetBug>();
+            return set_bug != nullptr && set_bug->bug == bug;
+        });
+        const auto failure = raft::verify::ReplayFuzzScript(without_bug);
+        if (!failure || failure->name != shrunk.failure.name)
+            fuzz_progress_.responsible_bugs.push_back(bug);
     }
 }
 

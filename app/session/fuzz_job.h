@@ -32,8 +32,8 @@ class FuzzJob : public raft::Job {
   private:
     [[nodiscard]] bool has_work() const override { return !fuzz_progress_.is_finished(); }
     void RunSlice(std::int64_t events) override;
-    // Records the failure, shrinks its run into `failure_script_`, and blames the bugs that remain
-    // in it.
+    // Records the failure, shrinks its run into `failure_script_`, and blames each bug without
+    // which that run does not fail so.
     void RecordFailure(std::uint64_t seed, const raft::verify::FuzzResult& result);
 
     raft::verify::FuzzOptions options_{};

@@ -104,4 +104,12 @@ TEST_CASE("authoring: a drawing takes a caption, a note and a question") {
     CHECK(session.narration().choices.size() == 3);
 }
 
+TEST_CASE("authoring: a bookmark is saved even if nothing else has changed") {
+    session::Session session = PlayedToEnd("cluster 3\nrun 100ms\n");
+    Edit(session, "say \"A caption.\"\n");
+    Type(session, "bookmark \"here\"");
+    CHECK(Has(session, "say \"A caption.\""));
+    CHECK(Has(session, "bookmark \"here\""));
+}
+
 }  // namespace app::authoring_test
