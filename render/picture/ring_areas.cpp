@@ -24,7 +24,7 @@ const raft::Node& LeaderOrMostUpToDate(const raft::sim::Cluster& cluster) {
 }
 
 // Returns the configuration that `node` will use next, or null if it knows of none.
-const raft::Configuration* PlannedConfiguration(const raft::Node& node) {
+const raft::Configuration* NextConfiguration(const raft::Node& node) {
     const raft::Leader* const leader = node.leading();
     if (leader != nullptr && leader->pending_change)
         return &leader->pending_change->target_configuration();
@@ -75,7 +75,7 @@ std::vector<VoterSet> VoterSetsOf(const View& view) {
         cluster.IsCommitted(node.log(), index) ? kCommitted : kUncommitted;
     if (current.joint())
         return {{false, state, current.outgoing_voters}, {true, state, current.voters}};
-    const raft::Configuration* const planned = PlannedConfiguration(node);
+    const raft::Configuration* const planned = NextConfiguration(node);
     if (planned != nullptr && planned->voters != current.voters)
         return {{false, kCommitted, current.voters}, {true, kNotInEffect, planned->voters}};
     if (cluster.IsCommitted(node.log(), index + 1)) return {};

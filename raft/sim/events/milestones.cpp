@@ -50,7 +50,7 @@ LocalizedText EntriesByIndex(Index first, Index last) {
                : FormatText(_("entries {first} to {last}"), {{"first", first}, {"last", last}});
 }
 
-LocalizedText JoinSentences(const LocalizedText& sentence, const LocalizedText& next) {
+LocalizedText TwoSentences(const LocalizedText& sentence, const LocalizedText& next) {
     return FormatText(_("{sentence} {next}"), {{"sentence", sentence}, {"next", next}});
 }
 
@@ -100,7 +100,7 @@ bool MilestoneWriter::Continues(const Event& event, MilestoneKind kind) const {
 void MilestoneWriter::Write(const Event& event, MilestoneKind kind, Tone tone, LocalizedText text,
                             Term term) {
     if (!milestones_.empty() && milestones_.back().event == event.id) {
-        text = JoinSentences(milestones_.back().text, text);
+        text = TwoSentences(milestones_.back().text, text);
         milestones_.pop_back();
     }
     if (milestones_.size() == kMilestonesMax) {
