@@ -8,6 +8,7 @@
 #include <fstream>
 #include <iterator>
 #include <map>
+#include <regex>
 #include <set>
 #include <sstream>
 
@@ -76,9 +77,35 @@ struct AssertionListener : doctest::IReporter {
 };
 REGISTER_LISTENER("assertions", 1, AssertionListener);
 
-// Prints each assertion of the test files that has never run, such as one in a loop over an empty
-// list, and returns their number. An assertion may be exempted by a comment "May not run: REASON"
-// on the line before it.
+// Prints each assertion in the file `path` that is on none of the lines in `asserted`, and returns
+// their number. The comment "May not run: REASON" exempts the rest of its block.
+int ReportIdleAssertionsIn(const std::string& path, const std::set<int>& asserted) {
+    static const std::regex kAssertion(R"(^[^"/]* (CHECK|REQUIRE)\w*\()");
+    constexpr std::size_t kNone = std::string::npos;
+    std::ifstream file(path);
+    std::size_t exempt_indent = kNone;
+    int idle_count = 0;
+    // Compilers differ in which line of a statement they report, so any of its lines counts.
+    int first_line = 0;
+    int number = 1;
+    for (std::string line; std::getline(file, line); ++number) {
+        const std::size_t indent = line.find_first_not_of(' ');
+        if (indent < exempt_indent) exempt_indent = kNone;
+        if (exempt_indent == kNone && line.find("// May not run: ") != kNone)
+            exempt_indent = indent;
+        if (exempt_indent == kNone && std::regex_search(line, kAssertion)) first_line = number;
+        if (first_line == 0 || line.find(';') == kNone) continue;
+        if (asserted.lower_bound(first_line) == asserted.upper_bound(number)) {
+            std::printf("%s:%d: this assertion never ran\n", path.c_str(), first_line);
+            idle_count += 1;
+        }
+        first_line = 0;
+    }
+    return idle_count;
+}
+
+// Reports the assertions of the test files that have never run, such as one in a loop over an empty
+// list, and returns their number.
 int ReportIdleAssertions() {
     std::map<std::string, std::set<int>> lines_by_file;
     for (const auto& [file, lines] : asserted_lines) {
@@ -87,26 +114,8 @@ int ReportIdleAssertions() {
             lines_by_file[path.substr(path.rfind("tests/"))].insert(lines.begin(), lines.end());
     }
     int idle_count = 0;
-    for (const auto& [path, asserted] : lines_by_file) {
-        std::ifstream file(path);
-        // Compilers differ in which line of a statement they report, so any of its lines counts.
-        int start = 0;
-        std::string previous;
-        int number = 1;
-        for (std::string line; std::getline(file, line); previous = line, ++number) {
-            const std::string code = line.substr(0, line.find("// "));
-            const bool asserts = code.find(" CHECK") != std::string::npos ||
-                                 code.find(" REQUIRE") != std::string::npos;
-            if (asserts && previous.find("// May not run: ") == std::string::npos) start = number;
-            if (start == 0 || code.find(';') == std::string::npos) continue;
-            if (asserted.lower_bound(start) == asserted.upper_bound(number)) {
-                std::printf("%s:%d: this assertion never ran, so it cannot fail\n", path.c_str(),
-                            start);
-                idle_count += 1;
-            }
-            start = 0;
-        }
-    }
+    for (const auto& [path, lines] : lines_by_file)
+        idle_count += ReportIdleAssertionsIn(path, lines);
     return idle_count;
 }
 

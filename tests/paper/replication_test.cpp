@@ -169,7 +169,8 @@ TEST_CASE("paper 5.3, §3.5: logs converge despite lost, reordered and duplicate
             if (what == 0) network[id].Campaign();
             if (what == 1) network[id].Restart();
             if (what == 2) network[id].Heartbeat();
-            if (what < 6) network[id].Propose(Put("x", std::to_string(step)));
+            // One input at a time, because each discards the output of the previous one.
+            if (what > 2 && what < 6) network[id].Propose(Put("x", std::to_string(step)));
             network.Collect();
             if (what < 6 || network.in_flight.empty()) continue;
             const std::size_t which = random.Next() % network.in_flight.size();

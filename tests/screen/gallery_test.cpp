@@ -69,6 +69,7 @@ void DrawAll(exports::OffscreenRenderer& screen, const Look& look, const std::st
         CHECK(picture.words.size() > 3);
         for (const std::string& word : ClippedWords(picture)) FAIL_CHECK(name << ": " << word);
         for (const std::string& pair : OverlappingWords(picture)) FAIL_CHECK(name << ": " << pair);
+        // May not run: pictures are written only on request.
         if (folder == nullptr) continue;
         std::filesystem::create_directories(folder);
         const auto written =

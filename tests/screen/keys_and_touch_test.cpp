@@ -428,6 +428,7 @@ TEST_CASE("glossary: the tap or key that closes a definition does not turn the p
         Student student(device, "lesson-01-leader-election");
         for (int i = 0; !student.Find("###term-leader") || student.now().state != State::kWaiting;
              ++i) {
+            // May not run: the first page may have the term.
             REQUIRE(i < 100);
             student.Press(ImGuiKey_PageDown);
         }

@@ -46,6 +46,7 @@ struct Reader {
         Look();
     }
     void SavePicture(const std::string& name) {
+        // May not run: pictures are written only on request.
         if (const char* folder = std::getenv("RAFTARIUM_PICTURES"))
             CHECK(exports::WritePng(screen.Rasterize(), folder + ("/" + name + ".png")).ok());
     }

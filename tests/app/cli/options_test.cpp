@@ -153,7 +153,7 @@ TEST_CASE("options: an error is one line that names the mistake and the fix") {
         {"render x -o x.bmp", "cannot write x.bmp; the supported formats are .png"},
         {"render x -o x.png --out-dir d", "cannot be used together"},
         {"render x -o x.png --select #x", "S1 to S99"},
-        {"render x -o x.png --view none", "ring, logs, rules, inside"},
+        {"render x -o x.png --view none", "ring, logs, rules, internals"},
         {"render x -o x.png --panel story", "=on or =off"},
         {"render x -o x.png --page 2..3", "an image shows one page"},
         {"render x -o x.png --fps 30", "--fps needs a video"},

@@ -187,7 +187,8 @@ void JudgeAccepted(const Node& follower, const Message& message,
     const auto afterwards = Answer(asked, kLog);
     const auto commit = Answer(asked, kCommit);
     CHECK_FALSE(Answer(asked, kWhy).has_value());
-    if (prev < log.base().index) {  // Compacted.
+    if (prev < log.base().index) {
+        // May not run: few runs have compacted that entry.
         CHECK(asked.empty());
         return;
     }

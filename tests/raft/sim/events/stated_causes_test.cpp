@@ -478,6 +478,7 @@ TEST_CASE("stated causes: every cause of a stall or a milestone in a random run 
                    " " + kind.pattern;
     }
     if (SeedsFromEnvironment()) MESSAGE(count << " runs:" << summary);
+    // May not run: these counts need more seeds than the quick tests have.
     if (count >= 300) CHECK_MESSAGE(2 * auditor.counts.size() > std::size(kCauseKinds), summary);
 }
 

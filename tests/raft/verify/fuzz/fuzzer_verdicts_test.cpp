@@ -100,6 +100,7 @@ TEST_CASE("fuzzer: the rarest verdicts of the protocol are reached regularly") {
     for (const auto& [name, runs] : counts.runs())
         table += "\n" + std::to_string(runs) + " runs reach " + name;
     MESSAGE(table, "\n", asked_again_count, " runs ask a restarted voter again");
+    // May not run: these counts need more seeds than the quick tests have.
     if (run_count < kRunsMin) return;
     CHECK(asked_again_count > 0);
 

@@ -414,6 +414,7 @@ TEST_CASE("explore: it finds every state that the simulator reaches, or names wh
     MESSAGE("found ", tally.found, ", omission named ", tally.omitted, ", refused ", tally.refused);
     CHECK(tally.found > cases);
     CHECK(tally.found > 4 * (tally.omitted + tally.refused));
+    // May not run: these counts need more seeds than the quick tests have.
     if (cases < 1000) return;
     for (const std::string kind :
          {"read", "write", "queued in a client", "sent to one server", "waiting to retry", "paused",

@@ -184,6 +184,7 @@ TEST_CASE("explore: with snapshots and transfers, it reaches what brute force re
 }
 
 TEST_CASE("explore: three servers in two terms reach as many states as in TLC") {
+    // May not run: too slow for the quick tests.
     if (IsQuickRun()) return;
     const Cluster start = Held({"cluster 3", "set max-entries 1"}, {});
     const AbstractStates looks = AbstractStatesOf(start, Explored(start, {}));
@@ -191,6 +192,7 @@ TEST_CASE("explore: three servers in two terms reach as many states as in TLC") 
 }
 
 TEST_CASE("explore: each shard is incomplete, and together they are complete") {
+    // May not run: too slow for the quick tests.
     if (IsQuickRun()) return;
     const verify::Bounds bounds{.max_commands = 1, .max_crashes = 1, .max_steps = 8};
     const Cluster start = Held({"cluster 3"}, bounds);
