@@ -19,6 +19,7 @@ raftarium_library(render_views
     picture/log_rules.cpp
     picture/logs.cpp
     picture/members.cpp
+    picture/message_fields.cpp
     picture/ring.cpp
     picture/ring_areas.cpp
     picture/ring_labels.cpp

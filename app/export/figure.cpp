@@ -487,6 +487,15 @@ class FigureLayout {
                              {{"view", views::RowOf(view).id}})};
     }
 
+    // Prints the message in focus below the cluster. A slide with a title has no room for it.
+    void AddFields(const Shot& shot, render::DisplayList& cluster, float panel_width) {
+        if (options_.hides_messages || !shot.session->narration().slide.title.empty()) return;
+        views::FigurePanel panel{.omitted_parts = options_.hidden_parts};
+        const Vec2 size{drawing_slides_ ? slide_size_.x : panel_width, kHeightMax};
+        RunView(shot, panel, &views::DrawFocusedMessage, size)
+            ->DrawOn(cluster, {0, cluster.Bounds().max.y + theme_.spacing.small});
+    }
+
     // Draws one panel per view. Each note goes on the first panel that shows its target.
     Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float panel_width) {
         const auto is_hidden = [&](const raft::sim::Server& server) {
@@ -511,6 +520,7 @@ class FigureLayout {
                 return std::ranges::count(missed_annotations,
                                           line->command.As<raft::sim::Annotation>()) == 0;
             });
+            if (view == views::ViewById("ring")) AddFields(shot, drawing, panel_width);
         }
         for (const auto* line : unplaced_annotations) {
             omitted_annotations_.push_back(line);

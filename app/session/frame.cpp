@@ -821,13 +821,13 @@ std::string CaptionOf(Session& session, views::UiState& ui, const raft::sim::Eve
     const render::Theme theme = render::MakeTheme(ui.theme);
     const render::UiFonts fonts;
     std::vector<views::Intent> intents;
-    return views::CaptionText({{.theme = theme, .fonts = fonts, .shows_controls = !ui.slide},
-                               app_state.history.cluster(),
-                               app_state,
-                               raft::sim::Translator(ui.language, ui.uses_classroom_names,
-                                                     &app_state.figure_settings->server_names),
-                               ui,
-                               intents});
+    return views::VideoCaptionText({{.theme = theme, .fonts = fonts, .shows_controls = !ui.slide},
+                                    app_state.history.cluster(),
+                                    app_state,
+                                    raft::sim::Translator(ui.language, ui.uses_classroom_names,
+                                                          &app_state.figure_settings->server_names),
+                                    ui,
+                                    intents});
 }
 
 void RunFigureView(Session& session, views::UiState& ui, const render::UiContext& ui_context,

@@ -11,10 +11,13 @@
 #include "render/actions/context_menu.h"
 #include "render/course/course.h"
 #include "render/course/page_content.h"
+#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
+#include "render/picture/message_fields.h"
 #include "render/picture/picture.h"
 #include "render/picture/shapes.h"
+#include "render/state/html_state.h"
 
 namespace render::views {
 
@@ -166,6 +169,12 @@ void DrawDetourBanner(const View& view, Rect& area) {
     area.min.y = banner.max.y;
 }
 
+// A phone has no height to spare for a focus line, unless the status row is not on the canvas.
+bool StatusRowHasMessage(const View& view) {
+    return IsPhoneWidth(WindowSize().x, view.theme.scale) &&
+           HtmlLayoutOf(view) != HtmlLayout::kLesson;
+}
+
 // Draws the example's label and the notes at the top of `area`, and removes that row from `area`.
 // The row is there even if it is empty, so that a note never resizes the illustration.
 void DrawStatusRow(const View& view, Rect& area) {
@@ -200,6 +209,12 @@ void DrawStatusRow(const View& view, Rect& area) {
     }
     DrawExampleLabel(theme, canvas, example, view.ui.language, row);
     EndPanel();
+    if (!StatusRowHasMessage(view) || !view.Shows(Part::kRing) ||
+        view.app_state.narration.played_server || DescribeFocusedMessage(view).title.empty())
+        return;
+    const float left = example.Label().In(view.ui.language).empty() ? 0 : row.min.x + label_width;
+    const float right = notes.empty() ? strip.max.x : row.max.x;
+    if (right > left) DrawFocusedMessage(view, {{left, strip.min.y}, {right, strip.max.y}});
 }
 
 bool ExampleShows(const View& view, Part part) {
@@ -273,7 +288,11 @@ void DrawLessonPicture(const View& view, Rect area, float usual_bottom) {
         const Vec2 shift = area.center() - ring_area.center();
         ring_area = {ring_area.min + shift, ring_area.max + shift};
     }
-    if (shows_ring) DrawRing(view, ring_area);
+    if (shows_ring && StatusRowHasMessage(view)) {
+        DrawRing(view, ring_area);
+    } else if (shows_ring) {
+        DrawRingWithFocusLine(view, ring_area);
+    }
     if (plays_server) {
         DrawPlayedServer(view, side_area);
     } else if (shows_slider) {

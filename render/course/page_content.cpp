@@ -113,7 +113,7 @@ class PageWriter {
         std::vector<PageText> texts;
         if (narration_.in_side_run) {
             Add(texts, _("This is your own run."), theme_.accent);
-            // The caption names fields that the course may not have introduced.
+            // The caption uses terms that the course may not have introduced.
             if (IsOwnRun(view_) && !CaptionIsError(view_)) {
                 AddMilestones(texts);
             } else {
@@ -185,7 +185,7 @@ class PageWriter {
         const bool is_advancing = narration_.state == State::kAnimating;
         // A video plays the way to the next page slowly, and describes its events.
         Add(texts,
-            is_advancing && view_.ui.slide ? raft::LocalizedText(CaptionText(view_))
+            is_advancing && view_.ui.slide ? raft::LocalizedText(VideoCaptionText(view_))
                                            : narration_.text,
             is_advancing ? theme_.text_muted : theme_.text, 1, FontKind::kRegular);
         if (!narration_.text.empty() && !is_advancing) texts.back().eviction_priority = 1;

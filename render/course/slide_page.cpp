@@ -65,7 +65,10 @@ SlideContent CurrentSlide(const View& view) {
     if (view.ui.shows_title_slide) return {.title = view.translator.Say(app_state.title)};
     SlideContent slide = SlideContentOf(app_state.narration, view.translator);
     if (view.ui.slide && view.ui.slide->caption) slide.caption = {*view.ui.slide->caption};
-    if (app_state.narration.has_left_page()) slide.caption = {CaptionText(view)};
+    if (app_state.narration.has_left_page()) {
+        slide.caption = {CaptionText(view), FocusText(view)};
+        std::erase(slide.caption, "");
+    }
     const auto picture = slide.bullet_points.empty() ? app_state.slide_picture() : nullptr;
     if (picture) slide.picture = *picture;
     return slide;

@@ -140,7 +140,7 @@ void AddLegendSentences(const auto& add) {
           _("A majority is needed in each shaded configuration, but not in a dotted one.")},
          {LegendMark::kVoterSet, _("A configuration is dashed until its entry is committed.")}});
     add({{LegendMark::kDashedEntry,
-          _("An entry is dashed until its server knows that it is committed.")},
+          _("A solid entry is committed. A dashed one is not, as far as its server knows.")},
          {LegendMark::kCommittedBand,
           _("A green band behind the logs marks the committed entries.")}},
         ScreenPart::kCommit);

@@ -142,6 +142,7 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
     if (!view.app_state.notice.is_outdated)
         AnnounceIfNew(view, view.translator.Say(view.app_state.notice.text));
     html.Add("p", CaptionText(view));
+    if (const std::string event = FocusText(view); !event.empty()) html.Add("p", event);
 }
 
 // ---- The text view ----

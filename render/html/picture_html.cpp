@@ -13,6 +13,7 @@
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
 #include "render/picture/log_rules.h"
+#include "render/picture/message_fields.h"
 #include "render/picture/ring_labels.h"
 #include "render/picture/ring_stage.h"
 #include "render/picture/shapes.h"
@@ -274,7 +275,7 @@ Placeholders EndsOf(const View& view, const raft::sim::ClientHop& hop) {
     return {{"from", name(hop.from)}, {"to", name(hop.to)}};
 }
 
-// Returns a title in the form of `MessageTitle`.
+// Returns a title in the form of `MessageDescription::title`.
 std::string ClientMessageText(const View& view, const raft::sim::ClientMessage& message) {
     Placeholders values = EndsOf(view, message.hop);
     values.emplace_back(
@@ -330,18 +331,18 @@ std::vector<std::string> NetworkItems(const View& view, const std::vector<RingLa
     return items;
 }
 
-// Returns what the card and the symbol of a message show.
+// Returns what the focus line and the symbol of a message show.
 std::string MessageText(const View& view, const raft::Message& message,
                         const std::string* raw_fields, raft::sim::MessageFate fate) {
-    std::string text = MessageTitle(view, message, fate);
+    const MessageDescription description = DescribeMessage(view, message, raw_fields, fate);
+    std::string text = description.title;
     const MessageSymbol symbol = SymbolOf(view, message);
     if (raft::IsReply(symbol.type)) {
         AppendClause(view, text,
                      view.Say(symbol.is_success ? _("yes", "a reply") : _("no", "a reply")));
     }
     std::string fields;
-    for (const std::string& field : MessageFields(view, message, raw_fields))
-        AppendPhrase(view, fields, field);
+    for (const std::string& field : description.fields) AppendPhrase(view, fields, field);
     if (raft::sim::HasStatedSize(message))
         AppendPhrase(view, fields, raft::sim::PrintSize(raft::sim::PayloadSize(message)));
     AppendClause(view, text, fields);
@@ -459,7 +460,7 @@ std::vector<std::string> MarkItems(const View& view) {
 
 std::string TargetName(const View& view, const Target& target) {
     if (const raft::sim::InFlightMessage* const flight = FlightAt(view.cluster, target))
-        return MessageTitle(view, flight->message, raft::sim::MessageFate::kSent);
+        return DescribeMessage(view, flight->message, nullptr, raft::sim::MessageFate::kSent).title;
     if (const auto* const message = ClientMessageAt(view.cluster, target))
         return ClientMessageText(view, *message);
     std::string server = view.translator.Server(NodeAt(target.id));

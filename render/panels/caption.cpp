@@ -1,7 +1,11 @@
-// The caption that says what is happening, and the control for how fast it happens.
+// The caption, which states the situation; its focus line, with the event in focus and the fields
+// of its message; and the control for the speed.
 #include <algorithm>
+#include <array>
+#include <cmath>
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -9,7 +13,7 @@
 #include <vector>
 
 #include "raft/protocol/configuration.h"
-#include "raft/sim/history/moments.h"
+#include "raft/sim/events/situation.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
@@ -19,7 +23,9 @@
 #include "render/actions/cluster_actions.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/annotations.h"
+#include "render/picture/message_fields.h"
+#include "render/picture/picture.h"
 
 namespace render::views {
 
@@ -68,12 +74,6 @@ std::string StalledPromotion(const View& view, const raft::Node& leader) {
                                {{"server", view.translator.Server(*learner)}});
 }
 
-std::string AwaitsLeaderSentence(const View& view, const raft::sim::Request& request) {
-    return view.translator.Say(
-        _("There is no leader. {client} will send its request as soon as one is elected."),
-        {{"client", raft::PrintClient(request.client)}});
-}
-
 // Says why the latest waiting membership change cannot start; empty if none waits, or if it can.
 std::string WaitingChangeSentence(const View& view) {
     if (view.cluster.waiting_changes().empty() || WhyChangeWaits(view.cluster).empty()) return {};
@@ -90,7 +90,7 @@ std::string CommandSentence(const View& view, const raft::sim::Event& event) {
     const sim::Command& command = std::get<sim::CommandEvent>(event.body).command;
     if (command.Is<sim::ClientCommand, sim::GetValue>() && !view.cluster.requests().empty() &&
         view.cluster.requests().back().awaits_leader)
-        return AwaitsLeaderSentence(view, view.cluster.requests().back());
+        return view.translator.Say(DescribeWaitForLeader(view.cluster.requests().back()));
     if (command.Is<sim::ChangeMembers>() && !WaitingChangeSentence(view).empty())
         return WaitingChangeSentence(view);
     // A drag across several links is one gesture.
@@ -99,65 +99,57 @@ std::string CommandSentence(const View& view, const raft::sim::Event& event) {
     return view.translator.Say(is_milestone ? past.back().text : command.Describe().text);
 }
 
-std::string LeaderlessSummary(const View& view) {
-    const auto& servers = view.cluster.servers();
-    const auto is_up = [](const raft::sim::Server& server) { return server.up(); };
-    if (!view.cluster.Knows(Knowledge::kInternals))
-        return view.translator.Say(_("No leader is known."));
-    if (std::ranges::none_of(servers, is_up))
-        return view.translator.Say(_("All servers are down."));
-    const auto& requests = view.cluster.requests();
-    if (!requests.empty() && requests.back().awaits_leader)
-        return AwaitsLeaderSentence(view, requests.back());
-    const auto runs_election_timer = [](const raft::sim::Server& server) {
-        return server.up() && !server.paused() && !server.timer_held() &&
-               server.node().configuration().IsVoter(server.id());
-    };
-    if (view.cluster.options().clock_mode == raft::sim::DriveMode::kManual ||
-        std::ranges::none_of(servers, runs_election_timer)) {
-        return view.translator.Say(_("There is no leader."));
-    }
-    return view.translator.Say(_("There is no leader. Election timers are running."));
+bool IsQuestionOpen(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    return narration.state == Narration::State::kQuestion || narration.is_open_question;
 }
 
-// Says who leads. Every claim is about the current state, so none can be stale.
-std::string StateSummary(const View& view) {
-    const raft::sim::Cluster& cluster = view.cluster;
-    if (!cluster.leader()) return LeaderlessSummary(view);
-    const raft::sim::Server& leader = cluster.server(*cluster.leader());
-    Placeholders values{{"leader", view.translator.Server(leader.id())},
-                        {"term", std::to_string(leader.node().current_term())}};
-    const auto say = [&](const MsgId& text) { return view.translator.Say(text, values); };
-    if (leader.paused()) return say(_("{leader}, the leader of term {term}, is paused."));
-    for (const raft::sim::Server& other : cluster.servers()) {
-        if (!other.up() || other.node().role() != raft::Role::kLeader || &other == &leader)
-            continue;
-        values.emplace_back("other", view.translator.Server(other.id()));
-        values.emplace_back("old", std::to_string(other.node().current_term()));
-        if (other.node().current_term() == leader.node().current_term())
-            return say(_("{leader} and {other} are both leaders of term {term}."));
-        return say(
-            _("{leader} is the leader of term {term}. {other} still considers itself the "
-              "leader of term {old}."));
+// Returns a problem that only the user can solve, or else the situation.
+std::string SituationText(const View& view) {
+    if (IsQuestionOpen(view)) return {};
+    if (const auto server = DisruptiveServer(view.cluster)) {
+        return view.translator.Say(
+            _("{server} is a disruptive server: it was removed but does not know it, and its "
+              "elections depose the leader (dissertation §4.2.3)."),
+            {{"server", view.translator.Server(*server)}});
     }
-    if (cluster.Knows(Knowledge::kInternals) && !ReachesMajority(cluster, leader))
-        return say(_("{leader} is the leader of term {term}, but cannot reach a majority."));
-    if (std::string promotion_text = StalledPromotion(view, leader.node()); !promotion_text.empty())
-        return promotion_text;
-    if (raft::sim::IsUnderLoad(cluster)) {
-        values.emplace_back("rate", GroupDigits(cluster.load().commands_per_second));
-        return say(_("{leader} is the leader of term {term}. Client requests per second: {rate}."));
-    }
-    return say(_("{leader} is the leader of term {term}."));
+    const auto leader = view.cluster.leader();
+    std::string advice = leader ? StalledPromotion(view, view.cluster.server(*leader).node()) : "";
+    return advice.empty() ? view.translator.Say(DescribeSituation(view.cluster)) : advice;
 }
 
-// Describes the event in focus or, without one, the state.
+// The situation that the caption states.
+struct StatedSituation {
+    std::string text{};
+    double readable_at = 0;  // The `ImGui::GetTime` by which it will have been read.
+    std::array<std::uint64_t, 3> input_version{};  // Changes when the user acts.
+    bool is_past = false;                          // It is still shown only so that it can be read.
+};
+
+// During Play, a sentence stays until it has been read, unless the user acts.
+const StatedSituation& UpdateSituation(const View& view) {
+    constexpr double kReadingSeconds = 3;
+    const raft::sim::History& history = view.app_state.history;
+    const std::array<std::uint64_t, 3> input_version{history.position().action_count,
+                                                     history.jump_count(),
+                                                     static_cast<std::uint64_t>(view.ui.language)};
+    auto& stated = view.SessionViewState<StatedSituation>();
+    const bool has_input = std::exchange(stated.input_version, input_version) != input_version;
+    std::string text = SituationText(view);
+    stated.is_past = text != stated.text && !text.empty() && view.HidesDetails() && !has_input &&
+                     ImGui::GetTime() < stated.readable_at;
+    if (text != stated.text && !stated.is_past)
+        stated = {std::move(text), ImGui::GetTime() + kReadingSeconds, input_version};
+    return stated;
+}
+
+// Describes the event in focus; empty if there is none.
 std::string FocusSentence(const View& view) {
     const AppState& app_state = view.app_state;
     const raft::sim::Event* focus = app_state.focused_event;
-    if (view.cluster.is_draw_only())
-        return view.Say(_("This state is only a drawing. It cannot be run."));
-    if (focus == nullptr) return StateSummary(view);
+    if (focus == nullptr || view.cluster.is_draw_only() || view.HidesDetails() ||
+        IsQuestionOpen(view))
+        return {};
     // A command that must first open a session has no notable event, but it does send a request.
     if (std::holds_alternative<raft::sim::CommandEvent>(focus->body) && app_state.find_event &&
         focus->id < view.cluster.last_event()) {
@@ -181,16 +173,6 @@ std::string FocusSentence(const View& view) {
         {{"time", TimeText(focus->at)}, {"event", view.translator.Describe(*focus).text}});
 }
 
-// Returns the latest milestone, or advice on a problem that only the user can solve.
-std::string MilestoneSentence(const View& view) {
-    if (const auto leader = view.cluster.leader()) {
-        std::string advice = StalledPromotion(view, view.cluster.server(*leader).node());
-        if (!advice.empty()) return advice;
-    }
-    const auto past = MilestonesOf(view).past();
-    return past.empty() ? "" : view.translator.Say(past.back().text);
-}
-
 // Returns the notice if the caption shows it, or else null.
 const Notice* NoticeInCaption(const View& view) {
     const Notice& notice = view.app_state.notice;
@@ -208,37 +190,123 @@ const Notice* NoticeInCaption(const View& view) {
     return notice.text.empty() || is_hidden ? nullptr : &notice;
 }
 
-// The wrapped caption, kept until its text or area changes.
-struct CaptionLayout {
+// Returns the text that takes the place of the situation: the script's own, or a notice.
+std::optional<std::string> OverridingText(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    // Once time passes, the text of the page that was left may no longer be true.
+    const bool on_page = narration.state != Narration::State::kAnimating;
+    if (const auto* const action = RequestedActionOf(view);
+        action != nullptr && view.OnSlide() && narration.text.empty())
+        return view.translator.Say(action->prompt);
+    if (view.OnSlide() && !view.ui.slide && !narration.has_left_page())
+        return on_page ? view.translator.Say(narration.text) : "";
+    if (const auto& slide = view.ui.slide) {
+        if (slide->caption) return slide->caption;
+        for (const auto* text : {&narration.feedback, &narration.prompt, &narration.text}) {
+            if (on_page && !text->empty()) return view.translator.Say(*text);
+        }
+    }
+    if (const Notice* notice = NoticeInCaption(view)) return view.translator.Say(notice->text);
+    return std::nullopt;
+}
+
+struct CaptionParagraph {
     std::string text{};
-    Vec2 available_size{};
-    float max_font_size = 0;
-    float font_size = 0;
-    std::vector<std::string> lines{};
-    double readable_at = 0;  // The `ImGui::GetTime` by which a milestone will have been read.
+    Color color{};
+    FontKind font = FontKind::kRegular;
+    bool defines_terms = true;
 };
 
-// Wraps `layout.text` at the largest font size at which all of it fits.
-void FitCaption(const View& view, CaptionLayout& layout) {
+// Draws centered `paragraphs` at the largest font size up to `size` at which they fit `box`.
+// `top_fraction` of the spare height is above them.
+void DrawCaptionParagraphs(const View& view, std::span<const CaptionParagraph> paragraphs,
+                           const Rect& box, float size, float top_fraction) {
     constexpr float kFontSizeMin = 6;
-    ImFont* const font = FontOf(view.fonts, FontKind::kSemiBold);
-    const auto wrap = [&](float width) {
-        return WrapLines(font, layout.font_size, layout.text, width);
+    const auto wrap = [&](const CaptionParagraph& paragraph, float width) {
+        if (paragraph.text.empty()) return std::vector<std::string_view>();
+        return WrapLines(FontOf(view.fonts, paragraph.font), size, paragraph.text, width);
     };
-    layout.font_size = layout.max_font_size;
-    std::vector<std::string_view> lines = wrap(layout.available_size.x);
-    while (static_cast<float>(lines.size()) * layout.font_size > layout.available_size.y &&
-           layout.font_size > kFontSizeMin) {
-        layout.font_size *= 0.94F;
-        lines = wrap(layout.available_size.x);
+    const auto spare_height = [&] {
+        float height = box.height();
+        for (const CaptionParagraph& paragraph : paragraphs)
+            height -= size * static_cast<float>(wrap(paragraph, box.width()).size());
+        return height;
+    };
+    while (spare_height() < 0 && size > kFontSizeMin) size *= 0.94F;
+    ImguiCanvas canvas = WindowCanvas(view);
+    Vec2 at{box.center().x, box.min.y + spare_height() * top_fraction + size / 2};
+    for (const CaptionParagraph& paragraph : paragraphs) {
+        std::vector<std::string_view> lines = wrap(paragraph, box.width());
+        // Balance the lines, so that the last one is not a single word.
+        for (int percent = 95; lines.size() > 1 && percent >= 50; percent -= 5) {
+            auto narrower_lines = wrap(paragraph, box.width() * static_cast<float>(percent) / 100);
+            if (narrower_lines.size() > lines.size()) break;
+            lines = std::move(narrower_lines);
+        }
+        const TextStyle style{paragraph.color, size, paragraph.font, Align::kCenter};
+        if (paragraph.defines_terms) {
+            DrawLinesWithTerms(view, canvas, std::vector<std::string>(lines.begin(), lines.end()),
+                               at, size, style);
+        }
+        for (const std::string_view line : lines) {
+            if (!paragraph.defines_terms) canvas.Text(at, line, style);
+            at.y += size;
+        }
     }
-    // Balance the lines, so that the last one is not a single word.
-    for (int percent = 95; lines.size() > 1 && percent >= 50; percent -= 5) {
-        auto narrower_lines = wrap(layout.available_size.x * static_cast<float>(percent) / 100);
-        if (narrower_lines.size() > lines.size()) break;
-        lines = std::move(narrower_lines);
+}
+
+float FocusLineFontSize(const View& view) {
+    const FontSizes& sizes = view.theme.font_size;
+    const bool is_phone = IsPhoneWidth(WindowSize().x, view.theme.scale);
+    if (view.figure_panel != nullptr || (view.InLesson() && is_phone)) return sizes.tiny;
+    return std::max(view.InLesson() ? sizes.body : sizes.small, view.style.log_font_size);
+}
+
+// Returns whether the focus line has the event's sentence. A page has its own text, and the
+// sentence may name fields that a lesson has not introduced.
+bool TellsEvents(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    if (view.figure_panel != nullptr || !view.ui.caption_open) return false;
+    if (view.ui.slide && view.ui.slide->caption) return false;
+    if (!view.InLesson() || view.OnSlide())
+        return !narration.is_shown() || view.StudentHasControl() ||
+               narration.state == Narration::State::kEnded;
+    return view.StudentHasControl() && !SettingsOf(view).has_explicit_fields &&
+           !IsPhoneWidth(WindowSize().x, view.theme.scale);
+}
+
+// Removes the focus line from the bottom of `area`, and returns it. Its height does not depend on
+// what it says.
+Rect CutFocusLine(const View& view, Rect& area) {
+    const float row_count = view.app_state.narration.is_shown()              ? 2.3F
+                            : IsPhoneWidth(WindowSize().x, view.theme.scale) ? 3.8F
+                                                                             : 2.7F;
+    const Vec2 corner = area.max;
+    area.max.y -= std::round(std::min(row_count * FocusLineFontSize(view), area.height() * 0.62F));
+    return {{area.min.x, area.max.y}, corner};
+}
+
+void DrawFocusLine(const View& view, const Rect& area, Color fill) {
+    const Theme& theme = view.theme;
+    const std::string event = FocusText(view);
+    const MessageDescription message = DescribeFocusedMessage(view);
+    std::string fields;
+    for (const std::string& field : message.fields) fields += (fields.empty() ? "" : "   ") + field;
+    std::array<CaptionParagraph, 2> paragraphs{
+        {{message.title, theme.text, FontKind::kSemiBold, false},
+         {fields, theme.text, FontKind::kRegular, false}}};
+    // The title and the fields share a paragraph if they cannot have a row each.
+    const float size = FocusLineFontSize(view);
+    const float fields_width = WindowCanvas(view).MeasureText(fields, {{}, size}).x;
+    if (!event.empty() || (area.height() < 3 * size && fields_width > area.width())) {
+        paragraphs = {{{event, theme.text},
+                       {fields.empty() ? message.title : message.title + "   " + fields,
+                        event.empty() ? theme.text : theme.text_muted, FontKind::kRegular, false}}};
     }
-    layout.lines.assign(lines.begin(), lines.end());
+    const Vec2 margin{theme.spacing.small, 0};
+    BeginPanel("###focus-line", area, fill);
+    DrawCaptionParagraphs(view, paragraphs, {area.min + margin, area.max - margin}, size, 0);
+    EndPanel();
 }
 
 // Offers to shut `server` down, at the right end of `area`. Returns the rest of `area`.
@@ -263,36 +331,18 @@ Rect DrawShutDownButton(const View& view, raft::NodeId server, Rect area) {
 }  // namespace
 
 std::string CaptionText(const View& view) {
-    const AppState& app_state = view.app_state;
-    if (const auto* const action = RequestedActionOf(view);
-        action != nullptr && view.OnSlide() && app_state.narration.text.empty())
-        return view.translator.Say(action->prompt);
-    if (view.OnSlide() && !view.ui.slide && !app_state.narration.has_left_page()) {
-        const bool is_moving = app_state.narration.state == Narration::State::kAnimating;
-        return is_moving ? "" : view.translator.Say(app_state.narration.text);
-    }
-    if (const auto& slide = view.ui.slide) {
-        if (slide->caption) return *slide->caption;
-        const Narration& narration = app_state.narration;
-        // Once time passes, the text of the page that was left may no longer be true.
-        const bool on_page = narration.state != Narration::State::kAnimating;
-        for (const auto* text : {&narration.feedback, &narration.prompt, &narration.text}) {
-            if (on_page && !text->empty()) return view.translator.Say(*text);
-        }
-    }
-    if (const Notice* notice = NoticeInCaption(view)) return view.translator.Say(notice->text);
-    const raft::sim::Event* const focus = view.HidesDetails() ? nullptr : app_state.focused_event;
-    const auto disruptive_server = DisruptiveServer(view.cluster);
-    if (!disruptive_server)
-        return view.HidesDetails() ? MilestoneSentence(view) : FocusSentence(view);
-    const Placeholders values{{"server", view.translator.Server(*disruptive_server)},
-                              {"event", FocusSentence(view)}};
-    return view.translator.Say(
-        focus == nullptr || focus->server == disruptive_server
-            ? _("{server} is a disruptive server: it was removed but does not know it, and its "
-                "elections depose the leader (dissertation §4.2.3).")
-            : _("The removed server {server} is disrupting elections. {event}"),
-        values);
+    const std::optional<std::string> text = OverridingText(view);
+    return text ? *text : UpdateSituation(view).text;
+}
+
+std::string FocusText(const View& view) {
+    return TellsEvents(view) ? FocusSentence(view) : "";
+}
+
+std::string VideoCaptionText(const View& view) {
+    if (const std::optional<std::string> text = OverridingText(view)) return *text;
+    const std::string event = FocusSentence(view);
+    return event.empty() ? SituationText(view) : event;
 }
 
 bool CaptionIsError(const View& view) {
@@ -300,41 +350,46 @@ bool CaptionIsError(const View& view) {
     return notice != nullptr && notice->tone == Tone::kBad;
 }
 
-void DrawCaption(const View& view, const Rect& panel) {
+void DrawCaption(const View& view, Rect panel, bool has_focus_line) {
     const Theme& theme = view.theme;
     const bool is_error = CaptionIsError(view);
     const auto disruptive_server =
         view.shows_controls ? DisruptiveServer(view.cluster) : std::nullopt;
-    BeginPanel("###caption", panel,
-               is_error || disruptive_server ? theme.alarm_soft : theme.panel_fill);
+    const Color fill = is_error || disruptive_server ? theme.alarm_soft : theme.panel_fill;
+    // An error can be long, and has nothing to do with the event in focus.
+    has_focus_line = has_focus_line && !is_error;
+    if (has_focus_line) DrawFocusLine(view, CutFocusLine(view, panel), fill);
+    BeginPanel("###caption", panel, fill);
     const Rect area =
         disruptive_server ? DrawShutDownButton(view, *disruptive_server, panel) : panel;
-    std::string text = CaptionText(view);
-    const Vec2 available_size{area.width() - 2 * theme.spacing.medium,
-                              area.height() - theme.spacing.tight};
-    // Two lines fit at the largest size, so that the size rarely changes from caption to caption.
-    const float max_font_size = std::max(std::min(available_size.y * 0.45F, available_size.x / 20),
-                                         std::min(theme.font_size.body, available_size.y));
-    CaptionLayout& layout = view.ViewState<CaptionLayout>();
-    // Milestones can follow each other closely, and are still true a little later.
-    constexpr double kReadingSeconds = 2.5;
-    const bool is_milestone = view.HidesDetails() && NoticeInCaption(view) == nullptr;
-    if (is_milestone && ImGui::GetTime() < layout.readable_at) text = layout.text;
-    if (text != layout.text || Distance(available_size, layout.available_size) > 0 ||
-        max_font_size != layout.max_font_size) {
-        layout = {.text = std::move(text),
-                  .available_size = available_size,
-                  .max_font_size = max_font_size,
-                  .readable_at = is_milestone ? ImGui::GetTime() + kReadingSeconds : 0};
-        FitCaption(view, layout);
+    const Vec2 margin{theme.spacing.medium, theme.spacing.hairline};
+    const Rect box{area.min + margin, area.max - margin};
+    // Most texts fit at this size, so that it rarely changes: a situation on one line, a script's
+    // text on two.
+    const float font_size =
+        std::max(std::min(box.height() * (has_focus_line ? 0.66F : 0.45F), box.width() / 20),
+                 std::min(theme.font_size.body, box.height()));
+    CaptionParagraph paragraph{.color = is_error ? theme.alarm : theme.text,
+                               .font = FontKind::kSemiBold};
+    if (const std::optional<std::string> text = OverridingText(view)) {
+        paragraph.text = *text;
+    } else {
+        const StatedSituation& situation = UpdateSituation(view);
+        paragraph.text = situation.text;
+        if (situation.is_past) paragraph.color = theme.text_muted;
     }
-    ImguiCanvas canvas = WindowCanvas(view);
-    const TextStyle style{is_error ? theme.alarm : theme.text, layout.font_size,
-                          FontKind::kSemiBold, Align::kCenter};
-    const float y =
-        area.center().y - layout.font_size * (static_cast<float>(layout.lines.size()) - 1) / 2;
-    DrawLinesWithTerms(view, canvas, layout.lines, {area.center().x, y}, layout.font_size, style);
+    DrawCaptionParagraphs(view, {&paragraph, 1}, box, font_size, 0.5F);
     EndPanel();
+}
+
+void DrawRingWithFocusLine(const View& view, Rect area) {
+    const Rect line = CutFocusLine(view, area);
+    DrawRing(view, area);
+    DrawFocusLine(view, line, view.theme.stage_fill);
+}
+
+void DrawFocusedMessage(const View& view, const Rect& area) {
+    DrawFocusLine(view, area, view.theme.stage_fill);
 }
 
 // ---- The speed control ----

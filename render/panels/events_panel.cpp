@@ -11,7 +11,6 @@
 
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/history_queries.h"
-#include "render/panels/definitions.h"
 #include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
 #include "render/state/view_kinds.h"
@@ -219,46 +218,6 @@ void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones
     if (follows) view.ui.needs_another_frame = true;
 }
 
-// Draws the caption and the rule behind it at the bottom of `area`, and removes it from `area`.
-// Draws nothing if the caption only repeats the latest milestone.
-void DrawCaptionAndRule(const View& view, Rect& area) {
-    const Theme& theme = view.theme;
-    const std::string caption = CaptionText(view);
-    const auto past = MilestonesOf(view).past();
-    if (caption.empty() || (!past.empty() && caption == view.translator.Say(past.back().text)))
-        return;
-    const float width = area.width() - 2 * theme.spacing.large;
-    const auto wrap = [&](const std::string& text, FontKind font, float size) {
-        const auto lines = WrapLines(FontOf(view.fonts, font), size, text, width);
-        return std::vector<std::string>(lines.begin(), lines.end());
-    };
-    const float size = theme.font_size.body;
-    const std::vector<std::string> lines = wrap(caption, FontKind::kSemiBold, size);
-    float height = static_cast<float>(lines.size()) * size + 2 * theme.spacing.small;
-    std::vector<std::string> rule_lines;
-    if (const Event* const focus = view.app_state.focused_event;
-        focus != nullptr && !view.HidesDetails()) {
-        const sim::EventDescription description = view.translator.Describe(*focus);
-        if (caption.find(description.text) != std::string::npos && !description.rule_text.empty())
-            rule_lines = wrap(description.rule_text, FontKind::kRegular, theme.font_size.small);
-    }
-    const float rule_height =
-        static_cast<float>(rule_lines.size()) * theme.font_size.small + theme.spacing.tight;
-    if (height + rule_height > area.height() * 0.6F) rule_lines.clear();
-    if (!rule_lines.empty()) height += rule_height;
-    const Rect box{{area.min.x, std::max(area.max.y - height, area.min.y)}, area.max};
-    const bool is_error = CaptionIsError(view);
-    ImguiCanvas canvas = WindowCanvas(view);
-    canvas.FillRect(box, 0, is_error ? theme.alarm_soft : theme.accent_soft);
-    Vec2 at = box.min + Vec2{theme.spacing.large, theme.spacing.small + size / 2};
-    DrawLinesWithTerms(view, canvas, lines, at, size,
-                       {is_error ? theme.alarm : theme.text, size, FontKind::kSemiBold});
-    at.y += static_cast<float>(lines.size()) * size + theme.spacing.tight;
-    DrawLinesWithTerms(view, canvas, rule_lines, at, theme.font_size.small,
-                       {theme.text, theme.font_size.small});
-    area.max.y = box.min.y;
-}
-
 // ---- Events ----
 
 void DrawEventLine(const View& view, const EventLine& line, const Rect& box, bool has_why_link) {
@@ -377,8 +336,6 @@ void DrawEvents(const View& view, const Rect& rect) {
     BeginPanel("###events", rect, theme.panel_fill);
     DrawEventsHeader(view, rect, note);
     Rect body{{rect.min.x, rect.min.y + kEventsHeaderHeight * theme.scale}, rect.max};
-    if (view.ui.layout.has_caption_in_events && view.figure_panel == nullptr)
-        DrawCaptionAndRule(view, body);
     const float margin = theme.spacing.medium;
     const float why_height =
         Shows(view.ui, ViewById("server")) ? 0 : WhyHeight(view, rect.width() - 2 * margin);

@@ -26,8 +26,8 @@ void DrawTopMenu(const View& view, Vec2 screen);  // The main menu or the Tools 
 void DrawSpeedMenu(const View& view, Vec2 screen);
 // Draws the "Speed: Auto" drop-down, left-aligned in `rect`. It needs a width of about 100.
 void DrawSpeedControl(const View& view, const Rect& rect);
-// Draws the whole run in one row, into the current window: each term's leader, the user's actions
-// and a draggable playhead.
+// Draws the whole run into the current window: each term's leader, the partitions, the user's
+// actions and a draggable playhead.
 void DrawTimelineStrip(const View& view, const Rect& area);
 // The same with two handles instead of the playhead. Dragging moves the nearer one. `from` stays at
 // least a millisecond before `to`, unless the run is shorter.
@@ -64,15 +64,25 @@ void DrawHoverTooltip(const View& view, const Target& hovered_before);
 
 // ---- The caption and the toast ----
 
+// The focus line has a fixed height. On Pause, it has the event in focus and the fields of its
+// message. It is below the caption or, where other text takes the caption's place, below the ring.
+
 // Draws the caption, as large as fits `panel` without being cut off.
-void DrawCaption(const View& view, const Rect& panel);
-// Returns its text: a recent notice or else, during Play, the latest milestone. While paused, it
-// describes the event in focus or the cluster's state.
+void DrawCaption(const View& view, Rect panel, bool has_focus_line = false);
+void DrawRingWithFocusLine(const View& view, Rect area);
+// For a figure: draws the name and the fields of the message in focus at the top of `area`.
+void DrawFocusedMessage(const View& view, const Rect& area);
+// Returns the script's own text or a recent notice, or else the situation. During Play, that
+// changes no faster than it can be read. It is empty while a question is open.
 [[nodiscard]] std::string CaptionText(const View& view);
+// Returns the focus line's sentence for the event in focus; empty if it has none.
+[[nodiscard]] std::string FocusText(const View& view);
+// Like `CaptionText`, but prefers the event in focus to the situation, because a video stops at
+// each main event. It needs no ImGui context.
+[[nodiscard]] std::string VideoCaptionText(const View& view);
 [[nodiscard]] bool CaptionIsError(const View& view);
 // Draws `UiState::toast_text` at the bottom of `area` until the next click or action. With
-// `at_top`, it goes to the top instead, away from the card of the message in focus or an
-// explanation.
+// `at_top`, it goes to the top instead, away from the focus line.
 void DrawToast(const View& view, const Rect& area, bool at_top = false);
 // Returns the text that `DrawToast` shows, or "".
 [[nodiscard]] std::string ToastText(const View& view);

@@ -1,5 +1,5 @@
-// The timeline in the playback bar: each term's leader, the user's actions, where its
-// branch began, and the playhead.
+// The timeline in the playback bar: each term's leader, the partitions, the user's actions, where
+// its branch began, and the playhead.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -19,17 +19,19 @@ namespace render::views {
 
 namespace {
 
-// An interval in which `server` was the leader with the highest term.
-struct LeaderSpan {
+// An interval in which `server` was a leader, or else in which the network was partitioned.
+struct StripSpan {
     Micros from = 0;
-    Micros to = std::numeric_limits<Micros>::max();  // The maximum while it is still leader.
+    Micros to = std::numeric_limits<Micros>::max();  // The maximum while it lasts.
     raft::Term term = 0;
     raft::NodeId server{};
 };
 
-std::vector<LeaderSpan> LeaderSpans(const raft::sim::History& history) {
+// Returns the leaders in rows, each in time order. A leader is in the first row that is free when
+// it is elected, so there is a second row only if a deposed leader has not stepped down by then.
+std::vector<std::vector<StripSpan>> LeaderRows(const raft::sim::History& history) {
     const Lanes lanes(history, Lanes::Until::kEndOfBranch);
-    std::vector<LeaderSpan> all_spans;
+    std::vector<StripSpan> all_spans;
     for (std::size_t slot = 0; slot < lanes.size(); ++slot) {
         bool was_leader = false;
         for (const LaneSpan& span : lanes.Spans(slot, -HUGE_VAL, HUGE_VAL)) {
@@ -43,35 +45,50 @@ std::vector<LeaderSpan> LeaderSpans(const raft::sim::History& history) {
         }
     }
     std::stable_sort(all_spans.begin(), all_spans.end(),
-                     [](const LeaderSpan& a, const LeaderSpan& b) { return a.from < b.from; });
-    // A deposed leader may not know it yet. The row shows only its successor.
-    std::vector<LeaderSpan> visible_spans;
-    for (const LeaderSpan& span : all_spans) {
-        if (!visible_spans.empty() && span.term < visible_spans.back().term) continue;
-        if (!visible_spans.empty())
-            visible_spans.back().to = std::min(visible_spans.back().to, span.from);
-        visible_spans.push_back(span);
+                     [](const StripSpan& a, const StripSpan& b) { return a.from < b.from; });
+    std::vector<std::vector<StripSpan>> rows;
+    for (const StripSpan& span : all_spans) {
+        const auto free_row =
+            std::ranges::find_if(rows, [&](const auto& row) { return row.back().to <= span.from; });
+        (free_row == rows.end() ? rows.emplace_back() : *free_row).push_back(span);
     }
-    return visible_spans;
+    return rows;
 }
 
-// Returns the spans of the current branch, rebuilding them only after a role or term has changed.
-const std::vector<LeaderSpan>& CachedLeaderSpans(const View& view) {
-    struct Cache {
-        std::array<std::uint64_t, 5> version{};
-        std::vector<LeaderSpan> spans{};
-    };
+std::vector<StripSpan> PartitionSpans(const raft::sim::History& history) {
+    std::vector<StripSpan> spans;
+    bool was_partitioned = false;
+    const raft::sim::IndexedPath path(history, history.branch());
+    for (const auto& segment : path.segments()) {
+        for (const raft::sim::PartitionBand& band : segment.event_index->partition_bands()) {
+            if (band.previous_event > segment.last_event) break;
+            if (band.is_partitioned && !was_partitioned) spans.push_back({.from = band.at});
+            if (!band.is_partitioned && was_partitioned) spans.back().to = band.at;
+            was_partitioned = band.is_partitioned;
+        }
+    }
+    return spans;
+}
+
+struct StripSpans {
+    std::array<std::uint64_t, 5> version{};  // Of the history that they were read from.
+    std::vector<std::vector<StripSpan>> leader_rows{};
+    std::vector<StripSpan> partitions{};
+};
+
+// Returns the spans of the current branch, rebuilding them only after a band has been added.
+const StripSpans& CachedStripSpans(const View& view) {
     const raft::sim::History& history = view.app_state.history;
     const raft::sim::Branch& branch = history.branches()[history.branch()];
-    std::uint64_t band_count = 0;
+    std::uint64_t band_count = branch.event_index.partition_bands().size();
     for (const auto& server_bands : branch.event_index.state_bands())
         band_count += server_bands.size();
     const std::array<std::uint64_t, 5> version{history.restart_count(), history.change_count(),
                                                history.branch(), branch.overwrite_count,
                                                band_count};
-    auto& cache = view.SessionViewState<Cache>();
-    if (cache.version != version) cache = {version, LeaderSpans(history)};
-    return cache.spans;
+    auto& spans = view.SessionViewState<StripSpans>();
+    if (spans.version != version) spans = {version, LeaderRows(history), PartitionSpans(history)};
+    return spans;
 }
 
 // Returns the script line of `command`, without the recipient and options of a client request.
@@ -112,9 +129,18 @@ class TimelineStrip {
   public:
     TimelineStrip(const View& view, const Rect& area)
         : view_(view), canvas_(WindowCanvas(view)), area_(area) {
-        const float middle = area.center().y;
-        track_ = {{area.min.x, middle - 3 * theme_.scale},
-                  {area.max.x, middle + 19 * theme_.scale}};
+        const auto has_begun = [&](const std::vector<StripSpan>& row) {
+            return !row.empty() && row.front().from <= run_end_;
+        };
+        // A partition needs a row for its name.
+        row_count_ = std::max<float>(
+            static_cast<float>(std::ranges::count_if(spans_.leader_rows, has_begun)),
+            has_begun(spans_.partitions) ? 2 : 1);
+        // The labels of the actions are above the track.
+        const float height = Clamp(area.height() - 26 * theme_.scale, 22 * theme_.scale,
+                                   (row_count_ > 1 ? 42 : 22) * theme_.scale);
+        const float top = area.center().y - height / 2 + 8 * theme_.scale;
+        track_ = {{area.min.x, top}, {area.max.x, top + height}};
         if (!forks_.empty()) track_.max.y -= kOldBranchLaneHeight * theme_.scale;
         // The old future keeps its room, so that the playhead does not jump when a branch starts.
         for (const StripFork& fork : forks_)
@@ -161,7 +187,12 @@ class TimelineStrip {
     void DrawRun() {
         canvas_.FillRect({track_.min, {XAt(run_end_), track_.max.y}}, theme_.corner_radius_small,
                          theme_.track_fill);
-        DrawLeaders();
+        ForEachVisible(spans_.partitions, track_,
+                       [&](const StripSpan&, const Rect& box) { DrawPartition(box); });
+        for (std::size_t row = 0; row < spans_.leader_rows.size(); ++row) {
+            ForEachVisible(spans_.leader_rows[row], RowRect(row),
+                           [&](const StripSpan& span, const Rect& box) { DrawLeader(span, box); });
+        }
         DrawActions();
     }
 
@@ -220,27 +251,56 @@ class TimelineStrip {
         view_.PostIntent(GoToTime{Clamp<Micros>(TimeAt(ImGui::GetMousePos().x), 0, run_end_)});
     }
 
-    // Draws at most one span for every few pixels, however long the run is.
-    void DrawLeaders() {
-        const std::vector<LeaderSpan>& spans = CachedLeaderSpans(view_);
+    [[nodiscard]] Rect RowRect(std::size_t row) const {
+        const float height = track_.height() / row_count_;
+        const float top = track_.min.y + height * static_cast<float>(row);
+        const float gap = row_count_ > 1 ? height / 14 : 0;
+        return {{track_.min.x, top + gap}, {track_.max.x, top + height - gap}};
+    }
+
+    // Calls `draw(span, box)` for at most one span in every few pixels of `row`, however long the
+    // run is.
+    void ForEachVisible(const std::vector<StripSpan>& spans, const Rect& row,
+                        const auto& draw) const {
         for (auto span = spans.begin(); span != spans.end() && span->from <= run_end_;) {
             const float left = XAt(span->from);
             const float right = std::max(XAt(span->to), left + 2 * theme_.scale);
-            DrawLeader(*span, {{left, track_.min.y}, {right, track_.max.y}});
+            draw(*span, Rect{{left, row.min.y}, {right, row.max.y}});
             const Micros drawn_until = TimeAt(right);
-            span = std::partition_point(span + 1, spans.end(), [&](const LeaderSpan& next) {
+            span = std::partition_point(span + 1, spans.end(), [&](const StripSpan& next) {
                 return next.to <= drawn_until;
             });
         }
     }
 
-    void DrawLeader(const LeaderSpan& span, const Rect& box) {
+    // Draws a red band behind the leaders, and names it where a row is free at its start.
+    void DrawPartition(Rect box) {
+        box.max.y += theme_.normal_stroke;
+        canvas_.FillRect(box, 0, theme_.alarm.WithAlpha(0.16F));
+        canvas_.Line({box.min.x, box.max.y}, box.max, {theme_.alarm, theme_.normal_stroke});
+        const char* const name = view_.Say(_("partition", "in the timeline"));
+        const TextStyle style{theme_.alarm, theme_.font_size.tiny, FontKind::kSemiBold};
+        const float left = box.min.x + theme_.spacing.tight;
+        const float right = left + canvas_.MeasureText(name, style).x;
+        const auto covers_name = [from = TimeAt(left), to = TimeAt(right)](const StripSpan& span) {
+            return span.from < to && span.to > from;
+        };
+        for (auto row = static_cast<std::size_t>(row_count_); right < box.max.x && row-- > 0;) {
+            if (row >= spans_.leader_rows.size() ||
+                std::ranges::none_of(spans_.leader_rows[row], covers_name))
+                return canvas_.Text({left, RowRect(row).center().y}, name, style);
+        }
+    }
+
+    void DrawLeader(const StripSpan& span, const Rect& box) {
         const TermHue& hue = theme_.Term(HueOf(span.term));
-        const TextStyle style{theme_.text_on_term, theme_.font_size.small, FontKind::kRegular,
-                              Align::kCenter};
+        const FontSizes& sizes = theme_.font_size;
+        const TextStyle style{theme_.text_on_term, Clamp(box.height(), sizes.tiny, sizes.small),
+                              FontKind::kRegular, Align::kCenter};
         if (box.width() < style.size) return canvas_.FillRect(box, 0, hue.outline);
         canvas_.FillRect(box, theme_.corner_radius_small, hue.fill);
         canvas_.StrokeRect(box, theme_.corner_radius_small, {hue.outline, theme_.thin_stroke});
+        if (box.height() < 0.7F * style.size) return;
         const std::string term = TermNumber(view_, span.term);
         const std::string leader_suffix = " · " + view_.translator.Server(span.server);
         const std::string full_label =
@@ -318,6 +378,8 @@ class TimelineStrip {
     const Rect area_;
     const Micros run_end_ = static_cast<Micros>(EndOfRun(view_));
     const std::vector<StripFork> forks_ = StripForks(view_);
+    const StripSpans& spans_ = CachedStripSpans(view_);
+    float row_count_ = 1;
     double length_ = std::max(static_cast<double>(run_end_), kShortestLength);
     Rect track_{};
 };

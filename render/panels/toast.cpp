@@ -34,9 +34,8 @@ std::string ToastText(const View& view) {
     // The caption shows the results of requests, unless it is hidden or narration takes its place.
     // It never shows a file path. The export dialog shows its own result.
     const Notice& notice = view.app_state.notice;
-    const bool has_caption =
-        !view.InLesson() && !view.app_state.narration.is_shown() &&
-        (view.ui.layout.caption.height() > 0 || view.ui.layout.has_caption_in_events);
+    const bool has_caption = !view.InLesson() && !view.app_state.narration.is_shown() &&
+                             view.ui.layout.caption.height() > 0;
     const bool shows_notice = notice.is_user_response && !notice.is_outdated &&
                               !view.ui.IsOpen(Dialog::kExport) &&
                               (!has_caption || notice.may_contain_path);

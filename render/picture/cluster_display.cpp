@@ -3,10 +3,11 @@
 #include "render/picture/cluster_display.h"
 
 #include <algorithm>
-#include <numeric>
+#include <tuple>
 #include <variant>
 
 #include "raft/protocol/configuration.h"
+#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/script.h"
@@ -144,24 +145,27 @@ std::string ServerTitle(const View& view, const raft::sim::Server& server) {
 }
 
 std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster) {
-    const raft::sim::Network& network = cluster.network();
-    if (network.cut_links().empty()) return {};
-    const std::size_t count = cluster.servers().size();
-    // Start with singletons, and merge two partitions under the lower id unless their link is cut
-    // in both directions.
-    std::vector<std::size_t> side_of(count);
-    std::iota(side_of.begin(), side_of.end(), std::size_t{0});
-    for (std::size_t a = 0; a < count; ++a) {
-        for (std::size_t b = a + 1; b < count; ++b) {
-            const bool is_cut_both_ways =
-                network.IsCut(NodeAt(a), NodeAt(b)) && network.IsCut(NodeAt(b), NodeAt(a));
-            if (is_cut_both_ways || side_of[a] == side_of[b]) continue;
-            const auto [low, high] = std::minmax(side_of[a], side_of[b]);
-            std::replace(side_of.begin(), side_of.end(), std::size_t{high}, std::size_t{low});
-        }
+    return raft::sim::PartitionSides(cluster.simulation());
+}
+
+bool SideHasMajority(const raft::sim::Cluster& cluster, const std::vector<std::size_t>& sides,
+                     std::size_t side) {
+    // Servers can disagree on the configuration. A leader or candidate counts in its own; without
+    // one, the server with the most up-to-date log is the most likely to be elected.
+    std::vector<raft::NodeId> ids;
+    for (Slot slot = 0; slot < sides.size(); ++slot) {
+        if (sides[slot] == side) ids.push_back(NodeAt(slot));
     }
-    const bool is_connected = std::ranges::max(side_of) == 0;
-    return is_connected ? std::vector<std::size_t>{} : side_of;
+    const raft::NodeId representative = std::ranges::max(ids, {}, [&](raft::NodeId id) {
+        const raft::sim::Server& server = cluster.server(id);
+        return std::tuple(server.up(), RoleOf(server) == DisplayRole::kLeader,
+                          RoleOf(server) == DisplayRole::kCandidate, server.node().log().last());
+    });
+    const raft::sim::Simulation& sim = cluster.simulation();
+    return std::ranges::any_of(ids, [&](raft::NodeId id) {
+        return MajoritySatisfies(sim, representative,
+                                 [&](raft::NodeId other) { return AreConnected(sim, id, other); });
+    });
 }
 
 bool SidesInterleave(const std::vector<std::size_t>& sides) {

@@ -53,6 +53,9 @@ struct EntryCell {
 // Returns each slot's side of a network partition, as the lowest slot that it is connected to,
 // directly or not. Returns an empty vector if there is only one side.
 [[nodiscard]] std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster);
+// Returns whether a server on `side`, an element of `sides`, can exchange messages with a majority.
+[[nodiscard]] bool SideHasMajority(const raft::sim::Cluster& cluster,
+                                   const std::vector<std::size_t>& sides, std::size_t side);
 // Whether the servers of a side, taken from S1 on, have a server of another side between them.
 // Lines between rows then cannot show the sides. `sides` is the result of `PartitionSidesOf`.
 [[nodiscard]] bool SidesInterleave(const std::vector<std::size_t>& sides);

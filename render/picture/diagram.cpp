@@ -96,7 +96,8 @@ std::vector<Arrow> ArrowsWithin(const View& view, const AxisRange& range) {
                           event_summary.kind == sim::SummaryKind::kLost,
                           event_summary.kind == sim::SummaryKind::kSent});
     };
-    path.Each(1, last, [&](EventId id, Micros at, const sim::EventSummary& event_summary) {
+    const EventId first = path.LastEventUntil(static_cast<Micros>(range.start_time) - 1) + 1;
+    path.Each(first, last, [&](EventId id, Micros at, const sim::EventSummary& event_summary) {
         const bool is_message_end = event_summary.kind == sim::SummaryKind::kDelivered ||
                                     event_summary.kind == sim::SummaryKind::kLost;
         if (!is_message_end || event_summary.send_distance == 0 ||
@@ -368,16 +369,32 @@ class Diagram {
     std::optional<Rect> Reserve(std::span<const Vec2> candidate_centers, Vec2 size,
                                 std::ptrdiff_t hidden_max = kArrowsMax) {
         const Vec2 half = size * 0.5F;
-        std::optional<Rect> best_box;
-        for (Vec2 middle : candidate_centers) {
+        const auto box_around = [&](Vec2 middle) {
             middle.x = std::max(std::min(middle.x, area_.max.x - half.x), area_.min.x + half.x);
-            const Rect box{middle - half, middle + half};
-            if (std::ranges::any_of(occupied_rects_,
+            return Rect{middle - half, middle + half};
+        };
+        if (candidate_centers.empty()) return std::nullopt;
+        // Testing every candidate against the whole diagram would take most of a frame.
+        Rect bounds = box_around(candidate_centers.front());
+        for (const Vec2 middle : candidate_centers) bounds = Union(bounds, box_around(middle));
+        std::vector<Rect> near_rects;
+        for (const Rect& other : occupied_rects_) {
+            if (other.Overlaps(bounds)) near_rects.push_back(other);
+        }
+        std::vector<std::pair<Vec2, Vec2>> near_segments;
+        for (const auto& line : arrow_segments_) {
+            if (ClipSegment(line.first, line.second, bounds)) near_segments.push_back(line);
+        }
+        std::optional<Rect> best_box;
+        for (const Vec2 middle : candidate_centers) {
+            const Rect box = box_around(middle);
+            if (std::ranges::any_of(near_rects,
                                     [&](const Rect& other) { return other.Overlaps(box); }))
                 continue;
-            const auto hidden_count = std::ranges::count_if(arrow_segments_, [&](const auto& line) {
-                return ClipSegment(line.first, line.second, box).has_value();
-            });
+            std::ptrdiff_t hidden_count = 0;
+            for (const auto& line : near_segments) {
+                if (ClipSegment(line.first, line.second, box) && ++hidden_count > hidden_max) break;
+            }
             if (hidden_count > hidden_max) continue;
             best_box = box;
             hidden_max = hidden_count - 1;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/sim/history/moments.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/shapes.h"
@@ -128,6 +129,11 @@ void DrawLostMark(Canvas& canvas, const Theme& theme, const Rect& box) {
     canvas.Line({box.min.x, box.max.y}, {box.max.x, box.min.y}, stroke);
 }
 
+// A comparison draws other clusters than the one that the recent events belong to.
+bool ShowsRecentChanges(const View& view) {
+    return view.style.marks_recent_changes && &view.cluster == &view.app_state.history.cluster();
+}
+
 // Returns the progress, in [0, 1], with which a snapshot from the leader arrives in `node`'s log.
 float SnapshotArrival(const View& view, const raft::Node& node) {
     constexpr AnimationSpec kArrivalAnimation{1200, 0.5F};
@@ -135,8 +141,7 @@ float SnapshotArrival(const View& view, const raft::Node& node) {
         const auto* const judged = RaftEventAs<raft::SnapshotJudged>(event);
         return judged != nullptr && judged->verdict == raft::SnapshotVerdict::kInstalled;
     };
-    if (!view.style.animates_snapshots || &view.cluster != &view.app_state.history.cluster())
-        return 1;
+    if (!ShowsRecentChanges(view)) return 1;
     return AnimationProgress(view, view.cluster.server(node.id()), kArrivalAnimation,
                              is_installation)
         .value_or(1);
@@ -495,6 +500,38 @@ void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedL
         if (band.width() <= 0) continue;
         DrawBandPart(canvas, view.theme, band);
         view.ReportBackground(band);
+    }
+}
+
+void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLog> logs) {
+    constexpr AnimationSpec kCommitAnimation{1800, 0};
+    const auto leader = view.cluster.leader();
+    if (!leader || !ShowsRecentChanges(view) || HidesCommitment(view) || IsUnderLoad(view.cluster))
+        return;
+    raft::CommitAdvanced commit;
+    const auto is_commit = [&](const raft::sim::Event& event) {
+        const auto* const advanced = RaftEventAs<raft::CommitAdvanced>(event);
+        if (advanced != nullptr) commit = *advanced;
+        return advanced != nullptr && advanced->reason == raft::CommitReason::kMajority;
+    };
+    const auto progress =
+        AnimationProgress(view, view.cluster.server(*leader), kCommitAnimation, is_commit);
+    if (!progress) return;
+    const Theme& theme = view.theme;
+    const float alpha = std::min(4 - 4 * *progress, 1.0F);
+    for (const auto& [server, row] : logs) {
+        const raft::Log& log = server->node().log();
+        const Index first = std::max({commit.from + 1, log.first_index(), row.first_index});
+        Index last =
+            std::min({commit.to, log.last_index(), row.first_index + row.column_count - 1});
+        while (last >= first && !view.cluster.IsCommitted(log, last)) --last;
+        if (last < first) continue;
+        const Rect box = Union(CellRect(theme, row, first), CellRect(theme, row, last));
+        const float size = std::min(box.height(), row.column_pitch) * 0.42F;
+        canvas.StrokeRect(box, size * 0.3F, {theme.success.WithAlpha(alpha), size * 0.3F});
+        const Vec2 badge{box.max.x - size * 0.25F, box.min.y + size * 0.25F};
+        canvas.Disc(badge, size / 2, theme.success.WithAlpha(alpha));
+        DrawIcon(canvas, Icon::kCheck, badge, size * 0.65F, theme.panel_fill.WithAlpha(alpha));
     }
 }
 

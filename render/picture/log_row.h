@@ -82,6 +82,8 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, ra
 // of a log that differ from the committed ones.
 void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedLog> logs,
                        Vec2 corner);
+// Frames the entries that a leader has just committed, in each of `logs` that holds them.
+void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLog> logs);
 // Draws the header, the band and the logs of all servers, the first of them at `row`. The space for
 // their names begins at x = `left`.
 void DrawAllLogs(const View& view, Canvas& canvas, LogRowLayout row, float left, float font_size);

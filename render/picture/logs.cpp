@@ -33,11 +33,12 @@ constexpr float kProjectedDigitSize = 3.4F;    // At this font size, a digit is 
 constexpr float kProjectedCellHeight = 3.72F;  // Enough for such a digit above a command.
 constexpr float kNormalCellHeight = 2.5F;      // Enough for a term above a command.
 constexpr float kCellHeightMin = 1.2F;         // The least at which a term is readable.
-constexpr float kCommandPitchMin = 3.2F;       // Enough for "no-op".
+constexpr float kCommandPitchMin = 3.35F;      // Enough for "no-op".
 constexpr float kNameGap = 0.8F;               // Between a server's name and its first entry.
 constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
 constexpr float kStateMachineWidth = 5.6F;     // Enough for "State machine" in a small font.
 constexpr float kLabeledStripHeight = 1.9F;    // For a progress mark above its label.
+constexpr float kGridColumnCount = 10;         // The columns of a grid, if they are legible.
 // As multiples of the height of a cell.
 constexpr float kRowGapMin = 0.14F;
 constexpr float kRowGapMax = 0.32F;
@@ -182,13 +183,6 @@ float RowHeadWidth(const View& view, Canvas& canvas, const LogsLayout& layout) {
            2 * style.padding;
 }
 
-// Returns the extra gap after the heads for the letters of a partition's sides.
-float SideBadgeRoom(const View& view, const LogsLayout& layout) {
-    const bool has_room =
-        view.style.reserves_side_letters || SidesInterleave(PartitionSidesOf(view.cluster));
-    return has_room && !layout.is_paper_style ? layout.font_size * kNameGap / 2 : 0;
-}
-
 // Marks `box` if the user has selected `target` or the lesson points at it.
 void MarkTarget(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
     const Theme& theme = view.theme;
@@ -218,12 +212,8 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
     const float half = std::min(log.row_layout.cell_height,
                                 style.name.size + style.term.size + 2 * style.padding) /
                        2;
-    // Logs that scroll take that room from their left margin, not from the entries.
-    const float badge_room = SideBadgeRoom(view, layout);
-    const Rect box{{layout.left - (layout.scrolls ? badge_room : 0), y - half},
-                   {layout.entries_left() - badge_room -
-                        layout.font_size * (layout.is_paper_style ? 0 : kNameGap),
-                    y + half}};
+    const float name_gap = layout.is_paper_style ? 0 : layout.font_size * kNameGap;
+    const Rect box{{layout.left, y - half}, {layout.entries_left() - name_gap, y + half}};
     Color icon_color = theme.Term(HueOf(ColorTermOf(view, current_term))).outline;
     if (!layout.is_paper_style && RoleOf(server) == DisplayRole::kLeader) {
         canvas.FillRect(box, style.padding * 1.4F, icon_color);
@@ -461,57 +451,64 @@ std::optional<Rect> NoteBoxOf(const View& view, const LogsLayout& layout,
     return Rect{{left, row.top_left.y}, {layout.right, row.top_left.y + row.cell_height}};
 }
 
-// Draws the slots after the end of a log, except for those under its note.
+// Draws the slots after the end of a log.
 void DrawEmptySlots(const View& view, Canvas& canvas, const LogsLayout& layout,
-                    const PlacedLog& placed_log, std::optional<Rect> note) {
+                    const PlacedLog& placed_log) {
     const LogRowLayout& row = placed_log.row_layout;
     const Index last_index = placed_log.server->node().log().last_index();
     // The row then says where its log ends.
     if (last_index > 0 && last_index < row.first_index) return;
-    if (note) note->max.x = note->min.x + LogNoteWidth(view, canvas, layout.font_size);
     for (Index index = std::max(last_index + 1, row.first_index);
          index < row.first_index + layout.slot_count; ++index) {
         const Rect box = CellRect(view.theme, row, index);
-        if (box.min.x < layout.row.top_left.x || (note && note->Overlaps(box))) continue;
+        if (box.min.x < layout.row.top_left.x) continue;
         canvas.FillRect(box, std::min(box.width(), box.height()) * 0.12F,
                         view.theme.track_fill.WithAlpha(0.55F));
     }
 }
 
-// Draws a line between neighboring rows that are on different sides of a partition. If that leaves
-// a side in several parts, each row also gets the letter of its side.
-void DrawSidesOfRows(const View& view, Canvas& canvas, const LogsLayout& layout) {
+// Returns the servers whose rows are shaded, because their side of a partition has no majority.
+std::vector<raft::NodeId> ShadedServers(const View& view) {
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
-    if (sides.empty() || layout.is_paper_style) return;
-    const auto slot = [&](std::size_t i) {
-        return SlotOf(view.cluster, layout.logs[i].server->id());
-    };
-    for (std::size_t i = 0; i < layout.logs.size(); ++i) {
-        const float top = layout.logs[i].row_layout.top_left.y;
-        const float y = top - layout.gap() / 2;
-        if (i > 0 && sides[slot(i)] != sides[slot(i - 1)])
-            DrawPartitionLine(canvas, view.theme, {layout.left, y}, {layout.right, y},
-                              Clamp(layout.gap(), layout.font_size / 2, layout.font_size * 1.1F));
-        if (!SidesInterleave(sides)) continue;
-        const Vec2 center{layout.entries_left() - layout.font_size * kNameGap * 0.75F,
-                          top + layout.row.cell_height / 2};
-        DrawSideBadge(canvas, view.theme, SideLetter(sides, slot(i)), center, layout.font_size);
+    std::vector<raft::NodeId> servers;
+    if (sides.empty() || !view.style.shows_majorities) return servers;
+    for (const Slot slot : ShownSlots(view)) {
+        if (!SideHasMajority(view.cluster, sides, sides[slot])) servers.push_back(NodeAt(slot));
     }
+    return servers;
 }
 
-// Draws all rows, the lines of a partition and `comparison`. `last` is the last column in use.
+// Draws what lies behind the entries: the shading of rows, and the band of committed columns from
+// `corner`. Returns whether a row is shaded.
+bool DrawRowBackgrounds(const View& view, Canvas& canvas, const LogsLayout& layout, Vec2 corner) {
+    const auto shaded = layout.is_paper_style ? std::vector<raft::NodeId>() : ShadedServers(view);
+    const Vec2 margin{layout.scrolls ? view.theme.spacing.tight : 0,
+                      std::min(layout.gap() * 0.4F, layout.font_size / 3)};
+    for (const PlacedLog& log : layout.logs) {
+        if (!raft::Contains(shaded, log.server->id())) continue;
+        const float top = log.row_layout.top_left.y;
+        const Rect row{Vec2{layout.left, top} - margin,
+                       Vec2{layout.right, top + log.row_layout.cell_height} + margin};
+        canvas.FillRect(row, view.theme.corner_radius_small, view.theme.down_fill);
+        view.ReportBackground(row);
+    }
+    DrawCommittedBand(view, canvas, layout.logs, corner);
+    return !shaded.empty();
+}
+
+// Draws all rows, the latest commit and `comparison`. `last` is the last column in use.
 // Returns how many commands were shortened or omitted.
 std::size_t DrawLogRows(const View& view, Canvas& canvas, const LogsLayout& layout, Index last,
                         const std::optional<LogComparison>& comparison) {
     std::size_t truncated_count = 0;
     for (const PlacedLog& log : layout.logs) {
         const std::optional<Rect> note = NoteBoxOf(view, layout, log, last);
-        if (layout.slot_count > 0) DrawEmptySlots(view, canvas, layout, log, note);
+        if (layout.slot_count > 0) DrawEmptySlots(view, canvas, layout, log);
         truncated_count += DrawLogRow(view, canvas, layout, log,
                                       comparison ? comparison->sender_log_index : std::nullopt);
         if (note) DrawLogNote(view, canvas, *log.server, *note, layout.font_size);
     }
-    DrawSidesOfRows(view, canvas, layout);
+    MarkLatestCommit(view, canvas, layout.logs);
     if (comparison) {
         DrawComparison(view, canvas, *comparison, layout.logs, layout.gap(),
                        layout.font_size * kNameGap, view.style.log_background);
@@ -553,10 +550,11 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     if (!wraps) write_progress_marks();
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
+    write(used_marks.has_shaded_rows, view.translator.Say(_("shaded row: no majority")), 0);
     write(used_marks.has_outlines && (has_unused_marks || used_marks.has_dashed_entries),
           view.translator.Say(has_unused_marks
                                   ? _("solid: this server knows it is committed")
-                                  : _("dashed: this server does not know it is committed")),
+                                  : _("dashed: uncommitted, as far as this server knows")),
           0);
     write(used_marks.has_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("number in entry: term")), 0);
@@ -626,6 +624,7 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
             log_columns.has_skipped_entries |= cell.was_skipped;
         }
     }
+    log_columns.has_shaded_rows |= !IsBareFigure(view) && !ShadedServers(view).empty();
     log_columns.row_count = std::max(log_columns.row_count, ShownSlots(view).size());
     // Annotations may refer to empty slots beyond all logs.
     for (const raft::sim::Annotation* annotation : view.report->annotations) {
@@ -718,8 +717,7 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
     }
     log_columns.full_size_column_pitch =
         std::max(log_columns.full_size_column_pitch, PitchForTerms(view, canvas, row));
-    log_columns.name_width = std::max(
-        log_columns.name_width, RowHeadWidth(view, canvas, layout) + SideBadgeRoom(view, layout));
+    log_columns.name_width = std::max(log_columns.name_width, RowHeadWidth(view, canvas, layout));
     row.top_left = {
         layout.left + log_columns.name_width + (layout.is_paper_style ? 0 : font_size * kNameGap),
         area.min.y + font_size * (layout.is_paper_style ? 1.3F : kIndexRowHeight)};
@@ -780,7 +778,7 @@ void DrawWholeLogs(const View& view, const Rect& area, LogColumns& columns) {
     const Vec2 corner{layout->row.top_left.x, std::round(area.min.y + layout->font_size)};
     DrawLogHeader(view, canvas, layout->row, columns.last_index, {area.min, corner},
                   {corner.x, corner.x}, layout->font_size);
-    DrawCommittedBand(view, canvas, layout->logs, corner);
+    DrawRowBackgrounds(view, canvas, *layout, corner);
     const std::size_t truncated_count =
         DrawLogRows(view, canvas, *layout, columns.last_index, comparison);
     if (!SettingsOf(view).hides_commands) panel.omitted_label_count = truncated_count;
@@ -905,7 +903,8 @@ class LogsWindow {
                      .has_commit_mark = last_index_ > 0 && view_.Shows(Part::kCommit),
                      .has_progress_marks = layout_.shows_progress && !layout_.labels_progress(),
                      .has_outlines = last_index_ > 0 && !HidesCommitment(view_),
-                     .has_skipped_entries = ShowsSkippedEntry()},
+                     .has_skipped_entries = ShowsSkippedEntry(),
+                     .has_shaded_rows = has_shaded_rows_},
                     /*wraps=*/false);
     }
 
@@ -1009,10 +1008,8 @@ class LogsWindow {
         const float font_size = layout_.font_size;
         const float pitch =
             std::max(font_size * kCommandPitchMin, PitchForTerms(view_, canvas, row));
-        if (style_.stretches_entries) return pitch;
-        const bool is_low = row.cell_height < font_size * 2.3F;
-        return std::max(pitch, is_low ? row.cell_height + font_size * 2.9F
-                                      : std::min(area_.width() / 10, row.cell_height * 1.5F));
+        const bool is_low = !style_.stretches_entries && row.cell_height < font_size * 2.3F;
+        return std::max(pitch, is_low ? row.cell_height + font_size * 2.9F : 0);
     }
 
     // Moves the logs to the middle. The columns that an example is likely to add are counted in
@@ -1055,16 +1052,20 @@ class LogsWindow {
         const float legible_pitch = LegiblePitch(canvas);
         float available = std::max(layout_.right - row.top_left.x, 1.0F);
         const bool shows_all = count * 15 * theme_.scale <= available && PrefersAllColumns(count);
+        const bool fits = count * legible_pitch <= available;
+        const float grid_width = available;
         // The notes get what these columns leave. A lesson's text names the commands, and may refer
         // to the notes, which keep their room if the commands cannot have theirs.
         const float commands_width = has_grid ? 0 : count * PitchForCommands(canvas);
         const float needed_width =
-            std::max({shows_all ? count * 22 * theme_.scale : 0, has_grid ? 5 * legible_pitch : 0,
+            std::max({shows_all ? count * 22 * theme_.scale : 0,
+                      has_grid ? (fits ? count : 5) * legible_pitch : 0,
                       commands_width * 0.85F <= available ? commands_width : 0});
         const float note_width = Clamp(available - needed_width, 0.0F, WantedNoteWidth(canvas));
         available -= note_width;
         // A drawing may have any terms, and so has no runs of them to summarize.
-        if (!shows_all && count * legible_pitch > available && !view_.cluster.is_draw_only()) {
+        if (!shows_all && (has_grid ? !fits : count * legible_pitch > available) &&
+            !view_.cluster.is_draw_only()) {
             const float block_width = layout_.font_size * kFoldedBlockWidth;
             const float block_count = Clamp(std::floor(available / block_width / 4.5F), 1.0F, 3.0F);
             layout_.fold_block_count = static_cast<std::size_t>(block_count);
@@ -1072,15 +1073,23 @@ class LogsWindow {
             row.top_left.x += layout_.fold_width;
             available = std::max(available - layout_.fold_width, 1.0F);
         }
-        const float grid_pitch = legible_pitch * (shows_all ? style_.log_cell_scale : 1);
-        const float slots = std::max(std::floor(available / grid_pitch + 0.01F), 1.0F);
-        const float columns = shows_all ? count : std::min(slots, count);
-        layout_.slot_count = has_grid ? static_cast<Index>(std::max(slots, columns)) : 0;
+        // A grid fills the width. The notes lie on its empty slots, until the logs need those.
+        const float usual_pitch = std::max(
+            legible_pitch * (shows_all ? style_.log_cell_scale : 1),
+            has_grid ? std::min(grid_width / kGridColumnCount, row.cell_height * 1.5F) : 0);
+        const auto count_within = [&](float width) {
+            return std::max(std::floor(width / usual_pitch + 0.01F), 1.0F);
+        };
+        const float slots = count_within(grid_width);
+        const float columns =
+            shows_all || (has_grid && fits) ? count : std::min(count_within(available), count);
+        layout_.slot_count =
+            has_grid ? static_cast<Index>(fits ? std::max(slots, columns) : columns) : 0;
         const float max_aspect_ratio = shows_all && !has_grid && HasConfiguration() ? 3.4F
                                        : layout_.labels_progress()                  ? 2.4F
                                                                                     : 1.5F;
         const float max_pitch =
-            has_grid ? grid_pitch
+            has_grid ? grid_width / slots
                      : std::max({row.cell_height * max_aspect_ratio, font_size * 6, legible_pitch});
         row.column_pitch =
             EaseToward(state_.column_pitch, std::min(available / columns, max_pitch), 0.1F);
@@ -1235,7 +1244,8 @@ class LogsWindow {
                    log.row_layout.top_left.y > body_.max.y;
         });
         ImguiCanvas canvas = WindowCanvas(view_);
-        DrawCommittedBand(view_, canvas, layout_.logs, {layout_.entries_left(), body_.min.y});
+        has_shaded_rows_ =
+            DrawRowBackgrounds(view_, canvas, layout_, {layout_.entries_left(), body_.min.y});
         const bool omits_commands =
             DrawLogRows(view_, canvas, layout_, last_index_, comparison_) > 0;
         if (state_machines_left_) DrawStateMachines(canvas);
@@ -1397,6 +1407,7 @@ class LogsWindow {
     LogsState& state_;
     const Rect area_;
     const std::optional<LogComparison> comparison_;
+    bool has_shaded_rows_ = false;
     bool animates_ = false;  // Whether this frame continues the previous one.
     LogsLayout layout_{};
     Rect body_{};  // The part of `area_` in which the rows scroll.
@@ -1429,6 +1440,8 @@ void DrawLogsLegend(const View& view, const Rect& area) {
     used_marks.has_outlines = used_marks.has_outlines && !HidesCommitment(view);
     used_marks.has_progress_marks = used_marks.has_progress_marks && view.Shows(Part::kProgress);
     used_marks.has_commit_mark = used_marks.has_commit_mark && view.Shows(Part::kCommit);
+    // Slides have a key each.
+    if (used_marks.slide_size.x > 0) used_marks.has_shaded_rows = !ShadedServers(view).empty();
     DrawLogsKey(view, *view.export_canvas, start, area.max.x, view.theme.font_size.tiny, used_marks,
                 /*wraps=*/true);
 }

@@ -158,7 +158,8 @@ void DrawStagePanel(const View& view, Rect area) {
     DrawExampleStrip(view, area);
     if (!view.app_state.narration.slide.bullet_points.empty() && DrawSlideContent(view, area))
         return;
-    if (ui.stage_view == ViewById("ring")) return DrawRing(view, area);
+    if (ui.stage_view == ViewById("ring"))
+        return NarrationHeight(view) > 0 ? DrawRingWithFocusLine(view, area) : DrawRing(view, area);
     const Rect head{area.min,
                     {area.max.x, std::round(area.min.y + kDockHeaderHeight * theme.scale)}};
     DrawFunctionOf(ui.stage_view)(view, {{area.min.x, head.max.y}, area.max});
@@ -234,7 +235,7 @@ void DrawSplitters(const View& view, const ScreenLayout& layout) {
 // Sets `UiState::layout`.
 void LayOut(const View& view, Vec2 size) {
     UiState& ui = view.ui;
-    LayoutOptions options{
+    const LayoutOptions options{
         .scale = view.theme.scale,
         .side_panel_width = ui.side_panel_width,
         .logs_height = ui.logs_height,
@@ -251,14 +252,6 @@ void LayOut(const View& view, Vec2 size) {
     ui.layout = ui.in_present_mode
                     ? LayOutPresentation(size, TopBarHeight(size, options.scale), options)
                     : LayOutScreen(size, options);
-    // The list of milestones takes over the caption, unless that has a button or the list is
-    // covered.
-    if (ui.in_present_mode || !ui.caption_open || options.narration_height > 0 || ui.why_not_goal ||
-        ui.why_event_id || !Shows(ui, ViewById("events")) || DisruptiveServer(view.cluster))
-        return;
-    options.shows_caption = false;
-    ui.layout = LayOutScreen(size, options);
-    ui.layout.has_caption_in_events = true;
 }
 
 void DrawPanels(const View& view, const ScreenLayout& layout) {
@@ -268,8 +261,10 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
     DrawWaitingChanges(view, layout.main_view);
     if (IsShown(layout.suggestion)) DrawSuggestion(view, layout.suggestion);
-    if (IsShown(layout.caption)) {
-        (NarrationHeight(view) > 0 ? DrawNarration : DrawCaption)(view, layout.caption);
+    if (IsShown(layout.caption) && NarrationHeight(view) > 0) {
+        DrawNarration(view, layout.caption);
+    } else if (IsShown(layout.caption)) {
+        DrawCaption(view, layout.caption, /*has_focus_line=*/true);
     }
     if (IsShown(layout.tabbed_panel))
         (view.ui.why_not_goal ? DrawWhyNotCard : DrawDockPanel)(view, layout.tabbed_panel);
@@ -306,7 +301,8 @@ void DrawSlide(const View& view, Vec2 size) {
     if (shows_side_panel) DrawFunctionOf(ui.dock_view)(view, layout.logs);
     Rect stage = layout.main_view;
     DrawExampleStrip(view, stage);
-    if (ui.stage_view != ViewById("ring") && !view.cluster.options().node.bugs.List().empty()) {
+    if (ui.stage_view == ViewById("ring")) return DrawRingWithFocusLine(view, stage);
+    if (!view.cluster.options().node.bugs.List().empty()) {
         // The cluster view draws its own bug banner.
         const Rect head{stage.min, {stage.max.x, stage.min.y + kDockHeaderHeight * theme.scale}};
         DrawBugBanner(view, canvas, head.Inset(theme.spacing.tight));
@@ -404,10 +400,7 @@ void DrawScreenToast(const View& view, const ScreenLayout& layout, Vec2 screen) 
     if (ui.page != Page::kSession || view.InLesson()) return;
     const bool in_dock =
         IsShown(layout.tabbed_panel) && !ui.slide && DockView(ui) != ViewById("ring");
-    Rect area = in_dock ? layout.tabbed_panel : layout.main_view;
-    // The Events view ends with its explanation, so the toast goes right below the tabs.
-    if (in_dock) area.min.y += 2 * view.theme.spacing.large;
-    DrawToast(view, area, !in_dock || layout.has_caption_in_events);
+    DrawToast(view, in_dock ? layout.tabbed_panel : layout.main_view, /*at_top=*/!in_dock);
 }
 
 void DrawDialogs(const View& view, Vec2 screen) {

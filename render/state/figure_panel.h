@@ -41,6 +41,7 @@ struct LogColumns {
     bool has_outlines = false;
     bool has_dashed_entries = false;
     bool has_skipped_entries = false;
+    bool has_shaded_rows = false;
     bool has_truncated_commands = false;  // A command is shortened or omitted for lack of space.
     // Space for annotations: right of the logs, and below each server's log (S1 first).
     float margin_right = 0;

@@ -12,9 +12,10 @@ constexpr float kPhoneWidth = 640;
 constexpr float kLowHeight = 600;  // A lower window gets slimmer bars.
 // On a phone: the shares of the dock and, in Present mode, of the logs in the height that they
 // divide with the stage.
-constexpr float kPhoneDockFraction = 0.45F;
+constexpr float kPhoneDockFraction = 0.43F;
 constexpr float kPhoneLogsFraction = 0.4F;
-constexpr float kSideWidthFraction = 0.406F;
+constexpr float kSideWidthFraction = 0.4375F;    // Ten log columns at 1280x720.
+constexpr float kPresentedLogsFraction = 0.47F;  // Eight in Present mode.
 
 constexpr float kLogHeaderHeight = 70;  // The title and the index row.
 constexpr float kLogRowPreferredHeight = 44;
@@ -49,9 +50,10 @@ void PlaceSide(ScreenLayout& out, Rect column, const LayoutOptions& options) {
     const float max_height = column.height() - kDockMinHeight * options.scale;
     out.is_compact = max_height < min_height;
     if (!out.is_compact) {
-        const float preferred_height = options.logs_height > 0
-                                           ? options.logs_height
-                                           : kLogHeaderHeight + rows * kLogRowPreferredHeight;
+        const float preferred_height =
+            options.logs_height > 0
+                ? options.logs_height
+                : kLogHeaderHeight + std::max(rows, 4.5F) * kLogRowPreferredHeight;
         out.logs = CutTop(column, options.has_tall_dock ? min_height
                                                         : Clamp(preferred_height * options.scale,
                                                                 min_height, max_height));
@@ -83,12 +85,10 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     }
     if (options.action_bar_height && !wide_actions)
         out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
+    const float usual_caption_height = (is_phone ? 88.0F : is_low_window ? 52.0F : 70.0F) * scale;
     const float caption_height = options.narration_height > 0 ? options.narration_height
-                                 : options.shows_caption      ? (is_phone        ? 40.0F
-                                                                 : is_low_window ? 46.0F
-                                                                                 : 54.0F) *
-                                                               scale
-                                                         : 0;
+                                 : options.shows_caption      ? usual_caption_height
+                                                              : 0;
     const float suggestion_height = options.shows_suggestion ? kSuggestionHeight * scale : 0;
     if (is_phone) {
         out.is_compact = true;
@@ -153,7 +153,8 @@ ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOpt
                                             : options.shows_caption      ? size.y * 0.15F
                                                                          : 0);
     if (options.shows_side_panels) {
-        const float logs_fraction = options.has_long_logs ? kLongLogsFraction : 0.44F;
+        const float logs_fraction =
+            options.has_long_logs ? kLongLogsFraction : kPresentedLogsFraction;
         out.logs = size.x < size.y
                        ? CutBottom(remaining_area, remaining_area.height() * kPhoneLogsFraction)
                        : CutRight(remaining_area, size.x * logs_fraction);

@@ -60,11 +60,10 @@ struct ScreenLayout {
     Rect action_bar{};
     Rect main_view{};   // The main view, normally the cluster.
     Rect suggestion{};  // The row below it that suggests what to try next.
-    Rect caption{};     // The caption, or the narration if there is one.
+    Rect caption{};     // The caption with its focus line, or else the narration.
     Rect logs{};
     Rect tabbed_panel{};
     Rect playback_bar{};
-    bool has_caption_in_events = false;  // The Events view shows the caption. Set by `DrawScreen`.
     bool is_compact = false;  // There is no room for both logs and dock, so the logs are a tab.
 };
 

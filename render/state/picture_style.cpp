@@ -106,7 +106,6 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.log_background = theme.stage_fill;
     style.titled_log_area = {};
     style.stretches_entries = style.centers_log_rows = true;
-    style.reserves_side_letters = false;
     style.log_cell_scale = 1;
     style.log_font_size = std::round(theme.font_size.small * LessonMagnification(view));
     style.ring_font_fraction = 0.04F;
@@ -171,7 +170,8 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.shows_acknowledgements = !panel.tally_shown_elsewhere;
     // A figure shows one instant, and has no caption for an earlier event.
     style.shows_selection = style.shows_focused_server = style.shows_now_line = false;
-    style.shows_past_checks = style.animates_snapshots = false;
+    style.shows_past_checks = false;
+    style.marks_recent_changes = view.app_state.narration.has_left_page();
     style.shows_all_checks = style.keeps_idle_clients = true;
     // These change with each event, but an annotation may point at a lost message.
     style.shows_log_tally = !panel.hides_focus;
@@ -181,7 +181,7 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.merges_messages_at_cuts = style.spreads_messages = false;
     style.card_follows_message = style.allows_card_column = style.labels_share_card_area = false;
     style.counts_omitted_labels = style.places_state_cards_first = false;
-    style.logs_show_state_machines = style.reserves_side_letters = false;
+    style.logs_show_state_machines = false;
     style.outlines_next_index = style.shows_initial_role = style.widens_name_column = true;
     style.labels_arrows_with_commands = false;
     style.adds_term_to_names = true;  // It may be printed without color.

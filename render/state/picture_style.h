@@ -77,15 +77,14 @@ struct PictureStyle {
     bool shrinks_commands = false;            // Before they are omitted. A tooltip then has them.
     raft::Index snapshot_columns_max = 0;     // A longer snapshot has only one column.
     bool logs_show_state_machines = false;    // After each log, and not beside each server.
-    bool reserves_side_letters = true;        // So that a partition moves no row.
     bool shows_term_of_blank_servers = true;  // Crashed servers in term 0.
     bool shows_progress = false;              // nextIndex and matchIndex, if `kProgress` is a part.
     bool shows_match_index_zero = false;
     bool outlines_next_index = false;
-    bool shows_log_tally = true;    // The acknowledgements after the leader's log.
-    bool shows_all_checks = true;   // Otherwise only a consistency check that deletes entries.
-    bool shows_past_checks = true;  // Also a check that was made a while ago.
-    bool animates_snapshots = true;
+    bool shows_log_tally = true;       // The acknowledgements after the leader's log.
+    bool shows_all_checks = true;      // Otherwise only a consistency check that deletes entries.
+    bool shows_past_checks = true;     // Also a check that was made a while ago.
+    bool marks_recent_changes = true;  // A commit, and a snapshot that arrives.
     bool key_has_unused_marks = true;
     float group_name_width = 0;  // The room after the logs for a group's name, in font sizes.
 

@@ -190,15 +190,14 @@ TEST_CASE("export: a figure shows the state on screen, on the pages of every bui
     }
 }
 
-TEST_CASE("screenshot: its notice stays off the explanation at the end of the Events view") {
+TEST_CASE("screenshot: its notice stays off the cluster and the caption") {
     session::Session session = PlayedToEnd(kPartition);
     views::UiState ui;
     InputDriver driver{session, ui};
     driver.DrawFrame();
     ui.toast_text = "Saved as a.png";
     driver.DrawFrame();
-    REQUIRE(ui.layout.has_caption_in_events);
-    CHECK(FindFrameText("Savedasa.png").value().y < ui.layout.tabbed_panel.center().y);
+    CHECK(ui.layout.tabbed_panel.Contains(FindFrameText("Savedasa.png").value()));
 }
 
 TEST_CASE("screenshot: the captured frame has no menu and no toast") {

@@ -75,6 +75,25 @@ TEST_CASE(
     }
 }
 
+TEST_CASE("logs: at 1280x720, five servers have ten readable columns, and eight in Present mode") {
+    for (const bool is_presented : {false, true}) {
+        const int column_count = is_presented ? 8 : 10;
+        std::string script = "cluster 5 simple\ntimeout S1\nrun 100ms\n";
+        for (int index = 2; index <= column_count; ++index) script += "put x 1\nrun 100ms\n";
+        session::Session session = PlayedToEnd(script);
+        views::UiState ui{.reduced_motion = true, .in_present_mode = is_presented};
+        InputDriver driver(session, ui, {1280, 720});
+        for (int i = 0; i < 3; ++i) driver.DrawFrame();
+        std::string text;
+        for (const DrawnWord& word : TextOfLogs(ui).words) text += word.text;
+        std::string row = "1no-op";
+        for (int index = 2; index <= column_count; ++index) row += "1x=1";
+        int row_count = 0;
+        for (auto at = text.find(row); at != text.npos; at = text.find(row, at + 1)) ++row_count;
+        CHECK_MESSAGE(row_count == 5, text);
+    }
+}
+
 TEST_CASE("logs: no text overlaps or is cut off, for 3 to 9 servers and on a phone") {
     for (int servers = 3; servers <= 9; ++servers) {
         for (const std::string& script : Scripts(servers)) {

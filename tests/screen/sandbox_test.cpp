@@ -99,7 +99,6 @@ TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a miles
         const std::string text = text_in({dock.min + render::Vec2{0, 40}, dock.max});
         CHECK(text.starts_with(earlier_text));
         earlier_text = text;
-        CHECK(ui.layout.caption.height() == 0);
         const std::string all = text_in({{}, {1280, 720}});
         for (const char* const field : {"prevLog", "matchIndex", "lastLog", "leaderCommit"})
             CHECK(all.find(field) == std::string::npos);

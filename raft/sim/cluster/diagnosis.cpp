@@ -3,6 +3,7 @@
 #include "raft/sim/cluster/diagnosis.h"
 
 #include <algorithm>
+#include <numeric>
 #include <optional>
 #include <tuple>
 
@@ -131,6 +132,28 @@ StallCause FaultBetween(const Simulation& sim, NodeId from, NodeId to, Need need
 
 bool ReachesMajority(const Simulation& sim, NodeId id) {
     return MajoritySatisfies(sim, id, [&](NodeId other) { return AreConnected(sim, id, other); });
+}
+
+std::vector<std::size_t> PartitionSides(const Simulation& sim) {
+    const Network& network = sim.network;
+    if (network.cut_links().empty()) return {};
+    const std::size_t count = sim.servers.all().size();
+    // Start with singletons, and merge two partitions under the lower id unless their link is cut
+    // in both directions.
+    std::vector<std::size_t> side_of(count);
+    std::iota(side_of.begin(), side_of.end(), std::size_t{0});
+    for (std::size_t a = 0; a < count; ++a) {
+        for (std::size_t b = a + 1; b < count; ++b) {
+            const NodeId one = sim.servers.all()[a].id();
+            const NodeId other = sim.servers.all()[b].id();
+            const bool is_cut_both_ways = network.IsCut(one, other) && network.IsCut(other, one);
+            if (is_cut_both_ways || side_of[a] == side_of[b]) continue;
+            const auto [low, high] = std::minmax(side_of[a], side_of[b]);
+            std::replace(side_of.begin(), side_of.end(), std::size_t{high}, std::size_t{low});
+        }
+    }
+    const bool is_connected = std::ranges::max(side_of) == 0;
+    return is_connected ? std::vector<std::size_t>{} : side_of;
 }
 
 bool AreMessagesHeld(const Simulation& sim, NodeId from, NodeId to, Need need) {

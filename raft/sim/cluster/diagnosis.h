@@ -4,7 +4,9 @@
 // `Cluster::simulation()`. A server named by a parameter must exist, unless stated otherwise.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <vector>
 
 #include "raft/sim/cluster/simulation.h"
 
@@ -50,6 +52,10 @@ template <class Test>
 }
 // Whether `id` is connected to a majority of its own configuration.
 [[nodiscard]] bool ReachesMajority(const Simulation& sim, NodeId id);
+
+// Returns each slot's side of a network partition, as the lowest slot that it is connected to,
+// directly or not. Returns an empty vector if there is only one side.
+[[nodiscard]] std::vector<std::size_t> PartitionSides(const Simulation& sim);
 
 // Whether a hold stops the requests that `from` sends for `need`, or the replies to them.
 [[nodiscard]] bool AreMessagesHeld(const Simulation& sim, NodeId from, NodeId to, Need need);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/memory.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/history_commands.h"
@@ -253,6 +254,10 @@ bool ChangesBands(SummaryKind kind) {
     }
 }
 
+void MarkPartition(EventIndex& event_index, const Cluster& cluster) {
+    event_index.MarkPartition(!PartitionSides(cluster.simulation()).empty(), cluster.now());
+}
+
 // Most events cost about the same, but some copy many entries or the whole state machine.
 std::uint64_t WorkOf(const Event& event) {
     const auto* const node_event = std::get_if<NodeEvent>(&event.body);
@@ -296,6 +301,7 @@ void History::Restart(EventId last_event_before_restart) {
         construction_events_.empty() ? cluster.last_event() : construction_events_.front().id - 1;
     root_branch.fork_event = fork_event;
     root_branch.event_index.Begin(cluster.servers(), fork_event, 0, {});
+    MarkPartition(root_branch.event_index, cluster);
     current_.action_count = 0;
     current_.branch = 0;
     root_branch.fork_position =
@@ -318,13 +324,16 @@ void History::IndexNewEvents() {
     const std::vector<Event>& events = current_.cluster.events();
     const EventId new_event_count = current_.cluster.last_event() - event_index.last_event();
     bool changes_bands = false;
+    bool changes_links = false;
     std::uint64_t work = 0;
     for (std::size_t i = events.size() - new_event_count; i < events.size(); ++i) {
         event_index.Add(events[i]);
         work += WorkOf(events[i]);
-        changes_bands =
-            changes_bands || ChangesBands(event_index.pages().back().summaries.back().kind);
+        const SummaryKind kind = event_index.pages().back().summaries.back().kind;
+        changes_bands = changes_bands || ChangesBands(kind);
+        changes_links = changes_links || kind == SummaryKind::kCut || kind == SummaryKind::kHeal;
     }
+    if (changes_links) MarkPartition(event_index, current_.cluster);
     if (changes_bands)
         event_index.MarkBands(current_.cluster.servers(), event_index.last_event(), now());
     Branch& branch = branches_[current_.branch];
@@ -431,6 +440,7 @@ Status History::Perform(const Command& command) {
     IndexNewEvents();
     branch.event_index.MarkBands(current_.cluster.servers(), branch.event_index.last_event(),
                                  now());
+    MarkPartition(branch.event_index, current_.cluster);
     MarkEnd();
     return Status::Ok();
 }

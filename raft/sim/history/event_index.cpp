@@ -242,6 +242,11 @@ void EventIndex::MarkBands(const std::vector<Server>& servers, EventId last_even
     }
 }
 
+void EventIndex::MarkPartition(bool is_partitioned, Micros now) {
+    if (partition_bands_.empty() || partition_bands_.back().is_partitioned != is_partitioned)
+        partition_bands_.push_back({now, last_event_, is_partitioned});
+}
+
 void EventIndex::Truncate(EventId last_event, SendEventMap in_flight) {
     send_events_by_message_ = std::move(in_flight);
     while (!pages_.empty() && pages_.back().first_event > last_event) {
@@ -265,6 +270,8 @@ void EventIndex::Truncate(EventId last_event, SendEventMap in_flight) {
     for (std::vector<StateBand>& bands : bands_) {
         while (!bands.empty() && bands.back().previous_event > last_event) bands.pop_back();
     }
+    std::erase_if(partition_bands_,
+                  [&](const PartitionBand& band) { return band.previous_event > last_event; });
     // Remove the servers that were added after `last_event`.
     while (!bands_.empty() && bands_.back().empty()) bands_.pop_back();
 }
@@ -307,7 +314,7 @@ std::size_t EventIndex::fixed_bytes() const {
     std::size_t bytes =
         pages_.size() * sizeof(Page) + send_events_by_message_.size() * kBytesOfMapNode;
     for (const std::vector<StateBand>& bands : bands_) bytes += bands.size() * sizeof(StateBand);
-    return bytes;
+    return bytes + partition_bands_.size() * sizeof(PartitionBand);
 }
 
 void EventIndex::DropSummaries(std::size_t page) {

@@ -91,6 +91,13 @@ struct StateBand {
     State state = State::kFollower;
 };
 
+// Whether the network is partitioned, from time `at` until the next band begins.
+struct PartitionBand {
+    Micros at = 0;
+    EventId previous_event = 0;  // The last event before the band begins.
+    bool is_partitioned = false;
+};
+
 // Maps each message in flight to the event that put it on its link.
 using SendEventMap = std::map<MessageId, EventId>;
 [[nodiscard]] SendEventMap SendEventsOf(const Network& network);
@@ -119,6 +126,9 @@ class EventIndex {
     // Starts a new band for each server whose state or term has changed. Call after role, term and
     // lifecycle events, and after every action.
     void MarkBands(const std::vector<Server>& servers, EventId last_event, Micros now);
+    // Starts a new partition band, unless the last one says the same. Call after link events, and
+    // after every action.
+    void MarkPartition(bool is_partitioned, Micros now);
     // Discards everything after event `last_event`. REQUIRES: the page that is cut has its
     // summaries.
     void Truncate(EventId last_event, SendEventMap in_flight);
@@ -129,6 +139,10 @@ class EventIndex {
     [[nodiscard]] const std::vector<Page>& pages() const { return pages_; }
     // Per server (S1 first), in time order.
     [[nodiscard]] const std::vector<std::vector<StateBand>>& state_bands() const { return bands_; }
+    // In time order. Before the first, the network is as at the fork.
+    [[nodiscard]] const std::vector<PartitionBand>& partition_bands() const {
+        return partition_bands_;
+    }
     // The index of the page that holds event `id`. REQUIRES: first_event() <= id <= last_event().
     [[nodiscard]] std::size_t PageOf(EventId id) const;
     // Returns nullopt if the event is not in this index or its page has dropped its summaries.
@@ -155,6 +169,7 @@ class EventIndex {
     std::size_t summary_count_ = 0;
     std::vector<Page> pages_{};
     std::vector<std::vector<StateBand>> bands_{};
+    std::vector<PartitionBand> partition_bands_{};
     SendEventMap send_events_by_message_{};
 };
 

@@ -6,8 +6,10 @@
 #include <vector>
 
 #include "raft/sim/script/history_commands.h"
+#include "render/panels/panels.h"
 #include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
+#include "tests/render/recording_canvas.h"
 #include "tests/translation_checks.h"
 
 namespace render::views::bars_test {
@@ -198,6 +200,35 @@ TEST_CASE("bars: the timeline shows leaders and actions of this branch, and seek
     CHECK(screen.ShowsText("term 2 · S3"));
     CHECK_FALSE(screen.ShowsText("term 2 · S2"));
     CHECK_FALSE(screen.ShowsText("timeout S2"));
+}
+
+TEST_CASE("bars: the timeline shows a partition, and both leaders for as long as both lead") {
+    const Theme theme = MakeTheme(ThemeKind::kLight);
+    HeadlessScreen screen;
+    // Each run is a second long, so a pixel is a millisecond.
+    const auto bar_after = [&](const char* script, Color color) {
+        screen.Play(script);
+        RecordingCanvas canvas;
+        screen.DrawOn(canvas, [](const View& view) {
+            DrawTimelineStrip(view, {{0, 0}, {1000, 72}});
+        });
+        const bool is_drawn = canvas.Count(ShapeKind::kFill, color) > 0;
+        return is_drawn ? canvas.First(ShapeKind::kFill, color).bounds : Rect{};
+    };
+    const Color red = theme.alarm.WithAlpha(0.16F);
+    const Rect partition = bar_after(
+        "cluster 3\nset election-timeout 20s..30s\nat 200ms isolate S1\ntimeout S1\nrun 400ms\n"
+        "timeout S2\nrun 400ms\nheal\nrun 200ms\n",
+        red);
+    CHECK(partition.min.x == doctest::Approx(200));
+    CHECK(partition.max.x == doctest::Approx(800));
+    const Rect first = bar_after("goto 300ms", theme.Term(0).fill);
+    const Rect second = bar_after("goto 500ms", theme.Term(1).fill);
+    CHECK((first.max.x > 800 && first.max.x < 1000 && second.min.x < 500));
+    CHECK_FALSE(first.Overlaps(second));
+    // A branch inherits the partition up to its fork, and a single cut link is none.
+    CHECK(bar_after("crash S3\nrun 500ms", red).max.x == doctest::Approx(1000));
+    CHECK(bar_after("goto 100ms\ncut S2 S3\nrun 50ms", red).width() == 0);
 }
 
 TEST_CASE("bars: the timeline shows a later leader that does not exist yet") {

@@ -164,16 +164,47 @@ TEST_CASE("logs: a snapshot is one block, whether or not it ends among the folde
     }
 }
 
-TEST_CASE("logs: the letter of a side stays clear of the leader's name, and moves no entry") {
+TEST_CASE("logs: a partition shades the rows without a majority, and moves no entry") {
     HeadlessScreen screen;
     screen.ui.reduced_motion = true;
-    screen.Play(kLeader);
+    screen.Play("cluster 5 simple\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
     const Rect entry = DrawnLogs(screen).BoxOf("x=1");
-    screen.Play("isolate S2\n");
-    const DrawnLogs logs(screen);
-    const Rect head = logs.canvas.First(ShapeKind::kFill, kTheme.Term(HueOf(4)).outline).bounds;
-    CHECK(logs.BoxOf("A").min.x - head.max.x > 3);
-    CHECK(logs.BoxOf("x=1") == entry);
+    const Rect second = DrawnLogs(screen).BoxOf("S2");
+    const auto shaded_after = [&](const char* script) {
+        screen.Play(script);
+        const DrawnLogs logs(screen);
+        std::string names;
+        for (const char* const name : {"S1", "S2", "S3", "S4", "S5"}) {
+            for (const Shape& shape : logs.canvas.shapes()) {
+                if (shape.color == kTheme.down_fill &&
+                    shape.bounds.Contains(logs.BoxOf(name).center()))
+                    names += name;
+            }
+        }
+        CHECK((logs.BoxOf("x=1") == entry && logs.BoxOf("S2") == second));
+        CHECK(logs.canvas.HasText("shaded row: no majority") == !names.empty());
+        return names;
+    };
+    CHECK(shaded_after("partition {S1 S3} {S2 S4 S5}") == "S1S3");
+    CHECK(shaded_after("pause S4") == "S1S2S3S4S5");
+    CHECK(shaded_after("resume S4\nheal\ncut S1 S2") == "");
+    screen.app_state.narration.is_open_question = true;
+    CHECK(shaded_after("isolate S2") == "");
+}
+
+TEST_CASE("logs: a commit frames the entry in the logs that hold it") {
+    HeadlessScreen screen;
+    const auto frames_after = [&](const char* script) {
+        screen.Play(script);
+        return DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.success);
+    };
+    CHECK(frames_after("cluster 5\nset latency 10ms\ntimeout S1\nrun 100ms\ncrash S5\n"
+                       "put x 1 no-session\nrun until S2 holds 1:x=1\n") == 0);
+    CHECK(frames_after("run until S1 commit 2") == 4);
+    screen.app_state.narration.asks_about_commit = true;
+    CHECK(frames_after("run 0ms") == 0);
+    screen.app_state.narration.asks_about_commit = false;
+    CHECK(frames_after("run 200ms") == 0);
 }
 
 TEST_CASE("logs: a panel as low as a phone's has five rows instead of the key") {
@@ -378,23 +409,6 @@ TEST_CASE("logs: a tally has a majority line only for an entry of the leader's t
     CHECK(majority_lines(screen) == 0);
     screen.Play("change {S1 S2}\nrun 1ms\n");
     CHECK(majority_lines(screen) == 2);
-}
-
-TEST_CASE(
-    "logs: in a partition, rows stay in place, and get letters if lines cannot show the sides") {
-    HeadlessScreen screen;
-    screen.Play("timeout S1\nrun until commit 1\nrun 200ms\n");
-    const Rect second = DrawnLogs(screen).BoxOf("S2");
-    screen.Play("partition {S1 S2} {S3 S4 S5}\n");
-    const DrawnLogs logs(screen);
-    const float line = logs.canvas.First(ShapeKind::kPolyline, kTheme.alarm).bounds.center().y;
-    CHECK((second.max.y < line && line < logs.BoxOf("S3").min.y));
-    CHECK_FALSE(logs.canvas.HasText("B"));
-    screen.Play("partition {S2 S4} {S1 S3 S5}\n");
-    const DrawnLogs mixed(screen);
-    CHECK(mixed.BoxOf("S2") == second);
-    CHECK(mixed.BoxOf("B").min.y > mixed.BoxOf("S1").max.y);
-    CHECK(mixed.BoxOf("B").max.y < mixed.BoxOf("S3").min.y);
 }
 
 TEST_CASE("logs: an entry grows into the follower's log, unless motion is reduced") {

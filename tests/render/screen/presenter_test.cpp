@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "imgui_internal.h"
 #include "render/panels/panels.h"
 #include "render/screen/screen.h"
 #include "tests/render/find_item.h"
@@ -24,6 +25,14 @@ std::string CaptionAfter(HeadlessScreen& screen, const char* script) {
     return text;
 }
 
+// Runs `script` and returns the sentence for the event in focus.
+std::string FocusAfter(HeadlessScreen& screen, const char* script) {
+    screen.Play(script);
+    std::string text;
+    screen.Draw([&](const View& view) { text = FocusText(view); });
+    return text;
+}
+
 }  // namespace
 
 TEST_CASE("caption: shows the event in focus, without requesting more frames") {
@@ -35,24 +44,85 @@ TEST_CASE("caption: shows the event in focus, without requesting more frames") {
     CHECK_FALSE(screen.ui.needs_another_frame);
 }
 
-TEST_CASE("caption: summarizes the state when nothing has happened for a while") {
+TEST_CASE("caption: states the situation") {
     HeadlessScreen screen;
     CHECK(CaptionAfter(screen, "run 1ms") == "There is no leader. Election timers are running.");
     CHECK(CaptionAfter(screen, "timeout S1\nrun 400ms") == "S1 is the leader of term 1.");
     CHECK(CaptionAfter(screen, "isolate S1\nrun 110ms") ==
           "S1 is the leader of term 1, but cannot reach a majority.");
     CHECK(CaptionAfter(screen, "timeout S2\nrun 400ms") ==
+          "Two leaders. Only S2 can reach a majority.");
+    CHECK(CaptionAfter(screen, "heal") ==
           "S2 is the leader of term 2. S1 still considers itself the leader of term 1.");
 }
 
 TEST_CASE("caption: describes commands in sentences") {
     HeadlessScreen screen;
-    CHECK(CaptionAfter(screen, "run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
+    CHECK(FocusAfter(screen, "run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
           "The network was partitioned: S1 and S2 on one side, S3, S4 and S5 on the other.");
-    CHECK(CaptionAfter(screen, "heal") == "The network was healed.");
-    CHECK(CaptionAfter(screen, "isolate S2") == "S2 was cut off from all other servers.");
-    CHECK(CaptionAfter(screen, "break forget-vote")
+    CHECK(FocusAfter(screen, "heal") == "The network was healed.");
+    CHECK(FocusAfter(screen, "isolate S2") == "S2 was cut off from all other servers.");
+    CHECK(FocusAfter(screen, "break forget-vote")
               .starts_with("The bug forget-vote was injected. Servers"));
+}
+
+TEST_CASE("caption: states the situation, and on Pause also the event and its message's fields") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
+        HeadlessScreen screen(size);
+        screen.Play("timeout S1\nrun until delivered RequestVote S1 S2\n");
+        Frames(screen, 2);
+        const ScreenLayout paused = screen.Layout();
+        const std::string event =
+            raft::sim::Translator().Describe(*screen.app_state.focused_event).text;
+        for (const bool is_playing : {false, true}) {
+            screen.app_state.playing = is_playing;
+            Frames(screen, 2);
+            CHECK(screen.ShowsText("There is no leader. S1 is a candidate in term 1."));
+            CHECK(screen.ShowsText(event) == !is_playing);
+            CHECK(screen.ShowsText("lastLogTerm=0") == !is_playing);
+            CHECK(screen.Layout().caption == paused.caption);
+        }
+    }
+}
+
+TEST_CASE("caption: no tab moves it or the cluster") {
+    HeadlessScreen screen;
+    screen.Play("timeout S1\nrun until leader\n");
+    screen.Frame();
+    const ScreenLayout first = screen.Layout();
+    CHECK(first.caption.min.y >= first.main_view.max.y);
+    for (std::size_t tab = 0; tab < std::size(kViewSpecs); ++tab) {
+        screen.ui.dock_view = static_cast<ViewKind>(tab);
+        Frames(screen, 2);
+        CHECK((screen.Layout().caption == first.caption &&
+               screen.Layout().main_view == first.main_view));
+    }
+}
+
+TEST_CASE("caption: during Play it stays until it has been read, unless the user acts or pauses") {
+    const std::string candidate = "There is no leader. S1 is a candidate in term 1.";
+    const std::string leader = "S1 is the leader of term 1.";
+    for (const std::string ending : {"wait", "pause", "act"}) {
+        CAPTURE(ending);
+        HeadlessScreen screen;
+        screen.app_state.playing = true;
+        CHECK(CaptionAfter(screen, "timeout S1") == candidate);
+        CHECK(CaptionAfter(screen, "run until leader") == candidate);
+        screen.app_state.playing = ending != "pause";
+        if (ending == "wait") ImGui::GetCurrentContext()->Time += 3;
+        CHECK(CaptionAfter(screen, ending == "act" ? "put x 1" : "run 1ms") == leader);
+    }
+}
+
+TEST_CASE("caption: yields to a script's text, and says nothing while a question is open") {
+    HeadlessScreen screen;
+    screen.app_state.notice = {raft::LocalizedText("Look at S1.")};
+    CHECK(CaptionAfter(screen, "timeout S1\nrun until leader") == "Look at S1.");
+    screen.app_state.notice = {};
+    CHECK_FALSE(FocusAfter(screen, "run 0ms").empty());
+    screen.app_state.narration.is_open_question = true;
+    CHECK(CaptionAfter(screen, "run 0ms").empty());
+    CHECK(FocusAfter(screen, "run 0ms").empty());
 }
 
 TEST_CASE("caption: a long error is shown in full on a phone, and also without the caption") {
@@ -144,7 +214,7 @@ TEST_CASE("speed control: Escape closes the menu and keeps the selection") {
 TEST_CASE("caption: a command that opens a session is described by its request") {
     HeadlessScreen screen;
     screen.Play("cluster 3\ntimeout S1\nrun 100ms\nput x 3\n");
-    screen.Draw([](const View& view) { CHECK(CaptionText(view).starts_with("C1 sent")); });
+    screen.Draw([](const View& view) { CHECK(FocusText(view).starts_with("C1 sent")); });
 }
 
 }  // namespace render::views::presenter_test

@@ -1,4 +1,5 @@
-// Tests that every cause that a stall or a milestone states is true, in random runs.
+// Tests that every cause that a stall or a milestone states, and every situation, is true in
+// random runs.
 //
 // As for `why not`, a cause is read from its English sentence, and checked by experiments on copies
 // of the cluster that share no code with raft/sim/cluster/diagnosis.h.
@@ -7,6 +8,8 @@
 #include <cstdlib>
 
 #include "raft/sim/events/milestones.h"
+#include "raft/sim/events/situation.h"
+#include "raft/sim/events/translator.h"
 #include "tests/raft/sim/events/random_runs.h"
 #include "tests/raft/sim/events/why_not_claims.h"
 #include "tests/seeds.h"
@@ -448,6 +451,213 @@ constexpr const char* kLastingFaults[] = {
     "set snapshot-every 5; set chunk 4; crash S2; load 50/s for 5s; run 1s; restart S2",
 };
 
+// ---- Situations ----
+//
+// In a pattern, {a} is the leader with the highest term, and `Statement::server`.
+
+Ids Leaders(const Statement& s) {
+    return Where(s.cluster, [&](NodeId id) {
+        return s.cluster.server(id).up() && s.NodeOf(id).leading() != nullptr;
+    });
+}
+
+NodeId Named(const Statement& s, const char* name) {
+    return static_cast<NodeId>(std::stoul(s.values.at(name).substr(1)));
+}
+
+bool HasTerm(const Statement& s, NodeId id, const char* name) {
+    return s.values.at(name) == std::to_string(s.NodeOf(id).current_term());
+}
+
+bool HasMajority(const Statement& s, NodeId id) {
+    return IsQuorum(s.NodeOf(id).configuration(), Neighbors(s.cluster, id));
+}
+
+// Whether there are `count` leaders, and the servers and terms that the sentence names are theirs.
+bool Lead(const Statement& s, std::size_t count) {
+    const Ids leaders = Leaders(s);
+    const auto& values = s.values;
+    if (leaders.size() != (values.contains("n") ? std::stoul(values.at("n")) : count)) return false;
+    if (values.contains("a") && Named(s, "a") != s.server) return false;
+    if (values.contains("term") && !HasTerm(s, s.server, "term")) return false;
+    if (values.contains("old") && !HasTerm(s, Named(s, "b"), "old")) return false;
+    return !values.contains("b") || (Named(s, "b") != s.server && Contains(leaders, Named(s, "b")));
+}
+
+bool LeadsWithMajority(const Statement& s) {
+    return Lead(s, 1) && HasMajority(s, s.server);
+}
+
+template <Fault... kFaults>
+bool LeadsDespite(const Statement& s) {
+    return LeadsWithMajority(s) && (Blocks<kFaults>(s) || ...);
+}
+
+// Whether exactly the leaders `expected` reach a majority.
+bool OnlyReach(const Statement& s, const Ids& expected) {
+    Ids leaders = Leaders(s);
+    std::erase_if(leaders, [&](NodeId id) { return !HasMajority(s, id); });
+    return Lead(s, 2) && leaders == expected;
+}
+
+bool EnoughRun(const Statement& s) {
+    return IsQuorum(s.NodeOf(s.server).configuration(),
+                    Where(s.cluster, [&](NodeId id) { return Runs(s.cluster, id); }));
+}
+
+// Runs a copy, and returns whether `leader` does not commit the named entry while it leads.
+bool NeverCommits(const Statement& s, NodeId leader) {
+    const Node& node = s.NodeOf(leader);
+    Index index = node.log().last_index();
+    while (index > node.commit_index() &&
+           s.values.at("entry") != "entry " + std::to_string(index) &&
+           s.values.at("entry") != PrintEntryContent(node.log().At(index)))
+        --index;
+    Cluster copy = s.cluster;
+    copy.ClearEvents();
+    copy.RunUntil(copy.now() + 2 * copy.options().node.election_timeout_max);
+    for (const Event& event : copy.events()) {
+        const auto* const body = std::get_if<raft::NodeEvent>(&event.body);
+        if (event.server != leader) continue;
+        if (std::get_if<RoleChanged>(body) != nullptr) break;
+        const auto* const commit = std::get_if<CommitAdvanced>(body);
+        if (commit != nullptr && commit->reason == CommitReason::kMajority && commit->to >= index)
+            return false;
+    }
+    return index > node.commit_index();
+}
+
+// Whether the sentence names the candidates of its term that reach a majority.
+bool NamesCandidates(const Statement& s) {
+    const Ids candidates = Where(s.cluster, [&](NodeId id) {
+        return s.NodeOf(id).role() == Role::kCandidate && HasTerm(s, id, "term") &&
+               HasMajority(s, id);
+    });
+    return Leaders(s).empty() && ListOfServers(candidates).english() == s.values.at("servers");
+}
+
+constexpr CauseKind kSituations[] = {
+    {"{a} is the leader of term {term}.",
+     [](const Statement& s) {
+         return LeadsWithMajority(s) &&
+                std::ranges::includes(Neighbors(s.cluster, s.server),
+                                      s.NodeOf(s.server).configuration().voters);
+     }},
+    {"{a} is the leader of term {term}, and reaches a majority without {servers}.",
+     [](const Statement& s) {
+         const Ids neighbors = Neighbors(s.cluster, s.server);
+         Ids missing = s.NodeOf(s.server).configuration().voters;
+         std::erase_if(missing, [&](NodeId id) { return Contains(neighbors, id); });
+         return LeadsWithMajority(s) && ListOfServers(missing).english() == s.values.at("servers");
+     }},
+    {"{a}, the leader of term {term}, is paused.",
+     [](const Statement& s) { return Lead(s, 1) && s.cluster.server(s.server).paused(); }},
+    {"{a} is the leader of term {term}, but too few voters are running.",
+     [](const Statement& s) { return Lead(s, 1) && !EnoughRun(s); }},
+    {"{a} is the leader of term {term}, but cannot reach a majority.",
+     [](const Statement& s) { return Lead(s, 1) && !HasMajority(s, s.server); }},
+    {"Too few voters are running, so {a} cannot commit {entry}.",
+     [](const Statement& s) { return Lead(s, 1) && !EnoughRun(s) && NeverCommits(s, s.server); }},
+    {"{a} cannot reach a majority, so it cannot commit {entry}.",
+     [](const Statement& s) {
+         return Lead(s, 1) && !HasMajority(s, s.server) && NeverCommits(s, s.server);
+     }},
+    {"{a} leads, and needs a majority of both the old and the new voters.",
+     [](const Statement& s) {
+         return LeadsWithMajority(s) && s.NodeOf(s.server).configuration().joint();
+     }},
+    {"{a} leads, but its next commit waits for a slow disk.", LeadsDespite<Fault::kDisk>},
+    {"{a} leads, but its disk is full.",
+     [](const Statement& s) {
+         return Lead(s, 1) && s.cluster.server(s.server).disk().condition() == DiskFault::kFull;
+     }},
+    {"{a} leads, but messages that it needs to commit are held.", LeadsDespite<Fault::kHeld>},
+    {"{a} leads, but its next commit depends on a slow link.",
+     LeadsDespite<Fault::kCongested, Fault::kSlow>},
+    {"{a} leads, but its next commit depends on a link that loses messages.",
+     LeadsDespite<Fault::kLossy>},
+    {"{a} leads, but cannot commit until it has an entry of its own term.",
+     [](const Statement& s) {
+         return Lead(s, 1) &&
+                s.NodeOf(s.server).log().last().term < s.NodeOf(s.server).current_term();
+     }},
+    {"{a} and {b} are both leaders of term {term}.",
+     [](const Statement& s) {
+         return Lead(s, Leaders(s).size()) && HasTerm(s, Named(s, "b"), "term");
+     }},
+    {"Two leaders. {a} leads term {term}, and {b} is paused.",
+     [](const Statement& s) { return Lead(s, 2) && s.cluster.server(Named(s, "b")).paused(); }},
+    {"{a} is the leader of term {term}. {b} still considers itself the leader of term {old}.",
+     [](const Statement& s) { return Lead(s, 2); }},
+    {"Two leaders, and neither can reach a majority.",
+     [](const Statement& s) { return OnlyReach(s, {}); }},
+    {"Two leaders. Only {a} can reach a majority.",
+     [](const Statement& s) { return OnlyReach(s, {s.server}); }},
+    {"Two leaders. Only {a} can reach a majority, so {b} cannot commit {entry}.",
+     [](const Statement& s) { return OnlyReach(s, {s.server}) && NeverCommits(s, Named(s, "b")); }},
+    {"{n} leaders. {a} has the highest term of them.",
+     [](const Statement& s) { return Lead(s, 0); }},
+    {"{n} leaders, and none can reach a majority.",
+     [](const Statement& s) { return OnlyReach(s, {}); }},
+    {"{n} leaders. Only {a} can reach a majority.",
+     [](const Statement& s) { return OnlyReach(s, {s.server}); }},
+    {"All servers are down.",
+     [](const Statement& s) { return std::ranges::none_of(s.cluster.servers(), &Server::up); }},
+    {"There is no leader, and too few voters are running to elect one.",
+     [](const Statement& s) {
+         return Lead(s, 0) && std::ranges::none_of(s.Subjects(), [&](NodeId id) {
+                    return s.CopesWith(Fault::kStopped, id);
+                });
+     }},
+    {"There is no leader, and no voter can reach a majority.",
+     [](const Statement& s) { return Lead(s, 0) && Blocks<Fault::kCut>(s); }},
+    {"There is no leader. No voter reaches a majority that would accept its log.",
+     [](const Statement& s) { return Lead(s, 0) && Blocks<Fault::kLog>(s); }},
+    {"There is no leader. {servers} is a candidate in term {term}.", NamesCandidates},
+    {"There is no leader. {servers} are candidates in term {term}.", NamesCandidates},
+    {"There is no leader. {client} will send its request as soon as one is elected.",
+     [](const Statement& s) {
+         return Lead(s, 0) && SomeWaitingRequest(s, [&](const Request& one) {
+                    return !one.was_sent && PrintClient(one.client) == s.values.at("client");
+                });
+     }},
+    {"There is no leader. Election timers are running.",
+     [](const Statement& s) {
+         return Lead(s, 0) && std::ranges::any_of(s.Subjects(), [&](NodeId id) {
+                    return !s.cluster.server(id).timer_held();
+                });
+     }},
+    {"There is no leader.", [](const Statement& s) { return Lead(s, 0); }},
+};
+
+// Checks the situation of `cluster` against the longest pattern that it has, and counts that.
+void CheckSituation(const Cluster& cluster, std::map<std::string, int>& counts) {
+    const std::string sentence = DescribeSituation(cluster).english();
+    Statement statement{cluster, {}, std::nullopt, cluster.leader().value_or(NodeId{})};
+    if (!cluster.leader()) statement.stall = Stall::kNoLeader;
+    const auto matched_length = [&](const CauseKind& kind) {
+        statement.values.clear();
+        const bool matches = MatchPattern(kind.pattern, sentence, statement.values);
+        return matches ? std::string_view(kind.pattern).size() : 0;
+    };
+    const CauseKind& kind = *std::ranges::max_element(kSituations, {}, matched_length);
+    REQUIRE_MESSAGE(matched_length(kind) > 0, "NO CHECK FOR: " << sentence);
+    counts[kind.pattern] += 1;
+    CHECK_MESSAGE(kind.holds(statement), "FALSE: " << sentence);
+}
+
+// Rare situations, for a cluster of five with the leader S1.
+constexpr const char* kRareSituations[] = {
+    "isolate S1; put x 2 to S1; timeout S2; run 100ms",
+    "isolate S1; timeout S2; run 100ms; isolate S2; run 10ms; timeout S3; run 100ms",
+    "isolate S1; timeout S2; run 100ms; isolate S2; timeout S3; run 100ms; isolate S3",
+    "isolate S1; timeout S2; run 100ms; isolate S2; timeout S3; run 100ms; heal",
+    "isolate S1; timeout S2; run 100ms; isolate S2",
+    "pause S1; timeout S2; run 100ms",
+    "break vote-for-all; hold AppendEntries; crash S1; timeout S2; timeout S3; run 100ms",
+    "change {S1 S2 S3}; run 1ms",
+};
+
 }  // namespace
 
 TEST_CASE("stated causes: every cause of a stall or a milestone in a random run is true") {
@@ -480,6 +690,55 @@ TEST_CASE("stated causes: every cause of a stall or a milestone in a random run 
     if (SeedsFromEnvironment()) MESSAGE(count << " runs:" << summary);
     // May not run: these counts need more seeds than the quick tests have.
     if (count >= 300) CHECK_MESSAGE(2 * auditor.counts.size() > std::size(kCauseKinds), summary);
+}
+
+TEST_CASE("situation: every sentence is true of the state, in random runs") {
+    const std::uint64_t count = SeedsFromEnvironment().value_or(300);
+    std::map<std::string, int> counts;
+    for (std::uint64_t seed = 1; seed <= count; ++seed) {
+        Rng random(seed);
+        Run run;
+        if (seed % 4 == 0) {
+            run.Type("seed " + std::to_string(seed) + "; cluster 5; timeout S1; run 100ms");
+            REQUIRE(run.Type(kRareSituations[seed / 4 % std::size(kRareSituations)]));
+        } else {
+            seed % 5 == 0 ? MakeFuzzerRun(run, random) : MakeRandomRun(run, random);
+        }
+        for (int step = 0; step < 6; ++step) {
+            INFO("seed " << seed << "\n" << run.script);
+            CheckSituation(run.cluster(), counts);
+            if (step == 1) run.Type(FillIn(random.Pick(kLastingFaults), run, random));
+            if (step % 2 == 0) Disturb(run, random, 1);
+            if (step % 2 == 1) run.Type(FillIn("put x $ to S# no-session; run 8ms", run, random));
+        }
+    }
+    std::string summary;
+    std::size_t seen_count = 0;
+    for (const CauseKind& kind : kSituations) {
+        summary += "\n  " + std::to_string(counts[kind.pattern]) + " " + kind.pattern;
+        seen_count += counts[kind.pattern] > 0 ? 1U : 0U;
+    }
+    if (SeedsFromEnvironment()) MESSAGE(count << " runs:" << summary);
+    if (count >= 300) CHECK_MESSAGE(4 * seen_count > 3 * std::size(kSituations), summary);
+}
+
+TEST_CASE("situation: heartbeats and writes do not change it") {
+    Run run;
+    REQUIRE(run.Type("cluster 5; timeout S1; run 100ms; load 100/s; run 100ms"));
+    const auto sentences_within = [&](Micros duration) {
+        std::set<std::string> sentences;
+        Cluster copy = run.cluster();
+        for (const Micros end = copy.now() + duration; copy.now() < end && copy.StepEvent();)
+            sentences.insert(DescribeSituation(copy).english());
+        return std::vector(sentences.begin(), sentences.end());
+    };
+    CHECK(sentences_within(kSecond) == std::vector<std::string>{"S1 is the leader of term 1."});
+    run = {};
+    REQUIRE(run.Type("cluster 5 simple; timeout S1; run 100ms; partition {S1 S3} {S2 S4 S5}"));
+    REQUIRE(run.Type("put x 2 to S1; timeout S2; run 100ms; put y 3 to S2 as C2"));
+    CHECK(sentences_within(kSecond) ==
+          std::vector<std::string>{
+              "Two leaders. Only S2 can reach a majority, so S1 cannot commit x=2."});
 }
 
 }  // namespace raft::sim::stated_causes_test
