@@ -11,8 +11,8 @@
 
 namespace app::session {
 
-std::string UndoLabelForOpening(const LoadedScript& script) {
-    return "open " + raft::sim::Quote(script.title.english());
+raft::LocalizedText UndoLabelForOpening(const LoadedScript& script) {
+    return raft::FormatText(_("\"{title}\" was opened."), {{"title", script.title}});
 }
 
 // ---- Keeping runs ----
@@ -50,7 +50,7 @@ Session::OtherRun Session::CopyRun() const {
     return {*document_, lesson_->narrator(), WorkOnScreen()};
 }
 
-void Session::KeepRun(OtherRun replaced, const std::string& step) {
+void Session::KeepRun(OtherRun replaced, const raft::LocalizedText& step) {
     RetireLaterRuns(step);
     replaced.undo_label = step;
     earlier_runs_.push_back(std::move(replaced));
@@ -70,7 +70,7 @@ void Session::EndSideRun() {
     KeepEndedSideRuns();
 }
 
-void Session::RetireLaterRuns(const std::string& step) {
+void Session::RetireLaterRuns(const raft::LocalizedText& step) {
     for (OtherRun& run : std::exchange(later_runs_, {})) {
         run.undo_label = step;
         if (run.unsaved_work != Work::kNone) earlier_runs_.push_back(std::move(run));
@@ -140,7 +140,7 @@ bool Session::CanSwapRuns(bool redo) const {
            !CanStepWithin(*document_, *lesson_, redo);
 }
 
-std::string Session::UndoOrRedoText(bool redo) const {
+raft::LocalizedText Session::UndoOrRedoText(bool redo) const {
     if (CanSwapRuns(redo)) return (redo ? later_runs_ : earlier_runs_).back().undo_label;
     if (!CanStepWithin(*document_, *lesson_, redo)) return {};
     return redo ? document_->undo_stack().redo_text() : document_->undo_stack().undo_text();

@@ -11,6 +11,7 @@
 #include "app/session/input_files.h"
 #include "app/session/session_file.h"
 #include "raft/base/check.h"
+#include "raft/sim/events/describe.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/setup_commands.h"
 
@@ -191,13 +192,13 @@ void Session::Execute(const Command& command, const JobQueue::OnError& on_error)
     const bool replaces_undone = IsAction(command) && undone && undone->position == position;
     if (!undo_or_redo && !replaces_undone && KindOf(command) != raft::sim::CommandKind::kQuestion)
         lesson_->DiscardUndoneFuture();
-    const std::string step_text = undo_or_redo ? UndoOrRedoText(is_redo) : "";
+    const auto step_text = undo_or_redo ? UndoOrRedoText(is_redo) : raft::LocalizedText();
     jobs_->Do(command, on_error);
     // The picture does not show what happened to an action that lies ahead, or to a bookmark.
     if (!step_text.empty() && history().position() == position &&
         document_->notice().text.empty()) {
-        document_->SetNotice({raft::FormatText(
-            is_redo ? _("Redone: {command}") : _("Undone: {command}"), {{"command", step_text}})});
+        document_->SetNotice({raft::FormatText(is_redo ? _("Redone: {step}") : _("Undone: {step}"),
+                                               {{"step", step_text}})});
     }
     if (IsAction(command) && history().position().action_count > position.action_count) {
         RetireLaterRuns(UndoLabelForOpening(script()));
@@ -211,7 +212,7 @@ raft::sim::Status Session::StartCluster(const Command& command) {
     Save();
     OtherRun replaced = CopyRun();
     RAFT_RETURN_IF_ERROR(lesson_->Do(command));
-    KeepRun(std::move(replaced), raft::sim::Print(command));
+    KeepRun(std::move(replaced), raft::sim::SentenceOf(command));
     return raft::sim::Status::Ok();
 }
 
@@ -301,7 +302,7 @@ void Session::ReplaceWith(Session other) {
     other.visible_session().document_->CopySpeedFrom(*document_);
     other.earlier_runs_ = std::move(earlier_runs_);
     other.later_runs_ = std::move(later_runs_);
-    const std::string step = UndoLabelForOpening(other.script());
+    const raft::LocalizedText step = UndoLabelForOpening(other.script());
     other.RetireLaterRuns(step);
     if (const Work work = WorkOnScreen(); work != Work::kNone || document_->worth_saving()) {
         other.KeepRun({std::move(*document_), lesson_->narrator(), work}, step);

@@ -96,10 +96,10 @@ class Session {
     // Executes one command immediately. If it is rejected, returns the reason and shows it as the
     // notice.
     raft::sim::Status Do(const raft::sim::Command& command);
-    // The commands that `undo` and `redo` would affect, or "". Beyond the document's undo stack,
-    // that is the step between two runs: a `cluster` command, or "open" and a title.
-    [[nodiscard]] std::string undo_text() const { return UndoOrRedoText(false); }
-    [[nodiscard]] std::string redo_text() const { return UndoOrRedoText(true); }
+    // What `undo` and `redo` would affect, as a sentence; empty if nothing. Beyond the document's
+    // undo stack, that is the step between two runs.
+    [[nodiscard]] raft::LocalizedText undo_text() const { return UndoOrRedoText(false); }
+    [[nodiscard]] raft::LocalizedText redo_text() const { return UndoOrRedoText(true); }
     // Whether `undo` would return to a run outside a lesson in which the user has just acted.
     [[nodiscard]] bool undo_restores_work() const;
     // Whether `views::ReturnToSandbox` has a run to return to.
@@ -239,7 +239,7 @@ class Session {
         raft::course::Narrator narrator{};
         Work unsaved_work = Work::kNone;
         // The step between it and the next run in the direction of this one.
-        std::string undo_label{};
+        raft::LocalizedText undo_label{};
     };
 
     // ---- Other runs (other_runs.cpp) ----
@@ -247,10 +247,10 @@ class Session {
     [[nodiscard]] Work WorkOnScreen() const;
     [[nodiscard]] OtherRun CopyRun() const;
     // Call when `step` has replaced the run `replaced`. Makes that the newest earlier run.
-    void KeepRun(OtherRun replaced, const std::string& step);
+    void KeepRun(OtherRun replaced, const raft::LocalizedText& step);
     // Call after `step`, which cannot be followed by a redo. Later runs with work become earlier
     // ones.
-    void RetireLaterRuns(const std::string& step);
+    void RetireLaterRuns(const raft::LocalizedText& step);
     // Makes earlier runs of the side runs in which the user has acted and which have since ended.
     void KeepEndedSideRuns();
     void EndSideRun();
@@ -261,7 +261,7 @@ class Session {
     void TrimEarlierRuns();
     // Whether the next undo (or redo, if `redo` is set) goes to another run.
     [[nodiscard]] bool CanSwapRuns(bool redo) const;
-    [[nodiscard]] std::string UndoOrRedoText(bool redo) const;
+    [[nodiscard]] raft::LocalizedText UndoOrRedoText(bool redo) const;
     void SwapRuns(bool redo);
     // Exchanges the run on screen with `other`, and pauses.
     void SwapWith(OtherRun& other);
@@ -290,6 +290,6 @@ class Session {
 };
 
 // Returns how undo and redo describe the step of opening `script`.
-[[nodiscard]] std::string UndoLabelForOpening(const LoadedScript& script);
+[[nodiscard]] raft::LocalizedText UndoLabelForOpening(const LoadedScript& script);
 
 }  // namespace app::session

@@ -6,6 +6,8 @@
 #include <variant>
 
 #include "app/os/result.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/events/describe.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
@@ -121,28 +123,32 @@ void UndoStack::DiscardUndoneFuture(History& history) {
 
 std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
                                                       const Command& command) {
-    UndoStep step{.text = raft::sim::Print(command),
-                  .command = command,
-                  .cursor_before = history.cursor(),
-                  .branch = history.branch()};
+    UndoStep step{
+        .command = command, .cursor_before = history.cursor(), .branch = history.branch()};
     if (IsAction(command)) {
         step.kind = UndoStep::Kind::kAction;
+        step.text = raft::sim::SentenceOf(command);
     } else if (command.As<raft::sim::MakeBranch>() != nullptr) {
         step.kind = UndoStep::Kind::kBranch;
+        step.text = _("A branch was started.");
     } else if (const auto* rename = command.As<raft::sim::RenameBranch>()) {
         step.kind = UndoStep::Kind::kName;
+        step.text = _("A branch was renamed.");
         step.old_name = history.branches()[step.branch].name;
         step.new_name = rename->name;
     } else if (const auto* set = command.As<raft::sim::SetBookmark>()) {
         step.kind = UndoStep::Kind::kBookmark;
+        step.text = _("A bookmark was set.");
         step.new_name = set->name;
         step.old_bookmark = FindBookmarkCursor(history, set->name);
     } else if (const auto* remove = command.As<raft::sim::RemoveBookmark>()) {
         step.kind = UndoStep::Kind::kBookmark;
+        step.text = _("A bookmark was removed.");
         step.new_name = remove->name;
         step.old_bookmark = FindBookmarkCursor(history, remove->name);
     } else if (const auto* prune = command.As<raft::sim::PruneBranch>()) {
         step.kind = UndoStep::Kind::kPrune;
+        step.text = _("A branch was deleted.");
         step.branch = history.Find(prune->name).value_or(step.branch);
     } else {
         return std::nullopt;
@@ -150,12 +156,12 @@ std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
     return step;
 }
 
-std::string UndoStack::TextOfLast(const std::vector<UndoStep>& steps) {
+raft::LocalizedText UndoStack::TextOfLast(const std::vector<UndoStep>& steps) {
     if (steps.empty()) return {};
     const UndoStep& last = steps.back();
     const bool has_more =
         last.gesture != 0 && steps.size() > 1 && steps[steps.size() - 2].gesture == last.gesture;
-    return last.text + (has_more ? ", …" : "");
+    return has_more ? raft::sim::JoinSentences(last.text, raft::LocalizedText("…")) : last.text;
 }
 
 Status UndoStack::UndoOrRedo(History& history, bool redo) {

@@ -31,10 +31,10 @@ class UndoStack {
 
     [[nodiscard]] bool can_undo() const { return !undo_steps_.empty(); }
     [[nodiscard]] bool can_redo() const { return !redo_steps_.empty(); }
-    // The command that would be undone or redone, such as "crash S3", or "cut S1 S2, …" for a
-    // gesture; empty if there is none.
-    [[nodiscard]] std::string undo_text() const { return TextOfLast(undo_steps_); }
-    [[nodiscard]] std::string redo_text() const { return TextOfLast(redo_steps_); }
+    // The step that would be undone or redone, as a sentence; empty if there is none. For a
+    // gesture, that of its last command is followed by "…".
+    [[nodiscard]] raft::LocalizedText undo_text() const { return TextOfLast(undo_steps_); }
+    [[nodiscard]] raft::LocalizedText redo_text() const { return TextOfLast(redo_steps_); }
     // Returns the position just before the first undone action that advancing would replay.
     [[nodiscard]] std::optional<raft::sim::HistoryCursor> NextUndone(
         const raft::sim::History& history) const;
@@ -55,7 +55,7 @@ class UndoStack {
         // or by acting in the past.
         enum class Kind { kAction, kBranch, kName, kBookmark, kPrune };
 
-        std::string text{};
+        raft::LocalizedText text{};
         raft::sim::Command command{};
         Kind kind = Kind::kAction;
         std::uint64_t gesture = 0;  // Equal for the steps of one gesture; 0 for a single command.
@@ -70,7 +70,7 @@ class UndoStack {
         std::optional<raft::sim::HistoryCursor> new_bookmark{};
     };
 
-    [[nodiscard]] static std::string TextOfLast(const std::vector<UndoStep>& steps);
+    [[nodiscard]] static raft::LocalizedText TextOfLast(const std::vector<UndoStep>& steps);
     // Undoes or redoes one command, or all of a gesture.
     raft::sim::Status UndoOrRedo(History& history, bool redo);
     // Captures what is needed to undo `command`, before it runs; nullopt if it is not undoable.

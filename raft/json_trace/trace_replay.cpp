@@ -122,11 +122,6 @@ LocalizedText AsSentence(LocalizedText clause) {
     return FormatText(_("{what}."), {{"what", std::move(clause)}});
 }
 
-LocalizedText JoinSentences(LocalizedText sentence, LocalizedText next) {
-    return FormatText(_("{sentence} {next}"),
-                      {{"sentence", std::move(sentence)}, {"next", std::move(next)}});
-}
-
 class ReplayBuilder {
   public:
     explicit ReplayBuilder(const TraceRun& run)

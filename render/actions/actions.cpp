@@ -224,13 +224,13 @@ std::vector<ActionSpec> HistoryActions() {
     ActionSpec undo =
         MakeAction(_("Undo"), _("Undo the last action."), {Repeating(kCtrl | ImGuiKey_Z)},
                    PostsCommand(sim::Undo{}), [](const View& view) {
-                       return view.app_state.undo_command.empty() ? _("Nothing to undo.") : MsgId();
+                       return view.app_state.undo_text.empty() ? _("Nothing to undo.") : MsgId();
                    });
     ActionSpec redo =
         MakeAction(_("Redo"), _("Repeat the action that was undone."),
                    {Repeating(kCtrl | ImGuiKey_Y), Repeating(kCtrl | kShift | ImGuiKey_Z)},
                    PostsCommand(sim::Redo{}), [](const View& view) {
-                       return view.app_state.redo_command.empty() ? _("Nothing to redo.") : MsgId();
+                       return view.app_state.redo_text.empty() ? _("Nothing to redo.") : MsgId();
                    });
     ActionSpec hand_in =
         DialogAction(_("Hand in this lesson"), _("Save your answers as a file for your teacher."),

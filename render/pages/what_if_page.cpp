@@ -231,15 +231,15 @@ std::string BranchDifference(const View& view, const raft::sim::History& left,
                              const raft::sim::History& right) {
     constexpr std::size_t kListedActionsMax = 3;
     const auto list = [&](const std::vector<raft::sim::HistoryAction>& actions) {
-        std::string text = actions.empty() ? view.Say(_("no actions")) : "";
+        std::string text = actions.empty() ? view.Say(_("No actions.")) : "";
         for (std::size_t i = 0; i < std::min(actions.size(), kListedActionsMax); ++i) {
-            text += (i == 0 ? "" : view.Say(_(", "))) + Print(actions[i].command);
+            text += (i == 0 ? "" : " ") + view.translator.Say(SentenceOf(actions[i].command));
         }
-        return actions.size() > kListedActionsMax ? text + "…" : text;
+        return actions.size() > kListedActionsMax ? text + " …" : text;
     };
     const auto fork = raft::sim::DivergenceOf(left, left.branch(), right.branch());
     return view.translator.Say(
-        _("The branches diverge at {time}. {left}: {first}. {right}: {second}."),
+        _("The branches diverge at {time}. {left}: {first} {right}: {second}"),
         {{"time", TimeText(fork.position.at)},
          {"left", CurrentBranchName(left)},
          {"first", list(fork.left_actions)},

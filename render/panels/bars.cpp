@@ -448,7 +448,7 @@ ActionGroups TopMenuGroups(const View& view) {
     if (shows_run) groups.back().push_back(kSave);
     if (!bar.shows_share && !ShareMenuGroups(view).empty()) groups.back().push_back(kShare);
     if (shows_run) groups.push_back({kRestart, kAuthor});
-    if (shows_run && !view.app_state.redo_command.empty()) groups.back().push_back(kRedo);
+    if (shows_run && !view.app_state.redo_text.empty()) groups.back().push_back(kRedo);
     groups.push_back({kPalette, kSettings, kLegend, kHelp});
 #ifndef __EMSCRIPTEN__
     groups.push_back({kQuit});
@@ -577,12 +577,13 @@ class PlaybackRow {
         const bool on = IsOn(view_.ui, action);
         if (TextButton(view_, id, "", box, {.is_on = on, .borderless = true}))
             Perform(view_, action);
-        if (action == Action::kUndo && !view_.app_state.undo_command.empty() &&
+        if (action == Action::kUndo && !view_.app_state.undo_text.empty() &&
             ImGui::IsItemHovered()) {
-            const Placeholders undo_values{{"command", view_.app_state.undo_command},
-                                           {"keys", ShortcutLabel(action, view_.ui.language)}};
+            const Placeholders undo_values{
+                {"step", view_.translator.Say(view_.app_state.undo_text)},
+                {"keys", ShortcutLabel(action, view_.ui.language)}};
             TooltipForLastItem(
-                view_, view_.translator.Say(_("Undo {command} ({keys})"), undo_values).c_str());
+                view_, view_.translator.Say(_("Undo ({keys}): {step}"), undo_values).c_str());
         } else {
             ActionTooltip(view_, action);
         }

@@ -206,9 +206,9 @@ struct AppState {
     Notice notice{};
     Narration narration{};
     ScrubberState scrubber{};
-    // The commands that undo and redo would affect; empty if there is none.
-    std::string undo_command{};
-    std::string redo_command{};
+    // What undo and redo would affect, as a sentence; empty if nothing.
+    raft::LocalizedText undo_text{};
+    raft::LocalizedText redo_text{};
     bool has_saved_sandbox = false;  // The user has left a sandbox run and can return to it.
     // The error in a damaged file and a description of its readable part. Null unless the user has
     // yet to decide whether to open it.

@@ -201,7 +201,7 @@ TEST_CASE("classroom: Ctrl+Z returns from a lesson to the sandbox run") {
     CHECK(Reads("Your previous run is kept"));
     room.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Z);
     room.Wait(3);
-    CHECK(room.session.undo_text() == "crash S2");
+    CHECK(room.session.undo_text().english() == "S2 was made to crash.");
 }
 
 TEST_CASE("classroom: the what-if page works in a window of any size") {

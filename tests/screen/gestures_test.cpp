@@ -155,7 +155,7 @@ TEST_CASE(
             RandomGesture(box, rng);
             const auto action_count = box.session.history().position().action_count;
             if (box.session.history().position() == position) continue;
-            INFO("seed ", seed, ", gesture ", i, ": ", box.session.undo_text());
+            INFO("seed ", seed, ", gesture ", i, ": ", box.session.document().last_command());
             gestures_of_several_commands += action_count > position.action_count + 1 ? 1 : 0;
             const std::string after = box.State();
             box.Ctrl(ImGuiKey_Z);
@@ -244,7 +244,7 @@ TEST_CASE("gestures: Undo after Back keeps the clock, and the undone action does
             const std::string state = box.State();
             box.Ctrl(ImGuiKey_Z);
             CHECK(box.State() == state);
-            CHECK(FindFrameText("Undone:crashS1"));
+            CHECK(FindFrameText("Undone:S1wasmadetocrash."));
             box.Type(next);
             if (next == "redo") CHECK(box.State() == state);
             if (next == "crash S5") box.Type("switch main");
@@ -314,7 +314,7 @@ TEST_CASE("gestures: the partition presets keep their promise in every phase of 
                 if (!box.session.cluster().leader()) continue;
                 box.Press(ImGuiKey_X);
                 box.Row(in_majority ? "Leaderinthemajority" : "Leaderintheminority");
-                REQUIRE(box.session.undo_text().starts_with("partition"));
+                REQUIRE(box.session.document().last_command().starts_with("partition"));
                 box.Type("put x 1 to S1");
                 box.Type("run 1s");
                 // The side with the majority commits more.
@@ -340,7 +340,7 @@ TEST_CASE("gestures: a client's request can be dropped, delayed, held and cut of
         const Vec2 rim = Lerp(center, card, ring.node_radius / Distance(center, card));
         box.RightClick(Lerp(rim, card, 0.5F));
         box.Click(Sandbox::Find(MenuBox(), row));
-        CHECK(box.session.undo_text() == command);
+        CHECK(box.session.document().last_command() == command);
     }
 }
 
@@ -350,7 +350,8 @@ TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a s
         box.RightClick(LastRingLayout(box.ui).node_centers[slot]);
         if (!FindFrameText(row)) box.Row("Rarefaults");
         box.Row(row);
-        CHECK_MESSAGE(box.session.undo_text().starts_with(command), box.session.undo_text());
+        CHECK_MESSAGE(box.session.document().last_command().starts_with(command),
+                      box.session.document().last_command());
     };
     choose(1, "Hangthedisk", "disk S2 hung");
     choose(1, "Letdiskwrites", "disk S2 ok");

@@ -360,4 +360,10 @@ bool IsBareWord(std::string_view text) {
            std::all_of(text.begin(), text.end(), is_printable);
 }
 
+LocalizedText JoinSentences(const LocalizedText& first, const LocalizedText& second) {
+    if (first.empty() || second.empty()) return first.empty() ? second : first;
+    return FormatText(_("{first} {second}", "two sentences"),
+                      {{"first", first}, {"second", second}});
+}
+
 }  // namespace raft::sim

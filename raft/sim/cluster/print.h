@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/enum_names.h"
@@ -70,5 +71,8 @@ inline constexpr const char* kEventKinds[] = {
     "lost", "dropped", "held", "released", "delayed", "cut", "heal", "crash", "restart", "pause",
     "resume", "wipe", "edit", "disk", "command", "say", "violation", "stall", "seen"};
 // clang-format on
+
+// Joins two sentences as each language does. Either may be empty.
+[[nodiscard]] LocalizedText JoinSentences(const LocalizedText& first, const LocalizedText& second);
 
 }  // namespace raft::sim

@@ -515,4 +515,12 @@ ActionDescription UseProfile::Describe() const {
             AsMilestone::kPlain};
 }
 
+LocalizedText SentenceOf(const Command& command) {
+    if (KindOf(command) == CommandKind::kAction) return command.Describe().text;
+    if (KindOf(command) == CommandKind::kNewCluster) return _("A new cluster was started.");
+    if (KindOf(command) == CommandKind::kLesson) return _("The presentation was changed.");
+    return command.Is<Cancel>() ? _("A scheduled action was canceled.")
+                                : _("The cluster was set up.");
+}
+
 }  // namespace raft::sim

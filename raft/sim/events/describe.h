@@ -169,4 +169,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent&
 EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& event);
 EventDescription DescribeBody(const EventFormatter& formatter, const ObservedEvent& event);
 
+// Returns what the action `command` did, as a sentence without script syntax. REQUIRES: `IsAction`.
+[[nodiscard]] LocalizedText SentenceOf(const Command& command);
+
 }  // namespace raft::sim

@@ -50,10 +50,6 @@ LocalizedText EntriesByIndex(Index first, Index last) {
                : FormatText(_("entries {first} to {last}"), {{"first", first}, {"last", last}});
 }
 
-LocalizedText TwoSentences(const LocalizedText& sentence, const LocalizedText& next) {
-    return FormatText(_("{sentence} {next}"), {{"sentence", sentence}, {"next", next}});
-}
-
 // `request` is its name, such as "C1's write x=1".
 LocalizedText DescribeFailure(NodeId server, const LocalizedText& request,
                               const RequestEvent& body) {
@@ -100,7 +96,7 @@ bool MilestoneWriter::Continues(const Event& event, MilestoneKind kind) const {
 void MilestoneWriter::Write(const Event& event, MilestoneKind kind, Tone tone, LocalizedText text,
                             Term term) {
     if (!milestones_.empty() && milestones_.back().event == event.id) {
-        text = TwoSentences(milestones_.back().text, text);
+        text = JoinSentences(milestones_.back().text, text);
         milestones_.pop_back();
     }
     if (milestones_.size() == kMilestonesMax) {

@@ -7,6 +7,7 @@
 #include "raft/base/check.h"
 #include "raft/base/text.h"
 #include "raft/protocol/configuration.h"
+#include "raft/sim/cluster/print.h"
 
 namespace raft::sim {
 
@@ -57,12 +58,6 @@ BugSpec ReadBugSpec(Bug bug, const DataValue& data) {
     }
     if (spec.rule_edits.empty()) data.At("edits").Fail("expected at least one rule");
     return spec;
-}
-
-LocalizedText JoinSentences(const LocalizedText& first, const LocalizedText& second) {
-    if (first.empty() || second.empty()) return first.empty() ? second : first;
-    return FormatText(_("{first} {second}", "two sentences"),
-                      {{"first", first}, {"second", second}});
 }
 
 // Returns `sentence` with `releases` filled in, or an empty text if there are none.

@@ -68,7 +68,7 @@ TEST_CASE("other runs: undo returns from every kind of navigation, and redo repe
         CHECK_FALSE(session.undo_text().empty());
         Type(session, "undo");
         CHECK(session::SessionText(session) == before);
-        CHECK(session.undo_text() == "crash S2");
+        CHECK(session.undo_text().english() == "S2 was made to crash.");
         Type(session, "redo");
         CHECK(session::SessionText(session) == after);
     }

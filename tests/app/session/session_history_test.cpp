@@ -149,14 +149,14 @@ TEST_CASE("session: what was done is taken back and done again, and nothing is l
     Type(session, "crash S1");
     PlayFor(session, 100 * kMillisecond);
     const std::string crashed = StateOf(session.cluster());
-    CHECK(session.document().undo_stack().undo_text() == "crash S1");
+    CHECK(session.document().undo_stack().undo_text().english() == "S1 was made to crash.");
 
     Type(session, "undo");
     CHECK(session.cluster().now() == 200 * kMillisecond);
     CHECK(session.cluster().servers()[0].up());
     CHECK(session.document().last_command() == "undo");
     CHECK_FALSE(session.document().undo_stack().can_undo());
-    CHECK(session.document().undo_stack().redo_text() == "crash S1");
+    CHECK(session.document().undo_stack().redo_text().english() == "S1 was made to crash.");
     Type(session, "redo");
     CHECK(StateOf(session.cluster()) == crashed);
 
@@ -287,7 +287,7 @@ TEST_CASE("session: undo takes back acts, not the clock") {
     session.Apply(views::GoToTime{50 * kMillisecond});
     CHECK_FALSE(session.document().playback().playing());
     Type(session, "step");
-    CHECK(session.document().undo_stack().undo_text() == "crash S1");
+    CHECK(session.document().undo_stack().undo_text().english() == "S1 was made to crash.");
     const auto position = session.history().position();
     Type(session, "undo");
     CHECK(session.history().position() == position);
@@ -443,14 +443,14 @@ TEST_CASE("session: undo returns to the run that a new cluster replaced") {
     Type(session, "cluster 3 simple");
     Type(session, "crash S1");
     Type(session, "undo");
-    CHECK(session.undo_text().starts_with("cluster 3"));
+    CHECK(session.undo_text().english() == "A new cluster was started.");
     Type(session, "undo");
     REQUIRE(session.cluster().servers().size() == 5);
     CHECK_FALSE(session.cluster().servers()[4].up());
-    CHECK(session.undo_text() == "crash S5");
+    CHECK(session.undo_text().english() == "S5 was made to crash.");
     Type(session, "redo");
     CHECK(session.cluster().servers().size() == 3);
-    CHECK(session.redo_text() == "crash S1");
+    CHECK(session.redo_text().english() == "S1 was made to crash.");
     Type(session, "undo");
     Type(session, "crash S4");
     CHECK(session.redo_text().empty());
@@ -478,7 +478,7 @@ TEST_CASE("session: an undone action stays undone until it is redone") {
         Type(session, "undo");
         Type(session, "run 1s");
         CHECK((up(1) && up(0)));
-        CHECK(session.redo_text() == "crash S1");
+        CHECK(session.redo_text().english() == "S1 was made to crash.");
     }
 }
 

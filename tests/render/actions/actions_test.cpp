@@ -41,7 +41,7 @@ struct ActionFixture : HeadlessScreen {
             "run 100ms\ncut S2 S5\nput x 1 no-session\nrun 1ms\n");
         app_state.script_path_or_id = "figure-8";
         app_state.has_web_address = true;
-        app_state.undo_command = app_state.redo_command = "cut S2 S5";
+        app_state.undo_text = app_state.redo_text = _("A bookmark was set.");
         ui.custom_server_positions = {{0.5F, 0.5F}};
         ui.user_ui_scale = 1.25F;
         ui.selected_target = {raft::course::TargetKind::kServer, 2, 0};
@@ -205,7 +205,7 @@ TEST_CASE("actions: a disabled action shows its reason until the next action") {
     CHECK(fixture.Press(ImGuiKey_T).empty());
     CHECK(fixture.ShowsText("A leader has no election timer"));
     fixture.ui.language = kChinese;
-    fixture.app_state.undo_command.clear();
+    fixture.app_state.undo_text = {};
     CHECK(fixture.Press(ImGuiKey_Z, false, true).empty());
     CHECK(fixture.ui.toast_text == "没有可撤销的操作。");
     CHECK(fixture.Press(ImGuiKey_Escape).empty());

@@ -171,7 +171,7 @@ TEST_CASE("bars: the playback buttons do what their keys do, also on a phone") {
         CHECK(ClickBelow(screen, {"###play"}) == Intents{Play{}});
         CHECK(ClickBelow(screen, {"###undo"}).empty());
         CHECK(screen.ui.toast_text == "Nothing to undo.");
-        screen.app_state.undo_command = "crash S1";
+        screen.app_state.undo_text = _("A bookmark was set.");
         CHECK(ClickBelow(screen, {"###undo"}) == Intents{raft::sim::Command{raft::sim::Undo{}}});
         ClickBelow(screen, {"###branches"});
         screen.Frame();
