@@ -15,7 +15,7 @@ constexpr float kLowHeight = 600;  // A lower window gets slimmer bars.
 constexpr float kPhoneDockFraction = 0.43F;
 constexpr float kPhoneLogsFraction = 0.4F;
 constexpr float kSideWidthFraction = 0.4375F;    // Ten log columns at 1280x720.
-constexpr float kPresentedLogsFraction = 0.47F;  // Eight in Present mode.
+constexpr float kPresentedLogsFraction = 0.49F;  // Eight in Present mode.
 
 constexpr float kLogHeaderHeight = 70;  // The title and the index row.
 constexpr float kLogRowPreferredHeight = 44;
