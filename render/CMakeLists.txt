@@ -24,7 +24,9 @@ raftarium_library(render_views
     picture/ring_areas.cpp
     picture/ring_labels.cpp
     picture/ring_layout.cpp
-    picture/ring_stage.cpp
+    picture/ring_messages.cpp
+    picture/ring_paint.cpp
+    picture/ring_scene.cpp
     picture/roles.cpp
     picture/shapes.cpp
     picture/symbols.cpp

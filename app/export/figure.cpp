@@ -341,7 +341,17 @@ class FigureLayout {
     void ShowRingAllShots(Vec2 size) {
         if (std::ranges::count(options_.views, views::ViewById("ring")) == 0) return;
         views::FigurePanel panel{.omitted_parts = options_.hidden_parts};
-        for (const Shot& shot : shots_) RunView(shot, panel, &views::DrawRing, size);
+        for (const Shot& shot : shots_)
+            RunView(shot, panel, &views::DrawRing, {size.x, size.y - FieldsHeight(shot)});
+    }
+
+    // A slide with a title has no room for the fields of the message in focus.
+    [[nodiscard]] bool HasFields(const Shot& shot) const {
+        return !options_.hides_messages && shot.session->narration().slide.title.empty();
+    }
+    // Returns the height that the cluster leaves to three lines of them. A figure grows instead.
+    [[nodiscard]] float FieldsHeight(const Shot& shot) const {
+        return drawing_slides_ && HasFields(shot) ? 4 * theme_.font_size.tiny : 0;
     }
 
     // Draws the views of a slide and its banner.
@@ -403,7 +413,7 @@ class FigureLayout {
         if (view == views::ViewById("clients")) return 210;
         if (view == views::ViewById("internals")) return std::max(panel_width, 700.0F);
         if (view == views::ViewById("ring"))
-            return panel_width * 0.85F + 55;  // With the message card.
+            return panel_width * 0.85F + 55;  // With room for labels. The rest is cropped.
         // Other views draw from the top, and the unused space is cropped.
         return kHeightMax;
     }
@@ -463,9 +473,10 @@ class FigureLayout {
         if (use_slide_size) panel_width = slide_size_.x;
         const bool fills_slide =
             drawing_slides_ && !shot.session->narration().slide.view_id.empty();
-        for (float height = use_slide_size || fills_slide ? slide_size_.y
-                            : use_half_height             ? panel_width / 2
-                                                          : HeightOf(view, shot, panel_width);
+        for (float height = use_slide_size    ? slide_size_.y - FieldsHeight(shot)
+                            : fills_slide     ? slide_size_.y
+                            : use_half_height ? panel_width / 2
+                                              : HeightOf(view, shot, panel_width);
              height <= kHeightMax; height *= 1.2F) {
             panel = {from,
                      to,
@@ -487,9 +498,9 @@ class FigureLayout {
                              {{"view", views::RowOf(view).id}})};
     }
 
-    // Prints the message in focus below the cluster. A slide with a title has no room for it.
+    // Prints the message in focus below the cluster.
     void AddFields(const Shot& shot, render::DisplayList& cluster, float panel_width) {
-        if (options_.hides_messages || !shot.session->narration().slide.title.empty()) return;
+        if (!HasFields(shot)) return;
         views::FigurePanel panel{.omitted_parts = options_.hidden_parts};
         const Vec2 size{drawing_slides_ ? slide_size_.x : panel_width, kHeightMax};
         RunView(shot, panel, &views::DrawFocusedMessage, size)

@@ -385,15 +385,16 @@ sim::Partition SplitOff(const sim::Cluster& cluster, const std::vector<NodeId>& 
     return partition;
 }
 
-// The leader's side in the two preset partitions, sorted.
+// The leader's side in the two preset partitions, sorted. Its servers are neighbors on the ring, so
+// that none has to change seats.
 struct LeaderSides {
-    std::vector<NodeId> minority{};  // As large as still leaves a majority to the other side.
-    std::vector<NodeId> majority{};  // As small as possible.
+    std::vector<NodeId> minority{};  // As many voters as still leave a majority to the other side.
+    std::vector<NodeId> majority{};  // As few voters as possible; empty if that is all of them.
     std::size_t voter_count = 0;
 };
 
 // During a membership change, a majority is one of both the old and the new voters (§6).
-LeaderSides SidesOf(const raft::Node& leader) {
+LeaderSides SidesOf(const raft::Node& leader, std::size_t server_count) {
     raft::Configuration quorums{leader.configuration().voters,
                                 leader.configuration().outgoing_voters};
     if (const auto& change = leader.leading()->pending_change)
@@ -403,18 +404,25 @@ LeaderSides SidesOf(const raft::Node& leader) {
                    return int{(std::ranges::count(side, id) > 0) == is_inside};
                }) > 0;
     };
-    // The voters that follow the leader on the ring join it first.
-    std::vector<NodeId> others = quorums.Members();
-    std::erase(others, leader.id());
-    std::rotate(others.begin(), std::ranges::upper_bound(others, leader.id()), others.end());
-    LeaderSides sides{{leader.id()}, others, others.size() + 1};
-    sides.majority.push_back(leader.id());
-    for (std::size_t i = 0; i < others.size(); ++i) {
-        sides.minority.push_back(others[i]);
-        if (!has_majority(sides.minority, false)) sides.minority.pop_back();
-        const NodeId farthest = others[others.size() - 1 - i];
-        std::erase(sides.majority, farthest);
-        if (!has_majority(sides.majority, true)) sides.majority.push_back(farthest);
+    const auto voters_in = [&](const std::vector<NodeId>& side) {
+        return static_cast<std::size_t>(std::ranges::count_if(
+            side, [&](NodeId id) { return id == leader.id() || quorums.IsVoter(id); }));
+    };
+    LeaderSides sides{
+        {leader.id()}, {}, quorums.Members().size() + (quorums.IsVoter(leader.id()) ? 0 : 1)};
+    // Of equal sides the smallest wins, and then the one that begins with the leader.
+    for (std::size_t size = 1; size < server_count; ++size) {
+        for (std::size_t before = 0; before < size; ++before) {
+            const std::size_t first = raft::Number(leader.id()) - 1 + server_count - before;
+            std::vector<NodeId> side;
+            for (std::size_t i = 0; i < size; ++i)
+                side.push_back(NodeAt((first + i) % server_count));
+            if (has_majority(side, false) && voters_in(side) > voters_in(sides.minority))
+                sides.minority = side;
+            const std::size_t fewest =
+                sides.majority.empty() ? sides.voter_count : voters_in(sides.majority);
+            if (has_majority(side, true) && voters_in(side) < fewest) sides.majority = side;
+        }
     }
     std::ranges::sort(sides.minority);
     std::ranges::sort(sides.majority);
@@ -446,14 +454,15 @@ void AddPartitionRows(const View& view, const std::vector<NodeId>& picked_server
     } else {
         menu.Add(_("Isolate the selected server"), sim::Isolate{}, _("Select a server first."));
     }
-    const LeaderSides sides = leader ? SidesOf(cluster.server(*leader).node()) : LeaderSides();
+    const LeaderSides sides =
+        leader ? SidesOf(cluster.server(*leader).node(), cluster.servers().size()) : LeaderSides();
     if (sides.voter_count > 2) {
         add_split(_("Leader in the minority: {group} | {rest}"), sides.minority);
     } else {
         menu.Add(_("Leader in the minority"), sim::Partition{},
                  leader ? _("This needs three voters.") : kNoLeader);
     }
-    if (sides.majority.size() < sides.voter_count) {
+    if (!sides.majority.empty()) {
         add_split(_("Leader in the majority: {group} | {rest}"), sides.majority);
     } else {
         menu.Add(_("Leader in the majority"), sim::Partition{},

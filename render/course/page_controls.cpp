@@ -12,7 +12,7 @@
 #include "render/course/course.h"
 #include "render/course/large_text.h"
 #include "render/picture/picture.h"
-#include "render/picture/ring_stage.h"
+#include "render/picture/ring_scene.h"
 
 namespace render::views {
 

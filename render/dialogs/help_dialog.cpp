@@ -157,7 +157,7 @@ std::vector<LegendRow> LegendRows(const View& view) {
     const auto replies = [&](raft::MessageType type) {
         return std::vector<MessageSymbol>{{type, term}, {type, term, false}};
     };
-    const MessageSymbol vote{kRequestVote, term};
+    const MessageSymbol vote{.type = kRequestVote, .term = term, .candidate = "S1"};
     std::vector<LegendRow> rows;
     const auto add = [&](std::initializer_list<LegendRow> more,
                          std::optional<ScreenPart> part = {}) {
@@ -166,7 +166,7 @@ std::vector<LegendRow> LegendRows(const View& view) {
             return !row.mark || WasShown(view, *row.mark);
         });
     };
-    add({{LegendMark::kVoteRequest, _("RequestVote"), {vote}},
+    add({{LegendMark::kVoteRequest, _("RequestVote, with its candidate"), {vote}},
          {LegendMark::kVoteReply, _("Vote granted, vote denied"), replies(kRequestVoteReply)},
          {LegendMark::kVoteTally,
           _("Votes; the line marks a majority"),
@@ -195,7 +195,9 @@ std::vector<LegendRow> LegendRows(const View& view) {
           true}});
     add({{LegendMark::kPreVote,
           _("PreVote, and its replies"),
-          {{kPreVote, 2}, {kPreVoteReply}, {kPreVoteReply, 2, false}}},
+          {{.type = kPreVote, .term = 2, .candidate = "S1"},
+           {kPreVoteReply},
+           {kPreVoteReply, 2, false}}},
          {LegendMark::kSnapshot,
           _("InstallSnapshot, with its snapshot"),
           {{.type = kInstallSnapshot,
@@ -216,7 +218,8 @@ std::vector<LegendRow> LegendRows(const View& view) {
           _("A lost message"),
           {vote},
           {.fade_fraction = 0.4F, .lost = true}},
-         {LegendMark::kHeldMessage, _("A held message"), {vote}, {.held = true}}});
+         {LegendMark::kHeldMessage, _("A held message"), {vote}, {.held = true}},
+         {LegendMark::kMessageCount, _("Three messages in one place"), {vote}, {.count = 3}}});
     AddLegendSentences(add);
     return rows;
 }

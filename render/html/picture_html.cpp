@@ -15,7 +15,7 @@
 #include "render/picture/log_rules.h"
 #include "render/picture/message_fields.h"
 #include "render/picture/ring_labels.h"
-#include "render/picture/ring_stage.h"
+#include "render/picture/ring_scene.h"
 #include "render/picture/shapes.h"
 
 namespace render::views {
@@ -130,8 +130,7 @@ std::string ServerNotes(const View& view, const Server& server,
     const raft::Node& node = server.node();
     std::string notes;
     for (const RingLabel& label : labels) {
-        if (label.spec.kind <= LabelSpec::Kind::kState &&
-            NodeAt(label.spec.server_slot) == server.id())
+        if (label.spec.kind <= LabelSpec::Kind::kCaption && NodeAt(label.spec.owner) == server.id())
             AppendClause(view, notes, RingLabelText(view, label));
     }
     if (view.Shows(ScreenPart::kLogs) &&
@@ -299,7 +298,7 @@ std::vector<std::string> NetworkItems(const View& view, const std::vector<RingLa
         items.push_back(view.translator.Say(_("One side of the partition: {servers}"),
                                             {{"servers", view.translator.Servers(servers)}}));
         for (const RingLabel& label : labels) {
-            if (label.spec.kind == LabelSpec::Kind::kHeading && label.spec.server_slot == side)
+            if (label.spec.kind == LabelSpec::Kind::kHeading && label.spec.owner == side)
                 AppendClause(view, items.back(), RingLabelText(view, label));
         }
     }
@@ -521,10 +520,8 @@ void WritePicture(const View& view, HtmlWriter& html) {
     html.Add("p", ModesText(view));
     const bool has_ring = view.Shows(ScreenPart::kRing);
     std::vector<RingLabel> labels;
-    if (has_ring || view.Shows(ScreenPart::kClients)) {
-        ImguiCanvas canvas = WindowCanvas(view);
-        labels = RingLabelsOf(view, canvas, OutsidersOf(view), {});
-    }
+    if (has_ring || view.Shows(ScreenPart::kClients))
+        labels = RingLabelsOf(view, OutsidersOf(view), {});
     WriteServerTable(view, html, labels);
     if (IsRequestedPart(view, ScreenPart::kBranches)) {
         WriteLogTable(

@@ -168,17 +168,6 @@ bool SideHasMajority(const raft::sim::Cluster& cluster, const std::vector<std::s
     });
 }
 
-bool SidesInterleave(const std::vector<std::size_t>& sides) {
-    return !std::ranges::is_sorted(sides);
-}
-
-std::string SideLetter(const std::vector<std::size_t>& sides, Slot slot) {
-    constexpr std::size_t kLetterCount = 26;
-    std::size_t rank = 0;
-    for (Slot other = 0; other < sides[slot]; ++other) rank += sides[other] == other ? 1U : 0U;
-    return std::string(rank / kLetterCount + 1, static_cast<char>('A' + rank % kLetterCount));
-}
-
 bool Reaches(const raft::sim::Cluster& cluster, raft::NodeId from, raft::NodeId to) {
     const bool is_running =
         cluster.Has(to) && cluster.server(to).up() && !cluster.server(to).paused();

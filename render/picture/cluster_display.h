@@ -56,11 +56,6 @@ struct EntryCell {
 // Returns whether a server on `side`, an element of `sides`, can exchange messages with a majority.
 [[nodiscard]] bool SideHasMajority(const raft::sim::Cluster& cluster,
                                    const std::vector<std::size_t>& sides, std::size_t side);
-// Whether the servers of a side, taken from S1 on, have a server of another side between them.
-// Lines between rows then cannot show the sides. `sides` is the result of `PartitionSidesOf`.
-[[nodiscard]] bool SidesInterleave(const std::vector<std::size_t>& sides);
-// Returns the name of the side of server `slot`: "A" for that of S1, then "B" and so on.
-[[nodiscard]] std::string SideLetter(const std::vector<std::size_t>& sides, Slot slot);
 // Whether server `to` is running, and its link with `from` works in both directions.
 [[nodiscard]] bool Reaches(const raft::sim::Cluster& cluster, raft::NodeId from, raft::NodeId to);
 // Whether `leader` can exchange messages with a majority of its configuration.

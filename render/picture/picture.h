@@ -25,9 +25,9 @@ void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds);
 // Where the ring was drawn in this frame, for the pointers and menus that go on top of it.
 struct PictureBoxes {
     std::vector<Vec2> server_centers{};  // By slot; empty if no ring is shown.
-    std::vector<Rect> labels{};          // With the card of a message.
-    std::vector<Rect> messages{};        // Those between servers.
-    std::vector<Rect> notes{};           // The texts of the script's annotations.
+    std::vector<Rect> labels{};
+    std::vector<Rect> messages{};  // Those between servers.
+    std::vector<Rect> notes{};     // The texts of the script's annotations.
 };
 
 }  // namespace render::views

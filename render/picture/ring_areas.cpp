@@ -1,4 +1,4 @@
-// Reads the phase of a membership change from the cluster, and draws the areas behind the servers.
+// Reads the phase of a membership change from the cluster.
 #include "render/picture/ring_areas.h"
 
 #include <algorithm>
@@ -8,7 +8,7 @@
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
-#include "render/picture/symbols.h"
+#include "render/picture/shapes.h"
 
 namespace render::views {
 
@@ -45,15 +45,19 @@ const raft::Configuration* PreviousConfiguration(const raft::Node& node) {
     return node.snapshot() ? node.snapshot()->configuration.get() : &node.initial_configuration();
 }
 
-// Draws the outlines of one area. A transparent `fill` or a `stroke` without width is left out.
-void DrawArea(const View& view, Canvas& canvas, const std::vector<Outline>& outlines, Color fill,
-              const Stroke& stroke) {
-    for (Outline outline : outlines) {
-        if (fill.a > 0) canvas.Polygon(outline, fill);
-        outline.push_back(outline.front());
-        if (stroke.width > 0) canvas.Polyline(outline, stroke);
-        view.ReportBackground(BoundsOf(outline));
+// Returns whether a leader has committed the entry at `index` within `FinishedDuration`.
+bool WasJustCommitted(const View& view, raft::Index index) {
+    const std::optional<Micros> duration = FinishedDuration(view);
+    if (!duration) return true;
+    const auto& events = view.app_state.recent_events.major_events();
+    for (auto event = events.rbegin();
+         event != events.rend() && view.cluster.now() - event->at <= *duration; ++event) {
+        const auto* const commit = RaftEventAs<raft::CommitAdvanced>(*event);
+        if (commit != nullptr && commit->reason == raft::CommitReason::kMajority &&
+            commit->from < index && index <= commit->to)
+            return true;
     }
+    return false;
 }
 
 }  // namespace
@@ -84,8 +88,19 @@ std::vector<VoterSet> VoterSetsOf(const View& view) {
     if (previous == nullptr) return {};
     const auto& old_voters = previous->joint() ? previous->outgoing_voters : previous->voters;
     if (old_voters.empty() || old_voters == current.voters) return {};
-    if (state == kCommitted) return {{true, state, current.voters}};
-    return {{false, kNotInEffect, old_voters}, {true, state, current.voters}};
+    if (state != kCommitted)
+        return {{false, kNotInEffect, old_voters}, {true, state, current.voters}};
+    if (!WasJustCommitted(view, index)) return {};
+    return {{true, state, current.voters}};
+}
+
+std::optional<Micros> FinishedDuration(const View& view) {
+    constexpr Micros kPlaybackMs = 5'000;
+    if (view.style.keeps_finished || view.app_state.narration.state != Narration::State::kInactive)
+        return std::nullopt;
+    // The automatic speed is slow only while something happens.
+    return kPlaybackMs *
+           (view.app_state.auto_speed ? raft::sim::kSpeedDefault : view.app_state.speed);
 }
 
 std::string VoterSetName(const View& view, const VoterSet& set) {
@@ -110,34 +125,6 @@ std::vector<std::string> VoterSetDescription(const View& view, const VoterSet& s
 
 Color VoterSetColor(const Theme& theme, const VoterSet& set) {
     return set.is_new ? theme.quorum_new : theme.quorum_old;
-}
-
-void DrawAreas(const View& view, Canvas& canvas, const RingLayout& ring, const RingSpec& spec,
-               const std::vector<VoterSet>& sets) {
-    const Theme& theme = view.theme;
-    for (std::size_t i = 0; i < sets.size(); ++i) {
-        NoteShown(view, LegendMark::kVoterSet);
-        const Color color = VoterSetColor(theme, sets[i]);
-        const float width = theme.normal_stroke * 1.4F;
-        if (sets[i].state == VoterSet::State::kNotInEffect) {
-            DrawArea(view, canvas, ring.areas[i], color.WithAlpha(0),
-                     {color, width, width, 2 * width});
-            continue;
-        }
-        const bool is_dashed =
-            sets[i].state == VoterSet::State::kUncommitted && !HidesCommitment(view);
-        DrawArea(view, canvas, ring.areas[i], color.WithAlpha(0.13F),
-                 {color, width, is_dashed ? 5 * width : 0, 2.5F * width});
-    }
-    for (Slot side = 0; sets.empty() && side < ring.areas.size(); ++side) {
-        const bool has_majority = std::ranges::any_of(spec.labels, [&](const LabelSpec& label) {
-            return label.kind == LabelSpec::Kind::kHeading && label.server_slot == side &&
-                   !label.is_optional;
-        });
-        DrawArea(view, canvas, ring.areas[side],
-                 has_majority ? theme.panel_fill : theme.text.WithAlpha(0.06F),
-                 {theme.border, has_majority ? theme.thin_stroke : 0});
-    }
 }
 
 }  // namespace render::views

@@ -1,12 +1,11 @@
-// The areas behind the servers: C_old and C_new during a membership change, or else the sides of a
-// partition.
+// C_old and C_new, which the cluster picture draws as areas during a membership change.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "render/picture/ring_layout.h"
 #include "render/state/view.h"
 
 namespace render::views {
@@ -25,8 +24,11 @@ struct VoterSet {
 };
 
 // Returns C_old and C_new as the leader has them, or else the most up-to-date server. Once C_new is
-// committed, returns it alone until a later entry is committed, and from then on nothing.
+// committed, returns it alone until `FinishedDuration` has passed or a later entry is committed.
 [[nodiscard]] std::vector<VoterSet> VoterSetsOf(const View& view);
+// Returns how long the picture keeps what is finished, in simulated time: a few seconds of
+// playback. Returns nullopt on a page or in a figure, which may be about it.
+[[nodiscard]] std::optional<Micros> FinishedDuration(const View& view);
 // Returns "C_old" or "C_new".
 [[nodiscard]] std::string VoterSetName(const View& view, const VoterSet& set);
 // Returns the name and the voters of `set`, and a sentence that explains its state.
@@ -35,9 +37,5 @@ struct VoterSet {
 
 // Whether the picture may have areas. An area would give away a hidden server.
 [[nodiscard]] bool ShowsAreas(const View& view);
-
-// Draws the areas of `ring`, which was laid out for `spec`. `sets` is the result of `VoterSetsOf`.
-void DrawAreas(const View& view, Canvas& canvas, const RingLayout& ring, const RingSpec& spec,
-               const std::vector<VoterSet>& sets);
 
 }  // namespace render::views

@@ -8,7 +8,6 @@
 #include <utility>
 #include <variant>
 
-#include "raft/base/text.h"
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/script.h"
@@ -36,56 +35,27 @@ TextStyle LabelStyle(bool is_bold, float font_size, Color color = {}, Align alig
     return {color, font_size, is_bold ? FontKind::kSemiBold : FontKind::kRegular, align};
 }
 
-// More voters get smaller marks, so that a row stays within `kCaptionReservedSize`.
+// More voters get smaller marks, so that a row keeps its width.
 float MarkSizeOf(const QuorumTally& tally, float font_size) {
     std::size_t voters = 1;
     for (const QuorumTally::Row& row : tally.rows) voters = std::max(voters, row.voter_count);
     return font_size * Clamp(5.2F / static_cast<float>(voters), 0.62F, 1.0F);
 }
 
-// The extent of a label's content, in pixels.
-struct LabelMetrics {
-    Vec2 size{};
-    std::vector<float> column_widths{};  // The widths of the table's cells.
-};
-
-LabelMetrics MeasureLabel(const View& view, Canvas& canvas, const RingLabel& label,
-                          float font_size) {
-    LabelMetrics metrics;
-    float table_width = 0;  // The width of the table's first column.
-    for (const Line& line : label.lines) {
-        Vec2 size{canvas.MeasureText(line.text, LabelStyle(line.is_bold, font_size)).x,
-                  kLabelLineHeight * font_size};
-        if (line.tally)
-            size = TallySize(view, canvas, *line.tally, MarkSizeOf(*line.tally, font_size));
-        // A gauge has a fixed width, so that it does not jitter as its number counts down.
-        if (line.gauge_fraction)
-            size = {std::max(size.x, 6 * font_size), size.y + kLabelGaugeHeight * font_size};
-        if (!line.cells.empty()) table_width = std::max(table_width, size.x);
-        metrics.column_widths.resize(std::max(metrics.column_widths.size(), line.cells.size()));
-        for (std::size_t i = 0; i < line.cells.size(); ++i) {
-            const Line::Cell& cell = line.cells[i];
-            const float width =
-                canvas.MeasureText(cell.text, LabelStyle(cell.is_bold, font_size)).x;
-            metrics.column_widths[i] =
-                std::max(metrics.column_widths[i], width + kColumnGap * font_size);
-        }
-        metrics.size = {std::max(metrics.size.x, size.x), metrics.size.y + size.y};
-    }
-    for (const float column : metrics.column_widths) table_width += column;
-    metrics.size.x = std::max(metrics.size.x, table_width);
-    if (label.border.width > 0) metrics.size = metrics.size + kCardPadding * (2 * font_size);
-    return metrics;
+// Returns `tally` with the names of its rows in the label's font.
+QuorumTally InFont(QuorumTally tally, float font_size) {
+    tally.name_font_size = font_size;
+    return tally;
 }
 
 // Draws `line` at the top of `bounds`, and returns its height.
-float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const LabelMetrics& metrics,
-                    float font_size, const Rect& bounds) {
+float DrawLabelLine(const View& view, Canvas& canvas, const Line& line,
+                    const std::vector<float>& column_widths, float font_size, const Rect& bounds) {
     if (line.tally) {
-        const float mark_size = MarkSizeOf(*line.tally, font_size);
-        const Vec2 size = TallySize(view, canvas, *line.tally, mark_size);
-        DrawTally(view, canvas, *line.tally, {bounds.center().x - size.x / 2, bounds.min.y},
-                  mark_size);
+        const QuorumTally tally = InFont(*line.tally, font_size);
+        const float mark_size = MarkSizeOf(tally, font_size);
+        const Vec2 size = TallySize(view, canvas, tally, mark_size);
+        DrawTally(view, canvas, tally, {bounds.center().x - size.x / 2, bounds.min.y}, mark_size);
         return size.y;
     }
     const float y = bounds.min.y + kLabelLineHeight * font_size / 2;
@@ -94,10 +64,10 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const La
                        LabelStyle(line.is_bold, font_size, line.color,
                                   is_table_row ? Align::kLeft : Align::kCenter));
     float right = bounds.max.x;
-    for (const float column : metrics.column_widths) right -= column;
+    for (const float column : column_widths) right -= column;
     for (std::size_t i = 0; i < line.cells.size(); ++i) {
         const Line::Cell& cell = line.cells[i];
-        right += metrics.column_widths[i];
+        right += column_widths[i];
         canvas.Text({right, y}, cell.text,
                     LabelStyle(cell.is_bold, font_size, cell.color, Align::kRight));
     }
@@ -181,7 +151,7 @@ void AddVoteLines(const View& view, const raft::Node& node, RingLabel& label) {
     };
     if (!node.voted_for() || !term_has(DisplayRole::kCandidate) || term_has(DisplayRole::kLeader))
         return;
-    label.spec.is_optional = true;
+    label.spec.is_optional = label.lines.empty();
     label.lines.push_back(
         {view.translator.Say(_("voted for {server}"),
                              {{"server", view.translator.Server(*node.voted_for())}}),
@@ -212,7 +182,7 @@ void AddDiskFaultLines(const View& view, const Server& server, RingLabel& label)
 RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_member) {
     const Theme& theme = view.theme;
     const Slot slot = SlotOf(view.cluster, server.id());
-    RingLabel label{{LabelSpec::Kind::kCaption, slot, slot}};
+    RingLabel label{{LabelSpec::Kind::kCaption, slot}};
     if (view.app_state.narration.played_server == server.id())
         label.lines.push_back({view.translator.Say(_("You", "the server that the student plays")),
                                theme.accent, true});
@@ -246,6 +216,7 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
                                  {{"rate", raft::sim::PrintRate(server.clock().rate())}}),
              theme.text, true});
     }
+    if (label.lines.size() > 1) label.spec.is_optional = false;
     return label;
 }
 
@@ -319,7 +290,7 @@ RingLabel StateLabel(const View& view, const Server& server) {
     const Theme& theme = view.theme;
     const Slot slot = SlotOf(view.cluster, server.id());
     RingLabel label{
-        {LabelSpec::Kind::kState, slot, slot}, {}, {theme.no_term_hue.outline, theme.thin_stroke}};
+        {LabelSpec::Kind::kState, slot}, {}, {theme.no_term_hue.outline, theme.thin_stroke}};
     if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
     if (!view.Shows(ScreenPart::kValues) || !view.cluster.Knows(Knowledge::kInternals) ||
         view.style.logs_show_state_machines)
@@ -400,12 +371,11 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
     const raft::NodeId server = view.cluster.Has(current.last_contacted_server)
                                     ? current.last_contacted_server
                                     : view.cluster.leader().value_or(NodeAt(0));
-    RingLabel label{
-        {LabelSpec::Kind::kClient, raft::Number(current.client), SlotOf(view.cluster, server)},
-        {},
-        {current.waiting() ? theme.accent : theme.text_muted, theme.normal_stroke},
-        {},
-        &current};
+    RingLabel label{{LabelSpec::Kind::kClient, SlotOf(view.cluster, server)},
+                    {},
+                    {current.waiting() ? theme.accent : theme.text_muted, theme.normal_stroke},
+                    {},
+                    &current};
     const PictureStyle& style = view.style;
     if (!style.lists_finished_requests)
         std::erase_if(requests, [&](const auto* candidate) {
@@ -469,10 +439,8 @@ void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> 
         return waits_elsewhere;
     });
     labels.push_back(ClientLabel(view, std::move(requests)));
-    for (auto& [server, waiting] : waiting_by_server) {
+    for (auto& [server, waiting] : waiting_by_server)
         labels.push_back(ClientLabel(view, std::move(waiting)));
-        labels.back().spec.id += std::uint64_t{raft::Number(server)} << 32U;
-    }
 }
 
 // Returns whether a lesson's page may refer to the finished `request`, or needs it as evidence.
@@ -488,14 +456,16 @@ bool PageNeeds(const View& view, const raft::sim::Request& request) {
 
 // Returns whether `request` finished a while ago, and no text or figure may refer to it.
 bool HasExpired(const View& view, const raft::sim::Request& request) {
-    constexpr Micros kShownDuration = 500 * raft::sim::kMillisecond;
-    if (request.waiting() || view.style.keeps_idle_clients) return false;
+    if (request.waiting() || view.style.keeps_finished) return false;
     const raft::sim::Event* const reply = view.app_state.recent_events.Find(request.cause);
     const Micros finish_time = reply != nullptr ? reply->at : request.created_at;
-    if (const Narration& page = view.app_state.narration; page.state != Narration::State::kInactive)
-        return page.previous_page_time >= finish_time && !PageNeeds(view, request);
-    return request.status == raft::sim::RequestStatus::kDone && !request.is_stale &&
-           !request.violates_linearizability && view.cluster.now() - finish_time > kShownDuration;
+    const std::optional<Micros> duration = FinishedDuration(view);
+    if (!duration)
+        return view.app_state.narration.previous_page_time >= finish_time &&
+               !PageNeeds(view, request);
+    // A wrong result is the evidence of a violation.
+    return !request.is_stale && !request.violates_linearizability &&
+           view.cluster.now() - finish_time > *duration;
 }
 
 // Adds the most recently active clients, and says on the last one how many others there are.
@@ -511,11 +481,12 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
         if (request.is_implicit_registration ||
             request.created_at < view.app_state.narration.first_shown_request_time)
             continue;
-        if (!requests_by_client.contains(request.client) &&
-            requests_by_client.size() == kClientsMax) {
+        const bool is_listed = requests_by_client.contains(request.client);
+        if (!is_listed && HasExpired(view, request)) continue;
+        if (!is_listed && requests_by_client.size() == kClientsMax) {
             omitted_clients.insert(request.client);
         } else if (auto& client_requests = requests_by_client[request.client];
-                   client_requests.empty() || request.waiting() || view.style.keeps_idle_clients ||
+                   client_requests.empty() || request.waiting() || view.style.keeps_finished ||
                    age < kScannedMax) {
             client_requests.push_back(&request);
         }
@@ -524,7 +495,8 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
     for (const auto& [client, requests] : requests_by_client)
         AddLabelsOfClient(view, {requests.rbegin(), requests.rend()}, labels);
     std::erase_if(labels, [&](const RingLabel& label) {
-        return IsHidden(view, NodeAt(label.spec.server_slot));
+        return IsHidden(view, NodeAt(label.spec.owner)) ||
+               (label.latest_request != nullptr && HasExpired(view, *label.latest_request));
     });
     if (omitted_clients.empty() || labels.size() == old_label_count) return;
     labels.back().lines.push_back(
@@ -535,9 +507,8 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
 // ---- The sides of a partition ----
 
 // Says whether the servers `slots` can elect a leader and commit. Counts the running voters that
-// the best connected of them can exchange messages with, in that server's configuration. `letter`
-// names the side, and may be empty.
-RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots, const std::string& letter) {
+// the best connected of them can exchange messages with, in that server's configuration.
+RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots) {
     const raft::sim::Cluster& cluster = view.cluster;
     // Servers can disagree on the configuration. A leader or candidate counts in its own; without
     // one, the server with the most up-to-date log is the most likely to be elected.
@@ -573,9 +544,9 @@ RingLabel HeadingOf(const View& view, const std::vector<Slot>& slots, const std:
     }
     const Color color = has_majority ? view.theme.text : view.theme.text_muted;
     const std::string verdict = view.Say(has_majority ? _("Majority") : _("No majority"));
-    RingLabel label{{LabelSpec::Kind::kHeading, slots.front(), slots.front()},
-                    {{letter.empty() ? verdict : letter + " · " + verdict, color, true}}};
-    label.spec.is_optional = !has_majority;
+    RingLabel label{.spec = {LabelSpec::Kind::kHeading, slots.front()},
+                    .lines = {{verdict, color, true}},
+                    .is_majority = has_majority};
     if (best_tally.rows.empty()) return label;
     const std::string count = TallyText(view, best_tally);
     const bool lacks_leader = has_majority && std::ranges::none_of(slots, [&](Slot slot) {
@@ -598,128 +569,18 @@ void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     std::map<std::size_t, std::vector<Slot>> slots_by_side;
     for (Slot slot = 0; slot < sides.size(); ++slot) slots_by_side[sides[slot]].push_back(slot);
     if (slots_by_side.size() > kSidesMax) return;
-    const bool has_letters =
-        SidesInterleave(sides) ||
-        (view.ui.server_arrangement == Arrangement::kCustom && view.style.can_move_servers);
-    const auto first = std::ssize(labels);
-    for (const auto& [side, slots] : slots_by_side) {
-        RingLabel heading = HeadingOf(view, slots, has_letters ? SideLetter(sides, side) : "");
-        // A majority chooses its place first.
-        const auto position = heading.spec.is_optional ? labels.end() : labels.begin() + first;
-        labels.insert(position, std::move(heading));
-    }
+    for (const auto& [side, slots] : slots_by_side) labels.push_back(HeadingOf(view, slots));
 }
 
-// The name of a set stands near a voter that the other set lacks, if there is one.
 void AddAreaNames(const View& view, const std::vector<VoterSet>& sets,
                   std::vector<RingLabel>& labels) {
     for (std::size_t i = 0; i < sets.size(); ++i) {
-        const auto is_shared = [&](raft::NodeId id) {
-            return raft::Contains(sets[sets.size() - 1 - i].voters, id);
-        };
-        const raft::NodeId voter = std::ranges::min(sets[i].voters, {}, is_shared);
         const Color color = VoterSetColor(view.theme, sets[i]);
-        labels.push_back({{LabelSpec::Kind::kAreaName, i,
-                           view.cluster.Has(voter) ? SlotOf(view.cluster, voter) : 0},
+        labels.push_back({{LabelSpec::Kind::kAreaName, i},
                           {{VoterSetName(view, sets[i]), color, true}},
                           {color, view.theme.thin_stroke},
                           VoterSetDescription(view, sets[i])});
-        labels.back().spec.is_optional = true;
     }
-}
-
-// ---- The card of a message ----
-
-constexpr float kCardIconWidth = 1.9F;
-constexpr float kCardTitleHeight = 1.25F;
-
-// Returns the first commands, and how many others there are: "x=1, y=2, +2".
-std::string CommandsText(const raft::Entries& entries) {
-    constexpr std::size_t kListedMax = 2;
-    std::string text;
-    for (std::size_t i = 0; i < std::min(entries.size(), kListedMax); ++i)
-        text += (i > 0 ? ", " : "") + Abbreviated(raft::sim::PrintEntryContent(entries[i]));
-    if (entries.size() > kListedMax) text += ", +" + std::to_string(entries.size() - kListedMax);
-    return text;
-}
-
-// Adds the fields that a script cannot select, as far as the receiver acts on them.
-void AddExtensionFields(const View& view, const raft::Message& message,
-                        std::vector<std::string>& fields) {
-    const auto add = [&](const char* name, std::uint64_t value) {
-        fields.push_back(name + ("=" + std::to_string(value)));
-    };
-    // Only reads and leases depend on the round that a reply echoes.
-    const auto add_round = [&](raft::NodeId leader, std::uint64_t round) {
-        if (!view.cluster.Has(leader) || !view.style.shows_all_fields) return;
-        const raft::Node& node = view.cluster.server(leader).node();
-        if (node.options().HasLeases() ||
-            (node.leading() != nullptr && !node.leading()->pending_reads.empty()))
-            add("round", round);
-    };
-    if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
-        add_round(message.from, append->round);
-        if (append->lease_duration > 0)
-            fields.push_back("lease=" + DurationText(append->lease_duration));
-    } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
-        // It tells the leader which request was rejected.
-        if (!reply->success && reply->prev_log_index > 0 &&
-            !OmitsField(view, raft::sim::RpcField::kPrevLogIndex))
-            add("prevLogIndex", reply->prev_log_index);
-        add_round(message.to, reply->round);
-    } else if (const auto* receipt = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
-        add("lastIncludedIndex", receipt->last_included_index);
-        if (!receipt->done) add("bytesStored", receipt->bytes_stored);
-    } else if (const auto* read = std::get_if<raft::ReadIndexReply>(&message.body)) {
-        add("readIndex", read->read_index);
-    } else if (const auto* request = std::get_if<raft::RequestVote>(&message.body)) {
-        if (request->is_transfer) fields.emplace_back("transfer=true");
-    } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
-        if (vote->has_empty_log) fields.emplace_back("emptyLog=true");
-    }
-}
-
-// Returns the fields that the script has selected, or else all that the receiver acts on.
-std::vector<std::string> CardFields(const View& view, const raft::Message& message) {
-    using enum raft::sim::RpcField;
-    const FigureSettings& script = SettingsOf(view);
-    FigureSettings settings{.hides_commands = script.hides_commands,
-                            .message_fields = script.message_fields};
-    std::vector<raft::sim::RpcField>& selected = settings.message_fields;
-    const bool is_complete = !script.has_explicit_fields;
-    const bool uses_hint =
-        view.cluster.Has(message.to) &&
-        view.cluster.server(message.to).node().options().backoff == raft::Backoff::kFast;
-    if (is_complete) selected.insert(selected.end(), {kOffset, kDone});
-    // Figure 2 does not have this field, but it says what a reply acknowledges.
-    if (std::ranges::count(selected, kSuccess) > 0 &&
-        std::ranges::count(selected, kMatchIndex) == 0 && !OmitsField(view, kMatchIndex))
-        selected.push_back(kMatchIndex);
-    if (is_complete && uses_hint) selected.insert(selected.end(), {kConflictTerm, kConflictIndex});
-    std::vector<std::string> fields = RpcFieldTexts(message, settings);
-    // Lists only the commands: beside prevLogIndex, the entries' terms would be read as indexes.
-    const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
-    for (std::string& field : fields) {
-        if (append != nullptr && field.starts_with("entries=") && !settings.hides_commands)
-            field = "entries=[" + CommandsText(append->entries) + "]";
-    }
-    if (!selected.empty()) AddExtensionFields(view, message, fields);
-    return fields;
-}
-
-// Joins `fields` into lines of at most `width` pixels. A longer field gets a line of its own.
-std::vector<std::string> FlowFields(Canvas& canvas, const std::vector<std::string>& fields,
-                                    const TextStyle& style, float width) {
-    std::vector<std::string> lines;
-    for (const std::string& field : fields) {
-        const std::string extended_line = lines.empty() ? field : lines.back() + "   " + field;
-        if (lines.empty() || canvas.MeasureText(extended_line, style).x > width) {
-            lines.push_back(field);
-        } else {
-            lines.back() = extended_line;
-        }
-    }
-    return lines;
 }
 
 // Returns whether the page highlights servers or entries, but neither end of `message`.
@@ -733,67 +594,73 @@ bool PageIsAboutOthers(const View& view, const raft::Message& message) {
 
 }  // namespace
 
-std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
-                                    const std::vector<Slot>& outsiders,
+std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& outsiders,
                                     const std::vector<VoterSet>& voter_sets) {
     constexpr std::size_t kAllLabeledMax = 9;
     const std::vector<Server>& servers = view.cluster.servers();
-    const bool is_small_cluster = servers.size() <= kAllLabeledMax;
-    const bool keeps_places = is_small_cluster && view.Shows(ScreenPart::kVotes);
     std::vector<RingLabel> labels;
-    std::vector<RingLabel> state_labels;
     for (const Slot slot : ShownSlots(view)) {
         const DisplayRole role = RoleOf(servers[slot]);
         const bool prominent = role == DisplayRole::kLeader || role == DisplayRole::kCandidate ||
                                view.ui.selected_target == Target{TargetKind::kServer, slot, 0};
-        if (!is_small_cluster && !prominent) continue;
-        RingLabel caption =
-            CaptionLabel(view, servers[slot], std::ranges::count(outsiders, slot) > 0);
-        if (keeps_places || !caption.lines.empty()) labels.push_back(std::move(caption));
-        RingLabel state = StateLabel(view, servers[slot]);
-        if (!state.lines.empty()) state_labels.push_back(std::move(state));
+        if (servers.size() > kAllLabeledMax && !prominent) continue;
+        labels.push_back(
+            CaptionLabel(view, servers[slot], std::ranges::count(outsiders, slot) > 0));
+        labels.push_back(StateLabel(view, servers[slot]));
     }
-    labels.insert(view.style.places_state_cards_first ? labels.begin() : labels.end(),
-                  state_labels.begin(), state_labels.end());
+    std::erase_if(labels, [](const RingLabel& label) { return label.lines.empty(); });
     if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
     AddSideHeadings(view, labels);
     AddAreaNames(view, voter_sets, labels);
-    const float font_size = view.theme.font_size.small;
-    for (RingLabel& label : labels) {
-        // Rounding up keeps most changes of text from changing the layout.
-        const Vec2 size = MeasureLabel(view, canvas, label, font_size).size * (2 / font_size);
-        const bool is_caption = label.spec.kind == LabelSpec::Kind::kCaption;
-        const Vec2 min_size = is_caption ? kCaptionReservedSize : Vec2{};
-        if (is_caption)
-            label.spec.is_optional =
-                label.lines.empty() || (label.spec.is_optional && label.lines.size() == 1);
-        label.spec.size_in_ems = {std::max(std::ceil(size.x) / 2, min_size.x),
-                                  std::max(std::ceil(size.y) / 2, min_size.y)};
-        // The place stays reserved, so that no server moves when the card disappears.
-        if (label.latest_request != nullptr && HasExpired(view, *label.latest_request))
-            label = {label.spec};
-    }
+    // An election alone does not shrink the ring, but a page or a crowded picture may.
+    const bool needs_all = view.app_state.narration.state != Narration::State::kInactive ||
+                           std::ranges::any_of(labels, [](const RingLabel& label) {
+                               return label.spec.kind > LabelSpec::Kind::kCaption;
+                           });
+    for (RingLabel& label : labels) label.spec.is_optional = label.spec.is_optional && !needs_all;
+    std::ranges::stable_sort(labels, {}, [](const RingLabel& label) { return label.spec.kind; });
     return labels;
 }
 
-Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
-                   const Rect& place, Vec2 server) {
-    if (label.spec.kind == LabelSpec::Kind::kHeading && label.lines.size() > 1 &&
-        place.height() < 2 * font_size)
-        return DrawRingLabel(view, canvas, {label.spec, {label.lines.front()}}, font_size, place,
-                             server);
-    const LabelMetrics metrics = MeasureLabel(view, canvas, label, font_size);
-    const Vec2 half = metrics.size * 0.5F;
-    const Vec2 center = NearestIn({place.min + half, place.max - half}, server);
-    const Rect box{center - half, center + half};
+LabelMetrics MeasureLabel(const View& view, Canvas& canvas, const RingLabel& label,
+                          float font_size) {
+    LabelMetrics metrics;
+    float table_width = 0;  // The width of the table's first column.
+    for (const Line& line : label.lines) {
+        Vec2 size{canvas.MeasureText(line.text, LabelStyle(line.is_bold, font_size)).x,
+                  kLabelLineHeight * font_size};
+        if (line.tally)
+            size = TallySize(view, canvas, InFont(*line.tally, font_size),
+                             MarkSizeOf(*line.tally, font_size));
+        // A gauge has a fixed width, so that it does not jitter as its number counts down.
+        if (line.gauge_fraction)
+            size = {std::max(size.x, 6 * font_size), size.y + kLabelGaugeHeight * font_size};
+        if (!line.cells.empty()) table_width = std::max(table_width, size.x);
+        metrics.column_widths.resize(std::max(metrics.column_widths.size(), line.cells.size()));
+        for (std::size_t i = 0; i < line.cells.size(); ++i) {
+            const Line::Cell& cell = line.cells[i];
+            const float width =
+                canvas.MeasureText(cell.text, LabelStyle(cell.is_bold, font_size)).x;
+            metrics.column_widths[i] =
+                std::max(metrics.column_widths[i], width + kColumnGap * font_size);
+        }
+        metrics.size = {std::max(metrics.size.x, size.x), metrics.size.y + size.y};
+    }
+    for (const float column : metrics.column_widths) table_width += column;
+    metrics.size.x = std::max(metrics.size.x, table_width);
+    if (label.border.width > 0) metrics.size = metrics.size + kCardPadding * (2 * font_size);
+    return metrics;
+}
+
+void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
+                   const Rect& box, const std::vector<float>& column_widths) {
     Rect bounds = box;
     if (label.border.width > 0) {
         FramedRect(canvas, box, view.theme.corner_radius, view.theme.panel_fill, label.border);
         bounds = {box.min + kCardPadding * font_size, box.max - kCardPadding * font_size};
     }
     for (const Line& line : label.lines)
-        bounds.min.y += DrawLabelLine(view, canvas, line, metrics, font_size, bounds);
-    return box;
+        bounds.min.y += DrawLabelLine(view, canvas, line, column_widths, font_size, bounds);
 }
 
 std::vector<Slot> OutsidersOf(const View& view) {
@@ -818,37 +685,6 @@ std::vector<Slot> OutsidersOf(const View& view) {
     }
     if (outsiders.size() == view.cluster.servers().size()) outsiders.clear();
     return outsiders;
-}
-
-std::string MessageTitle(const View& view, const raft::Message& message,
-                         raft::sim::MessageFate fate) {
-    std::string name = raft::NameOf(raft::TypeOf(message));
-    if (raft::IsReply(raft::TypeOf(message))) {
-        name.resize(name.size() - std::string_view("Reply").size());
-        name = view.translator.Say(_("{rpc} reply"), {{"rpc", name}});
-    } else if (raft::IsHeartbeat(message)) {
-        name = view.translator.Say(_("Heartbeat"));
-    }
-    return view.translator.Say(
-        fate == raft::sim::MessageFate::kLost        ? _("{name}: {from} to {to}, lost")
-        : fate == raft::sim::MessageFate::kDelivered ? _("{name}: {from} to {to}, delivered")
-        : fate == raft::sim::MessageFate::kHeld ? _("{name}: {from} to {to}, not delivered yet")
-                                                : _("{name}: {from} to {to}"),
-        {{"name", name},
-         {"from", view.translator.Server(message.from)},
-         {"to", view.translator.Server(message.to)}});
-}
-
-std::vector<std::string> MessageFields(const View& view, const raft::Message& message,
-                                       const std::string* raw_fields) {
-    std::vector<std::string> fields;
-    if (raw_fields != nullptr) {
-        for (const std::string_view field : raft::SplitWords(*raw_fields))
-            fields.emplace_back(field);
-    } else if (view.cluster.Knows(Knowledge::kInternals)) {
-        fields = CardFields(view, message);
-    }
-    return fields;
 }
 
 const raft::sim::Event* FocusedMessageEvent(const View& view) {
@@ -900,67 +736,6 @@ std::string LinkNote(const View& view, raft::NodeId a, raft::NodeId b) {
         if (!note.empty()) return note;
     }
     return {};
-}
-
-MessageCard LayOutMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
-                              const std::string* raw_fields, raft::sim::MessageFate fate,
-                              float font_size, Vec2 max_size) {
-    const std::vector<std::string> fields = MessageFields(view, message, raw_fields);
-    const std::string title = MessageTitle(view, message, fate);
-    const auto name_length = static_cast<std::size_t>(
-        std::ranges::find_if_not(title, [](char c) { return c >= 'A' && c <= 'z'; }) -
-        title.begin());
-    const float min_font_size = view.style.keeps_ring_font ? font_size : 0.75F * font_size;
-    for (float size = font_size;; size -= 1) {
-        MessageCard card{.symbol = SymbolOf(view, message, 1), .font_size = size};
-        const float width = max_size.x - 2 * kCardPadding.x * size;
-        const float title_width = width - kCardIconWidth * size;
-        // The name of an RPC is the longest word, and a colon may follow it.
-        const bool splits_word =
-            canvas.MeasureText(title.substr(0, name_length), LabelStyle(true, size)).x +
-                (HasChinese(title) ? size : size / 3) >
-            title_width;
-        for (const std::string_view line :
-             WrapLines(FontOf(view.fonts, FontKind::kSemiBold), size, title, title_width)) {
-            card.title_lines.emplace_back(line);
-            card.size.x =
-                std::max(card.size.x, kCardIconWidth * size +
-                                          canvas.MeasureText(line, LabelStyle(true, size)).x);
-        }
-        card.field_lines = FlowFields(canvas, fields, LabelStyle(false, size), width);
-        for (const std::string& line : card.field_lines)
-            card.size.x =
-                std::max(card.size.x, canvas.MeasureText(line, LabelStyle(false, size)).x);
-        const bool is_too_wide = splits_word || card.size.x > width;
-        const auto line_count =
-            static_cast<float>(card.title_lines.size() + card.field_lines.size());
-        card.size = Vec2{std::min(card.size.x, width), (line_count + kCardTitleHeight - 1) * size} +
-                    kCardPadding * (2 * size);
-        if (size <= min_font_size || (!is_too_wide && card.size.y <= max_size.y)) return card;
-    }
-}
-
-void DrawMessageCard(const View& view, Canvas& canvas, const MessageCard& card, Vec2 center) {
-    const Theme& theme = view.theme;
-    const float size = card.font_size;
-    const Rect box{center - card.size * 0.5F, center + card.size * 0.5F};
-    FramedRect(canvas, box, theme.corner_radius, theme.panel_fill,
-               {theme.text, theme.normal_stroke});
-    Vec2 at = box.min + (kCardPadding + Vec2{0, kCardTitleHeight / 2}) * size;
-    const float aspect_ratio = SizeOf(card.symbol, {.size = 1}).x;
-    DrawMessage(
-        canvas, theme, card.symbol,
-        {.center = at + Vec2{0.7F * size, 0}, .size = std::min(1.2F, 1.7F / aspect_ratio) * size});
-    for (const std::string& line : card.title_lines) {
-        canvas.Text(at + Vec2{kCardIconWidth * size, 0}, line, LabelStyle(true, size, theme.text));
-        at.y += size;
-    }
-    at.y += (kCardTitleHeight - 1) / 2 * size;
-    for (const std::string& line : card.field_lines) {
-        DrawEllipsized(canvas, at, line, LabelStyle(false, size, theme.text),
-                       card.size.x - 2 * kCardPadding.x * size + 1);
-        at.y += size;
-    }
 }
 
 }  // namespace render::views

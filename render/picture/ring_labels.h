@@ -1,5 +1,5 @@
-// The text of the cluster picture: labels for servers and clients, the headings of sides, and the
-// card of the message in focus.
+// The text of the cluster picture: labels for servers and clients, the headings of sides, and
+// the notes on links.
 #pragma once
 
 #include <cstddef>
@@ -34,30 +34,35 @@ struct RingLabel {
     };
 
     LabelSpec spec{};
-    std::vector<Line> lines{};  // Empty if the label only keeps its place free.
+    std::vector<Line> lines{};
     Stroke border{.width = 0};  // Of a card and of its line to the server; else without width.
     std::vector<std::string> tooltip_lines{};
     const raft::sim::Request* latest_request = nullptr;  // For a client: its latest request.
+    bool is_majority = false;                            // For the heading of a side.
 };
 
-// Returns the labels of all visible servers, clients, sides and `voter_sets`, with their sizes.
-// `outsiders` are the slots of non-members. In a large cluster, only leaders, candidates and the
-// selected server get labels.
-[[nodiscard]] std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
+// Returns the labels of all visible servers, clients, sides and `voter_sets`, sorted by kind and
+// without their sizes. `outsiders` are the slots of non-members. In a large cluster, only leaders,
+// candidates and the selected server get labels.
+[[nodiscard]] std::vector<RingLabel> RingLabelsOf(const View& view,
                                                   const std::vector<Slot>& outsiders,
                                                   const std::vector<VoterSet>& voter_sets);
-// Draws `label` in the part of `place` that is closest to `server`, and returns that part.
-Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
-                   const Rect& place, Vec2 server);
+
+// The extent of a label, in pixels.
+struct LabelMetrics {
+    Vec2 size{};
+    std::vector<float> column_widths{};  // Of the cells of its table.
+};
+
+[[nodiscard]] LabelMetrics MeasureLabel(const View& view, Canvas& canvas, const RingLabel& label,
+                                        float font_size);
+// Draws `label` in `box`. The size of `box` and `column_widths` are those of `MeasureLabel`.
+void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
+                   const Rect& box, const std::vector<float>& column_widths);
 
 // Returns the slots of the servers that are in neither the committed configuration nor a leader's.
 [[nodiscard]] std::vector<Slot> OutsidersOf(const View& view);
 
-// Return the title of a message's card, such as "Heartbeat: S1 to S2, lost", and its fields.
-[[nodiscard]] std::string MessageTitle(const View& view, const raft::Message& message,
-                                       raft::sim::MessageFate fate);
-[[nodiscard]] std::vector<std::string> MessageFields(const View& view, const raft::Message& message,
-                                                     const std::string* raw_fields);
 // Returns the message event that `AppState::focused_event` is or that directly led to it, or null.
 [[nodiscard]] const raft::sim::Event* FocusedMessageEvent(const View& view);
 // Returns whether messages from `from` to `to` are held, at least those of some type.
@@ -65,23 +70,5 @@ Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
 // Returns a label such as "loss 10%, 20..40ms" for a link with its own settings. Shows one
 // direction only, since both are usually the same.
 [[nodiscard]] std::string LinkNote(const View& view, raft::NodeId a, raft::NodeId b);
-
-// The symbol, name and fields of a message, laid out.
-struct MessageCard {
-    MessageSymbol symbol{};
-    std::vector<std::string> title_lines{};
-    std::vector<std::string> field_lines{};
-    float font_size = 0;
-    Vec2 size{};
-};
-
-// Lays out a card within `max_size`, in a font of at most `font_size`. It grows higher rather than
-// omit a field. `raw_fields`, if not null, is the fields as an imported trace prints them.
-[[nodiscard]] MessageCard LayOutMessageCard(const View& view, Canvas& canvas,
-                                            const raft::Message& message,
-                                            const std::string* raw_fields,
-                                            raft::sim::MessageFate fate, float font_size,
-                                            Vec2 max_size);
-void DrawMessageCard(const View& view, Canvas& canvas, const MessageCard& card, Vec2 center);
 
 }  // namespace render::views

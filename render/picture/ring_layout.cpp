@@ -1,11 +1,12 @@
-// Positions the servers, their labels and the cuts of a partition, and computes the paths of links
-// and messages.
+// Seats the servers, draws the lines between the sides of a partition, places the labels, and
+// computes the paths of links and messages.
 #include "render/picture/ring_layout.h"
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
-#include <map>
+#include <numeric>
+#include <tuple>
 #include <utility>
 
 namespace render::views {
@@ -16,208 +17,31 @@ namespace {
 constexpr float kFullDetailRadiusMin = 26;
 constexpr float kCompactDetailRadiusMin = 16;
 constexpr float kOuterNameMargin = 30;  // The space for a name outside a smaller disc.
-constexpr float kRadiusForFont = 2.3F;  // The radius that text needs, divided by its font size.
-constexpr float kCrampedWidth = 400;    // Of the area, in unscaled pixels.
-// With more servers, curved links would be unreadable.
-constexpr std::size_t kCurvedLinkServersMax = 16;
-// The radius of the first area around a server, and how much larger the second is, divided by the
-// disc radius. A server that is in both shows both outlines.
-constexpr float kAreaRadiusFactor = 1.31F;
-constexpr float kAreaRadiusStep = 0.13F;
+constexpr float kRadiusForFont = 2.4F;  // The radius that text needs, divided by its font size.
+// With more servers, links are too many to curve around servers or to keep labels off.
+constexpr std::size_t kLinkedServersMax = 16;
 
-DetailLevel DetailFor(float radius) {
-    return radius >= kFullDetailRadiusMin      ? DetailLevel::kFull
-           : radius >= kCompactDetailRadiusMin ? DetailLevel::kCompact
-                                               : DetailLevel::kSmall;
+// Distances between neighbors, in disc radii.
+constexpr float kWidestSpacing = 6;  // Any further room is left to the labels.
+constexpr float kRoomySpacing = 3.8F;
+constexpr float kTightSpacing = 3;
+constexpr float kTightestSpacing = 2.7F;
+
+// Distances from the center of a server, in disc radii.
+constexpr float kCutClearanceMin = 1.29F;  // Of a straight cut. A nearer one bends instead,
+constexpr float kBentCutClearance = 1.4F;  // and passes at this distance.
+constexpr float kSideAreaRadius = 1.28F;
+// A server that is in both sets of voters shows both outlines.
+constexpr std::array kVoterAreaRadii{1.28F, 1.41F};
+
+Vec2 UnitVector(Vec2 vector) {
+    return vector * (1 / std::max(Distance({}, vector), 1e-3F));
 }
 
-// ---- Servers ----
-
-// Returns points at equal arc lengths on an ellipse that is `aspect` times as wide as it is high,
-// scaled so that they span [-1, 1] on both axes. REQUIRES: `server_count` > 2.
-std::vector<Vec2> EllipsePoints(std::size_t server_count, float aspect) {
-    constexpr std::size_t kSteps = 64;
-    const auto at = [&](float step) {
-        const float angle = 2 * kPi * step / kSteps;
-        return Vec2{std::sin(angle) * aspect, -std::cos(angle)};
-    };
-    std::array<float, kSteps + 1> arc_lengths{};
-    Vec2 previous_point = at(0);
-    for (std::size_t i = 1; i <= kSteps; ++i) {
-        const Vec2 point = at(static_cast<float>(i));
-        arc_lengths.at(i) = arc_lengths.at(i - 1) + Distance(previous_point, point);
-        previous_point = point;
-    }
-    std::vector<Vec2> points;
-    Vec2 max_extent{};
-    std::size_t step = 0;
-    for (std::size_t i = 0; i < server_count; ++i) {
-        const float target_length =
-            arc_lengths.back() * static_cast<float>(i) / static_cast<float>(server_count);
-        while (step + 1 < kSteps && arc_lengths.at(step + 1) < target_length) ++step;
-        const float segment_length = arc_lengths.at(step + 1) - arc_lengths.at(step);
-        points.push_back(
-            at(static_cast<float>(step) + (target_length - arc_lengths.at(step)) / segment_length));
-        max_extent = {std::max(max_extent.x, points.back().x),
-                      std::max(max_extent.y, points.back().y)};
-    }
-    for (Vec2& p : points) p = {p.x / max_extent.x, 2 * (p.y + 1) / (max_extent.y + 1) - 1};
-    return points;
-}
-
-// Returns the corners of the largest regular polygon that reaches at most `half` from the center on
-// each axis. REQUIRES: `server_count` > 2.
-std::vector<Vec2> CirclePoints(std::size_t server_count, Vec2 half) {
-    std::vector<Vec2> points;
-    Vec2 extent{};
-    for (std::size_t i = 0; i < server_count; ++i) {
-        const float angle = 2 * kPi * static_cast<float>(i) / static_cast<float>(server_count);
-        points.push_back({std::sin(angle), -std::cos(angle)});
-        extent = {std::max(extent.x, points.back().x), std::max(extent.y, points.back().y)};
-    }
-    const float radius = std::min(half.x / extent.x, 2 * half.y / (1 + extent.y));
-    for (Vec2& p : points) p = (p + Vec2{0, (1 - extent.y) / 2}) * radius;
-    return points;
-}
-
-// Returns offsets from the center, at most `half` on each axis, in a shape that is at most
-// `stretch` times as long as it is wide.
-std::vector<Vec2> RingPoints(std::size_t server_count, Vec2 half, float radius, float stretch) {
-    if (server_count == 1) return {Vec2{}};
-    if (server_count == 2) {
-        const float half_distance = std::min(std::max(half.x, half.y), 3 * radius);
-        const Vec2 end = half.x >= half.y ? Vec2{half_distance, 0} : Vec2{0, half_distance};
-        return {end * -1, end};
-    }
-    if (stretch == 1) return CirclePoints(server_count, half);
-    half = {std::min(half.x, half.y * stretch), std::min(half.y, half.x * stretch)};
-    std::vector<Vec2> points = EllipsePoints(server_count, half.x / half.y);
-    for (Vec2& p : points) p = {p.x * half.x, p.y * half.y};
-    return points;
-}
-
-bool AreApart(const std::vector<Vec2>& points, float spacing) {
-    for (std::size_t a = 0; a < points.size(); ++a) {
-        for (std::size_t b = a + 1; b < points.size(); ++b) {
-            if (Distance(points[a], points[b]) < spacing * 0.999F) return false;
-        }
-    }
-    return true;
-}
-
-// Returns the radius up to which a larger disc is worth less room for messages.
-float ReadableRadius(const RingSpec& spec) {
-    return std::max((spec.prefers_large_discs ? 52.0F : 40.0F) * spec.scale,
-                    kRadiusForFont * spec.min_font_size);
-}
-
-enum class RingShape { kCircle, kEllipse };
-
-// Returns whether the servers have so little room that labels must stay close to them.
-bool IsCramped(const RingSpec& spec) {
-    return spec.card_column_width > 0 ||
-           (spec.area.width() < kCrampedWidth * spec.scale && !spec.keeps_font_size);
-}
-
-// Returns the least distance between the centers of two servers. Messages need room between the
-// discs, but not at the cost of the text in them or, if `is_squeezed`, of a label.
-float SpacingOf(const RingLayout& ring, const RingSpec& spec, RingShape shape, bool is_squeezed) {
-    const float r = ring.node_radius;
-    if (r > ReadableRadius(spec) * 1.01F) return 4 * r;
-    // On a phone, only the smallest disc that holds a role is worth a shorter link.
-    const float size = r / (kFullDetailRadiusMin * spec.scale);
-    const bool just_holds_role = size >= 1 && size < 1.06F;
-    if (spec.card_column_width > 0 && !is_squeezed)
-        return just_holds_role ? 3.6F * r : Clamp(2 * r + 62 * spec.scale, 3.6F * r, 4.2F * r);
-    if (spec.card_column_width > 0 || (IsCramped(spec) && shape == RingShape::kCircle))
-        return (just_holds_role ? 3.1F : 3.6F) * r;
-    const float tight_radius =
-        std::max(1.15F * kFullDetailRadiusMin * spec.scale,
-                 spec.keeps_font_size ? 1.06F * kRadiusForFont * spec.min_font_size : 0);
-    return (r > tight_radius ? 3.5F : 2.9F) * r;
-}
-
-// Positions the servers. They leave the fraction `squeeze` of the width and the height to
-// labels, and `shift`, from -1 to 1, moves them into that space. Returns false if they are too
-// close, or do not fit.
-bool PlaceServers(RingLayout& ring, const RingSpec& spec, RingShape shape, Vec2 squeeze = {},
-                  Vec2 shift = {}) {
-    constexpr float kStretchMax = 4;
-    const float r = ring.node_radius;
-    const float spacing = SpacingOf(ring, spec, shape, squeeze != Vec2{});
-    const Rect bounds{ring.area.min, ring.area.max - Vec2{spec.card_column_width, 0}};
-    // A slide is so low that any more than the room for its areas would cost roles and labels.
-    const float padding = spec.keeps_font_size && spec.voter_sets.empty()
-                              ? std::max(0.12F * r, 6 * spec.scale)
-                              : std::max(0.32F * r, 5 * spec.scale);
-    const float margin =
-        r * kTimerRadiusFactor +
-        (ring.detail_level == DetailLevel::kSmall ? kOuterNameMargin * spec.scale : padding);
-    const Vec2 max_half_size{bounds.width() / 2 - margin, bounds.height() / 2 - margin};
-    const Vec2 half{std::max(max_half_size.x * (1 - squeeze.x), 0.1F),
-                    std::max(max_half_size.y * (1 - squeeze.y), 0.1F)};
-    const std::size_t server_count = spec.server_count;
-    // A few servers stay close to a circle, unless the room is too low or too narrow for that.
-    const float preferred_stretch =
-        std::min(1.1F + 0.12F * static_cast<float>(server_count), kStretchMax);
-    const bool is_circle = shape == RingShape::kCircle;
-    std::vector<Vec2> points = RingPoints(server_count, half, r, is_circle ? 1 : preferred_stretch);
-    if (!is_circle && !AreApart(points, spacing))
-        points = RingPoints(server_count, half, r, kStretchMax);
-    Vec2 extent{0.1F, 0.1F};
-    for (const Vec2 p : points) extent = {std::max(extent.x, p.x), std::max(extent.y, p.y)};
-    const Vec2 slack{std::max(max_half_size.x - extent.x, 0.0F),
-                     std::max(max_half_size.y - extent.y, 0.0F)};
-    // The ring is in the middle of the whole area, as far as the column for the card allows.
-    const float x =
-        std::min(shift.x * slack.x + (1 + shift.x) * spec.card_column_width / 2, slack.x);
-    const Vec2 center = bounds.center() + Vec2{x, shift.y * slack.y};
-    for (std::size_t i = 0; i < server_count; ++i) {
-        const Vec2 p = points[i];
-        const Vec2 outward = server_count == 1 ? Vec2{0, -1} : Vec2{p.x / extent.x, p.y / extent.y};
-        ring.node_centers[i] = center + p;
-        ring.outward_directions[i] = outward * (1 / std::max(Distance({}, outward), 1e-3F));
-    }
-    return max_half_size.x >= 0 && max_half_size.y >= 0 && AreApart(points, spacing);
-}
-
-void SetRadius(RingLayout& ring, float radius, const RingSpec& spec) {
-    ring.node_radius = radius;
-    ring.detail_level = DetailFor(radius / spec.scale);
-    ring.label_font_size =
-        std::round(Clamp(0.36F * radius, spec.min_font_size, 1.45F * spec.min_font_size));
-}
-
-// Positions all servers, with the largest radius that the area allows. Returns the shape of the
-// ring: a circle, unless the discs would be too small for their text or every server has a card.
-RingShape PlaceLargestServers(RingLayout& ring, const RingSpec& spec) {
-    const float readable_radius = ReadableRadius(spec);
-    const float side = std::min(ring.area.width(), ring.area.height());
-    const auto place = [&](RingShape shape, float min_radius) {
-        float radius = Clamp(side * (spec.prefers_large_discs ? 0.13F : 0.102F), readable_radius,
-                             2 * readable_radius);
-        while (true) {
-            SetRadius(ring, radius, spec);
-            // On a phone, large discs in a flat ellipse would stand almost in a row.
-            const bool is_too_flat = spec.card_column_width > 0 && shape == RingShape::kEllipse &&
-                                     radius > 0.165F * side &&
-                                     radius > 1.06F * kCompactDetailRadiusMin * spec.scale;
-            if (!is_too_flat && PlaceServers(ring, spec, shape)) return true;
-            radius = radius > readable_radius ? std::max(radius * 0.95F, readable_radius)
-                                              : radius * 0.95F;
-            if (radius < min_radius) return false;
-        }
-    };
-    float min_round_radius =
-        std::max({0.7F * readable_radius, 1.16F * kFullDetailRadiusMin * spec.scale,
-                  (spec.keeps_font_size ? 1 : 0.8F) * kRadiusForFont * spec.min_font_size});
-    if (IsCramped(spec)) min_round_radius = kFullDetailRadiusMin * spec.scale;
-    if (spec.card_column_width > 0) min_round_radius = kCompactDetailRadiusMin * spec.scale;
-    const bool has_cards =
-        std::ranges::count(spec.labels, LabelSpec::Kind::kState, &LabelSpec::kind) > 0;
-    if (!has_cards && place(RingShape::kCircle, min_round_radius)) return RingShape::kCircle;
-    place(RingShape::kEllipse, 1.9F);
-    return RingShape::kEllipse;
+// Returns the unit normal to the right of the direction of travel.
+Vec2 RightOf(const Lane& lane) {
+    const Vec2 along = UnitVector(lane.to - lane.from);
+    return {-along.y, along.x};
 }
 
 // Returns the nearest point to `p` that is at least `margin` inside the area.
@@ -225,669 +49,734 @@ Vec2 Clamped(const RingLayout& ring, Vec2 p, float margin) {
     return NearestIn(ring.area.Inset(margin), p);
 }
 
-void PlaceByHand(RingLayout& ring, const RingSpec& spec) {
-    for (Slot slot = 0; slot < std::min(spec.server_count, spec.custom_positions.size()); ++slot) {
-        const Vec2 place = spec.custom_positions[slot];
-        MoveServer(ring, slot,
-                   ring.area.min + Vec2{place.x * ring.area.width(), place.y * ring.area.height()});
-        ring.outward_directions[slot] = {0, place.y < 0.5F ? -1.0F : 1.0F};
+bool CoversServer(const RingLayout& ring, const Rect& box) {
+    return std::ranges::any_of(ring.node_centers, [&](Vec2 node) {
+        return Distance(node, NearestIn(box, node)) < ring.node_radius * kTimerRadiusFactor;
+    });
+}
+
+// ---- Seats ----
+
+// Returns the seats if seat i belongs to side `owners[i]`. Whoever must move takes the nearest free
+// seat of its side.
+std::vector<std::size_t> SeatsFor(const std::vector<std::size_t>& sides,
+                                  std::vector<std::size_t> owners, std::size_t& total_distance) {
+    const std::size_t count = sides.size();
+    std::vector<std::size_t> seats(count, count);
+    for (Slot slot = 0; slot < count; ++slot) {
+        if (owners[slot] != sides[slot]) continue;
+        seats[slot] = slot;
+        owners[slot] = count;
     }
+    for (Slot slot = 0; slot < count; ++slot) {
+        for (std::size_t distance = 1; seats[slot] == count; ++distance) {
+            const std::size_t ahead = (slot + distance) % count;
+            const std::size_t seat =
+                owners[ahead] == sides[slot] ? ahead : (slot + count - distance) % count;
+            if (owners[seat] != sides[slot]) continue;
+            seats[slot] = seat;
+            owners[seat] = count;
+            total_distance += distance;
+        }
+    }
+    return seats;
 }
 
-// ---- Partitions ----
+// ---- Servers ----
 
-// Returns a line across the middle of the link between two servers.
-Lane CutAcross(const RingLayout& ring, Slot a, Slot b) {
-    const Lane link{ring.node_centers[a], ring.node_centers[b]};
-    const Vec2 along = DirectionOn(link, 0) * (1.6F * ring.node_radius);
-    const Vec2 across{-along.y, along.x};
-    return {Clamped(ring, PointOn(link, 0.5F) - across, 2),
-            Clamped(ring, PointOn(link, 0.5F) + across, 2)};
+// Returns the direction from the center to `seat`, which may lie between two seats.
+Vec2 DirectionOfSeat(const RingSpec& spec, float seat) {
+    const bool is_row = spec.server_count == 2 && spec.area.width() >= spec.area.height();
+    return Rotated(is_row ? Vec2{-1, 0} : Vec2{0, -1}, {},
+                   seat / static_cast<float>(spec.server_count));
 }
 
-// Neighbors on the ring, clockwise from `first`, that are on one side of a partition.
-struct Arc {
-    Slot first = 0;
-    std::size_t size = 0;
+// How much of their full size the ring and the font of the labels have.
+struct Shrinkage {
+    float ring = 1;
+    float font = 1;
+    // The smaller ring stays at the top, where S1 has room at its sides, and not in the middle.
+    bool stays_at_top = false;
 };
 
-// Returns a line that parts `arc` from the rest of the ring. An end that borders on side
-// `open_side` reaches beyond the ring; any other meets the next cut.
-Lane CutAround(const RingLayout& ring, const RingSpec& spec, Arc arc, std::size_t open_side) {
-    const float r = ring.node_radius;
+// The circle of a given number of seats in a given room.
+class Circle {
+  public:
+    Circle(const RingSpec& spec, float fraction_of_area) : scale_(spec.scale) {
+        room_ = Vec2{spec.area.width() - spec.caption_room, spec.area.height()} * fraction_of_area;
+        std::vector<Vec2> directions;
+        for (std::size_t seat = 0; seat < spec.server_count; ++seat)
+            directions.push_back(DirectionOfSeat(spec, static_cast<float>(seat)));
+        bounds_ = BoundsOf(directions);
+        chord_ = spec.server_count > 1 ? Distance(directions[0], directions[1]) : 0;
+        // A slide is so low that the room around the discs would cost the roles in them.
+        if (spec.keeps_font_size && DiscRadius(tight_spacing_) < kFullDetailRadiusMin * scale_) {
+            tight_spacing_ = kTightestSpacing;
+            margin_ = kTimerRadiusFactor + 0.04F;
+        }
+    }
+
+    // Returns the largest disc radius at which neighbors are `spacing` such radii apart.
+    [[nodiscard]] float DiscRadius(float spacing, DetailLevel detail = DetailLevel::kFull) const {
+        const float ring_per_disc = chord_ > 0 ? spacing / chord_ : 0;
+        const auto fit = [&](float room, float extent) {
+            return (room - 2 * Padding(detail)) / (extent * ring_per_disc + 2 * margin_);
+        };
+        return std::min(fit(room_.x, bounds_.width()), fit(room_.y, bounds_.height()));
+    }
+    // Returns the largest radius of the circle through the centers of such discs.
+    [[nodiscard]] float RingRadius(float disc_radius, DetailLevel detail) const {
+        if (chord_ == 0) return 0;
+        const float margins = 2 * (margin_ * disc_radius + Padding(detail));
+        return std::max(std::min({(room_.x - margins) / std::max(bounds_.width(), 1e-3F),
+                                  (room_.y - margins) / std::max(bounds_.height(), 1e-3F),
+                                  kWidestSpacing * disc_radius / chord_}),
+                        0.0F);
+    }
+    // Returns the middle of the seats' bounds, in ring radii from the center.
+    [[nodiscard]] Vec2 middle() const { return bounds_.center(); }
+    // Returns the least spacing at which a disc may grow for its text.
+    [[nodiscard]] float tight_spacing() const { return tight_spacing_; }
+
+  private:
+    [[nodiscard]] float Padding(DetailLevel detail) const {
+        return (detail == DetailLevel::kSmall ? kOuterNameMargin : 2) * scale_;
+    }
+
+    float scale_;
+    float tight_spacing_ = kTightSpacing;
+    float margin_ = kVoterAreaRadii[1];  // From a center to the edge of the room, in disc radii.
+    Vec2 room_{};
+    Rect bounds_{};    // Of the seats on a circle of radius 1,
+    float chord_ = 0;  // and the distance between two of them.
+};
+
+// Returns the radius of the discs, and how much text they hold. Messages get room between them, but
+// not at the cost of that text.
+std::pair<float, DetailLevel> DiscSizeOf(const RingSpec& spec, const Circle& circle) {
+    const float side = std::min(spec.area.width(), spec.area.height());
+    const float text_radius = kRadiusForFont * spec.min_font_size;
+    const float usual =
+        std::max((spec.prefers_large_discs ? 56.0F : 40.0F) * spec.scale, text_radius);
+    const float largest =
+        Clamp(side * (spec.prefers_large_discs ? 0.14F : 0.102F), usual, 2 * usual);
+    const float roomy = std::min(circle.DiscRadius(kRoomySpacing), largest);
+    const float tight = std::min(circle.DiscRadius(circle.tight_spacing()), largest);
+    if (tight >= kFullDetailRadiusMin * spec.scale) {
+        const float wanted = spec.prefers_large_discs ? largest
+                             : spec.keeps_font_size   ? text_radius
+                                                      : 1.15F * kFullDetailRadiusMin * spec.scale;
+        return {Clamp(wanted, roomy, tight), DetailLevel::kFull};
+    }
+    const float compact = kCompactDetailRadiusMin * spec.scale;
+    if (circle.DiscRadius(kTightestSpacing) >= compact)
+        return {std::max(roomy, compact), DetailLevel::kCompact};
+    return {Clamp(circle.DiscRadius(kTightestSpacing, DetailLevel::kSmall), 2.0F, compact),
+            DetailLevel::kSmall};
+}
+
+RingLayout SeatServers(const RingSpec& spec, const std::vector<std::size_t>& seats,
+                       Shrinkage shrinkage) {
+    const Circle circle(spec, shrinkage.ring);
+    RingLayout ring{.area = spec.area, .seats = seats, .hyperlink_area = spec.hyperlink_area};
+    std::tie(ring.node_radius, ring.detail_level) = DiscSizeOf(spec, circle);
+    ring.ring_radius = circle.RingRadius(ring.node_radius, ring.detail_level);
+    ring.center = spec.area.center() - circle.middle() * ring.ring_radius;
+    if (shrinkage.stays_at_top) ring.center.y -= spec.area.height() * (1 - shrinkage.ring) / 2;
+    ring.label_font_size =
+        std::round(shrinkage.font *
+                   Clamp(0.34F * ring.node_radius, spec.min_font_size, 1.45F * spec.min_font_size));
+    for (const std::size_t seat : seats) {
+        const Vec2 outward = DirectionOfSeat(spec, static_cast<float>(seat));
+        ring.outward_directions.push_back(outward);
+        ring.node_centers.push_back(ring.center + outward * ring.ring_radius);
+    }
+    return ring;
+}
+
+// Returns the steps by which the picture shrinks for its labels, the least harmful first.
+std::vector<Shrinkage> ShrinkSteps(const RingSpec& spec) {
+    const DetailLevel full_size_detail = DiscSizeOf(spec, Circle(spec, 1)).second;
+    std::vector<std::pair<float, Shrinkage>> by_harm;
+    for (const float ring : {1.0F, 0.92F, 0.84F, 0.76F, 0.68F, 0.6F, 0.52F}) {
+        const DetailLevel detail = DiscSizeOf(spec, Circle(spec, ring)).second;
+        // No label is worth the names in the discs.
+        if (detail == DetailLevel::kSmall && ring < 1) break;
+        // A slightly smaller font does less harm than moving the servers.
+        for (const auto& [font, font_harm] :
+             {std::pair{1.0F, 0.0F}, {0.86F, 0.07F}, {0.72F, 0.4F}}) {
+            const float harm = (1 - ring) + font_harm * (spec.keeps_font_size ? 10.0F : 1.0F) +
+                               (detail != full_size_detail ? 0.5F : 0);
+            by_harm.push_back({harm, {ring, font, false}});
+            if (ring < 1) by_harm.push_back({harm, {ring, font, true}});
+        }
+    }
+    std::ranges::stable_sort(by_harm, {}, &std::pair<float, Shrinkage>::first);
+    std::vector<Shrinkage> steps;
+    for (const auto& [harm, step] : by_harm) steps.push_back(step);
+    return steps;
+}
+
+RingLayout PlacedByHand(RingLayout ring, const RingSpec& spec) {
+    ring.is_custom = true;
+    for (Slot slot = 0; slot < std::min(spec.server_count, spec.custom_positions.size()); ++slot) {
+        const Vec2 place = spec.custom_positions[slot];
+        const Vec2 offset{place.x * ring.area.width(), place.y * ring.area.height()};
+        ring.node_centers[slot] =
+            Clamped(ring, ring.area.min + offset, ring.node_radius * kTimerRadiusFactor);
+        ring.outward_directions[slot] = {0, place.y < 0.5F ? -1.0F : 1.0F};
+    }
+    return ring;
+}
+
+// ---- The cuts of a partition ----
+
+// The lines between the sides, as far as they must reach, and how they may go on from there.
+struct CutLines {
+    std::vector<Lane> pieces{};
+    std::vector<Lane> tails{};  // Each begins at the end of a piece, and leaves the area.
+};
+
+Lane TailFrom(const RingLayout& ring, Vec2 end, Vec2 direction) {
+    return {end, end + direction * (ring.area.width() + ring.area.height())};
+}
+
+// Returns the line through the middle of the widest gap between two sides; nullopt if there are
+// more sides, or if it would touch a server.
+std::optional<CutLines> StraightCut(const RingLayout& ring, const std::vector<std::size_t>& sides) {
+    constexpr float kFar = std::numeric_limits<float>::max();
+    const std::vector<Vec2>& centers = ring.node_centers;
+    const std::size_t other_side = std::ranges::max(sides);
+    if (std::ranges::any_of(sides,
+                            [&](std::size_t side) { return side != 0 && side != other_side; }))
+        return std::nullopt;
+    float widest_gap = 0;
+    Vec2 normal{};     // Points from side 0 to the other,
+    float offset = 0;  // and the line has this dot product with it.
+    // The widest gap runs along an edge of one side, or across the link between two servers.
+    for (Slot a = 0; a < centers.size(); ++a) {
+        for (Slot b = 0; b < centers.size(); ++b) {
+            const Vec2 direction = sides[a] == sides[b] ? RightOf({centers[a], centers[b]})
+                                                        : UnitVector(centers[b] - centers[a]);
+            float low = -kFar;
+            float high = kFar;
+            for (Slot slot = 0; slot < centers.size(); ++slot) {
+                if (sides[slot] == 0) low = std::max(low, Dot(centers[slot], direction));
+                if (sides[slot] != 0) high = std::min(high, Dot(centers[slot], direction));
+            }
+            if (high - low <= widest_gap) continue;
+            widest_gap = high - low;
+            normal = direction;
+            offset = (low + high) / 2;
+        }
+    }
+    if (widest_gap < 2 * kCutClearanceMin * ring.node_radius) return std::nullopt;
+    // It reaches a little beyond the links that it cuts.
+    const Vec2 along{-normal.y, normal.x};
+    float first = kFar;
+    float last = -kFar;
+    for (Slot a = 0; a < centers.size(); ++a) {
+        for (Slot b = 0; b < centers.size(); ++b) {
+            if (sides[a] != 0 || sides[b] == 0) continue;
+            const float fraction =
+                (offset - Dot(centers[a], normal)) / Dot(centers[b] - centers[a], normal);
+            const float crossing = Dot(Lerp(centers[a], centers[b], fraction), along);
+            first = std::min(first, crossing - ring.node_radius / 2);
+            last = std::max(last, crossing + ring.node_radius / 2);
+        }
+    }
+    const Lane line{normal * offset + along * first, normal * offset + along * last};
+    return CutLines{{line},
+                    {TailFrom(ring, line.from, along * -1), TailFrom(ring, line.to, along)}};
+}
+
+// Returns a spoke through each gap between two sides on the ring. They meet in the center or, if a
+// side has most of the seats, on a line that passes that side's links.
+CutLines SpokeCuts(const RingLayout& ring, const RingSpec& spec) {
     const std::size_t count = spec.server_count;
-    const auto at = [&](Slot slot) { return ring.node_centers[slot % count]; };
-    const Slot before = arc.first + count - 1;
-    const Slot after = arc.first + arc.size;
-    Lane cut{Lerp(at(before), at(arc.first), 0.5F), Lerp(at(after - 1), at(after), 0.5F)};
-    if (arc.size == 1) {
-        // The link between its neighbors, which may still work, is twice as far away.
-        const float distance = DistanceTo(cut, at(arc.first));
-        cut.midpoint_offset = std::max(std::min(2 * distance - 0.4F * r, 2 * r) - distance, 0.0F);
-    }
-    for (Slot slot = arc.first; slot < after; ++slot) {
-        while (DistanceTo(cut, at(slot)) < 1.4F * r && cut.midpoint_offset < 3 * r)
-            cut.midpoint_offset += 0.1F * r;
-    }
-    const auto extend = [&](float end, float direction, Slot neighbor) {
-        const Vec2 on_ring = PointOn(cut, end);
-        const float step = direction * 0.02F;
-        while (spec.partition_sides[neighbor % count] == open_side && std::abs(end) < 2 &&
-               Distance(on_ring, PointOn(cut, end)) < 3 * r &&
-               ring.area.Inset(4).Contains(PointOn(cut, end + step)))
-            end += step;
-        return end;
+    std::vector<std::size_t> side_at(count);
+    for (Slot slot = 0; slot < count; ++slot)
+        side_at[ring.seats[slot]] = spec.partition_sides[slot];
+    const auto size_of = [&](std::size_t side) {
+        return static_cast<std::size_t>(std::ranges::count(side_at, side));
     };
-    const float start = extend(0, -1, before);
-    const float end = extend(1, 1, after);
-    return {PointOn(cut, start), PointOn(cut, end),
-            cut.midpoint_offset * (end - start) * (end - start)};
-}
-
-// Returns the straight pieces of a layout's cuts, each prolonged by `reach` pixels at both ends.
-using Segments = std::vector<std::pair<Vec2, Vec2>>;
-Segments SegmentsOfCuts(const RingLayout& ring, float reach = 0) {
-    // An odd number, since a line through a corner on the axis of symmetry would cross no piece.
-    constexpr int kPieces = 5;
-    Segments segments;
-    for (const Lane& cut : ring.cuts) {
-        for (int i = 0; i < kPieces; ++i) {
-            segments.emplace_back(PointOn(cut, static_cast<float>(i) / kPieces),
-                                  PointOn(cut, static_cast<float>(i + 1) / kPieces));
-        }
-        if (reach == 0) continue;
-        segments.emplace_back(cut.from, cut.from - DirectionOn(cut, 0) * reach);
-        segments.emplace_back(cut.to, cut.to + DirectionOn(cut, 1) * reach);
-    }
-    return segments;
-}
-
-// Returns whether one of `cuts` touches `box`, or parts it from the server at `node`.
-bool IsCutOff(const Segments& cuts, const Rect& box, Vec2 node) {
-    return std::ranges::any_of(cuts, [&](const auto& cut) {
-        return ClipSegment(cut.first, cut.second, box.Inset(-3)) ||
-               SegmentsCross(cut.first, cut.second, node, box.center());
-    });
-}
-
-bool LiesOnLink(const RingLayout& ring, const RingSpec& spec, const Rect& box) {
-    const std::vector<std::size_t>& sides = spec.partition_sides;
-    for (Slot a = 0; a < spec.server_count; ++a) {
-        for (Slot b = a + 1; b < spec.server_count; ++b) {
-            if ((sides.empty() || sides[a] == sides[b]) &&
-                ClipSegment(ring.node_centers[a], ring.node_centers[b], box))
-                return true;
-        }
-    }
-    return false;
-}
-
-bool TouchesOutline(const std::vector<Outline>& area, const Rect& box) {
-    return std::ranges::any_of(area, [&](const Outline& outline) {
-        for (std::size_t i = 0; i < outline.size(); i += 2) {
-            if (ClipSegment(outline[i], outline[(i + 2) % outline.size()], box)) return true;
-        }
-        return false;
-    });
-}
-
-// Returns what it costs that `box` lies on a link, or so near one that messages would pass over it.
-float LinkCost(const RingLayout& ring, const RingSpec& spec, const Rect& box) {
-    if (spec.server_count > kCurvedLinkServersMax ||
-        !LiesOnLink(ring, spec, box.Inset(-0.75F * ring.node_radius)))
-        return 0;
-    return ring.area.height() * (LiesOnLink(ring, spec, box) ? 4 : 2);
-}
-
-// Returns the box with the lowest cost among those of `size` on a grid over `area`; nullopt if each
-// costs `kNoPlace`. `cost_of` also gets the lowest cost so far, so that it can give up early.
-constexpr float kNoPlace = std::numeric_limits<float>::max();
-std::optional<Rect> CheapestPlace(const Rect& area, Vec2 size, const auto& cost_of) {
-    constexpr int kSteps = 32;
-    const Rect corners = Rect{area.min, area.max - size}.Inset(3);
-    float best_cost = kNoPlace;
-    std::optional<Rect> best_box;
-    for (int row = 0; row <= kSteps; ++row) {
-        for (int column = 0; column <= kSteps; ++column) {
-            const Vec2 offset{corners.width() * static_cast<float>(column),
-                              corners.height() * static_cast<float>(row)};
-            const Vec2 corner = corners.min + offset * (1.0F / kSteps);
-            const float cost = cost_of(Rect{corner, corner + size}, best_cost);
-            if (cost >= best_cost) continue;
-            best_cost = cost;
-            best_box = {corner, corner + size};
-        }
-    }
-    return best_box;
-}
-
-// Gives label `index` the place with the lowest `cost_of`, which is as for `CheapestPlace`. It
-// covers links, or takes the place of optional labels, only if it must.
-void PlaceFreely(RingLayout& ring, const RingSpec& spec, std::size_t index, Vec2 size_in_ems,
-                 const auto& cost_of) {
-    RingLayout required = ring;
-    Segments card_lines;
-    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
-        const std::optional<Rect>& box = ring.label_boxes[i];
-        const Vec2 node = ring.node_centers[spec.labels[i].server_slot];
-        if (!box || !spec.labels[i].is_beside_server()) continue;
-        if (spec.labels[i].is_optional) required.label_boxes[i].reset();
-        card_lines.emplace_back(node, NearestIn(*box, node));
-    }
-    const auto total_cost = [&](const Rect& box, float best_cost) {
-        if (!IsFree(required, box)) return kNoPlace;
-        const float cost = cost_of(box, best_cost);
-        if (cost >= best_cost || IsCutOff(card_lines, box, box.center())) return kNoPlace;
-        return cost + (IsFree(ring, box) ? 0 : ring.area.height()) + LinkCost(ring, spec, box);
+    const std::size_t largest = std::ranges::max(side_at, {}, size_of);
+    // The other sides begin at this seat.
+    std::size_t first = 0;
+    while (side_at[first] == largest || side_at[(first + count - 1) % count] != largest) ++first;
+    const std::size_t rest = count - size_of(largest);
+    const auto direction_at = [&](float seats_after_first) {
+        return DirectionOfSeat(spec, static_cast<float>(first) + seats_after_first);
     };
-    const auto place = CheapestPlace(ring.area, size_in_ems * ring.label_font_size, total_cost);
-    for (std::optional<Rect>& other : ring.label_boxes) {
-        if (place && other && other->Overlaps(place->Inset(-2))) other.reset();
-    }
-    ring.label_boxes[index] = place;
-}
-
-// Places heading `index` on its side, as near to the side's outer edge as there is room.
-void PlaceHeading(RingLayout& ring, const RingSpec& spec, std::size_t index, Vec2 size_in_ems) {
-    const Segments cuts = SegmentsOfCuts(ring, ring.cuts.size() == 1 ? ring.area.width() : 0);
-    std::vector<Vec2> members;
-    Vec2 sum{};
-    for (Slot slot = 0; slot < spec.server_count; ++slot) {
-        if (spec.partition_sides[slot] != spec.labels[index].server_slot) continue;
-        members.push_back(ring.node_centers[slot]);
-        sum =
-            sum + ring.node_centers[slot] + ring.outward_directions[slot] * (2 * ring.node_radius);
-    }
-    const Vec2 middle = sum * (1 / static_cast<float>(members.size()));
-    PlaceFreely(ring, spec, index, size_in_ems, [&](const Rect& box, float best_cost) {
-        const auto distance = [&](Vec2 point) { return Distance(point, box.center()); };
-        const Vec2 nearest = *std::ranges::min_element(members, {}, distance);
-        float cost = distance(nearest) + distance(middle) / 2;
-        if (cost >= best_cost || IsCutOff(cuts, box, box.center())) return kNoPlace;
-        // Right beside a server, it would read as that server's caption.
-        if (Distance(nearest, NearestIn(box, nearest)) < 1.7F * ring.node_radius)
-            cost += ring.node_radius * 2;
-        const auto crosses_box = [&](const auto& area) { return TouchesOutline(area, box); };
-        if (std::ranges::any_of(ring.areas, crosses_box)) cost += ring.area.height() / 2;
-        const bool is_away_from_side =
-            IsCutOff(cuts, box, nearest) ||
-            (ring.cuts.size() > 1 &&
-             *std::ranges::min_element(ring.node_centers, {}, distance) != nearest);
-        if (!is_away_from_side) return cost;
-        // Only a letter then says which side it is about.
-        return ring.needs_side_letters ? cost + 8 * ring.area.height() : kNoPlace;
-    });
-}
-
-// Places label `index` on the outline of its area, if possible away from the other area.
-void PlaceAreaName(RingLayout& ring, const RingSpec& spec, std::size_t index) {
-    const LabelSpec& label = spec.labels[index];
-    const Segments cuts = SegmentsOfCuts(ring);
-    PlaceFreely(ring, spec, index, label.size_in_ems, [&](const Rect& box, float /*best_cost*/) {
-        if (!TouchesOutline(ring.areas[label.id], box.Inset(-2)) ||
-            IsCutOff(cuts, box, box.center()))
-            return kNoPlace;
-        float cost = Distance(box.center(), ring.node_centers[label.server_slot]);
-        for (std::size_t other = 0; other < ring.areas.size(); ++other) {
-            if (other != label.id && (TouchesOutline(ring.areas[other], box.Inset(-4)) ||
-                                      Encloses(ring.areas[other].front(), box.center())))
-                cost += 3 * ring.area.height();
+    const Vec2 axis = direction_at(static_cast<float>(rest - 1) / 2);
+    const float inner_edge = ring.ring_radius * Dot(direction_at(0), axis);
+    const float outer_edge = ring.ring_radius * Dot(direction_at(-1), axis);
+    const float depth =
+        std::min((inner_edge + outer_edge) / 2, inner_edge - kBentCutClearance * ring.node_radius);
+    const bool meets_in_center = 2 * rest >= count || depth <= 0;
+    const float reach =
+        ring.ring_radius * Dot(direction_at(0), direction_at(0.5F)) + ring.node_radius / 2;
+    // The outer spokes turn aside once they have passed the largest side, which leaves more room
+    // for the labels of the others.
+    const float turn_depth = std::max(depth, outer_edge + kBentCutClearance * ring.node_radius);
+    CutLines cuts;
+    Lane base;
+    for (std::size_t i = 0; i <= rest; ++i) {
+        if (side_at[(first + i) % count] == side_at[(first + i + count - 1) % count]) continue;
+        Vec2 outward = direction_at(static_cast<float>(i) - 0.5F);
+        const auto at_depth = [&](float distance) {
+            return ring.center + outward * (distance / Dot(outward, axis));
+        };
+        const Vec2 start = meets_in_center ? ring.center : at_depth(depth);
+        const bool turns = !meets_in_center && (i == 0 || i == rest);
+        Vec2 end = turns ? at_depth(turn_depth) : ring.center + outward * reach;
+        cuts.pieces.push_back({start, end});
+        if (turns) {
+            (i == 0 ? base.from : base.to) = start;
+            outward = UnitVector(outward - axis * Dot(outward, axis));
+            cuts.pieces.push_back({end, end + outward * (ring.node_radius / 2)});
+            end = cuts.pieces.back().to;
         }
-        return cost;
-    });
+        cuts.tails.push_back(TailFrom(ring, end, outward));
+    }
+    if (!meets_in_center) cuts.pieces.push_back(base);
+    return cuts;
+}
+
+// Prolongs the cuts of `ring` along `tails`, as far as its labels allow.
+void ProlongCuts(RingLayout& ring, const std::vector<Lane>& tails, const Rect& omission_area) {
+    for (const Lane& tail : tails) {
+        Vec2 end = tail.from;
+        for (int step = 0; step < 8; ++step) {
+            const Vec2 next = end + DirectionOn(tail, 0) * (ring.node_radius / 4);
+            const auto is_reached = [&](const std::optional<Rect>& box) {
+                return box && ClipSegment(end, next, box->Inset(-3 - ring.node_radius / 8));
+            };
+            if (!ring.area.Inset(4).Contains(next) || is_reached(ring.hyperlink_area) ||
+                is_reached(omission_area) || std::ranges::any_of(ring.label_boxes, is_reached))
+                break;
+            end = next;
+        }
+        for (Lane& cut : ring.cuts) {
+            if (cut.from == tail.from) cut.from = end;
+            if (cut.to == tail.from) cut.to = end;
+        }
+    }
+}
+
+// Returns the convex `outline` around `middle` without what lies beyond a cut.
+Outline WithinCuts(const RingLayout& ring, const Outline& outline, Vec2 middle) {
+    const float gap = 0.1F * ring.node_radius;
+    Outline result;
+    for (std::size_t i = 0; i < outline.size(); ++i) {
+        const Vec2 next = outline[(i + 1) % outline.size()];
+        const int step_count = 1 + static_cast<int>(Distance(outline[i], next) / (2 * gap));
+        for (int step = 0; step < step_count; ++step) {
+            const Vec2 point =
+                Lerp(outline[i], next, static_cast<float>(step) / static_cast<float>(step_count));
+            const Vec2 along = UnitVector(point - middle);
+            float distance = Distance(middle, point);
+            for (const Lane& cut : ring.cuts) {
+                const Vec2 normal = RightOf(cut);
+                // The gap is measured across the cut, and so is longer along a slanting ray.
+                const float slant_gap = gap / std::max(std::abs(Dot(along, normal)), 0.15F);
+                if (!Crosses(cut, middle, point + along * slant_gap)) continue;
+                const float crossing = Dot(cut.from - middle, normal) / Dot(along, normal);
+                distance = std::min(distance, crossing - slant_gap);
+            }
+            result.push_back(middle + along * distance);
+        }
+    }
+    return result;
+}
+
+void PlaceAreas(RingLayout& ring, const RingSpec& spec) {
+    const float r = ring.node_radius;
+    ring.areas.clear();
+    for (const std::vector<Slot>& voters : spec.voter_sets) {
+        std::vector<Vec2> members;
+        std::vector<Obstacle> others;
+        for (Slot slot = 0; slot < spec.server_count; ++slot) {
+            if (std::ranges::count(voters, slot) > 0) {
+                members.push_back(ring.node_centers[slot]);
+            } else {
+                others.push_back({ring.node_centers[slot], kVoterAreaRadii[0] * r});
+            }
+        }
+        const float radius = kVoterAreaRadii.at(ring.areas.size()) * r;
+        ring.areas.push_back(members.empty() ? std::vector<Outline>{}
+                                             : OutlinesAround(members, radius, others));
+    }
+    if (!spec.has_areas || !spec.voter_sets.empty()) return;
+    ring.areas.resize(spec.partition_sides.size());
+    for (std::size_t side = 0; side < ring.areas.size(); ++side) {
+        std::vector<Vec2> members;
+        Vec2 sum{};
+        for (Slot slot = 0; slot < spec.server_count; ++slot) {
+            if (spec.partition_sides[slot] == side)
+                sum = sum + members.emplace_back(ring.node_centers[slot]);
+        }
+        // An area around a lone server would look like the halo of the server in focus.
+        if (members.size() < 2) continue;
+        ring.areas[side] = OutlinesAround(members, kSideAreaRadius * r, {});
+        if (ring.cuts.size() > 1)
+            ring.areas[side] = {WithinCuts(ring, ring.areas[side].front(),
+                                           sum * (1 / static_cast<float>(members.size())))};
+    }
 }
 
 // ---- Labels ----
 
-// Places captions and cards, each in the free place that is closest to its server's outside.
-class LabelPlacer {
+// A point around which a label can stand.
+struct Post {
+    Vec2 center{};
+    Vec2 outward{};
+};
+
+// Returns the posts of `label`, the best first.
+std::vector<Post> PostsOf(const RingLayout& ring, const RingSpec& spec, const LabelSpec& label) {
+    const auto post_of = [&](Slot slot) {
+        return Post{ring.node_centers[slot], ring.outward_directions[slot]};
+    };
+    if (label.is_beside_server()) return {post_of(label.owner)};
+    std::vector<Post> posts;
+    if (label.kind == LabelSpec::Kind::kAreaName) {
+        // Beside a voter that the other set lacks, it is clear which outline is named.
+        std::vector<Slot> voters = spec.voter_sets[label.owner];
+        const std::vector<Slot>& other = spec.voter_sets[spec.voter_sets.size() - 1 - label.owner];
+        std::erase(voters, kNonServerSlot);
+        std::ranges::stable_sort(voters, {},
+                                 [&](Slot slot) { return std::ranges::count(other, slot); });
+        for (const Slot slot : voters) posts.push_back(post_of(slot));
+        return posts;
+    }
+    Vec2 middle{};
+    for (Slot slot = 0; slot < spec.server_count; ++slot) {
+        if (spec.partition_sides[slot] != label.owner) continue;
+        posts.push_back(post_of(slot));
+        middle = middle + posts.back().outward;
+    }
+    std::ranges::stable_sort(posts, {},
+                             [&](const Post& post) { return -Dot(post.outward, middle); });
+    // Between two servers, a heading does not read as the caption of either.
+    if (posts.size() > 1 && !ring.is_custom) {
+        posts.insert(posts.begin(), {Lerp(posts[0].center, posts[1].center, 0.5F),
+                                     UnitVector(posts[0].outward + posts[1].outward)});
+    }
+    return posts;
+}
+
+// Gives the labels of a layout their places.
+class LabelPlaces {
   public:
-    LabelPlacer(RingLayout& ring, const RingSpec& spec, bool avoids_links)
-        : ring_(ring),
-          spec_(spec),
-          bounds_(ring.area.Inset(3)),
-          avoids_links_(avoids_links),
-          cuts_(avoids_links ? SegmentsOfCuts(ring) : Segments()) {}
+    LabelPlaces(RingLayout& ring, const RingSpec& spec, const std::vector<Lane>& tails,
+                const Rect& reserved)
+        : ring_(ring), spec_(spec), tails_(tails), reserved_(reserved) {}
 
-    // Returns whether all that are not optional found a place, and with `requires_optional` those
-    // as well. Unless `allow_partial`, stops at the first that does not.
-    bool PlaceAll(bool requires_optional, bool allow_partial = false) {
-        const std::vector<LabelSpec>& labels = spec_.labels;
-        ring_.label_boxes.assign(labels.size(), std::nullopt);
-        bool placed_all = true;
-        for (std::size_t i = 0; i < labels.size() && (placed_all || allow_partial); ++i) {
-            if (!labels[i].is_beside_server() || (labels[i].is_optional && !requires_optional))
-                continue;
-            ring_.label_boxes[i] = Place(labels[i]);
-            placed_all = placed_all && ring_.label_boxes[i];
+    // Returns the number of labels without a place, not counting optional ones.
+    std::size_t PlaceAll() {
+        std::size_t missing_count = 0;
+        ring_.label_boxes.assign(spec_.labels.size(), std::nullopt);
+        for (const bool is_optional : {false, true}) {
+            for (std::size_t i = 0; i < spec_.labels.size(); ++i) {
+                if (spec_.labels[i].is_optional != is_optional) continue;
+                ring_.label_boxes[i] = Place(spec_.labels[i], false);
+                if (!ring_.label_boxes[i]) ring_.label_boxes[i] = Place(spec_.labels[i], true);
+                if (!ring_.label_boxes[i] && !is_optional) missing_count += 1;
+            }
         }
-        for (std::size_t i = 0; i < labels.size() && placed_all && !requires_optional; ++i) {
-            if (labels[i].is_beside_server() && labels[i].is_optional)
-                ring_.label_boxes[i] = Place(labels[i]);
-        }
-
-        return placed_all;
+        return missing_count;
     }
 
   private:
-    // On a phone, a label on a cut would be among the messages that stop there. It then stands
-    // outside the ring if it can, even if its line has to cross the cut.
-    std::optional<Rect> Place(const LabelSpec& label) {
-        const bool seeks_outside = !avoids_links_ && IsCramped(spec_) && !ring_.cuts.empty();
-        const std::optional<Rect> box =
-            PlaceOff(seeks_outside ? SegmentsOfCuts(ring_) : Segments(), label);
-        return box || !seeks_outside ? box : PlaceOff({}, label);
-    }
+    static constexpr int kDirections = 24;
+    static constexpr int kOutwardPlaces = 19;  // The others point into the ring.
 
-    // Returns the nearest free place. If there are `cuts`, it touches neither them nor a link.
-    std::optional<Rect> PlaceOff(const Segments& cuts, const LabelSpec& label) {
-        constexpr int kDirections = 24;
-        const bool is_caption = label.kind == LabelSpec::Kind::kCaption;
-        const Vec2 node = ring_.node_centers[label.server_slot];
-        const Vec2 outward = ring_.outward_directions[label.server_slot];
+    // The places lie on up to four circles around each post, like the hours of a clock. The
+    // nearest circle comes first, and on it the direction away from the ring. As a last resort, a
+    // label may point into the ring, and a server's label may stand where a cut would have gone on.
+    std::optional<Rect> Place(const LabelSpec& label, bool is_last_resort) {
+        const bool is_card = label.is_beside_server() && label.kind != LabelSpec::Kind::kCaption;
+        const bool may_shorten_cut = is_last_resort && label.is_beside_server();
         const Vec2 half = label.size_in_ems * (ring_.label_font_size / 2);
-        if (2 * half.x > bounds_.width() || 2 * half.y > bounds_.height()) return std::nullopt;
-        for (int step = 0; step < (is_caption ? 1 : 4); ++step) {
-            const float gap =
-                ring_.node_radius * (spec_.voter_sets.empty() || IsCramped(spec_)
-                                         ? kTimerRadiusFactor + 0.08F
-                                         : kAreaRadiusFactor + 1.5F * kAreaRadiusStep) +
-                (is_caption ? 0 : 0.8F + 1.7F * static_cast<float>(step)) * ring_.label_font_size;
-            for (int i = 0; i < kDirections; ++i) {
-                // Alternate between turning right and left, by growing angles.
-                const int turn = i % 2 == 0 ? -i / 2 : (i + 1) / 2;
-                const Vec2 direction = Rotated(outward, {}, static_cast<float>(turn) / kDirections);
-                // The box touches the circle with a corner, or near an axis with a side.
-                const Vec2 center =
-                    NearestIn({bounds_.min + half, bounds_.max - half},
-                              node + direction * gap +
-                                  Vec2{Clamp(3 * direction.x, -1.0F, 1.0F) * half.x,
-                                       Clamp(3 * direction.y, -1.0F, 1.0F) * half.y});
-                const Rect box{center - half, center + half};
-                if (!IsFree(ring_, box) || !IsUnambiguous(label.server_slot, box, is_caption))
-                    continue;
-                if (!cuts.empty() && (IsCutOff(cuts, box, center) || LiesOnLink(ring_, spec_, box)))
-                    continue;
-                if (!is_caption) lines_.emplace_back(node, NearestIn(box, node));
-                return box;
+        const Rect bounds = ring_.area.Inset(3);
+        for (const Post& post : PostsOf(ring_, spec_, label)) {
+            for (const float gap : GapsOf(label)) {
+                for (int i = 0; i < (is_last_resort ? kDirections : kOutwardPlaces); ++i) {
+                    const int turn = i % 2 == 0 ? -i / 2 : (i + 1) / 2;
+                    const Vec2 direction =
+                        Rotated(post.outward, {}, static_cast<float>(turn) / kDirections);
+                    // The box touches the circle with a corner, or near an axis with a side.
+                    const Vec2 to_center{Clamp(3 * direction.x, -1.0F, 1.0F) * half.x,
+                                         Clamp(3 * direction.y, -1.0F, 1.0F) * half.y};
+                    const Vec2 center = NearestIn({bounds.min + half, bounds.max - half},
+                                                  post.center + direction * gap + to_center);
+                    const Rect box{center - half, center + half};
+                    if (!IsFree(ring_, box) || box.Overlaps(reserved_) || IsOnLine(box) ||
+                        !BelongsTo(post.center, box, label.kind))
+                        continue;
+                    const auto parts_them = [&](const Lane& tail) {
+                        return Crosses(tail, post.center, center);
+                    };
+                    if (!may_shorten_cut && std::ranges::any_of(tails_, parts_them)) continue;
+                    if (is_card) card_lines_.push_back({post.center, NearestIn(box, post.center)});
+                    return box;
+                }
             }
         }
         return std::nullopt;
     }
 
-    // Returns whether a label in `box` clearly belongs to server `slot`, and no line runs through
-    // it.
-    [[nodiscard]] bool IsUnambiguous(Slot slot, const Rect& box, bool is_caption) const {
-        const Vec2 node = ring_.node_centers[slot];
-        const Vec2 end = NearestIn(box, node);
-        const Vec2 offset = box.center() - node;
-        const Vec2 outward = ring_.outward_directions[slot];
-        const bool faces_inward = Dot(offset, outward) < -0.6F * Distance({}, offset);
-        if (avoids_links_ && faces_inward && spec_.server_count > 2) return false;
-        for (Slot a = 0; a < spec_.server_count; ++a) {
-            const Vec2 other = ring_.node_centers[a];
-            const bool is_ambiguous =
-                is_caption
-                    ? Distance(other, NearestIn(box, other)) < 1.25F * Distance(node, end)
-                    : DistanceToSegment(other, node, end) < ring_.node_radius * kTimerRadiusFactor;
-            if (a != slot && is_ambiguous) return false;
+    // Returns the radii of the circles.
+    [[nodiscard]] std::vector<float> GapsOf(const LabelSpec& label) const {
+        const float r = ring_.node_radius;
+        const float em = ring_.label_font_size;
+        const float rim = r * (spec_.voter_sets.empty() ? kSideAreaRadius : kVoterAreaRadii[1]) + 2;
+        if (label.kind == LabelSpec::Kind::kAreaName) return {r * kVoterAreaRadii.at(label.owner)};
+        if (label.kind == LabelSpec::Kind::kCaption) return {rim, rim + 0.8F * em};
+        return {rim + 0.7F * em, rim + 2.2F * em, rim + 4 * em, rim + 7 * em};
+    }
+
+    // Returns whether a link, a message on it, or the line to a card would pass through `box`.
+    [[nodiscard]] bool IsOnLine(const Rect& box) const {
+        const std::vector<Vec2>& centers = ring_.node_centers;
+        if (centers.size() > kLinkedServersMax && !ring_.is_custom)
+            return Distance(ring_.center, NearestIn(box, ring_.center)) < ring_.ring_radius;
+        const Rect lane_box = box.Inset(-0.4F * ring_.node_radius);
+        for (Slot a = 0; a < centers.size(); ++a) {
+            for (Slot b = a + 1; b < centers.size(); ++b) {
+                if (ClipSegment(centers[a], centers[b], lane_box)) return true;
+            }
         }
-        // On a phone, messages are large compared with the ring, and would pass over a card.
-        const float margin =
-            spec_.card_column_width > 0 && !is_caption ? 0.6F * ring_.node_radius : 0;
-        if (IsCutOff(cuts_, box, node) ||
-            (avoids_links_ && LiesOnLink(ring_, spec_, box.Inset(-margin))))
+        return std::ranges::any_of(card_lines_, [&](const Lane& line) {
+            return ClipSegment(line.from, line.to, box).has_value();
+        });
+    }
+
+    // Returns whether nothing stands between `post` and a label in `box`, which is on its side.
+    [[nodiscard]] bool BelongsTo(Vec2 post, const Rect& box, LabelSpec::Kind kind) const {
+        const Vec2 end = NearestIn(box, post);
+        // The edge of the picture may have pushed a heading onto the area of its side.
+        if (kind == LabelSpec::Kind::kHeading &&
+            Distance(post, end) < kSideAreaRadius * ring_.node_radius)
             return false;
-        const auto crosses = [&](const auto& line) {
-            return ClipSegment(line.first, line.second, box).has_value();
+        const auto is_rival = [&](Vec2 server) {
+            if (server == post) return false;
+            return kind == LabelSpec::Kind::kCaption
+                       ? Distance(server, NearestIn(box, server)) < 1.2F * Distance(post, end)
+                       : DistanceToSegment(server, post, end) <
+                             ring_.node_radius * kTimerRadiusFactor;
         };
-        const auto in_between = [&](const std::optional<Rect>& other) {
-            return other && ClipSegment(node, end, *other);
+        const auto parts_them = [&](const Lane& cut) { return Crosses(cut, post, box.center()); };
+        const auto is_between = [&](const std::optional<Rect>& other) {
+            return other && ClipSegment(post, end, *other);
         };
-        return std::ranges::none_of(lines_, crosses) &&
-               std::ranges::none_of(ring_.label_boxes, in_between);
+        return std::ranges::none_of(ring_.node_centers, is_rival) &&
+               std::ranges::none_of(ring_.cuts, parts_them) &&
+               std::ranges::none_of(ring_.label_boxes, is_between);
     }
 
     RingLayout& ring_;
     const RingSpec& spec_;
-    const Rect bounds_;
-    const bool avoids_links_;
-    const Segments cuts_;
-    Segments lines_{};  // From servers to their cards.
+    const std::vector<Lane>& tails_;
+    const Rect reserved_;
+    std::vector<Lane> card_lines_{};  // From servers to their cards.
 };
 
-// Returns the direction in which the servers make the most room for the cards.
-Vec2 AwayFromCards(const RingLayout& ring, const RingSpec& spec) {
-    Vec2 sum{};
-    for (const LabelSpec& label : spec.labels) {
-        if (label.kind == LabelSpec::Kind::kState || label.kind == LabelSpec::Kind::kClient)
-            sum = sum - ring.outward_directions[label.server_slot];
+// Adds the cuts and the labels to the servers of `ring`. Returns the number of its faults: labels
+// that need a place and have none, and a server under the links in the corner.
+std::size_t PlaceCutsAndLabels(RingLayout& ring, const RingSpec& spec) {
+    CutLines cuts;
+    if (!spec.partition_sides.empty()) {
+        const std::optional<CutLines> straight = StraightCut(ring, spec.partition_sides);
+        cuts = straight ? *straight : SpokeCuts(ring, spec);
     }
-    return {Clamp(2 * sum.x, -1.0F, 1.0F), Clamp(2 * sum.y, -1.0F, 1.0F)};
+    ring.cuts = cuts.pieces;
+    std::size_t fault_count = LabelPlaces(ring, spec, cuts.tails, {}).PlaceAll();
+    const bool omits_labels = std::ranges::count(ring.label_boxes, std::optional<Rect>()) > 0;
+    const Rect reserved = omits_labels ? spec.omission_area : Rect{};
+    if (omits_labels) fault_count = LabelPlaces(ring, spec, cuts.tails, reserved).PlaceAll();
+    ring.omitted_count =
+        static_cast<std::size_t>(std::ranges::count(ring.label_boxes, std::optional<Rect>()));
+    ProlongCuts(ring, cuts.tails, reserved);
+    const bool covers_links = !ring.is_custom && spec.hyperlink_room.width() > 0 &&
+                              CoversServer(ring, spec.hyperlink_room);
+    return fault_count + (covers_links ? 1 : 0);
 }
 
-// What an attempt to place the labels insists on.
-struct Attempt {
-    bool requires_optional = false;  // Optional labels get a place too.
-    bool avoids_links = false;       // No label lies on a link.
-    float radius_factor = 1;         // The fraction of the largest radius.
-    float font_factor = 1;           // The fraction of the usual font size.
-};
+// ---- Motion ----
 
-// Moves the servers together until the labels fit. Returns false if they never do.
-bool SqueezeForLabels(RingLayout& ring, const RingSpec& spec, const Attempt& attempt,
-                      RingShape shape) {
-    constexpr auto kSqueezes = std::to_array<Vec2>({{0, 0},
-                                                    {0.12F, 0},
-                                                    {0, 0.14F},
-                                                    {0.25F, 0},
-                                                    {0.12F, 0.14F},
-                                                    {0.4F, 0},
-                                                    {0.25F, 0.14F},
-                                                    {0, 0.3F},
-                                                    {0.4F, 0.14F},
-                                                    {0.25F, 0.3F},
-                                                    {0.55F, 0},
-                                                    {0, 0.5F},
-                                                    {0.55F, 0.25F}});
-    const auto fits = [&](Vec2 squeeze, Vec2 shift) {
-        if (!PlaceServers(ring, spec, shape, squeeze, shift)) return false;
-        PlaceCuts(ring, spec);
-        return LabelPlacer(ring, spec, attempt.avoids_links).PlaceAll(attempt.requires_optional);
-    };
-    return std::ranges::any_of(kSqueezes, [&](Vec2 squeeze) {
-        if (fits(squeeze, {})) return true;
-        const Vec2 shift = AwayFromCards(ring, spec);
-        return shift != Vec2{} && fits(squeeze, shift);
-    });
+// Returns where server `slot` is at `fraction` of its way. A new server starts in the gap before
+// the first seat, and one that changes seats keeps to the right, like a message.
+Vec2 CenterOnTheWay(const RingLayout& from, const RingLayout& to, Slot slot, float fraction) {
+    const std::size_t old_count = from.seats.size();
+    const Vec2 end = to.node_centers[slot];
+    if (slot >= old_count) {
+        const float gap = static_cast<float>(slot + 1 - old_count) /
+                          static_cast<float>(to.seats.size() + 1 - old_count);
+        const Vec2 outward = Rotated({0, -1}, {}, (gap - 1) / static_cast<float>(old_count));
+        return Lerp(from.center + outward * std::max(from.ring_radius, from.node_radius), end,
+                    fraction);
+    }
+    const float bend = from.seats[slot] != to.seats[slot] ? 1.1F * to.node_radius : 0;
+    return PointOn({from.node_centers[slot], end, bend}, fraction);
 }
 
-// Makes the servers as large, and as far apart, as the captions and cards of `spec` allow.
-RingLayout MakeRoomForLabels(const RingSpec& spec) {
-    // In the order of preference.
-    constexpr auto kAttempts = std::to_array<Attempt>({{true, true},
-                                                       {true, true, 0.94F},
-                                                       {false, true},
-                                                       {false, true, 0.9F},
-                                                       {false, true, 0.8F},
-                                                       {false, true, 0.8F, 0.88F},
-                                                       {false, true, 0.7F, 0.88F},
-                                                       {false, false, 0.9F},
-                                                       {false, false, 0.8F, 0.88F},
-                                                       {false, false, 0.7F, 0.8F},
-                                                       {false, false, 0.58F, 0.72F}});
+// Pushes the servers that `is_moving` off the others.
+void KeepApart(RingLayout& ring, const std::vector<bool>& is_moving) {
+    constexpr int kRounds = 16;
+    std::vector<Vec2>& centers = ring.node_centers;
+    for (int round = 0; round < kRounds; ++round) {
+        for (Slot slot = 0; slot < centers.size(); ++slot) {
+            if (!is_moving[slot]) continue;
+            for (Slot other = 0; other < centers.size(); ++other) {
+                const Vec2 apart = centers[slot] - centers[other];
+                const float overlap =
+                    2 * kTimerRadiusFactor * ring.node_radius - Distance({}, apart);
+                if (other != slot && overlap > 0)
+                    centers[slot] = centers[slot] + UnitVector(apart) * (overlap / 2);
+            }
+            centers[slot] = Clamped(ring, centers[slot], ring.node_radius);
+        }
+    }
+}
 
-    RingLayout ring{.area = spec.area, .hyperlink_area = spec.hyperlink_area};
-    ring.node_centers.resize(spec.server_count);
-    ring.outward_directions.resize(spec.server_count);
-    const RingShape shape = PlaceLargestServers(ring, spec);
-    if (spec.arrangement == Arrangement::kCustom) {
-        PlaceByHand(ring, spec);
-        return ring;
-    }
-    RingLayout largest_layout = ring;
-    const auto succeeds = [&](const Attempt& attempt, float min_radius) {
-        SetRadius(ring,
-                  std::min(std::max(largest_layout.node_radius * attempt.radius_factor,
-                                    min_radius * 1.001F),
-                           largest_layout.node_radius),
-                  spec);
-        ring.label_font_size = std::round(ring.label_font_size * attempt.font_factor);
-        if (SqueezeForLabels(ring, spec, attempt, shape)) return true;
-        // A circle is given up only for a label that must be shown, and only after it has shrunk.
-        return shape == RingShape::kCircle &&
-               attempt.radius_factor <= (IsCramped(spec) ? 0.7F : 0.9F) &&
-               !std::ranges::all_of(spec.labels, &LabelSpec::is_optional) &&
-               SqueezeForLabels(ring, spec, attempt, RingShape::kEllipse);
-    };
-    for (Attempt attempt : kAttempts) {
-        attempt.font_factor = 1;
-        if (spec.keeps_font_size && largest_layout.detail_level == DetailLevel::kFull &&
-            succeeds(attempt, kRadiusForFont * spec.min_font_size))
-            return ring;
-    }
-    for (const Attempt& attempt : kAttempts) {
-        if (largest_layout.detail_level == DetailLevel::kSmall) break;
-        // Only the last attempt takes text out of the discs.
-        const bool keeps_full_detail =
-            largest_layout.detail_level == DetailLevel::kFull && &attempt != &kAttempts.back();
-        if (succeeds(attempt, (keeps_full_detail ? kFullDetailRadiusMin : kCompactDetailRadiusMin) *
-                                  spec.scale))
-            return ring;
-    }
-    largest_layout.label_font_size = ring.label_font_size;
-    return largest_layout;
+void MoveLabel(std::optional<Rect>& box, Vec2 offset) {
+    if (box) box = Rect{box->min + offset, box->max + offset};
 }
 
 }  // namespace
 
-RingLayout LayOutRing(const RingSpec& spec) {
-    using enum LabelSpec::Kind;
-    RingSpec lasting = spec;
-    lasting.partition_sides.clear();
-    lasting.voter_sets.clear();
-    lasting.labels.clear();
-    const bool reserves_captions = std::cmp_equal(
-        std::ranges::count(spec.labels, kCaption, &LabelSpec::kind), spec.server_count);
-    for (const LabelSpec& label : spec.labels) {
-        if (label.kind == kState) lasting.labels.push_back(label);
-        if (label.kind == kCaption && reserves_captions)
-            lasting.labels.push_back(
-                {kCaption, label.id, label.server_slot, kCaptionReservedSize, true});
+std::vector<std::size_t> SeatsOf(std::size_t server_count, const std::vector<std::size_t>& sides) {
+    constexpr int kOrdersMax = 5040;  // All orders of eight sides around a circle.
+    std::vector<std::size_t> best(server_count);
+    std::iota(best.begin(), best.end(), std::size_t{0});
+    std::vector<std::size_t> order;
+    std::size_t border_count = 0;
+    for (Slot slot = 0; slot < sides.size(); ++slot) {
+        if (sides[slot] == slot) order.push_back(slot);
+        if (sides[slot] != sides[(slot + 1) % server_count]) border_count += 1;
     }
-    RingLayout ring = WithLabels(MakeRoomForLabels(lasting), spec, true);
-    return HasAllLabels(ring, spec) ? ring : WithLabels(MakeRoomForLabels(spec), spec, true);
+    if (border_count <= order.size()) return best;
+    // The number of servers that move, whether S1 is among them, and how far they go.
+    std::tuple<std::size_t, bool, std::size_t> best_cost{server_count + 1, false, 0};
+    int order_count = 0;
+    do {
+        std::vector<std::size_t> owners;
+        for (const std::size_t side : order)
+            owners.insert(owners.end(), static_cast<std::size_t>(std::ranges::count(sides, side)),
+                          side);
+        for (std::size_t turn = 0; turn < server_count; ++turn) {
+            std::rotate(owners.begin(), owners.begin() + 1, owners.end());
+            std::size_t moved_count = 0;
+            for (Slot slot = 0; slot < server_count; ++slot)
+                moved_count += owners[slot] != sides[slot] ? 1U : 0U;
+            if (moved_count > std::get<0>(best_cost)) continue;
+            std::size_t distance = 0;
+            std::vector<std::size_t> seats = SeatsFor(sides, owners, distance);
+            const std::tuple cost{moved_count, seats[0] != 0, distance};
+            if (cost >= best_cost) continue;
+            best_cost = cost;
+            best = std::move(seats);
+        }
+    } while (++order_count < kOrdersMax && std::next_permutation(order.begin() + 1, order.end()));
+    return best;
 }
 
-RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others) {
-    std::erase_if(others, [&](const RingSpec& other) { return !DifferOnlyInLabels(other, spec); });
-    std::vector<RingLayout> candidates;
-    for (const RingSpec& other : others) candidates.push_back(MakeRoomForLabels(other));
-    for (const bool allow_on_links : {false, true}) {
-        for (const RingLayout& candidate : candidates) {
-            const auto acceptable = [&](const RingSpec& other) {
-                return HasAllLabels(WithLabels(candidate, other, allow_on_links), other);
-            };
-            if (acceptable(spec) && std::ranges::all_of(others, acceptable))
-                return WithLabels(candidate, spec, allow_on_links);
+RingLayout LayOutRing(const RingSpec& spec, std::size_t first_step) {
+    if (!spec.custom_positions.empty()) {
+        RingLayout ring = PlacedByHand(SeatServers(spec, SeatsOf(spec.server_count, {}), {}), spec);
+        if (spec.partition_sides.empty() || StraightCut(ring, spec.partition_sides)) {
+            PlaceCutsAndLabels(ring, spec);
+            PlaceAreas(ring, spec);
+            return ring;
         }
     }
-    return LayOutRing(spec);
-}
-
-bool DifferOnlyInLabels(RingSpec a, const RingSpec& b) {
-    a.labels = b.labels;
-    a.partition_sides = b.partition_sides;
-    a.has_areas = b.has_areas;
-    a.voter_sets = b.voter_sets;
-    return a == b;
-}
-
-RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool allow_on_links) {
-    PlaceCuts(ring, spec);
-    PlaceAreas(ring, spec);
-    const auto fit = [&](bool requires_optional) {
-        return LabelPlacer(ring, spec, spec.server_count <= kCurvedLinkServersMax)
-            .PlaceAll(requires_optional);
-    };
-    // The column for a message's card is used only if the labels have no other place.
-    ring.area.max.x -= spec.card_column_width;
-    const bool fits_beside_column = spec.card_column_width > 0 && fit(false);
-    ring.area = spec.area;
-    if (!fits_beside_column && !fit(true) && !fit(false) && allow_on_links)
-        LabelPlacer(ring, spec, false).PlaceAll(false, true);
-    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
-        if (spec.labels[i].kind == LabelSpec::Kind::kAreaName) PlaceAreaName(ring, spec, i);
-        if (spec.labels[i].kind != LabelSpec::Kind::kHeading) continue;
-        const Vec2 size = spec.labels[i].size_in_ems;
-        PlaceHeading(ring, spec, i, size);
-        // Its first line alone is better than nothing.
-        if (!ring.label_boxes[i]) PlaceHeading(ring, spec, i, {size.x, 1.1F});
+    const std::vector<std::size_t> seats = SeatsOf(spec.server_count, spec.partition_sides);
+    const std::vector<Shrinkage> steps = ShrinkSteps(spec);
+    RingLayout best;
+    std::size_t fewest_faults = std::numeric_limits<std::size_t>::max();
+    for (std::size_t i = 0; i < steps.size() && fewest_faults > 0; ++i) {
+        const std::size_t step = (first_step + i) % steps.size();
+        RingLayout ring = SeatServers(spec, seats, steps[step]);
+        ring.shrink_step = step;
+        const std::size_t fault_count = PlaceCutsAndLabels(ring, spec);
+        if (fault_count >= fewest_faults) continue;
+        fewest_faults = fault_count;
+        best = std::move(ring);
     }
+    PlaceAreas(best, spec);
+    return best;
+}
+
+RingLayout LayoutBetween(const RingLayout& from, const RingLayout& to, const RingSpec& spec,
+                         float fraction) {
+    RingLayout ring = to;
+    ring.area = Union(from.area, to.area);
+    ring.center = Lerp(from.center, to.center, fraction);
+    ring.ring_radius = std::lerp(from.ring_radius, to.ring_radius, fraction);
+    ring.node_radius = std::lerp(from.node_radius, to.node_radius, fraction);
+    ring.is_custom = from.is_custom && to.is_custom;
+    std::vector<bool> changes_seat;
+    for (Slot slot = 0; slot < to.seats.size(); ++slot) {
+        ring.node_centers[slot] = CenterOnTheWay(from, to, slot, fraction);
+        changes_seat.push_back(from.is_custom != to.is_custom ||
+                               (slot < from.seats.size() && from.seats[slot] != to.seats[slot]));
+    }
+    KeepApart(ring, changes_seat);
+    // The discs shrink where that is not enough, as when a new server squeezes in.
+    for (Slot slot = 0; slot < to.seats.size() && !ring.is_custom; ++slot) {
+        for (Slot other = 0; other < slot; ++other) {
+            const float distance = Distance(ring.node_centers[slot], ring.node_centers[other]);
+            ring.node_radius = std::min(ring.node_radius, distance / 2.1F);
+        }
+    }
+    // What belongs to no server keeps its place on the ring, so servers glide into their sides.
+    const auto carried = [&](Vec2 point) {
+        return ring.center +
+               (point - to.center) * (ring.ring_radius / std::max(to.ring_radius, 1.0F));
+    };
+    for (Lane& cut : ring.cuts) cut = {carried(cut.from), carried(cut.to)};
+    for (std::vector<Outline>& area : ring.areas) {
+        for (Outline& outline : area) std::ranges::transform(outline, outline.begin(), carried);
+    }
+    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
+        std::optional<Rect>& box = ring.label_boxes[i];
+        if (!box) continue;
+        const Slot owner = spec.labels[i].owner;
+        MoveLabel(box, spec.labels[i].is_beside_server()
+                           ? ring.node_centers[owner] - to.node_centers[owner]
+                           : carried(box->center()) - box->center());
+        if (CoversServer(ring, box->Inset(ring.node_radius / 4))) box.reset();
+    }
+    ring.area = to.area;
     return ring;
 }
 
-bool HasAllLabels(const RingLayout& ring, const RingSpec& spec) {
-    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
-        const LabelSpec& label = spec.labels[i];
-        if (!ring.label_boxes[i] && !label.is_optional && label.is_beside_server()) return false;
-    }
-    return true;
-}
-
 bool IsFree(const RingLayout& ring, const Rect& box) {
-    const auto covers_label = [padded = box.Inset(-2)](const std::optional<Rect>& other) {
+    const Rect padded = box.Inset(-2);
+    const auto covers_label = [&](const std::optional<Rect>& other) {
         return other && other->Overlaps(padded);
     };
-    const auto covers_server = [&](Vec2 node) {
-        // The letter of its side is at its upper left.
-        const Vec2 letter = node - Vec2{0.86F, 0.86F} * ring.node_radius;
-        return Distance(node, NearestIn(box, node)) < ring.node_radius * kTimerRadiusFactor ||
-               (ring.needs_side_letters &&
-                box.Inset(-0.4F * ring.label_font_size).Contains(letter));
+    const auto covers_cut = [&](const Lane& cut) {
+        return ClipSegment(cut.from, cut.to, padded.Inset(-ring.node_radius / 10)).has_value();
     };
     return ring.area.Contains(box.min) && ring.area.Contains(box.max) &&
-           !ring.hyperlink_area.Overlaps(box) && !ring.card_box.Overlaps(box.Inset(-2)) &&
+           !ring.hyperlink_area.Overlaps(box) && !CoversServer(ring, box) &&
            std::ranges::none_of(ring.label_boxes, covers_label) &&
-           std::ranges::none_of(ring.node_centers, covers_server);
+           std::ranges::none_of(ring.cuts, covers_cut);
 }
 
-void PlaceCuts(RingLayout& ring, const RingSpec& spec) {
-    const std::vector<std::size_t>& sides = spec.partition_sides;
-    const std::size_t count = sides.size();
-    std::map<std::size_t, std::vector<Arc>> arcs_by_side;
-    for (Slot slot = 0; slot < count; ++slot) {
-        if (sides[slot] == sides[(slot + count - 1) % count]) continue;
-        Arc& arc = arcs_by_side[sides[slot]].emplace_back(Arc{slot});
-        while (sides[(slot + arc.size) % count] == sides[slot]) arc.size += 1;
+void MoveServer(RingLayout& ring, const RingSpec& spec, Slot slot, Vec2 to) {
+    const Vec2 center = Clamped(ring, to, ring.node_radius * kTimerRadiusFactor);
+    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
+        if (spec.labels[i].is_beside_server() && spec.labels[i].owner == slot)
+            MoveLabel(ring.label_boxes[i], center - ring.node_centers[slot]);
     }
-    ring.cuts.clear();
-    ring.needs_side_letters = false;
-    if (arcs_by_side.empty()) return;
-    // Cutting the others off from this side takes the fewest and the shortest lines.
-    const auto open = std::ranges::max_element(arcs_by_side, {}, [&](const auto& side) {
-        return std::pair(side.second.size(), std::ranges::count(sides, side.first));
-    });
-    const bool is_placed_by_hand = spec.arrangement == Arrangement::kCustom;
-    ring.needs_side_letters = is_placed_by_hand || open->second.size() > 1;
-    for (const auto& [side, arcs] : arcs_by_side) {
-        if (side == open->first) continue;
-        if (count > 2 && !is_placed_by_hand) {
-            for (const Arc arc : arcs) ring.cuts.push_back(CutAround(ring, spec, arc, open->first));
-            continue;
-        }
-        // Without a ring, a side is cut off at its shortest link to another.
-        std::map<float, Lane> cuts_by_length;
-        for (Slot a = 0; a < count; ++a) {
-            for (Slot b = 0; b < count && sides[a] == side; ++b) {
-                const float length = Distance(ring.node_centers[a], ring.node_centers[b]);
-                if (sides[b] != side) cuts_by_length.emplace(length, CutAcross(ring, a, b));
-            }
-        }
-        ring.cuts.push_back(cuts_by_length.begin()->second);
-    }
-}
-
-void PlaceAreas(RingLayout& ring, const RingSpec& spec) {
-    const float r = ring.node_radius;
-    std::vector<Obstacle> cut_points;
-    const auto add_area = [&](float radius, const auto& is_member) {
-        std::vector<Vec2> members;
-        std::vector<Obstacle> obstacles = cut_points;
-        for (Slot slot = 0; slot < spec.server_count; ++slot) {
-            if (is_member(slot)) {
-                members.push_back(ring.node_centers[slot]);
-            } else {
-                obstacles.push_back({ring.node_centers[slot], kAreaRadiusFactor * r});
-            }
-        }
-        // An area around a lone server would look like the halo of the server in focus.
-        const bool is_omitted = members.size() < (spec.voter_sets.empty() ? 2U : 1U);
-        ring.areas.push_back(is_omitted ? std::vector<Outline>{}
-                                        : OutlinesAround(members, radius, obstacles));
-    };
-    ring.areas.clear();
-    for (const std::vector<Slot>& voters : spec.voter_sets) {
-        add_area(r * (kAreaRadiusFactor + kAreaRadiusStep * static_cast<float>(ring.areas.size())),
-                 [&](Slot slot) { return std::ranges::count(voters, slot) > 0; });
-    }
-    if (!spec.has_areas || !ring.areas.empty() || ring.needs_side_letters) return;
-    for (const Lane& cut : ring.cuts) {
-        for (const Vec2 point : PointsOf(cut)) cut_points.push_back({point, 0.18F * r});
-    }
-    for (Slot side = 0; side < spec.partition_sides.size(); ++side) {
-        add_area(kAreaRadiusFactor * r,
-                 [&](Slot slot) { return spec.partition_sides[slot] == side; });
-        if (ring.areas.back().size() > 1) {
-            ring.areas.clear();
-            break;
-        }
-    }
-}
-
-float ApparentDistance(const RingLayout& ring, Vec2 point, const Rect& box) {
-    const Vec2 end = NearestIn(box, point);
-    const bool is_behind_server = std::ranges::any_of(ring.node_centers, [&](Vec2 server) {
-        const float distance = DistanceToSegment(server, point, end);
-        return distance < std::min(ring.node_radius, Distance(server, point) - 1);
-    });
-    return Distance(point, end) + (is_behind_server ? 2 * ring.node_radius : 0);
-}
-
-std::optional<Rect> FreePlaceNear(const RingLayout& ring, const RingSpec& spec, Vec2 size,
-                                  Vec2 point, const Rect& avoided) {
-    const Segments cuts = SegmentsOfCuts(ring);
-    return CheapestPlace(ring.area, size, [&](const Rect& box, float best_cost) {
-        const float cost = ApparentDistance(ring, point, box) + Distance(point, box.center()) / 4;
-        if (cost >= best_cost || box.Overlaps(avoided) || !IsFree(ring, box)) return kNoPlace;
-        if (spec.server_count <= kCurvedLinkServersMax &&
-            LiesOnLink(ring, spec, box.Inset(-ring.node_radius / 2)))
-            return kNoPlace;
-        return cost + (IsCutOff(cuts, box, box.center()) ? ring.area.height() : 0);
-    });
-}
-
-std::vector<Vec2> SpreadBoxes(const RingLayout& ring, std::span<const Rect> boxes,
-                              std::span<const Rect> texts) {
-    constexpr int kRounds = 12;
-    constexpr float kGap = 2;
-    // Returns how far `a` must move, straight away from the center of `b`, to leave it.
-    const auto way_out = [](const Rect& a, const Rect& b) {
-        // The small offset gives boxes with the same center a direction.
-        const Vec2 apart = a.center() - b.center() + Vec2{0.02F, 0.01F};
-        const float share =
-            std::max({std::abs(apart.x) / ((a.width() + b.width()) / 2 + kGap),
-                      std::abs(apart.y) / ((a.height() + b.height()) / 2 + kGap), 1e-4F});
-        return apart * (1 / std::min(share, 1.0F) - 1);
-    };
-    std::vector<Vec2> offsets(boxes.size());
-    const auto box_at = [&](std::size_t i) {
-        return Rect{boxes[i].min + offsets[i], boxes[i].max + offsets[i]};
-    };
-    for (int round = 0; round < kRounds; ++round) {
-        for (std::size_t i = 0; i < boxes.size(); ++i) {
-            for (std::size_t other = 0; other < i; ++other) {
-                const Vec2 push = way_out(box_at(i), box_at(other)) * 0.5F;
-                offsets[i] = offsets[i] + push;
-                offsets[other] = offsets[other] - push;
-            }
-        }
-        for (std::size_t i = 0; i < boxes.size(); ++i) {
-            for (const Rect& text : texts) offsets[i] = offsets[i] + way_out(box_at(i), text);
-            for (const Vec2 server : ring.node_centers) {
-                const Vec2 away = NearestIn(box_at(i), server) - server;
-                const float distance = Distance({}, away);
-                if (distance > 0 && distance < ring.node_radius + kGap)
-                    offsets[i] = offsets[i] + away * ((ring.node_radius + kGap) / distance - 1);
-            }
-        }
-    }
-    return offsets;
-}
-
-void MoveServer(RingLayout& ring, Slot slot, Vec2 to) {
-    ring.node_centers[slot] = Clamped(ring, to, ring.node_radius * kTimerRadiusFactor);
-    ring.has_curved_links = ring.node_centers.size() <= kCurvedLinkServersMax;
+    ring.node_centers[slot] = center;
+    ring.is_custom = true;
+    // The areas of the sides stay, since the server may be on its way to another.
+    if (!spec.voter_sets.empty()) PlaceAreas(ring, spec);
 }
 
 std::vector<Vec2> ManualPositions(const RingLayout& ring) {
@@ -904,19 +793,13 @@ std::vector<Vec2> ManualPositions(const RingLayout& ring) {
 
 namespace {
 
-// Returns the unit normal to the right of the direction of travel.
-Vec2 RightOf(const Lane& lane) {
-    const float length = std::max(Distance(lane.from, lane.to), 1e-3F);
-    return {-(lane.to.y - lane.from.y) / length, (lane.to.x - lane.from.x) / length};
-}
-
 // Returns the position of a non-server endpoint: next to server `other`, away from the rest.
 Vec2 OutsideOf(const RingLayout& ring, Slot other) {
     if (other >= ring.node_centers.size()) return ring.area.center();
     // Go diagonally, since there is little space between a server and the edge of the area.
     const Vec2 outward = ring.outward_directions[other];
     const Vec2 diagonal{outward.x - outward.y * 2, outward.y + outward.x * 2};
-    return Clamped(ring, ring.node_centers[other] + diagonal * (ring.node_radius * 1.6F),
+    return Clamped(ring, ring.node_centers[other] + diagonal * (ring.node_radius * 1.9F),
                    ring.node_radius * 0.4F);
 }
 
@@ -928,7 +811,8 @@ Vec2 CenterOf(const RingLayout& ring, Slot slot, Slot other) {
 // none.
 float BendOf(const RingLayout& ring, Slot from, Slot to) {
     const std::size_t count = ring.node_centers.size();
-    if (!ring.has_curved_links || from >= count || to >= count || from == to) return 0;
+    if (!ring.is_custom || count > kLinkedServersMax || from >= count || to >= count || from == to)
+        return 0;
     if (from > to) return -BendOf(ring, to, from);
     const Lane link{ring.node_centers[from], ring.node_centers[to]};
     const Vec2 right = RightOf(link);

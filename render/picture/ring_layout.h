@@ -1,12 +1,11 @@
-// The geometry of the cluster picture: the positions of servers and labels, and the paths between.
+// The geometry of the cluster picture: the seats of the servers, the cuts of a partition, the
+// places of labels, and the paths between servers. It knows sizes, but no cluster and no text.
 #pragma once
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <span>
-#include <utility>
 #include <vector>
 
 #include "render/picture/shapes.h"
@@ -14,45 +13,44 @@
 
 namespace render::views {
 
-// A label that needs a place beside a server.
+// A label that needs a place outside the ring.
 struct LabelSpec {
-    // A caption touches its server. A card is joined to it by a line, and may be further away. A
-    // heading stands anywhere on its server's side of a partition. The name of an area, whose
-    // index is `id`, stands on its outline.
-    enum class Kind : std::uint8_t { kCaption, kState, kClient, kHeading, kAreaName };
+    // Labels take their places in this order.
+    enum class Kind : std::uint8_t {
+        kState,     // A card with a server's state machine or disk.
+        kCaption,   // Touches its server.
+        kClient,    // A card. Like the first, it is joined to its server by a line.
+        kHeading,   // Stands outside any server of its side of a partition.
+        kAreaName,  // Stands on the outline of a set of voters.
+    };
 
     Kind kind = Kind::kCaption;
-    std::uint64_t id = 0;  // With `kind`, identifies the label from frame to frame.
-    Slot server_slot = 0;
-    Vec2 size_in_ems{};  // In multiples of the font size.
-    // It is empty or repeats the logs, and is left out if there is no room.
+    std::size_t owner = 0;  // The server's slot, the side, or the index of the set of voters.
+    Vec2 size_in_ems{};     // In multiples of the font size.
+    // Other labels say the same, so the ring does not shrink for it.
     bool is_optional = false;
 
     [[nodiscard]] bool is_beside_server() const { return kind < Kind::kHeading; }
     bool operator==(const LabelSpec&) const = default;
 };
 
-// The place, in ems, that every server keeps for its votes, so that an election moves nothing.
-inline constexpr Vec2 kCaptionReservedSize{6.5F, 1.5F};
-
-// Everything that decides a layout.
+// Everything that decides a layout. Lengths are in pixels.
 struct RingSpec {
     Rect area{};
     std::size_t server_count = 0;
     float scale = 1;
-    Arrangement arrangement = Arrangement::kRing;
-    std::vector<Vec2> custom_positions{};        // For `kCustom`: fractions of the area, by slot.
+    std::vector<Vec2> custom_positions{};  // Fractions of the area, by slot; empty for a ring.
     std::vector<std::size_t> partition_sides{};  // See `PartitionSidesOf`.
-    bool prefers_large_discs = false;
+    bool prefers_large_discs = false;            // At the cost of the room for messages.
     float min_font_size = 14;         // The smallest font size, unless the labels would not fit.
-    bool keeps_font_size = false;     // Anything else is given up before that font shrinks.
-    std::vector<LabelSpec> labels{};  // In the order in which they choose their places.
+    bool keeps_font_size = false;     // The ring shrinks before that font does.
+    std::vector<LabelSpec> labels{};  // Sorted by kind.
     bool has_areas = false;           // Whether `voter_sets`, or else the sides, get areas.
     std::vector<std::vector<Slot>> voter_sets{};  // C_old and C_new, as far as they are shown.
-    // In a low area: the width at the right that the servers leave to a message's card, and the
-    // place of the links there, which nothing may cover.
-    float card_column_width = 0;
-    Rect hyperlink_area{};
+    float caption_room = 0;  // The width that the ring leaves free, half of it on each side.
+    Rect hyperlink_room{};   // No server may cover it, so that none moves when a link appears.
+    Rect hyperlink_area{};   // The part that links take now. No label may cover it,
+    Rect omission_area{};    // or this, if a label is omitted.
 
     bool operator==(const RingSpec&) const = default;
 };
@@ -67,54 +65,44 @@ struct Lane {
 // A layout, in screen coordinates. Nothing in it overlaps, unless the user has placed the servers.
 struct RingLayout {
     Rect area{};
+    Vec2 center{};
+    float ring_radius = 0;
     float node_radius = 0;
     float label_font_size = 0;
     DetailLevel detail_level = DetailLevel::kFull;
-    std::vector<Vec2> node_centers{};  // Centers by slot. On a ring, clockwise from S1 at the top.
+    std::size_t shrink_step = 0;             // 0 unless the labels needed a smaller ring or font.
+    std::vector<std::size_t> seats{};        // By slot; see `SeatsOf`.
+    std::vector<Vec2> node_centers{};        // By slot.
     std::vector<Vec2> outward_directions{};  // By slot: a unit vector pointing away from the ring.
-    bool has_curved_links = false;           // Links curve around servers in their way.
-    std::vector<Lane> cuts{};                // The lines between the sides of a partition.
-    bool needs_side_letters = false;         // The cuts alone do not show who is on which side.
+    bool is_custom = false;    // The servers are placed by hand, so links curve around them.
+    std::vector<Lane> cuts{};  // The straight pieces of the lines between the sides.
     std::vector<std::optional<Rect>> label_boxes{};  // As in the spec; nullopt if there is no room.
-    // The outlines of each voter set or, without those, of each side at the index of its first
+    std::size_t omitted_count = 0;  // The labels without room, not counting those in motion.
+    // The outlines of each set of voters or, without those, of each side at the index of its first
     // slot.
     std::vector<std::vector<Outline>> areas{};
     Rect hyperlink_area{};  // As in the spec.
-    Rect card_box{};        // The card of a message, if the labels have to make way for it.
 };
 
-// Makes the servers as large, and as far apart, as the lasting labels allow. Captions, clients and
-// partitions come and go, and move the servers only if a label would otherwise have no place.
-[[nodiscard]] RingLayout LayOutRing(const RingSpec& spec);
-// Like `LayOutRing`, but if possible with positions that also suit all of `others` that differ only
-// in their labels, so that no server moves from one slide to the next.
-[[nodiscard]] RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others);
-// Returns whether `a` and `b` are equal apart from their labels, partitions and areas.
-[[nodiscard]] bool DifferOnlyInLabels(RingSpec a, const RingSpec& b);
-// Places the cuts and labels of `spec` without moving the servers of `ring`. With `allow_on_links`,
-// labels may lie on links and cuts if there is no other place.
-[[nodiscard]] RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool allow_on_links);
-// Returns whether `ring` has a place for every caption and card of `spec` that is not optional.
-[[nodiscard]] bool HasAllLabels(const RingLayout& ring, const RingSpec& spec);
-// Returns whether `box` is inside the area and covers no server or label.
+// Returns the seat of each slot, counted clockwise from the top, such that the servers of each of
+// `sides` are neighbors. With up to eight sides, as few servers as possible leave the seat that has
+// their slot's number. `sides` is empty or has `server_count` elements.
+[[nodiscard]] std::vector<std::size_t> SeatsOf(std::size_t server_count,
+                                               const std::vector<std::size_t>& sides);
+
+// Seats the servers on a circle, and gives each label the first free one of the places around its
+// server. If a label has none, the ring and the font shrink in steps, beginning with `first_step`.
+// Custom positions apply unless a partition's sides would then have no straight line between them.
+[[nodiscard]] RingLayout LayOutRing(const RingSpec& spec, std::size_t first_step = 0);
+// Returns the layout at `fraction`, in [0, 1], of the way from `from` to `to`. No two servers
+// overlap in it, and it lacks the labels that would cover one.
+[[nodiscard]] RingLayout LayoutBetween(const RingLayout& from, const RingLayout& to,
+                                       const RingSpec& spec, float fraction);
+// Returns whether `box` is inside the area and covers no server, cut, label or link in the corner.
 [[nodiscard]] bool IsFree(const RingLayout& ring, const Rect& box);
-// Sets the cuts of `ring` for the partition in `spec`.
-void PlaceCuts(RingLayout& ring, const RingSpec& spec);
-// Sets the areas of `ring`, which has its cuts. Sides get areas only if each has one of its own.
-void PlaceAreas(RingLayout& ring, const RingSpec& spec);
-// Returns the distance from `point` to `box`, plus a detour if a server stands between them.
-[[nodiscard]] float ApparentDistance(const RingLayout& ring, Vec2 point, const Rect& box);
-// Returns the free place of `size` that is nearest to `point`, off the links and outside `avoided`.
-[[nodiscard]] std::optional<Rect> FreePlaceNear(const RingLayout& ring, const RingSpec& spec,
-                                                Vec2 size, Vec2 point, const Rect& avoided);
 
-// Returns for each of `boxes` a short offset that takes it off the others, the servers and `texts`,
-// as far as there is room.
-[[nodiscard]] std::vector<Vec2> SpreadBoxes(const RingLayout& ring, std::span<const Rect> boxes,
-                                            std::span<const Rect> texts);
-
-// Moves server `slot` to `to`, or as close to it as the area allows.
-void MoveServer(RingLayout& ring, Slot slot, Vec2 to);
+// Moves server `slot` and its labels to `to`, or as close to it as the area allows.
+void MoveServer(RingLayout& ring, const RingSpec& spec, Slot slot, Vec2 to);
 // Returns the `RingSpec::custom_positions` that keep every server where it is.
 [[nodiscard]] std::vector<Vec2> ManualPositions(const RingLayout& ring);
 

@@ -129,9 +129,36 @@ void DrawRequest(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol
     DrawMarkShape(canvas, shape, center, size, is_pre_vote ? hue.fill : hue.outline,
                   {hue.outline, std::max(size * 0.085F, theme.thin_stroke)});
     if (symbol.type == raft::MessageType::kAppendEntries) return;
+    const Color ink = is_pre_vote ? hue.outline : theme.panel_fill;
+    if (!symbol.candidate.empty()) {
+        const TextStyle style{ink, std::round(size * 0.8F), FontKind::kSemiBold, Align::kCenter};
+        return canvas.Text(center, symbol.candidate,
+                           FittedStyle(canvas, symbol.candidate, style, size * 0.9F, 1));
+    }
     const Icon icon = shape == MarkShape::kCircle ? Icon::kCrown : Icon::kQuestion;
-    DrawIcon(canvas, icon, center, size * (icon == Icon::kQuestion ? 0.8F : 0.62F),
-             is_pre_vote ? hue.outline : theme.panel_fill);
+    DrawIcon(canvas, icon, center, size * (icon == Icon::kQuestion ? 0.8F : 0.62F), ink);
+}
+
+// Draws "×3" on the lower right corner of `box`.
+void DrawCount(Canvas& canvas, const Theme& theme, const MessagePlacement& placement,
+               const Rect& box) {
+    const std::string text = "×" + std::to_string(placement.count);
+    const TextStyle style{placement.lost ? theme.alarm : theme.text,
+                          std::max(std::round(placement.size * 0.56F),
+                                   FontSizes().tiny * std::min(theme.scale, placement.size / 16)),
+                          FontKind::kSemiBold, Align::kCenter};
+    const Vec2 half{canvas.MeasureText(text, style).x / 2 + style.size / 5, style.size / 2};
+    const Vec2 center = box.max + half * 0.35F;
+    FramedRect(canvas, {center - half, center + half}, half.y, theme.panel_fill,
+               {style.color, theme.thin_stroke});
+    canvas.Text(center, text, style);
+}
+
+// Returns `name` if it fits in a symbol, and otherwise its first character.
+std::string ShortName(const std::string& name) {
+    std::size_t end = name.size() <= 3 ? name.size() : 1;
+    while (end < name.size() && (static_cast<unsigned char>(name[end]) & 0xC0U) == 0x80U) ++end;
+    return name.substr(0, end);
 }
 
 TextStyle RowNameStyle(const Theme& theme, const QuorumTally& tally, float mark_size) {
@@ -272,7 +299,9 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::VoteR
 MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size_t max_cells) {
     MessageSymbol symbol{raft::TypeOf(message), ColorTermOf(view, message.term), true,
                          IsRoutine(message)};
-    if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
+    if (std::holds_alternative<raft::RequestVote>(message.body)) {
+        symbol.candidate = ShortName(view.translator.Server(message.from));
+    } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
         symbol.is_success = vote->vote_granted;
     } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
         symbol.is_success = reply->success;
@@ -354,6 +383,7 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
         canvas.Disc(corner, placement.size * 0.36F, unfaded_theme.text);
         DrawIcon(canvas, Icon::kPause, corner, placement.size * 0.42F, unfaded_theme.panel_fill);
     }
+    if (placement.count > 1) DrawCount(canvas, unfaded_theme, placement, box);
     return box;
 }
 
@@ -407,8 +437,8 @@ void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float c
                       {theme.text, theme.normal_stroke * 1.5F, dash, dash * 0.75F});
 }
 
-void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, float segment_length,
-                       float bend) {
+void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to,
+                       float segment_length) {
     const float length = Distance(from, to);
     if (length < 1 || segment_length < 1) return;
     const Vec2 right = Vec2{from.y - to.y, to.x - from.x} * (1 / length);
@@ -416,22 +446,11 @@ void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, f
     std::vector<Vec2> points;
     for (int i = 0; i <= segment_count; ++i) {
         const float t = static_cast<float>(i) / static_cast<float>(segment_count);
-        const float zigzag = segment_length * (i % 2 == 0 ? 0.22F : -0.22F);
-        points.push_back(Lerp(from, to, t) + right * (4 * bend * t * (1 - t) + zigzag));
+        // Its ends are on the line, so that two zigzags join.
+        const float zigzag = i == 0 || i == segment_count ? 0 : i % 2 == 0 ? 0.25F : -0.25F;
+        points.push_back(Lerp(from, to, t) + right * (segment_length * zigzag));
     }
     canvas.Polyline(points, {theme.alarm, theme.normal_stroke * 1.6F});
-}
-
-void DrawSideBadge(Canvas& canvas, const Theme& theme, std::string_view letter, Vec2 center,
-                   float size) {
-    // Every other side is inverted, so that two sides differ at a glance.
-    const bool is_solid = letter.front() % 2 == 0;
-    const Vec2 half{size * 0.42F, size / 2};
-    FramedRect(canvas, {center - half, center + half}, size / 5,
-               is_solid ? theme.alarm : theme.panel_fill, {theme.alarm, theme.thin_stroke});
-    canvas.Text(
-        center, letter,
-        {is_solid ? theme.panel_fill : theme.alarm, size, FontKind::kSemiBold, Align::kCenter});
 }
 
 }  // namespace render::views

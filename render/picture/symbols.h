@@ -45,6 +45,7 @@ enum class LegendMark : std::uint8_t {
     kClientMessage,
     kLostMessage,
     kHeldMessage,
+    kMessageCount,
     kFocusedServer,
     kFadedServer,
     kDashedEntry,
@@ -73,6 +74,7 @@ struct MessageSymbol {
     std::optional<SnapshotBlock> snapshot{};  // What an InstallSnapshot carries.
     // If set, the message is a client's request or the reply to it, and the rest does not apply.
     std::optional<raft::sim::ClientMessageType> client_type{};
+    std::string candidate{};  // Who asks for a vote or a pre-vote: "S1", or an initial.
 };
 
 // Describes `message`, with at most `max_cells` of its entries.
@@ -90,6 +92,7 @@ struct MessagePlacement {
     bool held = false;            // Waits on its link, and so has no trail.
     bool lost = false;            // Struck through.
     float command_font_size = 0;  // In the entries that it carries; 0 omits their commands.
+    std::size_t count = 1;        // The number of messages that the symbol stands for.
 };
 
 // Returns the size of the symbol without its trail. A heartbeat fills only a part of it.
@@ -134,11 +137,8 @@ void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float c
                    bool dashed = false);
 
 // Draws the zigzag line between two sides of a partition. `segment_length` is the length of one
-// segment. `bend` moves its middle that far to the right of the direction of travel.
-void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, float segment_length,
-                       float bend = 0);
-// Draws the letter of a partition's side in a badge that is `size` pixels high.
-void DrawSideBadge(Canvas& canvas, const Theme& theme, std::string_view letter, Vec2 center,
-                   float size);
+// segment.
+void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to,
+                       float segment_length);
 
 }  // namespace render::views

@@ -69,7 +69,6 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     style.ring_font_max = std::round(fonts.clock);
     style.log_font_size = fonts.tiny;
     style.has_small_annotations = is_phone;
-    if (is_phone) style.card_column_highlight = 0.16F;
     style.glides = !ui.reduced_motion && !ui.is_screenshot;
     return style;
 }
@@ -100,26 +99,24 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     // The text may refer to any of these.
     style.keeps_votes_of_leader = style.lists_finished_requests = true;
     style.shows_all_checks = style.shows_match_index_zero = true;
-    style.labels_share_card_area = style.shrinks_commands = true;
+    style.shrinks_commands = true;
     // Time stands still, so a message that passes something would hide it for a whole page.
-    style.spreads_messages = style.picks_servers_first = true;
+    style.spreads_messages = true;
     style.log_background = theme.stage_fill;
     style.titled_log_area = {};
     style.stretches_entries = style.centers_log_rows = true;
     style.log_cell_scale = 1;
     style.log_font_size = std::round(theme.font_size.small * LessonMagnification(view));
     style.ring_font_fraction = 0.04F;
-    style.allows_card_column = !NeedsLargeTextLayout(view);
     // A note names the subject of the page, so it is as large as the page's text.
     if (WindowSize().x >= kWideWindowWidth * theme.scale && !NeedsLargeTextLayout(view))
         style.annotation_font_size = theme.font_size.title * 1.15F * LessonMagnification(view);
     style.glides_on_resize = true;  // It is the page's text that resizes the picture.
-    style.shows_detail_links = style.reserves_second_link = false;
+    style.shows_detail_links = false;
     style.selects_on_click = style.can_move_servers = false;
     style.can_drag = style.has_all_tab_stops = true;
     style.accepts_actions = view.AcceptsActions();
     style.can_pick_any_link = view.StudentHasControl();
-    style.places_state_cards_first = is_phone;
     style.group_name_width = is_phone ? 8.5F : 0;
     if (view.OnSlide()) return;
     style.snapshot_columns_max = 8;
@@ -152,12 +149,10 @@ void AdaptToProjector(PictureStyle& style, const View& view) {
     style.has_large_terms = style.centers_log_rows = true;
     style.titled_log_area = {};
     style.shows_detail_links = false;
-    style.has_large_links = view.ui.in_present_mode;
     if (view.InLesson()) return;
     style.ring_font_min = style.ring_font_max =
         std::max(fonts.body, std::ceil(std::min(window.x, window.y) * 0.028F));
     style.keeps_ring_font = style.shows_bug_banner = true;
-    style.card_follows_message = style.allows_card_column = false;
 }
 
 void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
@@ -172,15 +167,14 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.shows_selection = style.shows_focused_server = style.shows_now_line = false;
     style.shows_past_checks = false;
     style.marks_recent_changes = view.app_state.narration.has_left_page();
-    style.shows_all_checks = style.keeps_idle_clients = true;
+    style.shows_all_checks = style.keeps_finished = true;
     // These change with each event, but an annotation may point at a lost message.
     style.shows_log_tally = !panel.hides_focus;
     style.shows_disk_writes = !panel.hides_focus || style.Shows(ScreenPart::kDisks);
     style.shows_lost_messages = !panel.hides_focus || !panel.annotations.empty();
-    style.shows_focused_message = !view.OnSlide();  // A slide has no room for the card.
-    style.merges_messages_at_cuts = style.spreads_messages = false;
-    style.card_follows_message = style.allows_card_column = style.labels_share_card_area = false;
-    style.counts_omitted_labels = style.places_state_cards_first = false;
+    style.shows_focused_message = !view.OnSlide();  // A slide has no line for its fields.
+    style.spreads_messages = false;
+    style.counts_omitted_labels = false;
     style.logs_show_state_machines = false;
     style.outlines_next_index = style.shows_initial_role = style.widens_name_column = true;
     style.labels_arrows_with_commands = false;

@@ -28,6 +28,8 @@ struct PictureStyle {
     bool shows_selection = true;
     bool shows_disk_writes = true;  // An entry is pale until it is durable.
     bool shows_key = true;          // To the colors of the terms and of the clients' operations.
+    // Answered clients and the outline of C_new. Otherwise they leave after a few seconds.
+    bool keeps_finished = false;
     bool shows_bug_banner = false;
     bool names_bugs = true;   // Otherwise the banner says only that a rule is broken.
     bool shows_modes = true;  // Such as "Manual clock".
@@ -37,33 +39,26 @@ struct PictureStyle {
     bool shows_disk_badge = true;
     bool shows_violation_badge = true;
     bool fades_non_members = true;
-    bool always_names_roles = true;         // Even if there are only followers and no terms.
-    bool adds_term_to_names = false;        // Where a disc is too small for its text.
-    bool shows_acknowledgements = true;     // A tally beside the leader.
-    bool keeps_votes_of_leader = false;     // Even after it has committed its no-op.
-    bool abbreviates_disk_table = true;     // Otherwise it has fewer columns, with full names.
-    bool places_state_cards_first = false;  // They get their room before the other labels.
-    bool counts_omitted_labels = true;      // "2 labels omitted".
-    bool labels_share_card_area = false;    // Labels make way for a message's card, or replace it.
+    bool always_names_roles = true;      // Even if there are only followers and no terms.
+    bool adds_term_to_names = false;     // Where a disc is too small for its text.
+    bool shows_acknowledgements = true;  // A tally beside the leader.
+    bool keeps_votes_of_leader = false;  // Even after it has committed its no-op.
+    bool abbreviates_disk_table = true;  // Otherwise it has fewer columns, with full names.
+    bool counts_omitted_labels = true;   // "2 labels omitted".
 
     // ---- Links and messages ----
     bool shows_link_notes = true;  // Latency, loss and bandwidth.
     bool shows_lost_messages = true;
-    bool merges_messages_at_cuts = true;
-    bool spreads_messages = false;       // Moves overlapping symbols apart.
-    bool shows_focused_message = true;   // The message of the event in focus, with its card.
-    bool focuses_past_messages = true;   // Also one that was lost, or delivered a while ago.
-    bool shows_all_fields = true;        // Otherwise only those that the script has selected.
-    bool card_follows_message = true;    // Otherwise the card has a fixed place.
-    bool allows_card_column = true;      // In a low area, that place is beside the ring, not below.
-    float card_column_highlight = 0.3F;  // The margin of a highlight then, in sizes of its symbol.
+    bool spreads_messages = false;      // Moves overlapping symbols apart.
+    bool shows_focused_message = true;  // The message of the event in focus.
+    bool focuses_past_messages = true;  // Also one that was lost, or delivered a while ago.
+    bool shows_all_fields = true;       // Otherwise only those that the script has selected.
 
     // ---- Clients ----
     bool shows_client_messages = true;      // Those in flight. Held and lost ones are always shown.
     bool lists_finished_requests = false;   // Besides the latest one.
     bool lists_replaced_writes = true;      // Among those, a write whose key was written again.
     bool counts_unlisted_requests = false;  // "and 2 more".
-    bool keeps_idle_clients = false;        // Otherwise a card leaves soon after the reply.
     bool keeps_clients_of_earlier_pages = true;
     bool says_read_and_write = false;  // "write x=1" for "put x 1".
 
@@ -121,15 +116,12 @@ struct PictureStyle {
     bool shows_controls = true;  // Buttons and links. Without them, nothing can be scrolled.
     bool shows_legend_link = true;
     bool shows_detail_links = true;  // "Why no leader?" and "Show nextIndex".
-    bool reserves_second_link = true;
-    bool has_large_links = false;
-    bool accepts_actions = true;   // Otherwise a click can only answer a question.
-    bool selects_on_click = true;  // Clients and the background then respond too.
+    bool accepts_actions = true;     // Otherwise a click can only answer a question.
+    bool selects_on_click = true;    // Clients and the background then respond too.
     bool can_drag = true;
-    bool can_move_servers = true;      // Otherwise they are dragged only to change sides.
-    bool can_pick_any_link = true;     // Even one that is not drawn.
-    bool picks_servers_first = false;  // Before a message that covers them.
-    bool has_all_tab_stops = false;    // For messages, links and entries, and not only servers.
+    bool can_move_servers = true;    // Otherwise they are dragged only to change sides.
+    bool can_pick_any_link = true;   // Even one that is not drawn.
+    bool has_all_tab_stops = false;  // For messages, links and entries, and not only servers.
 
     [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const {
         return (parts >> static_cast<unsigned>(part) & 1U) != 0;

@@ -9,7 +9,7 @@
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/script.h"
 #include "render/actions/actions.h"
-#include "render/picture/ring_stage.h"
+#include "render/picture/ring_scene.h"
 #include "render/screen/screen.h"
 #include "render/widgets/theme.h"
 #include "tests/screen/digest.h"

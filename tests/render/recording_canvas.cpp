@@ -62,6 +62,7 @@ void RecordingCanvas::Text(Vec2 at, std::string_view text, const TextStyle& styl
 }
 
 Vec2 RecordingCanvas::MeasureText(std::string_view text, const TextStyle& style) {
+    if (metrics_ != nullptr) return {metrics_->MeasureText(text, style).x, style.size};
     return {static_cast<float>(text.size()) * style.size / 2, style.size};
 }
 

@@ -21,9 +21,12 @@ struct Shape {
     std::string text{};
 };
 
-// Text is measured as if every character were half as wide as the font size.
 class RecordingCanvas final : public Canvas {
   public:
+    // Without `metrics`, text is measured as if every character were half as wide as the font size.
+    RecordingCanvas() = default;
+    explicit RecordingCanvas(Canvas* metrics) : metrics_(metrics) {}
+
     void Disc(Vec2 center, float radius, Color fill) override;
     void Arc(Vec2 center, float radius, Turns turns, const Stroke& stroke) override;
     void Line(Vec2 from, Vec2 to, const Stroke& stroke) override;
@@ -49,6 +52,7 @@ class RecordingCanvas final : public Canvas {
     [[nodiscard]] Shape First(ShapeKind kind, Color color) const;
 
   private:
+    Canvas* metrics_ = nullptr;
     std::vector<Shape> shapes_{};
 };
 

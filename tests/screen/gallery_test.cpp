@@ -17,7 +17,7 @@
 #include "app/session/time_spec.h"
 #include "imgui.h"
 #include "raft/sim/script/script.h"
-#include "render/picture/ring_stage.h"
+#include "render/picture/ring_scene.h"
 #include "render/state/view_kinds.h"
 #include "tests/harness.h"
 #include "tests/screen/frame_text.h"

@@ -11,7 +11,7 @@
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/sim/history/history_script.h"
-#include "render/picture/ring_stage.h"
+#include "render/picture/ring_scene.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -372,22 +372,6 @@ TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a s
     raft::sim::History& history = box.session.history();
     CHECK(StateOf(PlayedToEnd(Joined(ScriptTo(history, history.cursor()))).cluster()) ==
           box.State());
-}
-
-TEST_CASE("gestures: a toast does not cover the card of the message in focus") {
-    for (const Vec2 size : kSizes) {
-        for (const bool in_present_mode : {false, true}) {
-            Sandbox box(
-                std::string(kLed) + "put x 1 to S1\nrun until delivered AppendEntries S1 -> S2\n",
-                size);
-            box.ui.in_present_mode = in_present_mode;
-            box.Press(ImGuiKey_H);
-            const Vec2 card = Sandbox::Find(box.ui.layout.main_view, "prevLogIndex");
-            const Vec2 toast = FindFrameText("Nolinkiscut.").value();
-            const Rect& stage = box.ui.layout.main_view;
-            CHECK((!stage.Contains(toast) || toast.y < card.y - stage.height() / 3));
-        }
-    }
 }
 
 TEST_CASE("gestures: the action bar's menus open at their buttons, and stay off the logs") {

@@ -10,7 +10,7 @@
 #include "app/session/scenarios.h"
 #include "imgui_internal.h"
 #include "render/picture/picture.h"
-#include "render/picture/ring_stage.h"
+#include "render/picture/ring_scene.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/gallery.h"
 #include "tests/translation_checks.h"

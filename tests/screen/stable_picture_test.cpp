@@ -16,7 +16,7 @@
 #include "raft/sim/cluster/print.h"
 #include "render/course/course.h"
 #include "render/picture/picture.h"
-#include "render/picture/ring_stage.h"
+#include "render/picture/ring_scene.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -79,9 +79,11 @@ bool HasOverlap(const views::RingLayout& ring) {
     return false;
 }
 
-// Returns whether the servers follow each other clockwise, once around their center.
+// Returns whether the seats follow each other clockwise, once around their center.
 bool IsClockwise(const views::RingLayout& ring) {
-    const std::vector<render::Vec2>& centers = ring.node_centers;
+    std::vector<render::Vec2> centers(ring.seats.size());
+    for (std::size_t slot = 0; slot < centers.size(); ++slot)
+        centers[ring.seats[slot]] = ring.node_centers[slot];
     render::Vec2 middle{};
     for (const render::Vec2 p : centers)
         middle = middle + p * (1 / static_cast<float>(centers.size()));
@@ -129,12 +131,17 @@ class Reader {
     void PlayToPage() {
         bool has_overlap = false;
         bool is_clockwise = true;
+        const std::vector<std::size_t> old_seats = views::LastRingLayout(ui_).seats;
+        bool changes_seats = false;
         for (bool is_moving = true; is_moving;) {
             // Servers move by at most 100 ms per frame, so each motion is seen at several points.
             driver_.DrawFrame(500 * kMillisecond);
             const views::RingLayout& ring = views::LastRingLayout(ui_);
             has_overlap = has_overlap || HasOverlap(ring);
-            is_clockwise = is_clockwise && IsClockwise(ring);
+            // Servers that change seats pass each other.
+            changes_seats = changes_seats || !std::ranges::is_sorted(old_seats) ||
+                            !std::ranges::is_sorted(ring.seats);
+            is_clockwise = is_clockwise && (changes_seats || IsClockwise(ring));
             is_moving =
                 ring.node_centers != last_centers_ ||
                 session_.visible_session().narration().state == Narration::State::kAnimating;
@@ -142,7 +149,7 @@ class Reader {
         }
         CAPTURE(session_.narration().page);
         CHECK_FALSE(has_overlap);
-        CHECK(is_clockwise);
+        CHECK((is_clockwise && IsClockwise(views::LastRingLayout(ui_))));
     }
 
     void CheckPage(const Narration& narration) {
@@ -189,7 +196,12 @@ class Reader {
             return;
         const float height_change = now.ring.area.height() - before->ring.area.height();
         CAPTURE(height_change);
-        const bool servers_stay = now.ring.node_centers == before->ring.node_centers;
+        // Only a partition takes a server to another seat. A slide's seats are not known here.
+        const bool keeps_seats = !ui_.in_present_mode && now.ring.seats == before->ring.seats;
+        const bool servers_stay =
+            keeps_seats
+                ? now.ring.node_centers == before->ring.node_centers
+                : std::ranges::is_permutation(now.ring.node_centers, before->ring.node_centers);
         CHECK(servers_stay);
     }
 

@@ -41,15 +41,24 @@ bool Has(const std::string& text, std::string_view part) {
     return text.find(part) != std::string::npos;
 }
 
-// Returns the coordinates of each text in the figure that consists of a server's name.
+// Returns the coordinates of each text in the figure that consists of a server's name, except
+// for those on the requests between the servers, which are drawn after them.
 std::multimap<std::string, std::string> NamePositions(const exports::Slide& slide) {
     const std::string svg = exports::SvgOf(slide.figure);
     std::multimap<std::string, std::string> positions;
+    std::vector<render::Vec2> servers;
     for (auto at = svg.find("<text "); at != svg.npos; at = svg.find("<text ", at + 1)) {
         const std::size_t begin = svg.find('>', at) + 1;
         const std::string text = svg.substr(begin, svg.find('<', begin) - begin);
-        if (text.size() == 2 && text[0] == 'S')
-            positions.emplace(text, svg.substr(at, svg.find(" font-size", at) - at));
+        if (text.size() != 2 || text[0] != 'S') continue;
+        const render::Vec2 point{std::stof(svg.substr(svg.find(" x=", at) + 4, 12)),
+                                 std::stof(svg.substr(svg.find(" y=", at) + 4, 12))};
+        if (!positions.contains(text)) {
+            servers.push_back(point);
+        } else if (render::BoundsOf(servers).Inset(-30).Contains(point)) {
+            continue;
+        }
+        positions.emplace(text, svg.substr(at, svg.find(" font-size", at) - at));
     }
     return positions;
 }

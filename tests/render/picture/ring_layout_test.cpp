@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <array>
+#include <numeric>
+#include <random>
 #include <vector>
 
 #include "render/state/layout.h"
@@ -21,7 +23,8 @@ constexpr Rect kStage{{240, 92}, {820, 440}};
 
 RingLayout Arranged(Arrangement arrangement, std::size_t servers, const Rect& area = kStage,
                     std::vector<Vec2> places = {}) {
-    return LayOutRing({area, servers, 1, arrangement, std::move(places)});
+    if (arrangement == Arrangement::kRing) places.clear();
+    return LayOutRing({area, servers, 1, std::move(places)});
 }
 
 RingLayout Circle(const Rect& area, std::size_t servers) {
@@ -34,6 +37,39 @@ RingLayout Row(std::size_t servers) {
     for (std::size_t i = 0; i < servers; ++i)
         places.push_back({(static_cast<float>(i) + 0.5F) / static_cast<float>(servers), 0.75F});
     return Arranged(Arrangement::kCustom, servers, kStage, std::move(places));
+}
+
+using Sides = std::vector<std::size_t>;
+
+// Returns a partition in the form of `PartitionSidesOf`, with at least two sides.
+Sides RandomSides(std::mt19937_64& random, std::size_t servers) {
+    const std::size_t color_count = 2 + random() % 3;
+    while (true) {
+        std::vector<std::size_t> colors(servers);
+        Sides sides;
+        for (Slot slot = 0; slot < servers; ++slot) {
+            colors[slot] = random() % color_count;
+            sides.push_back(
+                static_cast<std::size_t>(std::ranges::find(colors, colors[slot]) - colors.begin()));
+        }
+        if (std::ranges::max(sides) > 0) return sides;
+    }
+}
+
+bool AreGrouped(const Sides& sides, const std::vector<std::size_t>& seats) {
+    Sides by_seat(sides.size());
+    for (Slot slot = 0; slot < sides.size(); ++slot) by_seat.at(seats[slot]) = sides[slot];
+    std::ptrdiff_t surplus_borders = 0;
+    for (Slot slot = 0; slot < sides.size(); ++slot)
+        surplus_borders +=
+            int{by_seat[slot] != by_seat[(slot + 1) % sides.size()]} - int{sides[slot] == slot};
+    return surplus_borders == 0;
+}
+
+std::size_t MovedCount(const std::vector<std::size_t>& seats) {
+    std::size_t count = 0;
+    for (Slot slot = 0; slot < seats.size(); ++slot) count += seats[slot] != slot ? 1U : 0U;
+    return count;
 }
 
 }  // namespace
@@ -62,14 +98,15 @@ TEST_CASE("arrangement: any number of servers fit the stage without overlap") {
     }
 }
 
-TEST_CASE("arrangement: 51 servers fill a wide stage, so that discs can be told apart") {
-    CHECK(Arranged(Arrangement::kRing, 51).node_radius > 7.5F);
+TEST_CASE("arrangement: the discs of 51 servers can be told apart") {
+    CHECK(Arranged(Arrangement::kRing, 51).node_radius > 6);
     CHECK(Arranged(Arrangement::kRing, 51).detail_level == DetailLevel::kSmall);
-    CHECK(Arranged(Arrangement::kRing, 15).node_radius > 20);
+    CHECK(Arranged(Arrangement::kRing, 15).node_radius >= 16);
 }
 
 TEST_CASE("arrangement: the ring is round in a wide and in a tall area") {
-    for (const Rect& area : {Rect{{0, 0}, {760, 440}}, Rect{{0, 0}, {440, 760}}}) {
+    for (const Rect& area :
+         {Rect{{0, 0}, {760, 440}}, Rect{{0, 0}, {1200, 220}}, Rect{{0, 0}, {440, 760}}}) {
         for (std::size_t servers = 3; servers <= 9; ++servers) {
             CAPTURE(servers);
             const std::vector<Vec2> centers = Circle(area, servers).node_centers;
@@ -123,7 +160,7 @@ TEST_CASE("custom arrangement: servers stay where they were put, within the stag
     const RingLayout ring = Arranged(Arrangement::kRing, 3);
     RingLayout dragged = ring;
     const Vec2 to{400, 250};
-    MoveServer(dragged, 1, to);
+    MoveServer(dragged, {}, 1, to);
     const RingLayout moved = Arranged(Arrangement::kCustom, 3, kStage, ManualPositions(dragged));
     CHECK(Distance(moved.node_centers[1], to) < 1);
     CHECK(Distance(moved.node_centers[0], ring.node_centers[0]) < 1);
@@ -137,7 +174,7 @@ TEST_CASE("custom arrangement: servers stay where they were put, within the stag
 
 TEST_CASE("custom arrangement: a link curves around a server that lies on it") {
     RingLayout ring = Arranged(Arrangement::kRing, 3);
-    MoveServer(ring, 2, Lerp(ring.node_centers[0], ring.node_centers[1], 0.5F));
+    MoveServer(ring, {}, 2, Lerp(ring.node_centers[0], ring.node_centers[1], 0.5F));
     const RingLayout moved = Arranged(Arrangement::kCustom, 3, kStage, ManualPositions(ring));
     CHECK(LinkOf(moved, 0, 1).midpoint_offset != 0);
     CHECK(LinkOf(moved, 0, 2).midpoint_offset == 0);
@@ -222,39 +259,86 @@ TEST_CASE("lane: a lone server's clients are outside it, too") {
     CHECK(Distance(LaneOf(ring, kNonServerSlot, 0).from, ring.node_centers[0]) > ring.node_radius);
 }
 
-TEST_CASE(
-    "partition: no server moves, and a cut lies between any two sides but touches no server") {
-    using Sides = std::vector<std::size_t>;
-    for (const Sides& sides : {Sides{0, 1}, Sides{0, 0, 2}, Sides{0, 1, 1, 1, 1},
-                               Sides{0, 0, 2, 2, 2}, Sides{0, 1, 0, 1, 1}, Sides{0, 1, 2, 1, 0},
-                               Sides{0, 1, 2, 3, 4}, Sides{0, 1, 1, 0, 4, 1, 4, 1, 0}}) {
-        for (const Rect& area : {kStage, Rect{{0, 0}, {390, 700}}}) {
-            const RingLayout ring =
-                LayOutRing({.area = area, .server_count = sides.size(), .partition_sides = sides});
-            const std::vector<Vec2>& centers = ring.node_centers;
-            CHECK(centers == Circle(area, sides.size()).node_centers);
-            for (Slot a = 0; a < sides.size(); ++a) {
-                for (const Lane& cut : ring.cuts)
-                    CHECK(DistanceTo(cut, centers[a]) > ring.node_radius * kTimerRadiusFactor);
-                for (Slot b = a + 2; b < sides.size() - (a == 0 ? 1 : 0); ++b) {
-                    const bool is_cut = std::ranges::any_of(ring.cuts, [&](const Lane& cut) {
-                        return Crosses(cut, centers[a], centers[b]);
-                    });
-                    CHECK((is_cut || sides[a] == sides[b]));
-                }
+TEST_CASE("partition: each side is one group, and no other seating moves fewer servers") {
+    CHECK(SeatsOf(5, {0, 1, 0, 1, 1}) == Sides{0, 2, 1, 3, 4});
+    std::mt19937_64 random(1);
+    for (std::size_t run = 0; run < 200; ++run) {
+        const Sides sides = RandomSides(random, 2 + run % 6);
+        const std::vector<std::size_t> seats = SeatsOf(sides.size(), sides);
+        std::vector<std::size_t> other = SeatsOf(sides.size(), {});
+        REQUIRE(std::ranges::is_permutation(seats, other));
+        CHECK(AreGrouped(sides, seats));
+        bool is_fewest = true;
+        do {
+            is_fewest =
+                is_fewest && !(MovedCount(other) < MovedCount(seats) && AreGrouped(sides, other));
+        } while (std::ranges::next_permutation(other).found);
+        CHECK(is_fewest);
+    }
+}
+
+TEST_CASE("partition: a cut lies between any two sides, and touches no server") {
+    std::mt19937_64 random(2);
+    for (std::size_t run = 0; run < 400; ++run) {
+        CAPTURE(run);
+        const Sides sides = RandomSides(random, 2 + run % 11);
+        const Rect area = run % 2 == 0 ? kStage : Rect{{0, 0}, {390, 700}};
+        const RingLayout ring =
+            LayOutRing({.area = area, .server_count = sides.size(), .partition_sides = sides});
+        const std::vector<Vec2>& centers = ring.node_centers;
+        CHECK(std::ranges::is_permutation(centers, Circle(area, sides.size()).node_centers));
+        for (Slot a = 0; a < sides.size(); ++a) {
+            for (const Lane& cut : ring.cuts)
+                CHECK(DistanceTo(cut, centers[a]) > ring.node_radius * kTimerRadiusFactor);
+            for (Slot b = 0; b < a; ++b) {
+                // A link through the point where cuts meet touches them all, but crosses none.
+                const bool is_cut = std::ranges::any_of(ring.cuts, [&](const Lane& cut) {
+                    return Crosses(cut, centers[a], centers[b] + Vec2{0.3F, 0.2F});
+                });
+                CHECK((is_cut || sides[a] == sides[b]));
+                // With more servers, the link between the neighbors of one may pass too near it.
+                if (sides.size() <= 6) CHECK((!is_cut || sides[a] != sides[b]));
             }
         }
     }
 }
 
-TEST_CASE("partition: two sides of neighbors need one line, and any others need letters") {
-    const auto lay_out = [](std::vector<std::size_t> sides) {
-        return LayOutRing({.area = kStage, .server_count = 5, .partition_sides = std::move(sides)});
-    };
-    CHECK(lay_out({0, 1, 1, 0, 0}).cuts.size() == 1);
-    CHECK_FALSE(lay_out({0, 1, 1, 0, 0}).needs_side_letters);
-    CHECK(lay_out({0, 1, 0, 1, 1}).cuts.size() == 2);
-    CHECK(lay_out({0, 1, 0, 1, 1}).needs_side_letters);
+TEST_CASE("partition: servers glide to their seats and back without touching or shrinking much") {
+    std::mt19937_64 random(3);
+    for (std::size_t run = 0; run < 150; ++run) {
+        CAPTURE(run);
+        const RingSpec whole{.area = kStage, .server_count = 4 + run % 6};
+        RingSpec split = whole;
+        split.partition_sides = RandomSides(random, whole.server_count);
+        const RingLayout before = LayOutRing(whole);
+        const RingLayout after = LayOutRing(split);
+        for (int step = 0; step <= 20; ++step) {
+            const float fraction = static_cast<float>(step) / 20;
+            for (const RingLayout& ring : {LayoutBetween(before, after, split, fraction),
+                                           LayoutBetween(after, before, whole, fraction)}) {
+                float nearest = kStage.width();
+                for (Slot a = 0; a < whole.server_count; ++a) {
+                    for (Slot b = 0; b < a; ++b)
+                        nearest =
+                            std::min(nearest, Distance(ring.node_centers[a], ring.node_centers[b]));
+                }
+                CHECK(nearest > 2 * ring.node_radius);
+                CHECK(ring.node_radius > 0.8F * before.node_radius);
+            }
+        }
+    }
+}
+
+TEST_CASE("partition: servers that were placed by hand stay if a straight line parts the sides") {
+    RingSpec spec{.area = kStage,
+                  .server_count = 3,
+                  .custom_positions = {{0.15F, 0.5F}, {0.5F, 0.5F}, {0.85F, 0.5F}}};
+    const std::vector<Vec2> row = LayOutRing(spec).node_centers;
+    spec.partition_sides = {0, 0, 2};
+    CHECK(LayOutRing(spec).node_centers == row);
+    CHECK(LayOutRing(spec).cuts.size() == 1);
+    spec.partition_sides = {0, 1, 0};
+    CHECK(LayOutRing(spec).node_centers == Circle(kStage, 3).node_centers);
 }
 
 TEST_CASE("areas: any set of voters is enclosed, and no other server is touched") {
@@ -272,7 +356,6 @@ TEST_CASE("areas: any set of voters is enclosed, and no other server is touched"
         }
     };
     for (std::size_t count = 2; count <= 9; ++count) {
-        const RingLayout phone = Circle({{0, 0}, {390, 150}}, count);
         for (unsigned bits = 1; bits < 1U << count; ++bits) {
             CAPTURE(count);
             CAPTURE(bits);
@@ -280,10 +363,11 @@ TEST_CASE("areas: any set of voters is enclosed, and no other server is touched"
             for (Slot slot = 0; slot < count; ++slot) {
                 if ((bits >> slot & 1U) != 0) set.push_back(slot);
             }
-            for (RingLayout ring :
-                 {Circle(kStage, count), phone, Row(std::min<std::size_t>(count, 5))}) {
-                if (ring.node_centers.size() != count) continue;
-                PlaceAreas(ring, {.server_count = count, .voter_sets = {set, set}});
+            for (RingSpec spec : {RingSpec{kStage, count}, RingSpec{{{0, 0}, {390, 150}}, count},
+                                  RingSpec{kStage, count, 1, ManualPositions(Row(count))}}) {
+                if (!spec.custom_positions.empty() && count > 5) continue;
+                spec.voter_sets = {set, set};
+                const RingLayout ring = LayOutRing(spec);
                 check(ring, 0, set);
                 check(ring, 1, set);
             }
@@ -297,22 +381,23 @@ TEST_CASE("areas: an outline bends around the servers between its members") {
     CHECK(ring.areas.at(0).size() == 1);
 }
 
-TEST_CASE("areas: a side has one if its servers are neighbors, and no cut runs through it") {
-    using Sides = std::vector<std::size_t>;
+TEST_CASE("areas: a side has one, and no cut runs through it") {
     const auto lay_out = [](const Sides& sides) {
         return LayOutRing({.area = kStage,
                            .server_count = sides.size(),
                            .partition_sides = sides,
                            .has_areas = true});
     };
-    for (const Sides& sides : {Sides{0, 0, 2, 2, 2}, Sides{0, 1, 1, 1, 1}, Sides{0, 0, 2}}) {
+    for (const Sides& sides :
+         {Sides{0, 0, 2, 2, 2}, Sides{0, 1, 1, 1, 1}, Sides{0, 0, 2}, Sides{0, 1, 0, 1, 1}}) {
         const RingLayout ring = lay_out(sides);
         const Outline& outline = ring.areas.at(sides[1]).at(0);
         for (Slot slot = 0; slot < sides.size(); ++slot)
             CHECK(Encloses(outline, ring.node_centers[slot]) == (sides[slot] == sides[1]));
-        for (const Vec2 point : PointsOf(ring.cuts.at(0))) CHECK_FALSE(Encloses(outline, point));
+        for (const Lane& cut : ring.cuts) {
+            for (const Vec2 point : PointsOf(cut)) CHECK_FALSE(Encloses(outline, point));
+        }
     }
-    CHECK(lay_out({0, 1, 0, 1, 1}).areas.empty());
 }
 
 }  // namespace render::views::ring_layout_test

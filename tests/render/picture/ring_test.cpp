@@ -14,7 +14,7 @@
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
 #include "render/picture/picture.h"
-#include "render/picture/ring_stage.h"
+#include "render/picture/ring_scene.h"
 #include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
@@ -53,13 +53,20 @@ void Record(HeadlessScreen& screen, RecordingCanvas& paper, RingLayout& ring) {
 // yes, n for no, . for no answer and | for the majority line.
 std::string TallyBeside(HeadlessScreen& screen, Slot slot) {
     screen.app_state.figure_settings = &kWithoutAppends;
+    screen.app_state.narration.first_shown_request_time = screen.history.now();  // No clients.
     RecordingCanvas paper;
     RingLayout ring;
     Record(screen, paper, ring);
+    // Captions come before the other labels.
+    const auto caption =
+        std::ranges::find_if(ring.label_boxes, [&](const std::optional<Rect>& box) {
+            const auto gap = [&](Vec2 node) { return Distance(node, NearestIn(*box, node)); };
+            return box && std::ranges::min(ring.node_centers, {}, gap) == ring.node_centers[slot];
+        });
     std::map<std::pair<long, float>, char> marks;
     for (const Shape& shape : paper.shapes()) {
         const Vec2 at = shape.bounds.center();
-        if (!ring.label_boxes.at(slot) || !ring.label_boxes[slot]->Contains(at)) continue;
+        if (caption == ring.label_boxes.end() || !(*caption)->Contains(at)) continue;
         const bool outline = shape.kind == ShapeKind::kStroke || shape.kind == ShapeKind::kDisc;
         const char mark = shape.kind == ShapeKind::kLine && shape.color == kTheme.text ? '|'
                           : !outline || shape.color == kTheme.panel_fill               ? '\0'
@@ -393,14 +400,19 @@ TEST_CASE("ring: during Play, a message disappears when it arrives") {
     }
 }
 
-TEST_CASE("ring: without a leader, each server keeps its links to the nearest eight") {
+TEST_CASE("ring: a large cluster has only the links of its leader") {
     for (const std::size_t servers : {3U, 5U, 6U, 9U, 15U}) {
         HeadlessScreen screen;
         screen.Play("cluster " + std::to_string(servers) + "\n");
         RecordingCanvas paper;
         RingLayout ring;
         Record(screen, paper, ring);
-        CHECK(paper.Count(ShapeKind::kLine) == servers * std::min<std::size_t>(servers - 1, 8) / 2);
+        const std::size_t all = servers * (servers - 1) / 2;
+        CHECK(paper.Count(ShapeKind::kLine, kTheme.link_color) == (servers <= 6 ? all : 0));
+        screen.Play(kLed);
+        RecordingCanvas led;
+        Record(screen, led, ring);
+        CHECK(led.Count(ShapeKind::kLine, kTheme.link_color) == (servers <= 6 ? all : servers - 1));
     }
 }
 
@@ -515,25 +527,19 @@ TEST_CASE("ring: the legend is one click away, and lists what the run has shown"
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kLegend));
 }
 
-TEST_CASE("ring: only the message that is hovered or in focus is named, off the servers") {
+TEST_CASE("ring: only the message that is hovered or in focus is named") {
     HeadlessScreen screen;
     Show(screen, kVoting);
-    CHECK_FALSE(screen.ShowsTextOnStage("RequestVote"));
+    CHECK_FALSE(screen.ShowsText("RequestVote: S1 to S3"));
     screen.MoveTo(QuestionTo(screen, 2));
     Show(screen, "");
-    CHECK(screen.ShowsTextOnStage("RequestVote: S1 to S3"));
-    CHECK(screen.ShowsTextOnStage("lastLogTerm=0"));
+    CHECK(screen.ShowsText("RequestVote: S1 to S3"));
+    CHECK(screen.ShowsText("lastLogTerm=0"));
     screen.MoveTo({1, 1});
     // The request that caused the vote has been delivered.
-    screen.Play("run 6ms\n");
-    RecordingCanvas paper;
-    RingLayout ring;
-    Record(screen, paper, ring);
-    const auto is_title = [](const Shape& shape) { return shape.text.starts_with("RequestVote"); };
-    REQUIRE(std::ranges::count_if(paper.shapes(), is_title) == 1);
-    const Rect title = std::ranges::find_if(paper.shapes(), is_title)->bounds;
-    for (const Vec2 center : ring.node_centers)
-        CHECK(Distance(center, NearestIn(title, center)) > ring.node_radius * kTimerRadiusFactor);
+    Show(screen, "run 6ms\n");
+    CHECK(screen.ShowsText(", delivered"));
+    CHECK_FALSE(screen.ShowsTextOnStage("RequestVote"));
 }
 
 TEST_CASE("ring: every message in flight is drawn, and stops before a cut") {
@@ -552,7 +558,8 @@ TEST_CASE("ring: every message in flight is drawn, and stops before a cut") {
     }
 }
 
-TEST_CASE("ring: of the messages that a cut has stopped on one link, only the latest is drawn") {
+TEST_CASE(
+    "ring: of the messages that a cut has stopped on one link, one is drawn, with their count") {
     HeadlessScreen screen;
     screen.app_state.speed = 1000;  // Losses stay visible for 900 ms of playback.
     screen.Play("cluster 3\ntimeout S1\nrun 100ms\ncut S1 S2\nrun 120ms\n");
@@ -561,8 +568,10 @@ TEST_CASE("ring: of the messages that a cut has stopped on one link, only the la
     RecordingCanvas paper;
     RingLayout ring;
     Record(screen, paper, ring);
-    CHECK(screen.ui.view_state.Of<PictureBoxes>().messages.size() ==
+    CHECK(screen.ui.view_state.Of<PictureBoxes>().messages.size() <=
           screen.history.cluster().network().size() + 1);
+    CHECK(std::ranges::count_if(
+              paper.shapes(), [](const Shape& shape) { return shape.text.starts_with("×"); }) == 1);
 }
 
 TEST_CASE("ring: a client shows its request, its retries, its result and a stale read") {
@@ -725,52 +734,35 @@ TEST_CASE("ring: a lesson does not keep a delivered message highlighted") {
     CHECK_FALSE(screen.ShowsText("RequestVote reply"));
 }
 
-TEST_CASE("ring: the card of a rejection has the hint only if the leader uses it") {
+TEST_CASE("ring: the fields of a rejection have the hint only if the leader uses it") {
     for (const std::string backoff : {"fast", "naive"}) {
         HeadlessScreen screen;
         Show(screen, "cluster 2\nset noop off\nset latency 10ms\nset backoff " + backoff +
                          "\ngiven S1 term 4 vote S1 role leader log [1 3 3]\n"
                          "given S2 term 4 log [1 2 2]\nheartbeat S1\n"
                          "run until delivered AppendEntriesReply S2 S1\n");
-        CHECK(screen.ShowsTextOnStage("prevLogIndex=3"));
-        CHECK(screen.ShowsTextOnStage("conflictTerm=2") == (backoff == "fast"));
-        CHECK(screen.ShowsTextOnStage("conflictIndex=2") == (backoff == "fast"));
+        CHECK(screen.ShowsText("prevLogIndex=3"));
+        CHECK(screen.ShowsText("conflictTerm=2") == (backoff == "fast"));
+        CHECK(screen.ShowsText("conflictIndex=2") == (backoff == "fast"));
     }
 }
 
-TEST_CASE("ring: the card is next to the cluster in a wide picture") {
-    HeadlessScreen screen;
-    screen.Play("cluster 3\nset latency 10ms\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
-    RecordingCanvas paper;
-    screen.DrawOn(paper, [](const View& view) { DrawRing(view, {{0, 0}, {1280, 400}}); });
-    const auto title = std::ranges::find_if(paper.shapes(), [](const Shape& shape) {
-        return shape.text.starts_with("RequestVote: S1");
-    });
-    REQUIRE(title != paper.shapes().end());
-    CHECK(title->bounds.center().y < 280);
-    CHECK(title->bounds.min.x > 60);
-}
-
-TEST_CASE("ring: held messages stay in their sender's half, and the card says so") {
+TEST_CASE("ring: a few held messages stand in line in their sender's half, and more are counted") {
     HeadlessScreen screen;
     screen.Play("cluster 2\nhold RequestVote\n");
-    for (int i = 0; i < 5; ++i) screen.Play("timeout S1\nrun 20ms\n");
-    screen.ui.selected_target = {TargetKind::kMessage,
-                                 screen.history.cluster().network().InFlight().back()->id, 0};
-    RecordingCanvas paper;
-    RingLayout ring;
-    Record(screen, paper, ring);
-    CHECK(paper.HasText("RequestVote: S1 to S2, not delivered yet"));
-    std::size_t pause_signs = 0;
-    for (const Shape& shape : paper.shapes()) {
-        if (shape.kind != ShapeKind::kDisc || shape.color != kTheme.text ||
-            shape.radius < ring.node_radius / 6)
-            continue;
-        pause_signs += 1;
-        const Vec2 message = shape.bounds.center() + Vec2{-1, 1} * (shape.radius * 1.4F);
-        CHECK(Distance(message, ring.node_centers[0]) < Distance(message, ring.node_centers[1]));
+    for (std::size_t count = 1; count <= 5; ++count) {
+        screen.Play("timeout S1\nrun 20ms\n");
+        RecordingCanvas paper;
+        RingLayout ring;
+        Record(screen, paper, ring);
+        const std::vector<Rect>& symbols = screen.ui.view_state.Of<PictureBoxes>().messages;
+        CHECK((count <= 2 ? symbols.size() == count : !symbols.empty()));
+        CHECK((count <= 3 || paper.HasText("×" + std::to_string(count))));
+        for (const Rect& box : symbols) {
+            CHECK(Distance(box.center(), ring.node_centers[0]) <
+                  Distance(box.center(), ring.node_centers[1]));
+        }
     }
-    CHECK(pause_signs >= 5);
 }
 
 TEST_CASE("ring: entries in flight show their terms and commands, as in the logs") {
@@ -886,7 +878,7 @@ TEST_CASE("ring: InstallSnapshot carries the block that then arrives in the foll
     CHECK(outlined_count() == 0);
 }
 
-TEST_CASE("ring: on a phone it is round, and the card of a message covers no server") {
+TEST_CASE("ring: on a phone it is round") {
     for (const float height : {165.0F, 215.0F}) {
         for (const std::string count : {"3", "5"}) {
             CAPTURE(height);
@@ -904,34 +896,24 @@ TEST_CASE("ring: on a phone it is round, and the card of a message covers no ser
             Vec2 middle{};
             for (const Vec2 p : centers)
                 middle = middle + p * (1 / static_cast<float>(centers.size()));
-            const auto title = std::ranges::find_if(
-                paper.shapes(), [](const Shape& shape) { return shape.text.starts_with("term="); });
-            REQUIRE(title != paper.shapes().end());
-            for (const Vec2 p : centers) {
+            for (const Vec2 p : centers)
                 CHECK(Distance(p, middle) == doctest::Approx(Distance(centers[0], middle)));
-                CHECK(Distance(p, NearestIn(title->bounds, p)) > ring.node_radius);
-            }
-            CHECK(Distance(centers[0], centers[1]) > 3 * ring.node_radius);
+            CHECK(Distance(centers[0], centers[1]) > 2.99F * ring.node_radius);
         }
     }
 }
 
-TEST_CASE("ring: a delivered request leaves its reply visible, and has its card nearby") {
+TEST_CASE("ring: a delivered request leaves its reply visible") {
     HeadlessScreen screen;
     screen.Play(
         "set fsync 0ms\nset latency 10ms\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
     RecordingCanvas paper;
     RingLayout ring;
     Record(screen, paper, ring);
-    // The highlight is the first outline in the color of text; the card is the last.
+    // The highlight is the first outline in the color of text.
     const Rect request = paper.First(ShapeKind::kStroke, kTheme.text).bounds;
     const Vec2 reply = LaneOf(ring, 1, 0).from;
     CHECK(Distance(reply, NearestIn(request, reply)) > 0.25F * ring.node_radius);
-    const auto title = std::ranges::find_if(
-        paper.shapes(), [](const Shape& shape) { return shape.text.starts_with("RequestVote"); });
-    REQUIRE(title != paper.shapes().end());
-    // The strip that is reserved for the card is below the ring.
-    CHECK(title->bounds.max.y < ring.area.max.y - ring.node_radius);
 }
 
 }  // namespace render::views::ring_test

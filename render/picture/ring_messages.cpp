@@ -1,0 +1,500 @@
+// Lays out the messages of the cluster picture. Every message is counted in exactly one symbol.
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+#include <variant>
+
+#include "raft/sim/script/script.h"
+#include "render/picture/annotations.h"
+#include "render/picture/cluster_display.h"
+#include "render/picture/ring_scene.h"
+
+namespace render::views {
+
+namespace {
+
+using raft::NodeId;
+
+// Held messages wait in the sender's half of their link, so that none looks delivered.
+constexpr float kHeldProgress = 0.4F;
+
+// A message in flight, or one that was just lost or delivered.
+struct Traveler {
+    const raft::Message* message = nullptr;  // Null for a client's request or reply.
+    raft::sim::ClientHop client_hop{};       // If `message` is null.
+    raft::sim::MessageId id = 0;
+    float progress = 0;  // Fraction of its path, linear in time.
+    bool is_held = false;
+    bool is_stopped = false;  // Its link is cut, or it was lost for that reason.
+    bool is_in_flight = true;
+    std::optional<float> fade_progress{};  // If it was lost: in [0, 1].
+
+    [[nodiscard]] NodeId from() const {
+        return message != nullptr ? message->from : client_hop.from;
+    }
+    [[nodiscard]] NodeId to() const { return message != nullptr ? message->to : client_hop.to; }
+    [[nodiscard]] bool is_delivered() const { return !is_in_flight && !fade_progress; }
+};
+
+float ProgressOf(Micros from, Micros to, Micros now) {
+    if (to <= from) return 1;
+    return Clamp(static_cast<float>(now - from) / static_cast<float>(to - from), 0.0F, 1.0F);
+}
+
+void AddMessagesInFlight(const View& view, std::vector<Traveler>& travelers) {
+    // A few held messages stand in line, the oldest in front, so that each can be picked.
+    constexpr std::size_t kLineLengthMax = 3;
+    constexpr float kLineStep = 0.15F;
+    const raft::sim::Network& network = view.cluster.network();
+    std::map<std::pair<NodeId, NodeId>, std::vector<std::size_t>> held_by_link;
+    for (const raft::sim::InFlightMessage* one : network.InFlight()) {
+        const bool is_held = one->held || one->awaits_manual_delivery;
+        if (is_held) held_by_link[{one->message.from, one->message.to}].push_back(travelers.size());
+        travelers.push_back(
+            {.message = &one->message,
+             .id = one->id,
+             .progress = is_held ? kHeldProgress
+                                 : ProgressOf(one->sent_at, one->due_at, view.cluster.now()),
+             .is_held = is_held,
+             .is_stopped = network.IsCut(one->link_index)});
+    }
+    for (const auto& [link, line] : held_by_link) {
+        for (std::size_t i = 0; i < line.size() && line.size() <= kLineLengthMax; ++i)
+            travelers[line[i]].progress -= kLineStep * static_cast<float>(i);
+    }
+}
+
+void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
+    // How long a lost message stays visible, in real milliseconds of playback.
+    constexpr Micros kFadeMs = 900;
+    const Micros now = view.cluster.now();
+    const Micros fade_duration = std::max<Micros>(kFadeMs * view.app_state.speed, 1);
+    const auto& losses = view.app_state.recent_events.lost_messages();
+    for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= fade_duration;
+         ++loss) {
+        const auto& event = loss->message;
+        const float progress =
+            event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldProgress;
+        const bool is_stopped = event.loss_reason == raft::sim::LossReason::kCut;
+        // It ends short of the receiver, where the stroke could be mistaken for the server's cross.
+        travelers.push_back({.message = &event.message,
+                             .id = event.id,
+                             .progress = is_stopped ? 1 : Clamp(progress, 0.1F, 0.8F),
+                             .is_stopped = is_stopped,
+                             .is_in_flight = false,
+                             .fade_progress = ProgressOf(loss->at, loss->at + fade_duration, now)});
+    }
+}
+
+// Adds clients' requests and replies in flight, and those for which a client waits in vain.
+void AddClientMessages(const View& view, std::vector<Traveler>& travelers) {
+    const raft::sim::Cluster& cluster = view.cluster;
+    const auto add = [&](Traveler one) {
+        const auto is_hidden = [&](NodeId id) { return id != NodeId{} && IsHidden(view, id); };
+        one.is_stopped = cluster.network().CutEvent(one.client_hop).has_value();
+        if (!is_hidden(one.from()) && !is_hidden(one.to())) travelers.push_back(one);
+    };
+    for (const raft::sim::Request& request : cluster.requests()) {
+        if (!request.waiting() || !request.lost_on) continue;
+        add({.client_hop = *request.lost_on,
+             .progress = 0.5F,
+             .is_in_flight = false,
+             .fade_progress = 0});
+    }
+    for (const raft::sim::ClientMessage& one : cluster.simulation().clients.message_slots()) {
+        if (one.id == 0 || !(one.held || view.style.shows_client_messages)) continue;
+        const bool is_held = !one.arrival_time();
+        add({.client_hop = one.hop,
+             .id = one.id,
+             .progress =
+                 is_held ? kHeldProgress : ProgressOf(one.sent_at, one.due_at, cluster.now()),
+             .is_held = is_held});
+    }
+}
+
+// `focus` is the message of the event in focus, or null.
+std::vector<Traveler> TravelersOf(const View& view, const raft::sim::MessageEvent* focus) {
+    std::vector<Traveler> travelers;
+    AddMessagesInFlight(view, travelers);
+    if (view.style.shows_lost_messages) AddLostMessages(view, travelers);
+    if (focus != nullptr && focus->fate == raft::sim::MessageFate::kDelivered)
+        travelers.push_back(
+            {.message = &focus->message, .id = focus->id, .progress = 1, .is_in_flight = false});
+    std::erase_if(travelers, [&](const Traveler& one) {
+        return IsHidden(view, raft::TypeOf(*one.message), one.from(), one.to());
+    });
+    if (view.Shows(raft::sim::ScreenPart::kClients)) AddClientMessages(view, travelers);
+    return travelers;
+}
+
+// Returns the card of the client of `hop` if it stands beside the server of `hop`.
+const SceneLabel* CardOf(const View& view, const RingScene& scene,
+                         const raft::sim::ClientHop& hop) {
+    const auto card = std::ranges::find_if(scene.labels, [&](const SceneLabel& label) {
+        const raft::sim::Request* const request = label.content.latest_request;
+        return request != nullptr && request->client == hop.client &&
+               label.content.spec.owner == SlotOf(view.cluster, std::max(hop.from, hop.to));
+    });
+    return card == scene.labels.end() ? nullptr : &*card;
+}
+
+// Returns the path between a server's rim and the client's card, or else a point beside it.
+Lane LaneToClient(const View& view, const RingScene& scene, const raft::sim::ClientHop& hop) {
+    const RingLayout& ring = scene.layout;
+    const Slot slot = SlotOf(view.cluster, std::max(hop.from, hop.to));
+    const Vec2 center = ring.node_centers[slot];
+    const SceneLabel* const card = CardOf(view, scene, hop);
+    const Vec2 client =
+        card != nullptr
+            ? NearestIn(card->box, center)
+            : NearestIn(ring.area.Inset(MessageSizeOf(scene) / 2),
+                        center + ring.outward_directions[slot] * (1.7F * ring.node_radius));
+    const Vec2 rim =
+        Lerp(center, client, ring.node_radius / std::max(Distance(center, client), 1.0F));
+    return hop.from == NodeId{} ? Lane{client, rim} : Lane{rim, client};
+}
+
+// Returns the one path that all messages from server `sender` to `side` take, up to the cut.
+Lane LaneToCut(const RingScene& scene, Slot sender, std::size_t side) {
+    const RingLayout& ring = scene.layout;
+    const std::vector<std::size_t>& sides = scene.spec.partition_sides;
+    const Vec2 start = ring.node_centers[sender];
+    Vec2 goal{};
+    for (Slot slot = 0; slot < sides.size(); ++slot) {
+        if (sides[slot] == side) goal = goal + ring.node_centers[slot];
+    }
+    goal = goal * (1 / static_cast<float>(std::ranges::count(sides, side)));
+    const Vec2 along = DirectionOn({start, goal}, 0);
+    float distance = Distance(start, goal);
+    for (const Lane& cut : ring.cuts) {
+        if (!Crosses(cut, start, goal)) continue;
+        const Vec2 normal{cut.from.y - cut.to.y, cut.to.x - cut.from.x};
+        distance = std::min(distance, Dot(cut.from - start, normal) / Dot(along, normal));
+    }
+    const float size = MessageSizeOf(scene);
+    const float end = std::max(distance - 0.7F * size, ring.node_radius + 0.75F * size);
+    return {start + along * std::min(1.4F * ring.node_radius, end - 2), start + along * end};
+}
+
+// Combines the messages into symbols.
+class MessageGroups {
+  public:
+    MessageGroups(const View& view, RingScene& scene, raft::sim::MessageId focused_id)
+        : view_(view), scene_(scene), size_(MessageSizeOf(scene)), focused_id_(focused_id) {}
+
+    // Counts `one` in a symbol that is at the same place on its lane, or else gives it its own.
+    void Add(const Traveler& one) {
+        Route& route = RouteOf(one);
+        // The simulator drops a message on a cut link when it is due. Until then it waits there.
+        const float fraction =
+            std::min(EasedProgress(one.progress) * (one.is_stopped ? 2.5F : 1), 1.0F);
+        Group group{one, RankOf(one), route.lane, fraction};
+        if (one.message != nullptr) group.members = {one.message};
+        for (const std::size_t index : route.groups) {
+            Group& other = groups_[index];
+            const float gap =
+                std::abs(other.fraction - fraction) * Distance(route.lane.from, route.lane.to);
+            // A page may speak of either of two different messages.
+            const bool stays_apart =
+                view_.style.spreads_messages && !one.is_stopped && one.message != nullptr &&
+                raft::TypeOf(*one.message) != raft::TypeOf(*other.shown.message);
+            if (!stays_apart && gap < (one.is_stopped ? 1.6F : 0.7F) * size_ && Merge(other, group))
+                return;
+        }
+        route.groups.push_back(groups_.size());
+        groups_.push_back(std::move(group));
+    }
+
+    // Returns the symbols from back to front. Requests that cover each other as they leave their
+    // sender become one, and so do replies as they reach it.
+    std::vector<SceneMessage> Finish() {
+        std::map<NodeId, std::vector<Group*>> by_requester;
+        for (Group& group : groups_) {
+            Place(group);
+            const Traveler& one = group.shown;
+            if (one.message == nullptr) continue;
+            std::vector<Group*>& others =
+                by_requester[raft::IsReply(group.symbol.type) ? one.to() : one.from()];
+            const auto absorbs = [&](Group* other) {
+                return other->box.Inset(1).Overlaps(group.box) && CanShareSymbol(*other, group) &&
+                       Merge(*other, group);
+            };
+            if (std::ranges::none_of(others, absorbs)) others.push_back(&group);
+        }
+        std::erase_if(groups_, [](const Group& group) { return group.count == 0; });
+        std::ranges::stable_sort(groups_, {}, &Group::rank);
+        std::vector<SceneMessage> messages;
+        for (Group& group : groups_) {
+            group.placement.count = group.count;
+            messages.push_back({group.shown.message, group.shown.id, group.shown.is_in_flight,
+                                IsPointedAt(group.shown), std::move(group.symbol), group.placement,
+                                group.box, group.lane, group.fraction, std::move(group.members)});
+        }
+        return messages;
+    }
+
+  private:
+    // Of the messages of a group, the one with the highest rank is shown.
+    enum class Rank : std::uint8_t { kLostRoutine, kRoutine, kLost, kOther, kMarked };
+
+    struct Group {
+        Traveler shown{};
+        Rank rank = Rank::kOther;
+        Lane lane{};
+        float fraction = 0;
+        std::size_t count = 1;  // 0 once another group has taken its messages.
+        std::vector<const raft::Message*> members{};
+        // Set by `Place`.
+        MessageSymbol symbol{};
+        MessagePlacement placement{};
+        Rect box{};
+    };
+
+    struct Route {
+        Lane lane{};
+        std::vector<std::size_t> groups{};
+    };
+
+    [[nodiscard]] bool IsPointedAt(const Traveler& one) const {
+        const Target target{TargetKind::kMessage, one.id, 0};
+        return one.is_in_flight && (view_.IsHighlighted(target) || IsActionTarget(view_, target));
+    }
+
+    [[nodiscard]] Rank RankOf(const Traveler& one) const {
+        const bool is_selected =
+            one.is_in_flight && view_.IsSelected({TargetKind::kMessage, one.id, 0});
+        if ((one.id != 0 && one.id == focused_id_) || is_selected || IsPointedAt(one))
+            return Rank::kMarked;
+        if (one.message != nullptr && IsRoutine(*one.message))
+            return one.is_in_flight ? Rank::kRoutine : Rank::kLostRoutine;
+        return one.is_in_flight ? Rank::kOther : Rank::kLost;
+    }
+
+    Route& RouteOf(const Traveler& one) {
+        const std::vector<std::size_t>& sides = scene_.spec.partition_sides;
+        const Slot from = SlotOf(view_.cluster, one.from());
+        const Slot to = SlotOf(view_.cluster, one.to());
+        const bool is_of_client = one.message == nullptr && !one.client_hop.is_forwarded();
+        const bool meets_partition =
+            one.is_stopped && std::max(from, to) < sides.size() && sides[from] != sides[to];
+        // Clients without a card share one lane.
+        const SceneLabel* const card =
+            is_of_client ? CardOf(view_, scene_, one.client_hop) : nullptr;
+        const auto [found, is_new] = routes_.try_emplace(
+            {from, meets_partition ? sides[to] : to, one.is_stopped, one.message == nullptr,
+             card != nullptr ? one.client_hop.client : raft::ClientId{}});
+        Lane& lane = found->second.lane;
+        if (!is_new) return found->second;
+        lane = meets_partition ? LaneToCut(scene_, from, sides[to])
+               : is_of_client  ? LaneToClient(view_, scene_, one.client_hop)
+                               : LaneOf(scene_.layout, from, to);
+        if (one.is_stopped && !meets_partition) {
+            // The break is in the middle of the link.
+            const float length = std::max(Distance(lane.from, lane.to), 1.0F);
+            const float end = is_of_client ? 0.5F : std::max(0.5F - 0.8F * size_ / length, 0.05F);
+            lane = {lane.from, PointOn(lane, end), lane.midpoint_offset * end * end};
+        }
+        return found->second;
+    }
+
+    // Where symbols are moved apart, only those on one link are combined.
+    [[nodiscard]] bool CanShareSymbol(const Group& a, const Group& b) const {
+        if (a.shown.from() == b.shown.from() && a.shown.to() == b.shown.to())
+            return !view_.style.spreads_messages;
+        const auto look = [](const Group& group) {
+            const MessageSymbol& symbol = group.symbol;
+            return std::tuple(symbol.type, symbol.term, symbol.is_success, symbol.is_routine,
+                              group.shown.is_stopped, group.shown.is_held);
+        };
+        return !view_.style.spreads_messages && look(a) == look(b);
+    }
+
+    // Moves the messages of `from` to `into`. Returns false if both must stay visible.
+    static bool Merge(Group& into, Group& from) {
+        const bool share_fate = into.shown.is_in_flight == from.shown.is_in_flight ||
+                                (into.shown.is_stopped && from.shown.is_stopped);
+        if (!share_fate || into.shown.is_delivered() || from.shown.is_delivered() ||
+            std::min(into.rank, from.rank) == Rank::kMarked)
+            return false;
+        if (from.rank > into.rank) std::swap(into, from);
+        into.count += std::exchange(from.count, 0);
+        into.members.insert(into.members.end(), from.members.begin(), from.members.end());
+        return true;
+    }
+
+    // Returns the font size of the commands in a message; 0 if there is no room for them.
+    [[nodiscard]] float CommandFontSize(const Group& group) const {
+        const float font_size = view_.style.keeps_ring_font ? scene_.spec.min_font_size
+                                                            : std::max(view_.theme.font_size.tiny,
+                                                                       std::round(size_ * 0.55F));
+        const bool has_room = scene_.layout.detail_level == DetailLevel::kFull &&
+                              scene_.layout.ring_radius > 5 * font_size;
+        // Entries that will be lost must not cover their sender, or those that matter.
+        const bool is_cramped =
+            group.shown.is_stopped && Distance(group.lane.from, group.lane.to) < 2 * font_size;
+        return has_room && !is_cramped ? font_size : 0;
+    }
+
+    void Place(Group& group) const {
+        const Traveler& one = group.shown;
+        const float length = Distance(group.lane.from, group.lane.to);
+        // On a short link, a row of entries would cover the servers.
+        group.symbol =
+            one.message != nullptr
+                ? SymbolOf(view_, *one.message, length < 6 * size_ || one.is_stopped ? 1 : 2)
+                : MessageSymbol{.client_type = one.client_hop.type};
+        const Vec2 along = DirectionOn(group.lane, group.fraction);
+        const float traveled = length * group.fraction;
+        MessagePlacement& placement = group.placement;
+        placement = {.center = PointOn(group.lane, group.fraction),
+                     .size = size_,
+                     .trail_offset = along * -std::min(2.2F * size_, traveled + size_),
+                     .fade_fraction = one.fade_progress ? 0.3F + 0.7F * *one.fade_progress : 0,
+                     .held = one.is_held,
+                     .lost = one.fade_progress.has_value(),
+                     .command_font_size = CommandFontSize(group)};
+        // The symbol of a heartbeat fills only a part of its size.
+        const Vec2 half =
+            SizeOf(group.symbol, placement) * (group.symbol.is_routine ? 0.28F : 0.5F);
+        const auto reach = [&](Vec2 direction) {
+            return std::abs(direction.x) * half.x + std::abs(direction.y) * half.y;
+        };
+        // Entries are larger than the room at the ends of their lane.
+        const float r = scene_.layout.node_radius;
+        const float overhang = Clamp(reach(along) - 0.4F * r, 0.0F, length / 2);
+        const float shift = one.is_stopped ? std::max(reach(along) - 0.6F * size_, 0.0F) : overhang;
+        placement.center = placement.center + along * (shift * (1 - 2 * group.fraction));
+        if (one.is_delivered() && !raft::IsReply(group.symbol.type)) {
+            // It makes way for its reply, which has just left, and keeps its highlight off the
+            // receiver.
+            const Vec2 right{-along.y, along.x};
+            const bool has_reply = std::ranges::any_of(groups_, [&](const Group& other) {
+                return other.shown.from() == one.to() && other.shown.to() == one.from() &&
+                       other.shown.progress < 0.5F;
+            });
+            const float gap = std::max(reach(right) + 0.85F * size_ - 2 * kLaneShift * r, 0.0F);
+            placement.center = placement.center + right * (has_reply ? gap : 0) -
+                               along * std::min(0.45F * size_, traveled / 3);
+            placement.trail_offset = {};
+        }
+        group.box = {placement.center - half, placement.center + half};
+    }
+
+    const View& view_;
+    const RingScene& scene_;
+    const float size_;
+    const raft::sim::MessageId focused_id_;
+    // By sender, receiver or side, whether it is cut, whether it is for clients, and client.
+    std::map<std::tuple<Slot, Slot, bool, bool, raft::ClientId>, Route> routes_{};
+    std::vector<Group> groups_{};
+};
+
+// Returns how far `box` must move, straight away from the center of `other`, to leave it.
+Vec2 WayOut(const Rect& box, const Rect& other) {
+    constexpr float kGap = 2;
+    // The small offset gives boxes with the same center a direction.
+    const Vec2 apart = box.center() - other.center() + Vec2{0.02F, 0.01F};
+    const float share =
+        std::max({std::abs(apart.x) / ((box.width() + other.width()) / 2 + kGap),
+                  std::abs(apart.y) / ((box.height() + other.height()) / 2 + kGap), 1e-4F});
+    return apart * (1 / std::min(share, 1.0F) - 1);
+}
+
+// Moves the symbols between servers off each other, the servers and the labels.
+void SpreadMessages(RingScene& scene) {
+    constexpr int kRounds = 12;
+    constexpr std::size_t kSpreadMax = 24;
+    std::vector<SceneMessage*> symbols;
+    for (SceneMessage& one : scene.messages) {
+        // Pushed off its short way to a card, a client's message would seem to be on a link.
+        if (one.message != nullptr) symbols.push_back(&one);
+    }
+    const auto move = [](SceneMessage* one, Vec2 offset) {
+        one->placement.center = one->placement.center + offset;
+        one->box = {one->box.min + offset, one->box.max + offset};
+    };
+    const auto extent = [](const SceneMessage* one) {
+        return one->box.Inset(one->is_highlighted ? -0.2F * one->placement.size : 0);
+    };
+    for (int round = 0; round < kRounds && symbols.size() <= kSpreadMax; ++round) {
+        for (std::size_t i = 0; i < symbols.size(); ++i) {
+            for (std::size_t other = 0; other < i; ++other) {
+                const Vec2 push = WayOut(extent(symbols[i]), extent(symbols[other])) * 0.5F;
+                move(symbols[i], push);
+                move(symbols[other], push * -1);
+            }
+        }
+        for (SceneMessage* const one : symbols) {
+            for (const SceneLabel& label : scene.labels) move(one, WayOut(extent(one), label.box));
+            for (const Vec2 server : scene.layout.node_centers) {
+                const Vec2 away = NearestIn(extent(one), server) - server;
+                const float share = Distance({}, away) / (scene.layout.node_radius + 2);
+                if (share > 0 && share < 1) move(one, away * (1 / share - 1));
+            }
+        }
+    }
+}
+
+// Writes the size of the first large message on each link below its symbol.
+void AddSizes(const View& view, Canvas& metrics, RingScene& scene) {
+    const float gap = view.theme.spacing.tight;
+    const TextStyle style{view.theme.text, scene.spec.min_font_size, FontKind::kSemiBold,
+                          Align::kCenter};
+    std::set<std::pair<NodeId, NodeId>> labeled_links;
+    for (SceneMessage& one : scene.messages) {
+        if (one.message == nullptr || !one.is_in_flight ||
+            !raft::sim::HasStatedSize(*one.message) ||
+            !labeled_links.emplace(one.message->from, one.message->to).second)
+            continue;
+        one.size = {raft::sim::PrintSize(raft::sim::PayloadSize(*one.message)), style};
+        const Vec2 half = metrics.MeasureText(one.size.text, style) * 0.5F + Vec2{gap, 0};
+        const Vec2 at{one.box.center().x, one.box.max.y + half.y + gap};
+        one.size.box = {at - half, at + half};
+    }
+}
+
+// Returns the selected message, else the one that the page points at, else the one with `id`.
+std::optional<std::size_t> FocusedMessageOf(const View& view, const RingScene& scene,
+                                            raft::sim::MessageId id) {
+    std::optional<std::size_t> focused;
+    int best_rank = 0;
+    for (std::size_t i = 0; i < scene.messages.size(); ++i) {
+        const SceneMessage& one = scene.messages[i];
+        const int rank = one.is_in_flight && view.ui.selected_target == one.target() ? 3
+                         : one.is_highlighted                                        ? 2
+                         : id != 0 && one.id == id                                   ? 1
+                                                                                     : 0;
+        if (rank > best_rank) focused = i;
+        best_rank = std::max(best_rank, rank);
+    }
+    return focused;
+}
+
+}  // namespace
+
+void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
+    const raft::sim::Event* const event = FocusedMessageEvent(view);
+    const auto* const focus =
+        event != nullptr ? &std::get<raft::sim::MessageEvent>(event->body) : nullptr;
+    const raft::sim::MessageId focused_id = focus != nullptr ? focus->id : 0;
+    MessageGroups groups(view, scene, focused_id);
+    for (const Traveler& one : TravelersOf(view, focus)) groups.Add(one);
+    scene.messages = groups.Finish();
+    scene.focused_message = FocusedMessageOf(view, scene, focused_id);
+    if (view.style.spreads_messages) SpreadMessages(scene);
+    AddSizes(view, metrics, scene);
+    for (const auto& [hop, cut_event] : view.cluster.network().client_cuts()) {
+        if (CardOf(view, scene, hop) == nullptr) continue;
+        Lane lane = LaneToClient(view, scene, hop);
+        if (hop.from != NodeId{}) std::swap(lane.from, lane.to);
+        const Vec2 along = DirectionOn(lane, 0.5F) * (0.8F * MessageSizeOf(scene));
+        const Vec2 middle = PointOn(lane, 0.5F);
+        scene.client_cuts.push_back(
+            {middle + Vec2{along.y, -along.x}, middle + Vec2{-along.y, along.x}});
+    }
+}
+
+}  // namespace render::views

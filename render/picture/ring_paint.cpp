@@ -1,0 +1,265 @@
+// Paints the scene of the cluster picture, from back to front. It decides no position.
+#include <algorithm>
+#include <cmath>
+
+#include "render/picture/cluster_display.h"
+#include "render/picture/picture.h"
+#include "render/picture/ring_scene.h"
+
+namespace render::views {
+
+namespace {
+
+void PaintLane(Canvas& canvas, const Lane& lane, const Stroke& stroke) {
+    if (lane.midpoint_offset == 0) {
+        canvas.Line(lane.from, lane.to, stroke);
+    } else {
+        canvas.Polyline(PointsOf(lane), stroke);
+    }
+}
+
+// Paints `text` on a plate, which hides the lines below it.
+void PaintPlate(Canvas& canvas, const Theme& theme, const SceneText& text) {
+    if (text.text.empty()) return;
+    canvas.FillRect(text.box, theme.corner_radius_small, theme.panel_fill);
+    canvas.Text(text.box.center(), text.text, text.style);
+}
+
+// A transparent `fill` or a `stroke` without width is left out.
+void PaintArea(const View& view, Canvas& canvas, const std::vector<Outline>& outlines, Color fill,
+               const Stroke& stroke) {
+    for (Outline outline : outlines) {
+        if (fill.a > 0) canvas.Polygon(outline, fill);
+        outline.push_back(outline.front());
+        if (stroke.width > 0) canvas.Polyline(outline, stroke);
+        view.ReportBackground(BoundsOf(outline));
+    }
+}
+
+void PaintAreas(const View& view, Canvas& canvas, const RingScene& scene) {
+    const Theme& theme = view.theme;
+    const std::vector<std::vector<Outline>>& areas = scene.layout.areas;
+    for (std::size_t i = 0; i < scene.voter_sets.size(); ++i) {
+        NoteShown(view, LegendMark::kVoterSet);
+        const VoterSet& set = scene.voter_sets[i];
+        const Color color = VoterSetColor(theme, set);
+        const float width = theme.normal_stroke * 1.4F;
+        if (set.state == VoterSet::State::kNotInEffect) {
+            PaintArea(view, canvas, areas[i], color.WithAlpha(0), {color, width, width, 2 * width});
+            continue;
+        }
+        const bool is_dashed = set.state == VoterSet::State::kUncommitted && !HidesCommitment(view);
+        PaintArea(view, canvas, areas[i], color.WithAlpha(0.13F),
+                  {color, width, is_dashed ? 5 * width : 0, 2.5F * width});
+    }
+    for (std::size_t side = 0; scene.voter_sets.empty() && side < areas.size(); ++side) {
+        const bool is_majority = std::ranges::count(scene.majority_sides, side) > 0;
+        PaintArea(view, canvas, areas[side],
+                  is_majority ? theme.panel_fill : theme.text.WithAlpha(0.07F),
+                  {theme.border, is_majority ? theme.thin_stroke : 0});
+    }
+}
+
+// Paints a halo behind the server at which the event in focus happened.
+void PaintFocusedServer(const View& view, Canvas& canvas, const RingScene& scene) {
+    const raft::sim::Event* const focus = view.app_state.focused_event;
+    if (focus == nullptr || !view.style.shows_focused_server ||
+        &view.cluster != &view.app_state.history.cluster())
+        return;
+    for (const auto& [slot, placement] : scene.servers) {
+        if (focus->server != NodeAt(slot)) continue;
+        NoteShown(view, LegendMark::kFocusedServer);
+        canvas.Disc(placement.center, placement.radius * 1.31F, view.theme.text.WithAlpha(0.09F));
+    }
+}
+
+void PaintLink(const View& view, Canvas& canvas, const RingScene& scene, const SceneLink& link,
+               const Target& pointed_target) {
+    const Theme& theme = view.theme;
+    if (IsActionTarget(view, link.target())) {
+        // The page asks the student to cut or heal it, so it is shown even if links are hidden.
+        PaintLane(canvas, link.lane, {theme.accent, theme.thick_stroke});
+        const Vec2 middle = PointOn(link.lane, 0.5F);
+        return MarkIfActionTarget(view, link.target(), {middle, middle});
+    }
+    const bool is_pointed_at = pointed_target == link.target();
+    const bool joins_pointed_server = scene.spec.server_count > kFullyLinkedServersMax &&
+                                      pointed_target.kind == TargetKind::kServer &&
+                                      (pointed_target.id == link.a || pointed_target.id == link.b);
+    if (!view.Shows(raft::sim::ScreenPart::kLinks) ||
+        !(link.is_drawn || is_pointed_at || joins_pointed_server))
+        return;
+    // Links stay in the background by being thin, since a paler color would be hard to see.
+    const bool is_small = scene.layout.detail_level == DetailLevel::kSmall;
+    Stroke stroke{theme.link_color, theme.thin_stroke * (is_small ? 0.6F : 1)};
+    if (link.is_cut_forward || link.is_cut_backward) stroke.color = theme.alarm.WithAlpha(0.75F);
+    if (is_pointed_at || view.IsSelected(link.target())) stroke.width += theme.normal_stroke;
+    if (view.IsSelected(link.target())) stroke.color = theme.accent;
+    PaintLane(canvas, link.lane, stroke);
+}
+
+// Paints a break at the middle of a cut link, or a pause icon if it holds messages.
+void PaintLinkSign(const Theme& theme, Canvas& canvas, const RingLayout& ring,
+                   const SceneLink& link) {
+    const float size = Clamp(ring.node_radius * 0.36F, 5.0F, 20.0F);
+    const Vec2 middle = PointOn(link.lane, 0.5F);
+    if (!link.is_cut_forward && !link.is_cut_backward) {
+        if (!link.is_held) return;
+        canvas.Disc(middle, size * 0.7F, theme.stage_fill);
+        return DrawIcon(canvas, Icon::kPause, middle, size * 0.8F, theme.text_muted);
+    }
+    if (ring.detail_level == DetailLevel::kSmall) return;
+    const Vec2 along = DirectionOn(link.lane, 0.5F);
+    if (link.is_cut_forward != link.is_cut_backward) {
+        // An arrow ends at the break, in the direction that is cut.
+        const Vec2 direction = link.is_cut_forward ? along : along * -1;
+        const Vec2 tip = middle - direction * (size * 0.3F);
+        DrawArrowHead(canvas, tip - direction, tip, size, 0.5F, theme.alarm);
+    }
+    const Vec2 across = Vec2{-along.y, along.x} * (size * 1.1F);
+    DrawPartitionLine(canvas, theme, middle - across, middle + across, size * 0.54F);
+}
+
+// Returns the message under the pointer, or else the one in focus, or null.
+const SceneMessage* MarkedMessage(const RingScene& scene, const Target& pointed_target) {
+    for (const SceneMessage& one : scene.messages) {
+        if (one.is_in_flight && one.target() == pointed_target) return &one;
+    }
+    return scene.focused_message ? &scene.messages[*scene.focused_message] : nullptr;
+}
+
+// Paints the way that a message has come so far, to show its sender.
+void PaintPath(const View& view, Canvas& canvas, const RingLayout& ring, const SceneMessage& one) {
+    const float trimmed = view.cluster.Has(one.message->from) ? ring.node_radius / 2 : 0;
+    PaintLane(canvas,
+              {one.lane.from - DirectionOn(one.lane, 0) * trimmed, one.placement.center,
+               one.lane.midpoint_offset * one.fraction * one.fraction},
+              {view.theme.text, view.theme.normal_stroke});
+}
+
+void PaintLabel(const View& view, Canvas& canvas, const RingLayout& ring, const SceneLabel& label) {
+    const RingLabel& content = label.content;
+    DrawRingLabel(view, canvas, content, ring.label_font_size, label.box, label.column_widths);
+    const raft::sim::Request* const request = content.latest_request;
+    if (request != nullptr) NoteShown(view, LegendMark::kClient);
+    const bool was_sent = request == nullptr || view.cluster.Has(request->last_contacted_server);
+    if (content.border.width <= 0 || !content.spec.is_beside_server() || !was_sent) return;
+    const Vec2 server = ring.node_centers[content.spec.owner];
+    canvas.Line(server, NearestIn(label.box, server), content.border);
+}
+
+// Paints the banner of an injected bug, or else the modes.
+void PaintHeader(const View& view, Canvas& canvas, const RingScene& scene) {
+    const Theme& theme = view.theme;
+    const Rect bounds = scene.header_area.Inset(theme.spacing.tight);
+    if (bounds.height() <= 0) return;
+    if (view.style.shows_bug_banner && !BugBannerText(view).empty())
+        return DrawBugBanner(view, canvas, bounds);
+    DrawEllipsized(canvas, {bounds.min.x + theme.spacing.tight, bounds.center().y}, ModesText(view),
+                   {theme.text_muted, scene.spec.min_font_size}, bounds.width());
+}
+
+// Paints a symbol. While `marked` is not null, all others recede.
+void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& one,
+                  const SceneMessage* marked) {
+    constexpr float kRecededFade = 0.35F;
+    const bool is_highlighted = &one == marked || one.is_highlighted;
+    MessagePlacement placement = one.placement;
+    if (marked != nullptr && !is_highlighted)
+        placement.fade_fraction = std::max(placement.fade_fraction, kRecededFade);
+    if (&one == marked) placement.fade_fraction = std::min(placement.fade_fraction, kRecededFade);
+    const Rect outline = one.box.Inset(-0.25F * placement.size);
+    const bool is_requested = one.is_in_flight && IsActionTarget(view, one.target());
+    const bool is_selected = one.is_in_flight && view.IsSelected(one.target());
+    if (is_highlighted && !is_requested && !is_selected) {
+        const bool is_round = one.symbol.cells.empty() && !one.symbol.snapshot;
+        DrawHighlight(canvas, view.theme, outline, placement.size * (is_round ? 0.8F : 0.4F));
+    }
+    const Rect box = DrawMessage(canvas, view.theme, one.symbol, placement);
+    if (is_requested) MarkIfActionTarget(view, one.target(), outline);
+    if (is_selected && !is_requested) DrawSelection(canvas, view.theme, outline);
+    PaintPlate(canvas, view.theme, one.size);
+    for (const raft::Message* member : one.members)
+        view.AnchorAt(box, raft::TypeOf(*member), member->from, member->to);
+    NoteShown(view, MarkOf(one.symbol));
+    if (placement.lost) NoteShown(view, LegendMark::kLostMessage);
+    if (placement.held) NoteShown(view, LegendMark::kHeldMessage);
+    if (placement.count > 1) NoteShown(view, LegendMark::kMessageCount);
+    if (is_highlighted) NoteShown(view, LegendMark::kFocusedMessage);
+}
+
+}  // namespace
+
+void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
+                  const Target& pointed_target) {
+    const Theme& theme = view.theme;
+    const RingLayout& ring = scene.layout;
+    PaintAreas(view, canvas, scene);
+    PaintFocusedServer(view, canvas, scene);
+    if (view.cluster.network().has_cuts()) NoteShown(view, LegendMark::kCut);
+    for (const Lane& cut : ring.cuts) {
+        DrawPartitionLine(canvas, theme, cut.from, cut.to,
+                          Clamp(ring.node_radius * 0.3F, 6.0F, 14 * scene.spec.scale));
+    }
+    for (const SceneLink& link : scene.links) PaintLink(view, canvas, scene, link, pointed_target);
+    const SceneMessage* const marked = MarkedMessage(scene, pointed_target);
+    if (marked != nullptr && marked->message != nullptr) PaintPath(view, canvas, ring, *marked);
+    for (const SceneLink& link : scene.links) {
+        if (link.is_drawn) PaintLinkSign(theme, canvas, ring, link);
+    }
+    for (const SceneLabel& label : scene.labels) PaintLabel(view, canvas, ring, label);
+    for (const auto& [slot, placement] : scene.servers) {
+        DrawServer(view, canvas, view.cluster.servers()[slot], placement);
+        if (placement.is_faded) NoteShown(view, LegendMark::kFadedServer);
+        MarkIfActionTarget(
+            view, {TargetKind::kServer, slot, 0},
+            Rect{placement.center, placement.center}.Inset(-1.3F * placement.radius));
+    }
+    for (const Lane& cut : scene.client_cuts)
+        DrawPartitionLine(canvas, theme, cut.from, cut.to, MessageSizeOf(scene) * 0.36F);
+    for (const SceneLink& link : scene.links) {
+        const Rect& box = link.note.box;
+        if (!link.note.text.empty() && DistanceTo(link.lane, box.center()) > box.height() / 2)
+            canvas.Line(PointOn(link.lane, 0.5F), box.center(),
+                        {theme.text_muted, theme.normal_stroke});
+        PaintPlate(canvas, theme, link.note);
+    }
+    if (const SceneText& note = scene.omission_note; !note.text.empty())
+        canvas.Text(note.box.center(), note.text, note.style);
+    PaintHeader(view, canvas, scene);
+}
+
+void PaintMessages(const View& view, Canvas& canvas, const RingScene& scene,
+                   const Target& pointed_target) {
+    const SceneMessage* const marked = MarkedMessage(scene, pointed_target);
+    for (const SceneMessage& one : scene.messages) {
+        if (&one != marked) PaintMessage(view, canvas, one, marked);
+    }
+    if (marked != nullptr) PaintMessage(view, canvas, *marked, marked);
+}
+
+void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds) {
+    constexpr float kTilt = 0.14F;  // In radians, counterclockwise.
+    const Theme& theme = view.theme;
+    const std::string text = BugBannerText(view);
+    if (text.empty() || bounds.width() <= 0) return;
+    const float margin = theme.spacing.small;
+    TextStyle style{theme.bug_banner, theme.font_size.title, FontKind::kSemiBold, Align::kCenter};
+    const auto width = [&] { return canvas.MeasureText(text, style).x + 2 * margin; };
+    while (style.size > theme.font_size.tiny &&
+           (width() > bounds.width() || style.size * 1.3F > bounds.height()))
+        style.size = std::max(style.size - theme.scale, theme.font_size.tiny);
+    const std::string ellipsized_text = Ellipsize(canvas, text, style, bounds.width() - 2 * margin);
+    const Vec2 half{canvas.MeasureText(ellipsized_text, style).x / 2 + margin,
+                    std::min(style.size * 0.65F, bounds.height() / 2)};
+    const Vec2 at{bounds.max.x - half.x, bounds.center().y};
+    // Tilt it like a stamp, as far as the height allows.
+    const float rise = std::max(bounds.height() / 2 - half.y, 0.0F);
+    canvas.BeginRotation(at, -std::min(std::atan2(rise, half.x), kTilt) / (2 * kPi));
+    FramedRect(canvas, {at - half, at + half}, theme.corner_radius_small,
+               theme.stage_fill.WithAlpha(0.9F), {theme.bug_banner, theme.normal_stroke});
+    canvas.Text(at, ellipsized_text, style);
+    canvas.EndRotation();
+}
+
+}  // namespace render::views

@@ -1,0 +1,290 @@
+// Lays out the servers, links and labels of the cluster picture, and finds what is at a point.
+#include "render/picture/ring_scene.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "raft/sim/cluster/goal.h"
+#include "raft/sim/script/bug_table.h"
+#include "render/picture/annotations.h"
+#include "render/picture/cluster_display.h"
+
+namespace render::views {
+
+namespace {
+
+bool LeadsOrCampaigns(const raft::sim::Server& server) {
+    const DisplayRole role = DisplayRoleOf(server);
+    return role == DisplayRole::kLeader || role == DisplayRole::kCandidate ||
+           role == DisplayRole::kPreCandidate;
+}
+
+SceneText OmissionNote(const View& view, Canvas& metrics, std::size_t count, Vec2 corner) {
+    SceneText note{
+        view.translator.Count(count, _("{n} label omitted"), _("{n} labels omitted")),
+        {view.theme.text_muted, view.theme.font_size.tiny, FontKind::kRegular, Align::kCenter}};
+    note.box = {corner, corner + metrics.MeasureText(note.text, note.style)};
+    return note;
+}
+
+// Returns the spec without its labels, and sets the scene's header.
+RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingScene& scene) {
+    const PictureStyle& style = view.style;
+    const float side = std::min(area.width(), area.height());
+    const float font_size = Clamp(std::round(side * style.ring_font_fraction), style.ring_font_min,
+                                  style.ring_font_max);
+    const bool has_header =
+        (style.shows_bug_banner && !BugBannerText(view).empty()) || !ModesText(view).empty();
+    scene.header_area = {area.min, {area.max.x, area.min.y + (has_header ? 2 * font_size : 0)}};
+    RingSpec spec{.area = {{area.min.x, scene.header_area.max.y}, area.max},
+                  .server_count = view.cluster.servers().size(),
+                  .scale = style.ring_scale,
+                  .partition_sides = PartitionSidesOf(view.cluster),
+                  .prefers_large_discs = style.prefers_large_discs,
+                  .min_font_size = font_size,
+                  .keeps_font_size = style.keeps_ring_font,
+                  .has_areas = ShowsAreas(view)};
+    if (style.can_move_servers && view.ui.server_arrangement == Arrangement::kCustom)
+        spec.custom_positions = view.ui.custom_server_positions;
+    for (const VoterSet& set : scene.voter_sets) {
+        std::vector<Slot>& slots = spec.voter_sets.emplace_back();
+        for (const raft::NodeId id : set.voters) slots.push_back(SlotOf(view.cluster, id));
+    }
+    // An election must move no server. Figures are laid out for all their labels in advance.
+    if (!style.shares_ring_layout) spec.caption_room = std::min(6 * font_size, 0.2F * area.width());
+    const Rect inner = spec.area.Inset(view.theme.spacing.small);
+    if (style.shows_controls) {
+        // "Legend", and above it "Why no leader?" or "Reset layout".
+        const float em = style.keeps_ring_font ? font_size : view.theme.font_size.small;
+        const Rect one_row{inner.max - Vec2{3.4F, 1} * em, inner.max};
+        const Rect two_rows{inner.max - Vec2{6.6F, 2.4F} * em, inner.max};
+        const bool has_second_link = !spec.custom_positions.empty() ||
+                                     (style.shows_detail_links && !RunningLeader(view.cluster));
+        spec.hyperlink_room = style.shows_detail_links ? two_rows : one_row;
+        spec.hyperlink_area = has_second_link ? two_rows : one_row;
+    }
+    if (style.counts_omitted_labels)
+        spec.omission_area = OmissionNote(view, metrics, 10, spec.area.Inset(3).min).box;
+    return spec;
+}
+
+void AddServers(const View& view, Canvas& metrics, const std::vector<Slot>& outsiders,
+                RingScene& scene) {
+    RingLayout& ring = scene.layout;
+    for (const Slot slot : ShownSlots(view)) {
+        scene.servers.push_back({slot,
+                                 {.center = ring.node_centers[slot],
+                                  .radius = ring.node_radius,
+                                  .detail_level = ring.detail_level,
+                                  .name_direction = ring.outward_directions[slot],
+                                  .min_font_size = scene.spec.min_font_size,
+                                  .is_faded = std::ranges::count(outsiders, slot) > 0}});
+    }
+    if (ring.detail_level != DetailLevel::kSmall) return;
+    // The names stand outside such discs, as far as they fit. The most relevant come first.
+    for (const bool is_relevant : {true, false}) {
+        for (SceneServer& one : scene.servers) {
+            const raft::sim::Server& server = view.cluster.servers()[one.slot];
+            if (is_relevant !=
+                (LeadsOrCampaigns(server) || IsViolating(view.cluster, server.id()) ||
+                 view.IsSelected({TargetKind::kServer, one.slot, 0})))
+                continue;
+            const Rect box = OuterNameRect(view, metrics, server, one.placement);
+            one.placement.shows_name = IsFree(ring, box);
+            if (one.placement.shows_name) ring.label_boxes.emplace_back(box);
+        }
+    }
+}
+
+// Writes the link's latency and loss on it, or beside a short link.
+void AddLinkNote(const View& view, Canvas& metrics, std::string text, SceneLink& link,
+                 RingScene& scene) {
+    RingLayout& ring = scene.layout;
+    const TextStyle style{view.theme.text_muted, scene.spec.min_font_size, FontKind::kRegular,
+                          Align::kCenter};
+    const Vec2 half = metrics.MeasureText(text, style) * 0.5F + Vec2{view.theme.spacing.tight, 0};
+    const bool has_sign = link.is_held || link.is_cut_forward || link.is_cut_backward;
+    std::vector<Vec2> places;
+    for (const float fraction : {0.5F, 0.38F, 0.62F, 0.3F, 0.7F}) {
+        if (fraction != 0.5F || !has_sign) places.push_back(PointOn(link.lane, fraction));
+    }
+    const Vec2 along = DirectionOn(link.lane, 0.5F);
+    Vec2 outward = Vec2{-along.y, along.x} * ring.node_radius;
+    if (Dot(outward, ring.outward_directions[link.a]) < 0) outward = outward * -1;
+    for (const float distance : {0.5F, 1.0F, -0.5F, -1.0F, 1.5F, -1.5F})
+        places.push_back(PointOn(link.lane, 0.5F) + outward * distance);
+    for (const Vec2 at : places) {
+        const Rect box{at - half, at + half};
+        if (!IsFree(ring, box)) continue;
+        ring.label_boxes.emplace_back(box);
+        link.note = {std::move(text), style, box};
+        return;
+    }
+    scene.omitted_count += 1;
+}
+
+// The cut between two sides stands for all links across it.
+void AddLinks(const View& view, Canvas& metrics, RingScene& scene) {
+    const raft::sim::Network& network = view.cluster.network();
+    const std::vector<std::size_t>& sides = scene.spec.partition_sides;
+    const auto keeps_links = [&](Slot slot) {
+        return scene.spec.server_count <= kFullyLinkedServersMax ||
+               LeadsOrCampaigns(view.cluster.servers()[slot]) ||
+               view.IsSelected({TargetKind::kServer, slot, 0});
+    };
+    for (const auto& [a, first] : scene.servers) {
+        for (const auto& [b, second] : scene.servers) {
+            if (a >= b || (!sides.empty() && sides[a] != sides[b])) continue;
+            SceneLink& link = scene.links.emplace_back(SceneLink{
+                a, b, LinkOf(scene.layout, a, b), network.IsCut(NodeAt(a), NodeAt(b)),
+                network.IsCut(NodeAt(b), NodeAt(a)),
+                IsHeld(network, NodeAt(a), NodeAt(b)) || IsHeld(network, NodeAt(b), NodeAt(a))});
+            if (!view.Shows(raft::sim::ScreenPart::kLinks)) continue;
+            std::string note = LinkNote(view, NodeAt(a), NodeAt(b));
+            const bool joins_members = !first.is_faded && !second.is_faded;
+            link.is_drawn = link.is_cut_forward || link.is_cut_backward || link.is_held ||
+                            !note.empty() || view.IsSelected(link.target()) ||
+                            (joins_members && (keeps_links(a) || keeps_links(b)));
+            if (!note.empty() && view.style.shows_link_notes)
+                AddLinkNote(view, metrics, std::move(note), link, scene);
+        }
+    }
+}
+
+// Draws each label in the part of its place that is nearest to its server.
+void AddLabels(const View& view, Canvas& metrics, std::vector<RingLabel> labels, RingScene& scene) {
+    const RingLayout& ring = scene.layout;
+    for (std::size_t i = 0; i < labels.size(); ++i) {
+        const LabelSpec spec = labels[i].spec;
+        if (labels[i].is_majority) scene.majority_sides.push_back(spec.owner);
+        const std::optional<Rect>& place = ring.label_boxes[i];
+        if (!place) continue;
+        LabelMetrics measured = MeasureLabel(view, metrics, labels[i], ring.label_font_size);
+        const Vec2 half = measured.size * 0.5F;
+        const Vec2 center =
+            spec.is_beside_server()
+                ? NearestIn({place->min + half, place->max - half}, ring.node_centers[spec.owner])
+                : place->center();
+        scene.labels.push_back({std::move(labels[i]),
+                                {center - half, center + half},
+                                std::move(measured.column_widths)});
+    }
+}
+
+HitArea HitAreaOf(const SceneMessage& one) {
+    const float size = one.placement.size;
+    const Vec2 overhang{std::max(one.box.width() - size, 0.0F) / 2, 0};
+    return {one.target(), one.box.center() - overhang, one.box.center() + overhang, size * 0.6F};
+}
+
+}  // namespace
+
+RingScene RingSceneOf(const View& view, Canvas& metrics, const Rect& area,
+                      const std::function<RingLayout(const RingSpec&)>& lay_out) {
+    RingScene scene{.voter_sets = VoterSetsOf(view)};
+    scene.spec = RingSpecOf(view, metrics, area, scene);
+    const std::vector<Slot> outsiders = OutsidersOf(view);
+    std::vector<RingLabel> labels = RingLabelsOf(view, outsiders, scene.voter_sets);
+    const float em = scene.spec.min_font_size;
+    for (RingLabel& label : labels) {
+        // Rounding up to half an em keeps most changes of text from changing the layout.
+        const Vec2 half_ems = MeasureLabel(view, metrics, label, em).size * (2 / em);
+        label.spec.size_in_ems = {std::ceil(half_ems.x) / 2, std::ceil(half_ems.y) / 2};
+        scene.spec.labels.push_back(label.spec);
+    }
+    scene.layout = lay_out(scene.spec);
+    scene.omitted_count = scene.layout.omitted_count;
+    if (scene.omitted_count > 0) scene.layout.label_boxes.emplace_back(scene.spec.omission_area);
+    AddLabels(view, metrics, std::move(labels), scene);
+    AddServers(view, metrics, outsiders, scene);
+    AddLinks(view, metrics, scene);
+    if (scene.omitted_count > 0 && view.style.counts_omitted_labels) {
+        scene.omission_note =
+            OmissionNote(view, metrics, scene.omitted_count, scene.spec.omission_area.min);
+    }
+    AddMessages(view, metrics, scene);
+    return scene;
+}
+
+float MessageSizeOf(const RingScene& scene) {
+    const float minimum = scene.layout.detail_level == DetailLevel::kSmall ? 8 : 16;
+    return std::round(std::max(scene.layout.node_radius * 0.54F, minimum * scene.spec.scale));
+}
+
+std::vector<HitArea> HitAreasOf(const RingScene& scene) {
+    std::vector<HitArea> areas;
+    for (auto one = scene.messages.rbegin(); one != scene.messages.rend(); ++one) {
+        if (one->is_in_flight) areas.push_back(HitAreaOf(*one));
+    }
+    for (const SceneLink& link : scene.links) {
+        const Lane& lane = link.lane;
+        // The middle of a curved link is beside the straight line.
+        const Vec2 bend = (PointOn(lane, 0.5F) - Lerp(lane.from, lane.to, 0.5F)) * 0.7F;
+        areas.push_back(
+            {link.target(), lane.from + bend, lane.to + bend, scene.layout.node_radius * 0.16F});
+    }
+    return areas;
+}
+
+Target TargetAt(const View& view, const RingScene& scene, Vec2 point, float touch_radius) {
+    const auto server_within = [&](float radius) -> std::optional<Target> {
+        for (const auto& [slot, placement] : scene.servers) {
+            if (Distance(placement.center, point) <= radius)
+                return Target{TargetKind::kServer, slot, 0};
+        }
+        return std::nullopt;
+    };
+    const float r = scene.layout.node_radius;
+    if (const auto server = server_within(0.8F * r)) return *server;
+    for (auto one = scene.messages.rbegin(); one != scene.messages.rend(); ++one) {
+        const HitArea area = HitAreaOf(*one);
+        // Moving messages are hard to hit, so their target is larger than their shape.
+        if (one->is_in_flight &&
+            DistanceToSegment(point, area.from, area.to) <= std::max(area.radius + 3, touch_radius))
+            return area.target;
+    }
+    if (const auto server = server_within(std::max(1.15F * r, 1.5F * touch_radius))) return *server;
+    Target nearest{TargetKind::kRing, 0, 0};
+    float nearest_distance = std::max({0.16F * r, 3.0F, touch_radius});
+    for (const SceneLink& link : scene.links) {
+        const float distance = DistanceTo(link.lane, point);
+        if (distance >= nearest_distance ||
+            !(link.is_drawn || view.style.can_pick_any_link || IsActionTarget(view, link.target())))
+            continue;
+        nearest_distance = distance;
+        nearest = link.target();
+    }
+    return nearest;
+}
+
+std::string ModesText(const View& view) {
+    if (!view.style.shows_modes || view.cluster.is_draw_only()) return {};
+    if (!view.cluster.Knows(Knowledge::kInternals)) return view.Say(_("Imported trace"));
+    const raft::sim::ClusterOptions& options = view.cluster.options();
+    std::string text =
+        options.clock_mode == raft::sim::DriveMode::kManual ? view.Say(_("Manual clock")) : "";
+    const auto add = [&](const std::string& mode) { text += (text.empty() ? "" : " · ") + mode; };
+    if (options.delivery_mode == raft::sim::DriveMode::kManual) add(view.Say(_("Manual delivery")));
+    if (options.bandwidth != 0) {
+        add(view.translator.Say(_("Bandwidth: {bandwidth}"),
+                                {{"bandwidth", raft::sim::PrintBandwidth(options.bandwidth)}}));
+    }
+    return text;
+}
+
+std::string BugBannerText(const View& view) {
+    constexpr std::size_t kNamedBugsMax = 3;
+    const std::size_t count = view.cluster.options().node.bugs.List().size();
+    if (count == 0) return {};
+    if (!view.style.names_bugs)
+        return view.translator.Say(_("Not Raft: a rule is broken on purpose"));
+    std::string names = raft::sim::BugNames(view.cluster.options(), " · ", kNamedBugsMax);
+    if (count > kNamedBugsMax) {
+        names += " " + view.translator.Say(_("and {n} more", "rules"),
+                                           {{"n", std::to_string(count - kNamedBugsMax)}});
+    }
+    return view.translator.Say(_("Bug injected: {bugs}"), {{"bugs", names}});
+}
+
+}  // namespace render::views

@@ -1,0 +1,322 @@
+// Lays out and paints random states of a cluster, and tests that the picture is legible in each.
+#include "render/picture/ring_scene.h"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <array>
+#include <random>
+#include <string>
+#include <vector>
+
+#include "app/session/frame.h"
+#include "raft/sim/script/script.h"
+#include "render/picture/cluster_display.h"
+#include "tests/render/headless.h"
+#include "tests/render/recording_canvas.h"
+#include "tests/seeds.h"
+#include "tests/translation_checks.h"
+
+namespace render::views::ring_scene_test {
+
+namespace {
+
+// Returns a few commands: faults, requests, snapshots and changes of membership, and then a wait.
+std::string RandomStep(std::mt19937_64& random, std::uint64_t server_count) {
+    const auto server = [&] { return "S" + std::to_string(random() % server_count + 1); };
+    const auto client = [&] { return " as C" + std::to_string(random() % 3 + 1); };
+    const auto groups = [&](std::size_t group_count) {
+        std::vector<std::string> texts(group_count);
+        for (std::uint64_t i = 1; i <= server_count; ++i)
+            texts[random() % group_count] += " S" + std::to_string(i);
+        std::erase(texts, "");
+        return texts;
+    };
+    std::string script;
+    for (std::uint64_t count = random() % 3 + 1; count > 0; --count) {
+        const std::uint64_t choice = random() % 16;
+        if (choice < 3) {
+            script += "partition";
+            for (const std::string& side : groups(choice == 0 ? 3 : 2))
+                script += " {" + side + " }";
+        } else if (choice < 7) {
+            script += "put x " + std::to_string(count) + " to " + server();
+            script += client();
+        } else if (choice == 7) {
+            script += "get x from " + server();
+            script += client();
+        } else if (choice == 8) {
+            script += "change {" + groups(2).front() + " }";
+        } else if (choice == 9) {
+            script += "heal";
+        } else {
+            constexpr std::array kVerbs{"snapshot ", "crash ",  "restart ",
+                                        "timeout ",  "remove ", "isolate "};
+            script += kVerbs.at(choice - 10) + server();
+        }
+        script += "\n";
+    }
+    const std::uint64_t milliseconds_max = random() % 2 == 0 ? 25 : 300;
+    return script + "run " + std::to_string(random() % milliseconds_max + 1) + "ms\n";
+}
+
+// Like `HeadlessScreen::Play`, but the cluster may reject a command.
+void TryToPlay(HeadlessScreen& screen, const std::string& script) {
+    const auto parsed = raft::sim::ParseScript(script);
+    if (const auto* const valid = std::get_if<raft::sim::Script>(&parsed)) {
+        for (const auto& line : valid->lines) static_cast<void>(screen.history.Do(line.command));
+    }
+    screen.Play("run 1us\n");
+}
+
+// Returns the faults of the texts that `paper` has recorded from `scene`.
+std::vector<std::string> TextFaults(const RingScene& scene, const RecordingCanvas& paper) {
+    constexpr float kDiscFontMin = 8;  // That of the longest role in the smallest disc with roles.
+    const float label_font_min = std::round(0.72F * scene.spec.min_font_size);
+    const RingLayout& ring = scene.layout;
+    std::vector<std::string> faults;
+    std::vector<const Shape*> texts;
+    for (const Shape& shape : paper.shapes()) {
+        if (shape.kind != ShapeKind::kText || shape.text.empty()) continue;
+        // The line's height includes room above and below the letters.
+        const Vec2 leading{0, 0.15F * shape.bounds.height()};
+        const Rect ink{shape.bounds.min + leading, shape.bounds.max - leading};
+        const auto report = [&](const std::string& fault) { faults.push_back(shape.text + fault); };
+        const auto is_around = [&](Vec2 center) {
+            return Distance(center, ink.center()) < 0.6F * ring.node_radius;
+        };
+        const bool is_subscript = !texts.empty() && texts.back()->text == "C";
+        const float font_min = std::ranges::any_of(ring.node_centers, is_around)
+                                   ? kDiscFontMin
+                                   : std::min(label_font_min, FontSizes().tiny);
+        if (shape.bounds.height() < font_min - 0.01F && !is_subscript) report(" is too small");
+        if (!ring.area.Contains(ink.min) || !ring.area.Contains(ink.max))
+            report(" leaves the area");
+        if (ink.Overlaps(ring.hyperlink_area)) report(" covers the links in the corner");
+        for (const Shape* other : texts) {
+            if (ink.Overlaps(other->bounds.Inset(0.15F * other->bounds.height())))
+                report(" covers " + other->text);
+        }
+        texts.push_back(&shape);
+        for (const Vec2 center : ring.node_centers) {
+            if (!is_around(center) && Distance(center, NearestIn(ink, center)) < ring.node_radius)
+                report(" covers a server");
+        }
+        for (const Lane& cut : ring.cuts) {
+            if (ClipSegment(cut.from, cut.to, ink)) report(" is on a cut");
+        }
+    }
+    return faults;
+}
+
+// Returns what `scene` leaves out without counting it.
+std::vector<std::string> SilentOmissions(const View& view, const RingScene& scene,
+                                         const RecordingCanvas& paper) {
+    const RingLayout& ring = scene.layout;
+    const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
+    std::vector<std::string> faults;
+    for (Slot a = 0; a < ring.node_centers.size(); ++a) {
+        if (!paper.HasText(view.translator.Server(NodeAt(a))))
+            faults.emplace_back("a name is missing");
+        for (Slot b = 0; b < a && !sides.empty(); ++b) {
+            // A link through the point where cuts meet touches them all, but crosses none.
+            const auto parts_them = [&](const Lane& cut) {
+                return Crosses(cut, ring.node_centers[a], ring.node_centers[b] + Vec2{0.3F, 0.2F});
+            };
+            if (sides[a] != sides[b] && std::ranges::none_of(ring.cuts, parts_them))
+                faults.emplace_back("a cut is missing");
+        }
+    }
+    if (scene.labels.size() + scene.omitted_count !=
+        RingLabelsOf(view, OutsidersOf(view), scene.voter_sets).size())
+        faults.emplace_back("a label is neither shown nor counted");
+    if (scene.omitted_count > 0 && !paper.HasText(scene.omission_note.text))
+        faults.emplace_back("the count of omitted labels is not shown");
+    for (const raft::sim::InFlightMessage* in_flight : view.cluster.network().InFlight()) {
+        std::ptrdiff_t symbol_count = 0;
+        for (const SceneMessage& one : scene.messages)
+            symbol_count += std::ranges::count(one.members, &in_flight->message);
+        if (symbol_count != 1) faults.emplace_back("a message is not in exactly one symbol");
+    }
+    for (const SceneMessage& one : scene.messages) {
+        if (one.message != nullptr && one.placement.count != one.members.size())
+            faults.emplace_back("a symbol has the wrong count");
+    }
+    return faults;
+}
+
+struct Medium {
+    const char* name = "";
+    Vec2 window{};
+    ThemeKind theme = ThemeKind::kLight;
+    std::optional<Rect> figure_area{};  // Otherwise the picture is the window's main view.
+};
+
+struct Counts {
+    std::size_t scenes = 0;
+    std::size_t with_omissions = 0;
+    std::string example{};  // The script of the last of those.
+};
+
+// Checks the current state in the current language. Returns whether a label is omitted.
+bool CheckScene(HeadlessScreen& screen, const Medium& medium, const Rect& area) {
+    bool omits_labels = false;
+    ImGui::NewFrame();
+    ImguiCanvas metrics(*ImGui::GetBackgroundDrawList(), screen.fonts);
+    screen.Draw([&](const View& window) {
+        View view = window;
+        if (medium.figure_area) {
+            view.style.shows_controls = false;
+            view.style.keeps_finished = view.style.lists_finished_requests = true;
+            view.style.ring_font_min = view.style.ring_font_max = view.theme.font_size.tiny;
+        }
+        const RingScene scene = RingSceneOf(view, metrics, area);
+        RecordingCanvas paper(&metrics);
+        PaintCluster(view, paper, scene);
+        for (const std::string& fault : TextFaults(scene, paper)) FAIL_CHECK(fault);
+        for (const std::string& fault : SilentOmissions(view, scene, paper)) FAIL_CHECK(fault);
+        omits_labels = scene.omitted_count > 0;
+    });
+    ImGui::Render();
+    NullBackend::AcknowledgeTextures();
+    return omits_labels;
+}
+
+// Returns the counts by number of servers.
+std::array<Counts, 10> CheckRandomStates(const Medium& medium) {
+    HeadlessScreen screen(medium.window);
+    screen.fonts = app::session::LoadFonts(1);
+    screen.ui.theme = medium.theme;
+    std::array<Counts, 10> counts{};
+    for (std::uint64_t seed = 0; seed < std::max<std::uint64_t>(Scaled(120), 10); ++seed) {
+        std::mt19937_64 random(seed);
+        const std::uint64_t server_count = seed % 10 < 7 ? 3 + seed % 10 : 5;
+        std::string script = "cluster " + std::to_string(server_count) + "\nseed " +
+                             std::to_string(seed) + "\ntimeout S1\nrun 120ms\n";
+        screen.recent_events = {};
+        screen.Play(script);
+        if (seed < 10) screen.Frame();
+        const Rect area = medium.figure_area.value_or(screen.Layout().main_view);
+        for (int step = 0; step < 6; ++step) {
+            const std::string commands = RandomStep(random, server_count);
+            TryToPlay(screen, commands);
+            script += commands;
+            for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
+                INFO(std::string(medium.name),
+                     std::string(language == kChinese ? ", Chinese\n" : "\n"), script);
+                screen.ui.language = language;
+                counts.at(server_count).scenes += 1;
+                if (!CheckScene(screen, medium, area)) continue;
+                counts.at(server_count).with_omissions += 1;
+                counts.at(server_count).example = script;
+            }
+        }
+    }
+    return counts;
+}
+
+// Returns the scene of the screen's cluster.
+RingScene SceneOf(HeadlessScreen& screen) {
+    RecordingCanvas metrics;
+    RingScene scene;
+    screen.Draw([&](const View& view) {
+        scene = RingSceneOf(view, metrics, {{0, 0}, {720, 480}});
+    });
+    return scene;
+}
+
+std::vector<std::size_t> CountsOfSymbols(HeadlessScreen& screen) {
+    std::vector<std::size_t> counts;
+    for (const SceneMessage& one : SceneOf(screen).messages) counts.push_back(one.placement.count);
+    return counts;
+}
+
+}  // namespace
+
+TEST_CASE("ring scene: in random states, no text is covered or too small, and nothing is lost") {
+    for (const Medium& medium :
+         {Medium{"desktop", {1280, 720}}, Medium{"projector", {1280, 720}, ThemeKind::kProjector},
+          Medium{"phone", {390, 844}},
+          Medium{"column", {1280, 720}, ThemeKind::kLight, Rect{{0, 0}, {330, 330}}}}) {
+        const std::array<Counts, 10> counts = CheckRandomStates(medium);
+        std::string summary;
+        for (std::size_t servers = 3; servers < counts.size(); ++servers) {
+            summary += " " + std::to_string(counts.at(servers).with_omissions) + "/" +
+                       std::to_string(counts.at(servers).scenes);
+        }
+        INFO(std::string(medium.name), ", scenes with omissions, for 3 to 9 servers:", summary,
+             "\n", counts[5].example);
+        const bool is_1280x720 = medium.window.x == 1280 && !medium.figure_area;
+        CHECK((!is_1280x720 || 50 * counts[5].with_omissions <= counts[5].scenes));
+    }
+}
+
+TEST_CASE("ring scene: any number of held messages on a link is one symbol with that count") {
+    HeadlessScreen screen;
+    screen.Play("cluster 5\nset clock manual\ntimeout S1\nrun 100ms\nhold AppendEntries\n");
+    for (int i = 0; i < 101; ++i) screen.Play("heartbeat S1\n");
+    CHECK(CountsOfSymbols(screen) == std::vector<std::size_t>(4, 101));
+}
+
+TEST_CASE("ring scene: what one server has sent against a cut is one symbol, on its side") {
+    HeadlessScreen screen;
+    screen.Play("set latency 10ms\npartition {S1 S3} {S2 S4 S5}\ntimeout S1\nrun 9ms\n");
+    const RingScene scene = SceneOf(screen);
+    REQUIRE(scene.messages.size() == 2);
+    const SceneMessage& stopped = std::ranges::max(
+        scene.messages, {}, [](const SceneMessage& one) { return one.placement.count; });
+    CHECK(stopped.placement.count == 3);
+    CHECK(stopped.symbol.candidate == "S1");
+    REQUIRE(scene.layout.cuts.size() == 1);
+    CHECK(DistanceTo(scene.layout.cuts[0], stopped.box.center()) < stopped.box.width());
+    CHECK_FALSE(Crosses(scene.layout.cuts[0], scene.layout.node_centers[0], stopped.box.center()));
+    CHECK(HitAreasOf(scene).size() == 2 + scene.links.size());
+}
+
+TEST_CASE("ring scene: entries that leave a leader together share symbols until they part") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 9 simple\nset heartbeat 140ms\nset latency 10ms\nset fsync 0ms\ntimeout S1\n"
+        "run 100ms\nput x 1 to S1\nrun until log S1 [1 1]\nrun 100us\n");
+    screen.app_state.focused_event = nullptr;
+    const RingScene scene = SceneOf(screen);
+    CHECK(scene.messages.size() < screen.history.cluster().network().size());
+    for (const SceneMessage& a : scene.messages) {
+        for (const SceneMessage& b : scene.messages)
+            CHECK((&a == &b || !a.box.Inset(1).Overlaps(b.box.Inset(1))));
+    }
+    screen.Play("run 8ms\n");
+    const auto is_single_entry = [](const SceneMessage& one) {
+        return !one.symbol.cells.empty() && one.placement.count == 1;
+    };
+    CHECK(std::ranges::count_if(SceneOf(screen).messages, is_single_entry) == 8);
+}
+
+TEST_CASE("ring scene: what is finished leaves after a few seconds, but not from a page") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 5 spare 1 simple\ntimeout S1\nrun 100ms\nput x 1\nrun 60ms\nadd S6\nrun 150ms\n");
+    CHECK(SceneOf(screen).voter_sets.size() == 1);
+    CHECK(SceneOf(screen).labels.size() == 2);
+    screen.Play("run 1s\n");
+    CHECK(SceneOf(screen).voter_sets.empty());
+    CHECK(SceneOf(screen).labels.empty());
+    screen.app_state.narration.state = Narration::State::kWaiting;
+    CHECK(SceneOf(screen).voter_sets.size() == 1);
+    CHECK(SceneOf(screen).labels.size() == 2);
+}
+
+TEST_CASE("ring scene: the projector theme does not make the servers smaller") {
+    for (const Vec2 window : {Vec2{1280, 720}, Vec2{1920, 1080}}) {
+        for (int servers = 3; servers <= 9; ++servers) {
+            INFO(window.x, " pixels, ", servers, " servers");
+            HeadlessScreen screen(window);
+            screen.Play("cluster " + std::to_string(servers) + "\ntimeout S1\nrun 130ms\n");
+            const float usual_radius = screen.Ring().node_radius;
+            screen.ui.theme = ThemeKind::kProjector;
+            CHECK(screen.Ring().node_radius >= usual_radius);
+        }
+    }
+}
+
+}  // namespace render::views::ring_scene_test
