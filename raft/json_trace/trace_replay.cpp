@@ -213,12 +213,12 @@ class ReplayBuilder {
         if (!legend.empty()) replay_.comment = "In the commands below, " + legend + ".";
         LocalizedText intro = _("A recorded run of your own Raft.");
         if (!run_.has_timestamps)
-            intro = JoinSentences(intro,
-                                  _("It has no times, so only the order of events is accurate."));
+            intro = sim::JoinSentences(
+                intro, _("It has no times, so only the order of events is accurate."));
         if (run_.messages_dropped_until != kDistantPast)
-            intro = JoinSentences(intro, _("Only its last messages are shown."));
+            intro = sim::JoinSentences(intro, _("Only its last messages are shown."));
         for (const LocalizedText& caveat : run_.caveats)
-            intro = JoinSentences(intro, AsSentence(caveat));
+            intro = sim::JoinSentences(intro, AsSentence(caveat));
         Say(intro);
     }
 
@@ -230,7 +230,7 @@ class ReplayBuilder {
             const LocalizedText text(PrintableLine(failure.text.english(), 2 * kTraceTextMax));
             RecordFailure(failure, text, !failure.violated_property && !failure_reported);
             if (!std::exchange(failure_reported, true))
-                result = JoinSentences(result, AsSentence(text));
+                result = sim::JoinSentences(result, AsSentence(text));
         }
         Say(result);
     }

@@ -72,7 +72,7 @@ TEST_CASE("branches: the main menu offers Redo only when it is possible") {
     screen.Frame();
     screen.Frame();
     CHECK_FALSE(FindItem(screen, WindowRect("###actions"), {"Redo", "###action"}));
-    screen.app_state.redo_text = "crash S3";
+    screen.app_state.redo_text = raft::LocalizedText("crash S3");
     screen.Frame();
     CHECK(ClickItem(screen, WindowRect("###actions"), {"Redo", "###action"}) ==
           Does(raft::sim::Redo{}));
