@@ -466,7 +466,6 @@ Result<KeptBranches> EditStep(Session& session, const views::EditStep& edit) {
     if (session.script().is_edited_in_app && !shown_session.document().modified())
         edited_script.value().predecessor.document_id = session.document().id();
     const std::shared_ptr<UserFile> file = session.document().EnsureUserFile();
-    file->lacks_edit = true;
     if (script.kept_branches != KeptBranches::kAll) file->text_hash = 0;
     edited_script.value().user_file = file;
     const std::size_t page = LastPageWithin(edited_script.value().script, script.insert_index);

@@ -505,7 +505,9 @@ bool Document::SaveAs(const std::string& typed_path, const std::string& authored
         ReportFileError(written.error());
         return false;
     }
-    *EnsureUserFile() = {.path = path, .text_hash = raft::Fnv1a(text)};
+    *EnsureUserFile() = {.path = path,
+                         .text_hash = raft::Fnv1a(text),
+                         .saved_version_hash = raft::Fnv1a(script_.source_text)};
     notice_ = {raft::FormatText(_("Saved as {path}. To replay it: raftarium run {path}"),
                                 {{"path", raft::LocalizedText(path)}}),
                raft::sim::Tone::kGood};

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <span>
 #include <utility>
 
 #include "app/session/session.h"
+#include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/history_commands.h"
 
@@ -31,13 +33,17 @@ bool Session::HasWork() const {
                (!run.document.script().saved_session || run.document.was_resumed());
     };
     return WorkOnScreen() != Work::kNone || reproducible_session().WorkOnScreen() != Work::kNone ||
-           std::ranges::any_of(earlier_runs_, has_work);
+           document_->has_edited_bookmarks() || std::ranges::any_of(earlier_runs_, has_work);
 }
 
 const Document* Session::RunWithUnsavedEdit() const {
-    const auto is_unsaved = [](const Document& run) {
+    // The versions of an edited script share their file, and only the newest of them counts.
+    std::set<const UserFile*> seen_files;
+    const auto is_unsaved = [&](const Document& run) {
         const LoadedScript& script = run.script();
-        return script.is_edited_in_app && script.user_file && script.user_file->lacks_edit;
+        return script.user_file && seen_files.insert(script.user_file.get()).second &&
+               script.is_edited_in_app &&
+               script.user_file->saved_version_hash != raft::Fnv1a(script.source_text);
     };
     if (is_unsaved(*document_)) return document_.get();
     for (auto run = earlier_runs_.rbegin(); run != earlier_runs_.rend(); ++run) {

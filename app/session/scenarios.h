@@ -49,7 +49,8 @@ struct UserFile {
     // `Fnv1a` of the text that the run has last written there. 0 if the file may have something
     // that the run lacks.
     std::uint64_t text_hash = 0;
-    bool lacks_edit = false;  // A step has been edited since the last save.
+    // `Fnv1a` of the `source_text` of the version that was saved last; 0 if none was.
+    std::uint64_t saved_version_hash = 0;
 };
 
 // A parsed script with its metadata.

@@ -17,7 +17,7 @@ raftarium_library(raft_sim
     events/replication_sentences.cpp
     events/rule_table.cpp
     events/rule_trace.cpp
-    events/situation.cpp
+    events/situation_sentence.cpp
     events/split_votes.cpp
     events/translator.cpp
     events/why_not.cpp

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "raft/protocol/configuration.h"
-#include "raft/sim/events/situation.h"
+#include "raft/sim/events/situation_sentence.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"

@@ -189,6 +189,13 @@ TEST_CASE("quitting: it asks first if something would be lost") {
         window.AddCaption("Down");
         window.Do("cluster 7");
     }
+    SUBCASE("an edit that a later save has left out") {
+        window.AddCaption("Down");
+        window.Save();
+        window.Do("undo");
+        window.Save();
+        window.Do("redo");
+    }
     SUBCASE("autosave fails") {
         window.session.SetSaveError(raft::LocalizedText("no space"));
     }

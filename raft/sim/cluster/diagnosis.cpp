@@ -102,7 +102,9 @@ Diagnosis WhyNoCommit(const Simulation& sim, NodeId leader) {
         node.saved_index() < NextToCommit(node))
         return {StallCause::kLeaderDiskFull};
     if (node.commit_index() >= node.log().last_index()) return {};
-    if (node.log().last().term != node.current_term()) return {StallCause::kNoOwnEntry};
+    if (node.log().last().term != node.current_term() &&
+        !node.options().bugs.Has(Bug::kCountOldTerms))
+        return {StallCause::kNoOwnEntry};
     return FaultOfMajority(sim, leader, Need::kAcknowledgement);
 }
 

@@ -261,9 +261,9 @@ ActionDescription Hold::Describe() const {
 }
 
 ActionDescription Release::Describe() const {
-    return {
-        FormatText(_("Every held {message} was released."), {{"message", MessageInWords(filter)}}),
-        AsMilestone::kOmitted};
+    return {FormatText(_("The hold on every {message} was lifted."),
+                       {{"message", MessageInWords(filter)}}),
+            AsMilestone::kOmitted};
 }
 
 ActionDescription HoldTimers::Describe() const {

@@ -326,6 +326,11 @@ static Status Postpone(Simulation& sim, const ChangeMembers& command) {
 static void RecordChange(Simulation& sim, const MembershipChange& change,
                          const Configuration& current) {
     using enum Situation;
+    // Four voters are part of every measured addition.
+    const bool adds_voter = change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kAddNow ||
+                            change.kind == ChangeKind::kPromote;
+    if (adds_voter && current.voters.size() >= 4)
+        RecordSituation(sim, current.voters.size() == 4 ? kFiveServers : kOtherSize);
     if (change.kind == ChangeKind::kPromote) return RecordSituation(sim, kPromotion);
     if (change.kind == ChangeKind::kDemote || change.kind == ChangeKind::kReplace)
         return RecordSituation(sim, kOtherChange);

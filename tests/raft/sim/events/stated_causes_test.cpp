@@ -8,7 +8,7 @@
 #include <cstdlib>
 
 #include "raft/sim/events/milestones.h"
-#include "raft/sim/events/situation.h"
+#include "raft/sim/events/situation_sentence.h"
 #include "raft/sim/events/translator.h"
 #include "tests/raft/sim/events/random_runs.h"
 #include "tests/raft/sim/events/why_not_claims.h"
@@ -739,6 +739,27 @@ TEST_CASE("situation: heartbeats and writes do not change it") {
     CHECK(sentences_within(kSecond) ==
           std::vector<std::string>{
               "Two leaders. Only S2 can reach a majority, so S1 cannot commit x=2."});
+}
+
+TEST_CASE("situation: it calls nothing impossible that a broken rule then does") {
+    const auto check = [](const char* script, const char* false_claim) {
+        Run run;
+        REQUIRE(run.Type(script));
+        Cluster copy = run.cluster();
+        for (const Micros end = copy.now() + kSecond; copy.now() < end && copy.StepEvent();) {
+            const std::string sentence = DescribeSituation(copy).english();
+            REQUIRE_MESSAGE(sentence.find(false_claim) == std::string::npos, sentence);
+        }
+    };
+    check(
+        "cluster 3; set noop off; break count-old-terms; given S1 term 2 log [1:x=1] role leader; "
+        "given S2 term 2 log []; given S3 term 2 log []",
+        "cannot commit");
+    check("cluster 4; break half-of-votes-wins; crash S3; crash S4", "to elect one");
+    check(
+        "cluster 3; timeout S1; run 100ms; break small-quorum; isolate S1; put x 1 to S1 "
+        "no-session",
+        "cannot commit");
 }
 
 }  // namespace raft::sim::stated_causes_test

@@ -1,5 +1,5 @@
 // Chooses the sentence for a cluster with no leader, one leader or several.
-#include "raft/sim/events/situation.h"
+#include "raft/sim/events/situation_sentence.h"
 
 #include <algorithm>
 #include <vector>
@@ -21,9 +21,11 @@ LocalizedText ShortNameOfEntry(const Log& log, Index index) {
     return FormatText(_("entry {index}"), {{"index", index}});
 }
 
-// Names the first entry that `leader` cannot get onto a majority; empty if there is none. A voter
-// that it no longer reaches counts as far as it has the log, because its reply may be on its way.
+// Names the first entry that `leader` cannot commit for lack of a majority; empty if there is none.
+// A voter that it no longer reaches counts as far as it has the log, because its reply may be on
+// its way.
 LocalizedText StrandedEntry(const Simulation& sim, const Node& leader) {
+    if (leader.options().bugs.Has(Bug::kSmallQuorum)) return {};
     const Index last_index = leader.log().last_index();
     const Index reachable_index = QuorumValue(leader.configuration(), [&](NodeId id) -> Index {
         if (!sim.servers.Has(id)) return 0;
@@ -65,9 +67,9 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
             text,
             {{"leader", PrintServer(id)}, {"term", leader.current_term()}, std::move(detail)});
     };
-    constexpr MsgId kLeads = _("{leader} is the leader of term {term}.");
+    constexpr MsgId kPlainSentence = _("{leader} is the leader of term {term}.");
     if (!IsRunning(sim, id)) return say(_("{leader}, the leader of term {term}, is paused."));
-    if (!cluster.Knows(Knowledge::kInternals)) return say(kLeads);
+    if (!cluster.Knows(Knowledge::kInternals)) return say(kPlainSentence);
     if (!ReachesMajority(sim, id)) {
         const bool too_few_run = WhyUnheard(sim, id).cause == StallCause::kTooFewRunning;
         const LocalizedText entry = StrandedEntry(sim, leader);
@@ -81,6 +83,8 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
                        ? _("{leader} is the leader of term {term}, but too few voters are running.")
                        : _("{leader} is the leader of term {term}, but cannot reach a majority."));
     }
+    if (leader.options().bugs.Has(Bug::kSmallQuorum))
+        return say(kPlainSentence);  // It needs no majority.
     if (const MsgId text = DelayedCommitSentence(WhyNoCommit(sim, id).cause); !text.empty())
         return say(text);
     const Configuration& configuration = leader.configuration();
@@ -88,7 +92,7 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
         return say(_("{leader} leads, and needs a majority of both the old and the new voters."));
     std::vector<NodeId> missing = configuration.voters;
     std::erase_if(missing, [&](NodeId voter) { return AreConnected(sim, id, voter); });
-    if (missing.empty()) return say(kLeads);
+    if (missing.empty()) return say(kPlainSentence);
     return say(
         _("{leader} is the leader of term {term}, and reaches a majority without {servers}."),
         {"servers", ListOfServers(missing)});
@@ -135,7 +139,11 @@ LocalizedText SituationWithoutLeader(const Cluster& cluster) {
     const Simulation& sim = cluster.simulation();
     if (!cluster.Knows(Knowledge::kInternals)) return _("No leader is known.");
     if (std::ranges::none_of(cluster.servers(), &Server::up)) return _("All servers are down.");
-    const StallCause cause = WhyNoLeader(sim).cause;
+    // The checks assume that a winner needs a majority.
+    const bool needs_majority = std::ranges::none_of(cluster.servers(), [](const Server& server) {
+        return server.node().options().bugs.Has(Bug::kHalfOfVotesWins);
+    });
+    const StallCause cause = needs_majority ? WhyNoLeader(sim).cause : StallCause::kNotKnown;
     if (cause == StallCause::kTooFewRunning)
         return _("There is no leader, and too few voters are running to elect one.");
     if (cause == StallCause::kCutOff)
