@@ -88,7 +88,7 @@ struct FigureOptions {
     // Marks to leave out, and marks to add to the default ones. The first list takes precedence.
     std::vector<raft::sim::ScreenPart> hidden_parts{};
     std::vector<raft::sim::ScreenPart> added_parts{};
-    // Mark the event in focus: its message's card or its check of a log, and the leader's tally.
+    // Mark the event in focus: its message or its check of a log, and the leader's tally.
     bool shows_focus = false;
     bool hides_messages = false;  // Leave the messages in flight out of the cluster view.
     double width_mm = 180;        // In millimetres.
