@@ -12,7 +12,7 @@ constexpr float kPhoneWidth = 640;
 constexpr float kLowHeight = 600;  // A lower window gets slimmer bars.
 // On a phone: the shares of the dock and, in Present mode, of the logs in the height that they
 // divide with the stage.
-constexpr float kPhoneDockFraction = 0.43F;
+constexpr float kPhoneDockFraction = 0.455F;
 constexpr float kPhoneLogsFraction = 0.4F;
 constexpr float kSideWidthFraction = 0.4375F;    // Ten log columns at 1280x720.
 constexpr float kPresentedLogsFraction = 0.49F;  // Eight in Present mode.
@@ -85,7 +85,7 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     }
     if (options.action_bar_height && !wide_actions)
         out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
-    const float usual_caption_height = (is_phone ? 88.0F : is_low_window ? 52.0F : 70.0F) * scale;
+    const float usual_caption_height = (is_phone ? 80.0F : is_low_window ? 52.0F : 70.0F) * scale;
     const float caption_height = options.narration_height > 0 ? options.narration_height
                                  : options.shows_caption      ? usual_caption_height
                                                               : 0;

@@ -719,6 +719,7 @@ TEST_CASE("situation: every sentence is true of the state, in random runs") {
         seen_count += counts[kind.pattern] > 0 ? 1U : 0U;
     }
     if (SeedsFromEnvironment()) MESSAGE(count << " runs:" << summary);
+    // May not run: this count needs more seeds than the quick tests have.
     if (count >= 300) CHECK_MESSAGE(4 * seen_count > 3 * std::size(kSituations), summary);
 }
 
