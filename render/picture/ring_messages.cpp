@@ -229,6 +229,8 @@ class MessageGroups {
         std::vector<SceneMessage> messages;
         for (Group& group : groups_) {
             group.placement.count = group.count;
+            if (view_.style.keeps_ring_font)
+                group.placement.count_font_size_min = view_.style.ring_font_min;
             messages.push_back({group.shown.message, group.shown.id, group.shown.is_in_flight,
                                 IsPointedAt(group.shown), std::move(group.symbol), group.placement,
                                 group.box, group.lane, group.fraction, std::move(group.members)});

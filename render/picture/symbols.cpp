@@ -144,8 +144,9 @@ void DrawCount(Canvas& canvas, const Theme& theme, const MessagePlacement& place
                const Rect& box) {
     const std::string text = "×" + std::to_string(placement.count);
     const TextStyle style{placement.lost ? theme.alarm : theme.text,
-                          std::max(std::round(placement.size * 0.56F),
-                                   FontSizes().tiny * std::min(theme.scale, placement.size / 16)),
+                          std::max({std::round(placement.size * 0.56F),
+                                    FontSizes().tiny * std::min(theme.scale, placement.size / 16),
+                                    placement.count_font_size_min}),
                           FontKind::kSemiBold, Align::kCenter};
     const Vec2 half{canvas.MeasureText(text, style).x / 2 + style.size / 5, style.size / 2};
     const Vec2 center = box.max + half * 0.35F;

@@ -93,6 +93,7 @@ struct MessagePlacement {
     bool lost = false;            // Struck through.
     float command_font_size = 0;  // In the entries that it carries; 0 omits their commands.
     std::size_t count = 1;        // The number of messages that the symbol stands for.
+    float count_font_size_min = 0;
 };
 
 // Returns the size of the symbol without its trail. A heartbeat fills only a part of it.

@@ -327,7 +327,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
         window.Press(ImGuiKey_PageDown);
     }
     window.Press(ImGuiKey_W);
-    CHECK(Window::Sees("unchanged-1:noactions.what-if-1:crashS1."));
+    CHECK(Window::Sees("unchanged-1:Noactions.what-if-1:S1wasmadetocrash."));
     window.Press(ImGuiKey_Escape);
     window.Press(ImGuiKey_PageUp);
     CHECK_FALSE(window.session.visible_session().cluster().leader().has_value());

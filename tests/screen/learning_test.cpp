@@ -25,6 +25,8 @@ using Verdict = raft::course::Narration::Verdict;
 using Navigation = views::NarratorRequest::Kind;
 
 constexpr render::Vec2 kSmallPhone{390, 664};
+// Until the ring has glided to a new layout, it lacks the labels that would cover a server.
+constexpr int kGlideTenths = 7;
 
 session::LoadedScript LessonOf(const std::string& text) {
     session::LoadedScript script = ScriptOf(text);
@@ -264,6 +266,7 @@ TEST_CASE("learning: a crowded page on a small phone keeps its client and all it
     {
         Student student("lesson-27-driver-retries", kSmallPhone);
         student.ReadUpTo("S1 could not confirm");
+        student.Wait(kGlideTenths);
         CHECK(Student::Sees("C1: increment m 3"));
     }
     Student student("lesson-21-single-server-changes", kSmallPhone);
@@ -276,6 +279,7 @@ TEST_CASE("learning: wrong results, warning signs and runs that are not Raft are
     {
         Student student("lesson-15-client-sessions");
         student.ReadUpTo("The retry looked like");
+        student.Wait(kGlideTenths);
         CHECK(Student::Sees("6 (wrong)"));
         CHECK(Student::Sees("safety violation"));
     }
@@ -372,6 +376,7 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
 TEST_CASE("learning: a server's menu is short, and stays above the task") {
     Student student("lesson-01-leader-election");
     student.ReadUpTo("Now crash the leader");
+    student.Wait(kGlideTenths);
     const auto places = student.ui.view_state.Of<views::PictureBoxes>();
     student.driver.Click(places.server_centers.at(3) + render::Vec2{0, 30});
     student.Wait(1);

@@ -97,7 +97,7 @@ TEST_CASE("what if: two branches play from their fork, each with its own later a
         "run 600ms\ngoto \"fork\"\nbranch other\npause S2\nrun 200ms\n");
     ApplyToUiState(screen.ui, CompareBranches{.right_branch = "main"});
     Finish(screen);
-    CHECK(screen.ShowsText("other: pause S2. main: crash S1, crash S5."));
+    CHECK(screen.ShowsText("other: S2 was told to pause. main: S1 was made to crash. S5 was made"));
     raft::sim::WhatIfRun& runs = *screen.app_state.what_if;
     CHECK(runs.original_history().now() == runs.alternative_cluster().now());
     CHECK(runs.original_history().cluster().servers()[1].paused());
