@@ -218,8 +218,9 @@ class MessageGroups {
             if (one.message == nullptr) continue;
             std::vector<Group*>& others =
                 by_requester[raft::IsReply(group.symbol.type) ? one.to() : one.from()];
+            const Rect core = group.box.Inset(1);
             const auto absorbs = [&](Group* other) {
-                return other->box.Inset(1).Overlaps(group.box) && CanShareSymbol(*other, group) &&
+                return other->box.Overlaps(core) && CanShareSymbol(*other, group) &&
                        Merge(*other, group);
             };
             if (std::ranges::none_of(others, absorbs)) others.push_back(&group);

@@ -23,10 +23,10 @@ bool View::IsHighlighted(const Target& target) const {
     }
     if (target.kind != TargetKind::kMessage) return false;
     if (narration.message_id != 0 && narration.message_id == target.id) return true;
-    const raft::sim::InFlightMessage* const in_flight_message = FlightAt(cluster, target);
-    const auto& message_filter = focus.message_filter;
-    return in_flight_message != nullptr && message_filter &&
-           Matches(*message_filter, in_flight_message->message);
+    // Finding the message takes a search, and this is asked for every message in every frame.
+    if (!focus.message_filter) return false;
+    const raft::sim::InFlightMessage* const in_flight = FlightAt(cluster, target);
+    return in_flight != nullptr && Matches(*focus.message_filter, in_flight->message);
 }
 
 static void AddAnchor(const View& view, raft::sim::ScreenTargets target, const Rect& box) {
