@@ -197,23 +197,23 @@ RingLayout SeatServers(const RingSpec& spec, const std::vector<std::size_t>& sea
 // Returns the steps by which the picture shrinks for its labels, the least harmful first.
 std::vector<Shrinkage> ShrinkSteps(const RingSpec& spec) {
     const DetailLevel full_size_detail = DiscSizeOf(spec, Circle(spec, 1)).second;
-    std::vector<std::pair<float, Shrinkage>> by_harm;
+    std::vector<std::pair<float, Shrinkage>> by_cost;
     for (const float ring : {1.0F, 0.92F, 0.84F, 0.76F, 0.68F, 0.6F, 0.52F}) {
         const DetailLevel detail = DiscSizeOf(spec, Circle(spec, ring)).second;
         // No label is worth the names in the discs.
         if (detail == DetailLevel::kSmall && ring < 1) break;
-        // A slightly smaller font does less harm than moving the servers.
-        for (const auto& [font, font_harm] :
+        // A slightly smaller font costs less than moving the servers.
+        for (const auto& [font, font_cost] :
              {std::pair{1.0F, 0.0F}, {0.86F, 0.07F}, {0.72F, 0.4F}}) {
-            const float harm = (1 - ring) + font_harm * (spec.keeps_font_size ? 10.0F : 1.0F) +
+            const float cost = (1 - ring) + font_cost * (spec.keeps_font_size ? 10.0F : 1.0F) +
                                (detail != full_size_detail ? 0.5F : 0);
-            by_harm.push_back({harm, {ring, font, false}});
-            if (ring < 1) by_harm.push_back({harm, {ring, font, true}});
+            by_cost.push_back({cost, {ring, font, false}});
+            if (ring < 1) by_cost.push_back({cost, {ring, font, true}});
         }
     }
-    std::ranges::stable_sort(by_harm, {}, &std::pair<float, Shrinkage>::first);
+    std::ranges::stable_sort(by_cost, {}, &std::pair<float, Shrinkage>::first);
     std::vector<Shrinkage> steps;
-    for (const auto& [harm, step] : by_harm) steps.push_back(step);
+    for (const auto& [cost, step] : by_cost) steps.push_back(step);
     return steps;
 }
 
