@@ -156,6 +156,7 @@ void CheckGolden(const std::string& name, const std::string& actual, int toleran
                                << "; RAFTARIUM_UPDATE_GOLDEN=1 accepts the change");
 }
 
+// NOLINTNEXTLINE(bugprone-exception-escape): an exception fails the test, as it should.
 int main(int argc, char** argv) {
     constexpr int kSkippedStatus = 77;
     static char english[] = "LC_ALL=C";  // Tests compare English output.

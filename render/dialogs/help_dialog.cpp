@@ -149,14 +149,15 @@ void AddLegendSentences(const auto& add) {
           _("C1 and C2 are clients, each beside the server that it has asked.")}});
 }
 
+std::vector<MessageSymbol> BothReplies(raft::MessageType type, raft::Term term) {
+    return {{.type = type, .term = term}, {.type = type, .term = term, .is_success = false}};
+}
+
 // Returns the rows for the marks that this run has shown, and that a lesson has introduced.
 std::vector<LegendRow> LegendRows(const View& view) {
     using enum raft::MessageType;
     using raft::sim::ScreenPart;
     const raft::Term term = ColorTermOf(view, 2);
-    const auto replies = [&](raft::MessageType type) {
-        return std::vector<MessageSymbol>{{type, term}, {type, term, false}};
-    };
     const MessageSymbol vote{.type = kRequestVote, .term = term, .candidate = "S1"};
     std::vector<LegendRow> rows;
     const auto add = [&](std::initializer_list<LegendRow> more,
@@ -167,7 +168,8 @@ std::vector<LegendRow> LegendRows(const View& view) {
         });
     };
     add({{LegendMark::kVoteRequest, _("RequestVote, with its candidate"), {vote}},
-         {LegendMark::kVoteReply, _("Vote granted, vote denied"), replies(kRequestVoteReply)},
+         {LegendMark::kVoteReply, _("Vote granted, vote denied"),
+          BothReplies(kRequestVoteReply, term)},
          {LegendMark::kVoteTally,
           _("Votes; the line marks a majority"),
           {},
@@ -177,7 +179,7 @@ std::vector<LegendRow> LegendRows(const View& view) {
           _("AppendEntries, with its entries"),
           {{.term = 2, .cells = {{.term = 2, .label = "x=1"}}}}},
          {LegendMark::kEntriesReply, _("Entries accepted, entries rejected"),
-          replies(kAppendEntriesReply)},
+          BothReplies(kAppendEntriesReply, term)},
          {LegendMark::kAcknowledgementTally,
           _("Acknowledgements of an uncommitted entry"),
           {},
@@ -203,7 +205,7 @@ std::vector<LegendRow> LegendRows(const View& view) {
           {{.type = kInstallSnapshot,
             .snapshot = SnapshotBlock{{.term = 2, .index = 5}, view.Say(_("snapshot"))}}}},
          {LegendMark::kSnapshot, _("Snapshot accepted, snapshot rejected"),
-          replies(kInstallSnapshotReply)},
+          BothReplies(kInstallSnapshotReply, term)},
          {LegendMark::kReadIndex,
           _("ReadIndex, and its reply"),
           {{kReadIndex, 2}, {kReadIndexReply}}},

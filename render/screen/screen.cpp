@@ -451,6 +451,22 @@ void UpdateTooltipTimer(UiState& ui) {
         ui.tooltip_seconds_left = 0;
 }
 
+// Draws a frame of a video, or a screenshot without controls.
+void DrawExportedFrame(View context, Vec2 size) {
+    context.shows_controls = context.shows_tooltips = false;
+    context.style = PictureStyleOf(context);
+    BeginScreen(context.theme, size);
+    DrawAnnotated(context, PictureTheme(context), [&](const View& view) {
+        if (view.OnSlide()) return DrawSlidePage(view, size);
+        if (view.InLesson() && !view.ui.slide->main_view_only) {
+            DrawLesson(view, size);
+        } else {
+            DrawSlide(view, size);
+        }
+    });
+    ImGui::End();
+}
+
 }  // namespace
 
 void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
@@ -489,18 +505,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     context.shows_tooltips = shows_tooltips && !IsModalOpen(context);
     const Vec2 size = FromImgui(ImGui::GetIO().DisplaySize);
     if (ui.slide && !ui.slide->is_interactive) {
-        context.shows_controls = context.shows_tooltips = false;
-        context.style = PictureStyleOf(context);
-        BeginScreen(theme, size);
-        DrawAnnotated(context, PictureTheme(context), [&](const View& view) {
-            if (view.OnSlide()) return DrawSlidePage(view, size);
-            if (view.InLesson() && !ui.slide->main_view_only) {
-                DrawLesson(view, size);
-            } else {
-                DrawSlide(view, size);
-            }
-        });
-        ImGui::End();
+        DrawExportedFrame(context, size);
         return intents;
     }
     OpenRequestedDialog(context);
