@@ -85,7 +85,7 @@ wait_for "the election timer of $other" kept "^timeout $other\$"
 for _ in $(seq 20); do
     say Right
     settle
-    "$program" run "$saved" | sed -n "/timeout $other/,\$p" | grep 'rejected.*RequestVote' >/dev/null && break
+    "$program" run "$saved" | sed -n "/$other.s election timeout was made to expire/,\$p" | grep 'rejected.*RequestVote' >/dev/null && break
 done
 for _ in $(seq 8); do
     say Right
