@@ -137,7 +137,7 @@ std::string AddressOf(const Session& session, const views::UiState& ui,
     if (ui.page == views::Page::kMockExam || ui.page == views::Page::kRules)
         return FormatLink({.opened_page = ui.page});
     if (session.busy_session() != nullptr || ui.slide) return "";
-    const std::string address = AddressOfScript(session.script(), package);
+    std::string address = AddressOfScript(session.script(), package);
     const std::size_t page = CurrentStop(session).page;
     if (page == 0 || address.starts_with("#open=")) return address;
     return address +

@@ -80,7 +80,7 @@ LocalizedText NamesOfServers(const std::vector<NodeId>& servers) {
 LocalizedText ConfigurationText(const Configuration& configuration) {
     const std::string outgoing =
         configuration.joint() ? PrintSet(configuration.outgoing_voters) + " → " : "";
-    const LocalizedText voters(outgoing + PrintSet(configuration.voters));
+    LocalizedText voters(outgoing + PrintSet(configuration.voters));
     if (configuration.learners.empty()) return voters;
     return FormatText(configuration.learners.size() == 1 ? _("{voters} + learner {learners}")
                                                          : _("{voters} + learners {learners}"),
