@@ -58,6 +58,16 @@ bool SplitsQuantity(std::string_view text, std::size_t at) {
            BeginsWithTimeUnit(text.substr(at, text.find_first_of(" ,.;:?)", at) - at));
 }
 
+// Returns whether a break at `at` would split a short set of servers, such as "{S1 S2 S3}".
+bool SplitsSet(std::string_view text, std::size_t at) {
+    constexpr std::size_t kLengthMax = std::string_view("{S1 S2 S3 S4 S5}").size();
+    const std::size_t from = at - std::min(at, kLengthMax);
+    const std::size_t open = text.substr(from, at - from).rfind('{');
+    if (open == std::string_view::npos) return false;
+    const std::size_t close = text.substr(from + open, kLengthMax).find('}');
+    return close != std::string_view::npos && from + open + close >= at;
+}
+
 std::string_view TrimTrailingSpaces(std::string_view line) {
     while (!line.empty() && line.back() == ' ') line.remove_suffix(1);
     return line;
@@ -93,7 +103,8 @@ std::vector<std::string_view> WrapLines(ImFont* font, float size, std::string_vi
         }
         const bool in_equation = current_char == "=" || text.substr(0, at).ends_with("= ");
         if (at > begin && !previous_char.empty() && !in_equation &&
-            BreaksBetween(previous_char, current_char) && !SplitsQuantity(text, at)) {
+            BreaksBetween(previous_char, current_char) && !SplitsQuantity(text, at) &&
+            !SplitsSet(text, at)) {
             last_break = at;
             last_break_width = line_width;
         }

@@ -50,6 +50,12 @@ TEST_CASE("lines: a number stays with the word before it and with its unit") {
     CHECK(Wrapped("log 1 1 2 2", 7) == Lines{"log 1 1", "2 2"});
 }
 
+TEST_CASE("lines: a set of up to five servers stays on one line") {
+    const Screen screen;
+    CHECK(Wrapped("two of {S1 S2 S3} and more", 14) == Lines{"two of", "{S1 S2 S3} and", "more"});
+    CHECK(Wrapped("of {S1 S2 S3 S4 S5 S6}", 12) == Lines{"of {S1 S2 S3", "S4 S5 S6}"});
+}
+
 TEST_CASE("lines: Chinese breaks between characters, never before a closing mark") {
     const Screen screen;
     CHECK(Wrapped("领导者提交条目", 4) == Lines{"领导者提", "交条目"});
