@@ -674,7 +674,9 @@ class Annotator {
             display_list_.Polyline(outline, {color, theme_.normal_stroke * 1.4F});
         }
         first_outline = outlines.front();
-        // The side that faces away from the other servers is not part of another group.
+        // The side that faces away from the other servers is not part of another group. A group of
+        // all servers has no such side, and turns away from the groups within it.
+        if (others.empty()) others = DiscsOfGroups();
         const auto distance_from_others = [&](Vec2 at) {
             float sum = 0;
             for (const Obstacle& other : others) sum += Distance(at, other.center);
@@ -688,6 +690,18 @@ class Annotator {
         };
         const Vec2 edge = *std::ranges::max_element(outlines.front(), {}, distance_from_others);
         return {{edge, edge}};
+    }
+
+    // Returns the servers' discs, each once for every group that it is in.
+    [[nodiscard]] std::vector<Obstacle> DiscsOfGroups() const {
+        std::vector<Obstacle> discs;
+        for (const Annotation* annotation : panel_.annotations) {
+            if (annotation->kind != Annotation::Kind::kGroup) continue;
+            for (const Anchor* anchor : AnchorsOf(annotation->targets, panel_)) {
+                if (IsDisc(*anchor)) discs.push_back({anchor->box.center(), 0});
+            }
+        }
+        return discs;
     }
 
     // Returns the right edge of everything drawn between the top and the bottom of `rows`.

@@ -564,6 +564,10 @@ TEST_CASE("figure: overlapping groups are labeled beside their own servers") {
     const std::string ring = DrawnAs(script, Of("ring"));
     CHECK(BoxOfText(ring, "upper").center().x > BoxOfText(ring, "S1").center().x);
     CHECK(BoxOfText(ring, "lower").center().x < BoxOfText(ring, "S1").center().x);
+    const std::string nested =
+        DrawnAs("cluster 5\ngroup S1 S2 S3 S4 S5 \"all\"\ngroup S1 S2 S3 \"part\"\n", Of("ring"));
+    CHECK(BoxOfText(nested, "part").center().x > BoxOfText(nested, "S1").center().x);
+    CHECK(BoxOfText(nested, "all").center().x < BoxOfText(nested, "S1").center().x);
 }
 
 TEST_CASE("figure: a trace has real names and footnotes") {
