@@ -186,6 +186,7 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.next_lesson_teaser = script.next_lesson_teaser;
     narration.is_scene = is_scene_;
     narration.task_has_actions = narrator_.HasTaskActions(document_.history());
+    narration.task_is_untouched = narrator_.IsAtTaskStart(document_.history());
     // Elsewhere, the number also keeps the label's row in place between two jumps.
     if (HasLessonLayout(script.kind) &&
         raft::course::ClusterCountAt(script.script, script.script.lines.size()) <= 1)

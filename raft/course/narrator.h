@@ -69,6 +69,10 @@ class Narrator {
     [[nodiscard]] bool AwaitsFirstAttempt() const;
     // Returns whether the student has acted in the unfinished task.
     [[nodiscard]] bool HasTaskActions(const sim::History& history) const;
+    // Returns whether `history` is still where the unfinished task began.
+    [[nodiscard]] bool IsAtTaskStart(const sim::History& history) const {
+        return waits_for_action() && history.position() == current_page().cursor.position;
+    }
     // Returns whether simulating to the next page is taking several frames. Each `Continue` then
     // runs another slice, and `GoBack` cancels.
     [[nodiscard]] bool is_looking_ahead() const { return look_ahead_ != nullptr; }

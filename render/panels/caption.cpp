@@ -268,6 +268,7 @@ bool TellsEvents(const View& view) {
     const Narration& narration = view.app_state.narration;
     if (view.figure_panel != nullptr || !view.ui.caption_open) return false;
     if (view.ui.slide && view.ui.slide->caption) return false;
+    if (narration.task_is_untouched) return false;
     if (!view.InLesson() || view.OnSlide())
         return !narration.is_shown() || view.StudentHasControl() ||
                narration.state == Narration::State::kEnded;

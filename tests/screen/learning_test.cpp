@@ -121,6 +121,16 @@ TEST_CASE("learning: a wrong answer is marked beside its choices") {
     CHECK(Student::Sees("to become the leader? Answer: 3"));
 }
 
+TEST_CASE("learning: a task describes its own events, and not those that set it up") {
+    Student student("lesson-18-leases");
+    student.ReadUpTo("Change one more clock");
+    student.Wait(30);
+    CHECK_FALSE(Student::Sees("was scheduled"));
+    student.driver.Press(ImGuiKey_RightArrow);
+    student.Wait(10);
+    CHECK(Student::Sees("S2's election timeout elapsed"));
+}
+
 TEST_CASE("learning: a task can be skipped at once") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, kSmallPhone}) {
         Student student("lesson-10-figure-8", size);
