@@ -3,6 +3,7 @@
 #include "raft/sim/events/split_votes.h"
 
 #include <algorithm>
+#include <utility>
 #include <variant>
 
 #include "raft/protocol/vote.h"
@@ -16,10 +17,15 @@ std::vector<SplitVote> SplitVoteDetector::Add(const Event& event) {
                              (lifecycle != nullptr && AddLifecycleEvent(*event.server, *lifecycle));
     if (!is_relevant) return {};
     constexpr std::size_t kElectionsMax = 32;
-    // Not the lowest term: a server that is cut off can be far ahead of the others.
-    const auto recency_of = [](const auto& entry) { return entry.second.last_candidacy; };
+    // Not the lowest term: a server that is cut off can be far ahead of the others. And however old
+    // an election is, a server that is still in its term can take part in it.
+    const auto relevance_of = [&](const auto& entry) {
+        const auto is_in_term = [&](const auto& server) { return server.second == entry.first; };
+        return std::pair(std::ranges::any_of(term_by_server_, is_in_term),
+                         entry.second.last_candidacy);
+    };
     if (elections_.size() > kElectionsMax)
-        elections_.erase(std::ranges::min_element(elections_, {}, recency_of));
+        elections_.erase(std::ranges::min_element(elections_, {}, relevance_of));
     std::vector<SplitVote> found;
     for (auto& [term, election] : elections_) {
         if (election.is_decided || !IsSplit(term, election)) continue;

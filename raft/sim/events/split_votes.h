@@ -45,7 +45,7 @@ class SplitVoteDetector {
     void EndCandidacy(NodeId server);
     [[nodiscard]] bool IsSplit(Term term, const Election& election) const;
 
-    std::map<Term, Election> elections_{};  // Those with the most recent candidacies.
+    std::map<Term, Election> elections_{};  // The servers' current terms, and recent ones.
     std::map<NodeId, Term> term_by_server_{};
     std::set<NodeId> crashed_servers_{};
 };

@@ -75,6 +75,10 @@ TEST_CASE("transcript: a split vote is told before the next election") {
     std::string far_ahead = "isolate S5; ";
     for (int term = 1; term <= 50; ++term) far_ahead += "timeout S5; ";
     CHECK(Tells(far_ahead + kTwoCandidates + "run 100ms", "Term 1 had a split vote"));
+    // Its elections do not displace one that is still open.
+    CHECK(Tells("partition {S1 S2} {S3 S4} {S5}; timeout S1; run 100ms; " + far_ahead +
+                    "crash S5; heal; timeout S3; run 100ms",
+                "Term 1 had a split vote"));
     // No candidate could have won anyway.
     CHECK_FALSE(Tells("crash S5; partition {S1 S2} {S3 S4}; " + kTwoCandidates +
                           "run 100ms; timeout S1; timeout S3",
