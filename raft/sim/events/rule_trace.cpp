@@ -263,6 +263,7 @@ class RuleTracer {
     void AdoptTerm();
     void StartElection(Rule deciding_rule);
     void CountLastVote();
+    void InitProgress();
     void AnswerPreVote(const VoteJudged& event);
     void AcceptEntries(const AppendJudged& event);
     void HighlightReceiverStep(std::optional<Rule> rule);
@@ -319,6 +320,12 @@ void RuleTracer::StartElection(Rule deciding_rule) {
 // Traces the vote that made the server change its role.
 void RuleTracer::CountLastVote() {
     if (const auto* const count = InInput<VoteCounted>()) (*this)(*count);
+}
+
+// Marks the leader's first step, if this input has elected it.
+void RuleTracer::InitProgress() {
+    if (WithReason<RoleChanged>(RoleReason::kWonElection) != nullptr)
+        Step(Rule::kInitProgress, kPassed);
 }
 
 void RuleTracer::operator()(const RoleChanged& event) {
@@ -543,6 +550,7 @@ void RuleTracer::operator()(const LogChanged& event) {
                            Indexes(event.first_changed_index, event.last_changed_index));
     }
     if (event.reason == LogReason::kProposed || event.reason == LogReason::kNoop) {
+        InitProgress();
         return DecideByRow(event.reason, Variables({{"index", event.last_changed_index},
                                                     {"term", event.last_term}}));
     }
@@ -806,7 +814,11 @@ void RuleTracer::Send(const Message& message) {
         const EntryId prev = append->prev_log;
         const std::string values =
             receiver_prefix + Variables({{"prevLogIndex", prev.index}, {"prevLogTerm", prev.term}});
-        if (append->entries.empty()) return Decide(Rule::kHeartbeat, kPassed, values);
+        if (append->entries.empty()) {
+            CollectInput(event_.cause + 1, /*forward=*/true, event_.cause);
+            InitProgress();
+            return Decide(Rule::kHeartbeat, kPassed, values);
+        }
         return Decide(
             Rule::kReplicate, kPassed,
             JoinValues(values, Indexes(prev.index + 1, prev.index + append->entries.size())));

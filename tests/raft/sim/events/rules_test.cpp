@@ -234,8 +234,10 @@ bool AgreesOnVotes(const RuleStep& step, const Handled& in) {
     const auto voted = [&](NodeId id) { return std::ranges::count(votes, id) > 0; };
     const std::vector<NodeId>& voters = in.before.configuration().voters;
     const auto count = static_cast<std::uint64_t>(std::ranges::count_if(voters, voted));
+    const std::uint64_t needed =
+        in.Has(Bug::kHalfOfVotesWins) ? (voters.size() + 1) / 2 : voters.size() / 2 + 1;
     return won == (step.outcome == kPassed) && Shows(step, VotersText(in.before, voted)) &&
-           Shows(step, Text(count) + " of " + Text(voters.size() / 2 + 1));
+           Shows(step, Text(count) + " of " + Text(needed));
 }
 
 // Each of the next three returns nullopt for the rules that it does not cover.
@@ -361,6 +363,8 @@ std::optional<bool> AgreesOnReplication(const RuleStep& step, const Handled& in)
                                    ", lastIncludedTerm = " + Text(log.base().term));
         case kHeartbeat:
             return in.before.role() == Role::kLeader;
+        case kInitProgress:
+            return in.before.role() != Role::kLeader && in.after.role() == Role::kLeader;
         case kNoop:
             // With start-entries, one election appends several.
             for (Index index = in.before.log().last_index() + 1; index <= log.last_index();
@@ -457,6 +461,7 @@ bool AgreesOnSimulation(const RuleStep& step, const Event& event, const Server& 
     if (const auto* const sent = std::get_if<MessageEvent>(&event.body)) {
         const Message& message = sent->message;
         if (const auto* const append = std::get_if<AppendEntries>(&message.body)) {
+            if (step.rule == kInitProgress) return append->entries.empty();
             return step.rule == (append->entries.empty() ? kHeartbeat : kReplicate) &&
                    Shows(step,
                          Text(message.to) + ": prevLogIndex = " + Text(append->prev_log.index));
@@ -734,6 +739,24 @@ TEST_CASE("rules: nextIndex is attributed to Figure 2 only without pipelining, e
     CHECK(seen.size() == 4);
     CHECK_FALSE(TraceRules(nullptr, find, cluster, Language::kEnglish).uses_pipelining);
     CHECK(TraceRules(nullptr, find, Play("cluster 3\n"), Language::kEnglish).uses_pipelining);
+}
+
+TEST_CASE(
+    "rules: nextIndex is initialized with a leader's no-op or first heartbeats, and only then") {
+    for (const Rule rule : {kNoop, kHeartbeat}) {
+        const Cluster cluster =
+            Play(std::string("cluster 3\nset noop ") + (rule == kNoop ? "on" : "off") +
+                 "\ntimeout S1\nrun 100ms\nput x 1\nrun 500ms\n");
+        std::set<Micros> times;
+        for (const Event& event : cluster.events()) {
+            const RuleTrace trace =
+                TraceRules(&event, LookupIn(cluster), cluster, Language::kEnglish);
+            if (trace.Find(kInitProgress) == nullptr) continue;
+            CHECK(trace.deciding_rule == rule);
+            times.insert(event.at);
+        }
+        CHECK(times.size() == 1);
+    }
 }
 
 TEST_CASE("rules: a violation or a stall is attributed only to bugs that have acted") {
