@@ -95,6 +95,12 @@ foreach(name sim verify course json_trace)
     raftarium_test(raft/${name}/all_seeds COMMAND ${name}_tests LABELS full TIMEOUT 1800)
 endforeach()
 set_property(TEST raft/verify/all_seeds PROPERTY LABELS raft)  # CI runs these too.
+# Of the simulator's tests, CI runs these two with all seeds, because fewer have missed real faults:
+# a split vote that was not told, and a row of the Rules panel that no event marked.
+raftarium_test(raft/sim/oracles LABELS raft TIMEOUT 600
+    COMMAND sim_tests "--test-case=milestones: each situation*,rules: in random runs*")
+# A renamed test case would otherwise be left out silently.
+set_property(TEST raft/sim/oracles PROPERTY PASS_REGULAR_EXPRESSION "test cases: +2 . +2 passed")
 
 # Prints every event of some runs, so that the builds of two compilers can be compared.
 add_executable(dump_runs determinism/dump_runs.cpp)
