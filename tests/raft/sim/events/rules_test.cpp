@@ -617,6 +617,7 @@ class RunChecker {
             if (handled == nullptr) {
                 if (event.server)
                     REQUIRE(AgreesOnSimulation(step, event, cluster_.server(*event.server)));
+                if (step.rule == kInitProgress) REQUIRE(IsFromNewLeader(event));
             } else if (!IsRpc(*trace.handler)) {
                 // These checks assume that a leader was elected in its current term.
                 if (handled->Has(Bug::kKeepLeading) && handled->before.role() == Role::kLeader)
@@ -627,6 +628,21 @@ class RunChecker {
                 REQUIRE(agrees.value_or(false));
             }
         }
+    }
+
+    // Returns whether the sender has become leader since an earlier input made it send an
+    // AppendEntries.
+    [[nodiscard]] bool IsFromNewLeader(const Event& send) const {
+        for (const Event* event = &send; event != nullptr; event = Find(event->id - 1)) {
+            if (event->server != send.server) continue;
+            const auto* const role = std::get_if<RoleChanged>(std::get_if<NodeEvent>(&event->body));
+            if (role != nullptr && role->to == Role::kLeader) return true;
+            const auto* const sent = std::get_if<MessageEvent>(&event->body);
+            if (sent != nullptr && sent->fate == MessageFate::kSent && event->cause != send.cause &&
+                TypeOf(sent->message) == MessageType::kAppendEntries)
+                return false;
+        }
+        return false;
     }
 
     static std::string Dump(const RuleTrace& trace) {
