@@ -5,6 +5,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdlib>
 #include <filesystem>
 #include <map>
@@ -41,23 +42,31 @@ bool Has(const std::string& text, std::string_view part) {
     return text.find(part) != std::string::npos;
 }
 
+// Returns whether the text at offset `at` is the candidate's name on the symbol of a RequestVote or
+// PreVote. That name directly follows the outline of a square with the same center, and fills
+// most of it, unlike the name of a highlighted server.
+bool IsOnVoteRequest(const std::string& svg, std::size_t at) {
+    const std::size_t previous = svg.rfind('<', at - 1);
+    if (svg.compare(previous, 6, "<rect ") != 0) return false;
+    const auto number = [&](std::size_t element, const std::string& name) {
+        return std::stof(svg.substr(svg.find(" " + name + "=", element) + name.size() + 3, 12));
+    };
+    const float side = number(previous, "width");
+    const float below_top = number(at, "y") - number(previous, "y");
+    return std::abs(number(previous, "height") - side) < 0.1F &&
+           std::abs(number(previous, "x") + side / 2 - number(at, "x")) < 0.1F && below_top > 0 &&
+           below_top < side && number(at, "font-size") > side / 2;
+}
+
 // Returns the coordinates of each text in the figure that consists of a server's name, except
-// for those on the requests between the servers, which are drawn after them.
+// for those on requests for votes, which move.
 std::multimap<std::string, std::string> NamePositions(const exports::Slide& slide) {
     const std::string svg = exports::SvgOf(slide.figure);
     std::multimap<std::string, std::string> positions;
-    std::vector<render::Vec2> servers;
     for (auto at = svg.find("<text "); at != svg.npos; at = svg.find("<text ", at + 1)) {
         const std::size_t begin = svg.find('>', at) + 1;
         const std::string text = svg.substr(begin, svg.find('<', begin) - begin);
-        if (text.size() != 2 || text[0] != 'S') continue;
-        const render::Vec2 point{std::stof(svg.substr(svg.find(" x=", at) + 4, 12)),
-                                 std::stof(svg.substr(svg.find(" y=", at) + 4, 12))};
-        if (!positions.contains(text)) {
-            servers.push_back(point);
-        } else if (render::BoundsOf(servers).Inset(-70).Contains(point)) {
-            continue;
-        }
+        if (text.size() != 2 || text[0] != 'S' || IsOnVoteRequest(svg, at)) continue;
         positions.emplace(text, svg.substr(at, svg.find(" font-size", at) - at));
     }
     return positions;
