@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <numeric>
 #include <random>
 #include <vector>
@@ -99,9 +100,15 @@ TEST_CASE("arrangement: any number of servers fit the stage without overlap") {
 }
 
 TEST_CASE("arrangement: the discs of 51 servers can be told apart") {
-    CHECK(Arranged(Arrangement::kRing, 51).node_radius > 6);
-    CHECK(Arranged(Arrangement::kRing, 51).detail_level == DetailLevel::kSmall);
-    CHECK(Arranged(Arrangement::kRing, 15).node_radius >= 16);
+    const float side = std::sqrt(kStage.width() * kStage.height());
+    const Rect square{{0, 0}, {side, side}};
+    CHECK(Circle(square, 51).node_radius > 7.5F);
+    CHECK(Circle(square, 51).detail_level == DetailLevel::kSmall);
+    CHECK(Circle(square, 15).node_radius > 20);
+    // The exception is the same area in the shape of `kStage`, whose width a circle cannot use.
+    CHECK(Circle(kStage, 51).node_radius > 6);
+    CHECK(Circle(kStage, 51).detail_level == DetailLevel::kSmall);
+    CHECK(Circle(kStage, 15).node_radius >= 16);
 }
 
 TEST_CASE("arrangement: the ring is round in a wide and in a tall area") {

@@ -69,10 +69,24 @@ void TryToPlay(HeadlessScreen& screen, const std::string& script) {
     screen.Play("run 1us\n");
 }
 
+// Returns the least font size of `text`: that of the labels, with three exceptions.
+float FontMinOf(const RingScene& scene, const std::string& text, bool is_in_disc, bool follows_c) {
+    const float usual = std::min(std::round(0.72F * scene.spec.min_font_size), FontSizes().tiny);
+    // The subscript of C_old or C_new has three quarters of the size of its letter.
+    if (follows_c && (text == "old" || text == "new")) return 0.75F * usual;
+    // The longest role is shrunk to the width of its disc.
+    if (is_in_disc && text == "Non-member") return std::min(usual, 8.0F);
+    // Where the labels are large, as on a projector, a disc that barely holds three lines has no
+    // room for a role and a term of their size.
+    const bool is_tight_disc = is_in_disc && scene.layout.detail_level == DetailLevel::kFull &&
+                               scene.layout.node_radius < 30;
+    if (is_tight_disc && (text == "Candidate" || text == "Follower" || text.starts_with("term ")))
+        return std::min(usual, 11.0F);
+    return usual;
+}
+
 // Returns the faults of the texts that `paper` has recorded from `scene`.
 std::vector<std::string> TextFaults(const RingScene& scene, const RecordingCanvas& paper) {
-    constexpr float kDiscFontMin = 8;  // That of the longest role in the smallest disc with roles.
-    const float label_font_min = std::round(0.72F * scene.spec.min_font_size);
     const RingLayout& ring = scene.layout;
     std::vector<std::string> faults;
     std::vector<const Shape*> texts;
@@ -85,11 +99,10 @@ std::vector<std::string> TextFaults(const RingScene& scene, const RecordingCanva
         const auto is_around = [&](Vec2 center) {
             return Distance(center, ink.center()) < 0.6F * ring.node_radius;
         };
-        const bool is_subscript = !texts.empty() && texts.back()->text == "C";
-        const float font_min = std::ranges::any_of(ring.node_centers, is_around)
-                                   ? kDiscFontMin
-                                   : std::min(label_font_min, FontSizes().tiny);
-        if (shape.bounds.height() < font_min - 0.01F && !is_subscript) report(" is too small");
+        const bool is_in_disc = std::ranges::any_of(ring.node_centers, is_around);
+        const bool follows_c = !texts.empty() && texts.back()->text == "C";
+        if (shape.bounds.height() < FontMinOf(scene, shape.text, is_in_disc, follows_c) - 0.01F)
+            report(" is too small");
         if (!ring.area.Contains(ink.min) || !ring.area.Contains(ink.max))
             report(" leaves the area");
         if (ink.Overlaps(ring.hyperlink_area)) report(" covers the links in the corner");

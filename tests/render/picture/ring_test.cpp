@@ -569,8 +569,13 @@ TEST_CASE(
     RecordingCanvas paper;
     RingLayout ring;
     Record(screen, paper, ring);
-    CHECK(screen.ui.view_state.Of<PictureBoxes>().messages.size() <=
-          screen.history.cluster().network().size() + 1);
+    // A message that is still on its way to the cut shares the symbol of the lost ones.
+    const auto is_on_other_link = [](const raft::sim::InFlightMessage* in_flight) {
+        return in_flight->message.to != NodeAt(1);
+    };
+    CHECK(std::ssize(screen.ui.view_state.Of<PictureBoxes>().messages) ==
+          std::ranges::count_if(screen.history.cluster().network().InFlight(), is_on_other_link) +
+              1);
     CHECK(std::ranges::count_if(
               paper.shapes(), [](const Shape& shape) { return shape.text.starts_with("×"); }) == 1);
 }
@@ -899,7 +904,9 @@ TEST_CASE("ring: on a phone it is round") {
                 middle = middle + p * (1 / static_cast<float>(centers.size()));
             for (const Vec2 p : centers)
                 CHECK(Distance(p, middle) == doctest::Approx(Distance(centers[0], middle)));
-            CHECK(Distance(centers[0], centers[1]) > 2.99F * ring.node_radius);
+            // Discs that have grown for their text are exactly three radii apart.
+            const float spacing = Distance(centers[0], centers[1]) / ring.node_radius;
+            CHECK((spacing > 3 || spacing == doctest::Approx(3)));
         }
     }
 }
