@@ -681,7 +681,7 @@ TEST_CASE(
             " undecided");
     CHECK(with_safe_entries * 5 >= count);
     CHECK(with_doomed_entries * 10 >= count);
-    CHECK(with_late_losses * 50 >= count);
+    CHECK(with_late_losses * 20 >= count);
     CHECK(undecided * 50 <= count);
 }
 
