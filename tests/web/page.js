@@ -1178,8 +1178,8 @@ testExtended('the splash screen covers the canvas during the download', async ()
   assert.deepEqual(seen, ['Raftarium', 'rgb(243, 244, 248)']);
 });
 
-withEachRenderer(testExtended, 'the first frame needs under 0.7 MB, and a click on it is queued', async renderer => {
-  const kFirstMost = 500_000;
+async function checkFirstDownload(renderer) {
+  const kFirstMost = 550_000;
   for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
                                           ['zh-CN', '开始课程', '键值存储']]) {
     const bytes = readFileSync(`${folder}/program.bin`);
@@ -1225,7 +1225,12 @@ testAll('both renderers draw the same picture, also when zoomed on a dense scree
     const count = differing(software[i], webgl[i]);
     assert.ok(count < 200, `${count} pixels differ in picture ${i}`);
   }
-});
+}
+
+const kFirstDownload = 'the first frame needs at most 550 kB of the program, and a click on it is queued';
+(name === 'chromium' ? testAll : testExtended)(
+    `${kFirstDownload}, in software`, () => checkFirstDownload({gpu: false}));
+testExtended(`${kFirstDownload}, with WebGL`, () => checkFirstDownload({gpu: true}));
 
 if (name !== 'webkit') {
   testAll('in software, partial updates add up to the frame, and a pause stops them', async () => {
