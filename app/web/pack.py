@@ -39,9 +39,7 @@ def split():
     run(*tool, "--instrument", "raftarium.wasm", "-o", "counting.wasm")
     run("node", sources / "profile_startup.js", build)
     run(*tool, "--merge-profiles", *sorted(build.glob("*.profile")), "-o", "all.profile")
-    # Placeholders for the missing functions would add 11 kB to the first download.
-    run(*tool, "raftarium.wasm", "--profile=all.profile", "--no-placeholders",
-        "-o1", "first.wasm", "-o2", "rest.wasm")
+    run(*tool, "raftarium.wasm", "--profile=all.profile", "-o1", "first.wasm", "-o2", "rest.wasm")
     return [(build / name).read_bytes() for name in ("first.wasm", "rest.wasm")]
 
 
@@ -69,7 +67,7 @@ def data_segments(module):
 def late_texts():
     """Yields the name and bytes of each embedded text that the start page does not read."""
     for path in sorted(root.glob("assets/data/*.json")):
-        if path.name != "profiles.json":
+        if path.name not in ("bugs.json", "profiles.json"):
             yield path.name, path.read_bytes()
     yield from ((path.name, path.read_bytes()) for path in build.glob("assets/fonts/characters.txt"))
     # A lesson can start when its script and everything before it have arrived.

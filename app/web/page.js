@@ -884,14 +884,18 @@ function prepare({FS, ENV}, script) {
   FS.rename = (from, to) => { changed = true; rename(from, to); };
 }
 
+// Thrown by a call to a function in the second part of the WebAssembly module.
+class CodeNotLoaded extends Error {}
+
 // Instantiates the `first` part of the module. The result's `complete` loads the second part.
 async function instantiate(first, script, catalog) {
+  const absent = new Proxy({}, {get: () => () => { throw new CodeNotLoaded(); }});
   let primary;
   const module = await Raftarium({
     page,
     preRun: [module => prepare(module, script)],
     instantiateWasm(imports, use) {
-      WebAssembly.instantiate(first, imports)
+      WebAssembly.instantiate(first, new Proxy(imports, {get: (own, name) => own[name] ?? absent}))
           .then(instance => { primary = instance.exports; use(instance); }, reportCrash);
     },
   });
@@ -904,9 +908,8 @@ async function instantiate(first, script, catalog) {
   return module;
 }
 
-// Draws the first frame. If `isPartial`, the second part is missing, and a call into it traps. This
-// then returns false, and `module` is unusable. Any other trap recurs in the complete module.
-function show(module, isPartial = false) {
+// Draws the first frame. Returns false if that needs the second part; `module` is then unusable.
+function show(module) {
   const likes = what => matchMedia(`(prefers-${what})`).matches;
   const circumstances = (embedded ? 'embedded ' : '') + (history.state?.isOwn ? 'revisit ' : '') +
                 (likes('color-scheme: dark') ? 'dark ' : '') +
@@ -925,7 +928,7 @@ function show(module, isPartial = false) {
       updateHtml(module);
     }
   } catch (error) {
-    if (isPartial && error instanceof WebAssembly.RuntimeError) return false;
+    if (error instanceof CodeNotLoaded) return false;
     throw error;
   }
   queuedCalls.length = 0;  // Discard input from before the first frame.
@@ -976,7 +979,7 @@ async function start(nextPart, requestedTranslations) {
   // The first part is enough only for the start page: it lacks the scenarios' commands (pack.py).
   const quick = !known && !hosted && !packageText && !location.hash &&
       await instantiate(...parts);
-  const shown = quick && show(quick, true);
+  const shown = quick && show(quick);
   const module = shown ? quick : await instantiate(...parts);
   await module.complete(await rest);
   // A lesson starts as soon as its own script has arrived.

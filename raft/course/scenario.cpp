@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 
@@ -35,14 +36,11 @@ std::pair<char, int> TopicAndRank(const Scenario& scenario) {
     if (!scenario.source_url.empty()) return {'T', 0};
     if (scenario.id.starts_with("lecture-")) return {'L', 0};
     if (scenario.topic_and_misconception_codes.empty()) return {' ', 0};
-    // A bug's name is in lower case, and may be followed by the code of its subject. The table of
-    // bugs is not consulted, because the web app draws its start page before that has arrived.
-    const std::vector<std::string>& keys = scenario.topic_and_misconception_codes;
-    const bool is_bug = keys[0].front() >= 'a';
-    const std::string& code = is_bug && keys.size() > 1 ? keys[1] : keys[0];
+    const std::string& main_key = scenario.topic_and_misconception_codes.front();
+    if (const auto bug = sim::BugNamed(main_key)) return {'G', static_cast<int>(*bug)};
     int number = 0;
-    std::from_chars(code.data() + 1, code.data() + code.size(), number);
-    return is_bug ? std::pair('G', 100 * code.front() + number) : std::pair(code.front(), number);
+    std::from_chars(main_key.data() + 1, main_key.data() + main_key.size(), number);
+    return {main_key.front(), number};
 }
 
 // Parses a header field that is the same in all languages. Returns false if `comment` is none.

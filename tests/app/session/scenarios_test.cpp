@@ -265,12 +265,10 @@ TEST_CASE("scenarios: the chapters list each demonstration once, in topic order"
             ids.push_back(scenario.id);
             CHECK(scenario.source_url.starts_with("https://") == (chapter.code_letter == 'T'));
             if (chapter.code_letter == 'T' || chapter.code_letter == 'L') continue;
-            const std::vector<std::string>& keys = scenario.topic_and_misconception_codes;
-            const bool is_bug = raft::sim::BugNamed(keys[0]).has_value();
-            CHECK((is_bug ? 'G' : keys[0].front()) == chapter.code_letter);
-            // Bugs are in the order of their subjects, and those without one come last.
-            const std::string code = !is_bug ? keys[0] : keys.size() > 1 ? keys[1] : "Z0";
-            const int row = 100 * code.front() + std::stoi(code.substr(1));
+            const std::string& key = scenario.topic_and_misconception_codes.front();
+            const auto bug = raft::sim::BugNamed(key);
+            CHECK((bug ? 'G' : key.front()) == chapter.code_letter);
+            const int row = bug ? static_cast<int>(*bug) : std::stoi(key.substr(1));
             CHECK(row >= last);
             last = row;
         }
