@@ -5,11 +5,12 @@
 // the result of the program's `take_package_report`.
 'use strict';
 
+const hashOf = text => [...text].reduce((sum, letter) => Math.imul(sum, 31) + letter.codePointAt(0) | 0, 0);
+
 class BrowserProgress {
   // Browsers may give all local files one storage, so the key has a hash of the package's JSON.
   constructor(json) {
-    const hash = [...json].reduce((sum, letter) => Math.imul(sum, 31) + letter.codePointAt(0) | 0, 0);
-    this.key = `raftarium package ${hash}`;
+    this.key = `raftarium package ${hashOf(json)}`;
   }
 
   read() {
@@ -33,22 +34,20 @@ class BrowserProgress {
   }
 }
 
-class ScormProgress {
-  static kRepeatMilliseconds = 30000;
+// The page of a learning platform that has the SCORM API. Moodle puts the student's values into that
+// page, and never asks its server again. This class decides whether they may be out of date.
+class PlatformPage {
+  static kIdleMillisecondsMax = 30 * 60 * 1000;
 
-  #api;
-  #isOpen = false;          // Between a successful `read` and LMSFinish.
-  #report = null;           // The latest one.
-  #repeatTimer = 0;         // Not 0 while the platform may lack the latest report.
-  #committedProgress = '';  // Of the last commit that the platform accepted.
-  #showsError = false;
+  #key;    // In localStorage, of the time and the hash of this browser's latest commit.
+  #state;  // A property of the platform's window, so that it survives a reload of the package alone.
 
-  // Returns the platform's API, which is in a window around this page or around its opener.
-  static findApi() {
+  // Returns the window that has the API, which is around this page or around its opener, or null.
+  static findWindow() {
     for (const start of [window, window.top.opener]) {
       for (let at = start; at; at = at.parent === at ? null : at.parent) {
         try {
-          if (at.API) return at.API;
+          if (at.API) return at;
         } catch {
           // That window has another origin.
         }
@@ -57,11 +56,88 @@ class ScormProgress {
     return null;
   }
 
-  constructor(api) {
-    this.#api = api;
+  constructor(host, json) {
+    this.#key = `raftarium commit ${hashOf(json)}`;
+    // Not `timeOrigin`, whose clock may have stopped while the computer was asleep.
+    const loadedAt = Date.now() - host.performance.now();
+    // The browser's history may take a page from the HTTP cache, however old it is.
+    const isFromHistory = host.performance.getEntriesByType('navigation')[0]?.type === 'back_forward';
+    this.#state = host.raftariumPage ??= {loadedAt, usedAt: loadedAt, isStale: isFromHistory};
+  }
+
+  noteUse() { this.#state.usedAt = Date.now(); }
+  markStale() { this.#state.isStale = true; }
+
+  // Tells the other tabs. Without storage, they cannot learn of this commit.
+  noteCommit(progress) {
+    try {
+      localStorage.setItem(this.#key, JSON.stringify({time: Date.now(), hash: hashOf(progress)}));
+    } catch {}
+  }
+
+  #latestCommit() {
+    try {
+      return JSON.parse(localStorage.getItem(this.#key));
+    } catch {
+      return null;
+    }
+  }
+
+  // Returns whether the server may have newer progress than this page, which has `progress`, or
+  // null if that has not been read yet. Once true, the result stays true.
+  isStale(progress) {
+    const now = Date.now(), commit = progress !== null && this.#latestCommit();
+    // A commit in the future was made before the clock was set back.
+    const isOvertaken = commit && commit.time > this.#state.loadedAt && commit.time <= now &&
+        commit.hash !== hashOf(progress);
+    // Commits on another device cannot be detected, but a long pause makes them likely.
+    const isAbandoned = now - this.#state.usedAt > PlatformPage.kIdleMillisecondsMax;
+    if (isOvertaken || isAbandoned) this.markStale();
+    return this.#state.isStale;
+  }
+}
+
+class ScormProgress {
+  static kRepeatMilliseconds = 30000;
+
+  #api;
+  #page;
+  #isOpen = false;          // From a successful `read` until LMSFinish, or until the page is stale.
+  #report = null;           // The latest one.
+  #repeatTimer = 0;         // Not 0 while the platform may lack the latest report.
+  #committedProgress = '';  // Of the last commit that the platform accepted, with its suffix.
+  #knownProgress = null;    // As last read or committed, without the suffix.
+  #showsError = false;
+
+  constructor(json) {
+    const host = PlatformPage.findWindow();
+    if (!host) return;
+    this.#api = host.API;
+    this.#page = new PlatformPage(host, json);
     window.addEventListener('online', () => this.#repeatTimer && this.#send(true));
     window.addEventListener('pagehide', () => this.#finish());
-    window.addEventListener('pageshow', event => event.persisted && location.reload());
+    window.addEventListener('pageshow', ({persisted}) => {
+      if (persisted) this.#page.markStale();
+      this.#stopIfStale();
+    });
+    for (const type of ['storage', 'focus']) window.addEventListener(type, () => this.#stopIfStale());
+    // These run before the program sees the input. A screen reader may send only a click.
+    for (const type of ['pointerdown', 'keydown', 'click']) {
+      window.addEventListener(type, () => this.#stopIfStale() || this.#page.noteUse(), {capture: true});
+    }
+  }
+
+  // Returns whether the platform's page is stale, and then makes no further call, because even
+  // LMSFinish may commit. The lessons are hidden, so that no question can be tried without a record.
+  #stopIfStale() {
+    if (!this.#page.isStale(this.#knownProgress)) return false;
+    this.#isOpen = false;
+    fatal('This page may not have your latest answers, so it has stopped. To continue, open the ' +
+              'activity again from the course page, without using Back or Forward. Your recorded ' +
+              'answers are unchanged. If this message appears again, reload the course page first.',
+          '此页面可能没有你最新的答案，因此已停止运行。要继续学习，请从课程页面重新打开此活动，' +
+              '不要使用浏览器的“后退”或“前进”。已记录的答案不受影响。如果再次出现此消息，请先刷新课程页面。');
+    return true;
   }
 
   // Calls the API, and throws the platform's description if it reports an error.
@@ -84,9 +160,11 @@ class ScormProgress {
   read() {
     try {
       if (!this.#api) throw new Error('No SCORM 1.2 API was found.');
+      if (this.#stopIfStale()) return '';
       this.#call('LMSInitialize', '');
       const progress = this.#call('LMSGetValue', 'cmi.suspend_data');
-      this.#isOpen = true;
+      this.#knownProgress = progress.slice(0, -1);
+      this.#isOpen = !this.#stopIfStale();
       return progress;
     } catch (error) {
       this.#showError(error);
@@ -109,6 +187,12 @@ class ScormProgress {
     return spelling;
   }
 
+  #commit() {
+    this.#call('LMSCommit', '');
+    this.#knownProgress = this.#report.progress;
+    this.#page.noteCommit(this.#knownProgress);
+  }
+
   // Moodle compares scores as numbers, so an unchanged one is sent only if another was committed
   // before it. That one differs by less than the gradebook's five decimal places.
   #setScore(score) {
@@ -118,14 +202,14 @@ class ScormProgress {
     this.#call('LMSSetValue', 'cmi.core.score.max', '100');
     if (parseFloat(this.#call('LMSGetValue', kElement)) === rounded) {
       this.#call('LMSSetValue', kElement, (rounded + (rounded < 100 ? 1e-6 : -1e-6)).toFixed(6));
-      this.#call('LMSCommit', '');
+      this.#commit();
     }
     this.#call('LMSSetValue', kElement, rounded.toFixed(2));
   }
 
   // A commit can be lost without an error. With `repeats`, it is sent once more after a while.
   #send(repeats) {
-    if (!this.#isOpen) return;
+    if (!this.#isOpen || this.#stopIfStale()) return;
     clearTimeout(this.#repeatTimer);
     const {progress, score, complete} = this.#report;
     let hasFailed = false;
@@ -135,7 +219,7 @@ class ScormProgress {
       this.#call('LMSSetValue', 'cmi.core.lesson_status', complete ? 'completed' : 'incomplete');
       this.#call('LMSSetValue', 'cmi.core.exit', 'suspend');
       if (score !== null) this.#setScore(score);
-      this.#call('LMSCommit', '');
+      this.#commit();
       this.#committedProgress = spelling;
       if (this.#showsError) aside.hidden = true;
       this.#showsError = false;
@@ -148,7 +232,7 @@ class ScormProgress {
   }
 
   #finish() {
-    if (!this.#isOpen) return;
+    if (!this.#isOpen || this.#stopIfStale()) return;
     // An idle page sends nothing, because the student may have continued on another device.
     if (this.#repeatTimer) this.#send(false);
     clearTimeout(this.#repeatTimer);

@@ -533,8 +533,7 @@ let progressStore = null;  // In an exported package; see package.js.
 // Passes the package and the student's earlier progress to the program.
 function openPackage(FS) {
   const contents = JSON.parse(packageText);
-  progressStore =
-      contents.scorm ? new ScormProgress(ScormProgress.findApi()) : new BrowserProgress(packageText);
+  progressStore = contents.scorm ? new ScormProgress(packageText) : new BrowserProgress(packageText);
   FS.writeFile('/tmp/package.json', packageText);
   FS.writeFile('/tmp/progress.txt', progressStore.read());
 }

@@ -978,35 +978,48 @@ testAll('an exported HTML file contains the Chinese translation', async () => {
   await at('开始课程');
 });
 
-// Opens a SCORM package on a new origin, as on another device, and enters its frame.
-async function launch(page, database, fault = '') {
-  const {url} = await site({size: null, also: speedUpClock,
-                            files: {...platformFiles(database), 'index.html': page}});
+// Serves a platform with the package `page` on a new origin, as if to another device.
+const platformSite = (page, database, options) =>
+    site({size: null, also: speedUpClock, files: {...platformFiles(database), 'index.html': page}, ...options});
+
+async function enterFrame() {
   await browser.send('/frame', {id: null});
-  await browser.go(`${url}course.html#${fault}`);
   await until('the frame', () => browser.send('/frame', {id: 0}).then(() => true));
+}
+
+async function openActivity(address) {
+  await browser.send('/frame', {id: null});
+  await browser.go(address);
+  await enterFrame();
   await at(kContents);
 }
 
-const waitForScore = score => waitInPage(
-    `a score of ${score}`, one => parseFloat(parent.database['cmi.core.score.raw']) === one, score);
+// Opens a SCORM package on another device, and enters its frame. Returns the platform's address.
+async function launch(page, database, suffix = '') {
+  const {url} = await platformSite(page, database);
+  await openActivity(`${url}course.html${suffix}`);
+  return url;
+}
 
-// Closes the package, checks that it has followed the standard, and returns the server's values.
+const scoreIn = database => parseFloat(database['cmi.core.score.raw']);
+const waitForScore = (database, score) => until(`a score of ${score}`, () => scoreIn(database) === score);
+
+// Closes the package, and checks that it has followed the standard.
 async function closePackage() {
   assert.deepEqual(await run(() => faults), []);
   await browser.send('/frame', {id: null});
   await run(() => { document.querySelector('iframe').src = 'about:blank'; });
-  await waitInPage('LMSFinish', () => calls.includes('LMSFinish'));
+  await waitInPage('LMSFinish', () => calls.at(-1) === 'LMSFinish' && !unsent);
   assert.deepEqual(await run(() => violations), []);
-  return run(() => database);
 }
 
 testAll('a SCORM package reports one score of first answers, and resumes elsewhere', async () => {
   const page = pageInZip(exportLessons('lessons.zip'));
-  await launch(page, {});
+  const database = {};
+  await launch(page, database);
   const historyOf = () => run(() => `${history.length} ${location.href} ${parent.location.href}`);
   const history = await historyOf();
-  await waitForScore(0);
+  await waitForScore(database, 0);
   assert.ok(await run(() => {
     const {top, bottom} = frameElement.getBoundingClientRect();
     return top >= 0 && bottom <= parent.innerHeight + 1;
@@ -1018,45 +1031,47 @@ testAll('a SCORM package reports one score of first answers, and resumes elsewhe
   await readToQuestion();
   await press('2');
   await solveTask();
-  await waitForScore(33.33);
+  await waitForScore(database, 33.33);
   await at("A server's role is not persistent", 'Enter');  // Next lesson.
   await at('Has an election begun?');
   assert.equal(await historyOf(), history);
-  let database = await closePackage();
-  assert.equal(parseFloat(database['cmi.core.score.raw']), 33.33);
+  await closePackage();
+  assert.equal(scoreIn(database), 33.33);
   assert.equal(database['cmi.core.lesson_status'], 'incomplete');
 
   // The score is recomputed, whatever the platform has.
-  await launch(page, {...database, 'cmi.core.score.raw': '5'});
-  await waitForScore(33.33);
+  database['cmi.core.score.raw'] = '5';
+  await launch(page, database);
+  await waitForScore(database, 33.33);
   await press('Enter');
   await at('Has an election begun?', '2');
-  await waitForScore(66.67);
+  await waitForScore(database, 66.67);
   await at('Nobody has timed out.', 'Shift+R');
   await at('Has an election begun?', '1');
   await at('Nobody has timed out.');
-  database = await closePackage();
-  assert.equal(parseFloat(database['cmi.core.score.raw']), 66.67);
+  await closePackage();
+  assert.equal(scoreIn(database), 66.67);
   assert.equal(database['cmi.core.lesson_status'], 'completed');
 });
 
 testAll("a SCORM package repairs a lost commit, and shows the platform's errors", async () => {
   const page = pageInZip(exportLessons('lessons.zip'));
-  await launch(page, {});
+  const database = {};
+  await launch(page, database);
   await press('Enter');
   await readToQuestion();
   await run(() => { parent.fault = 'lose'; });
   await press('2');
   await at('S2 remains the leader');
-  await waitForScore(0);
+  await waitForScore(database, 0);
   await run(() => { parent.fault = 'LMSCommit'; });
   await press('PageUp');
   await waitForText('is not recording your answers');
   await waitForText('LMSCommit() failed. 101');
   await run(() => { parent.fault = ''; dispatchEvent(new Event('online')); });
-  await waitForScore(33.33);
+  await waitForScore(database, 33.33);
   assert.doesNotMatch(await pageText(), /is not recording/);
-  const database = await closePackage();
+  await closePackage();
 
   await launch(page, database);
   await press('Enter');
@@ -1064,13 +1079,177 @@ testAll("a SCORM package repairs a lost commit, and shows the platform's errors"
   await closePackage();
 
   // Progress that could not be read must not be overwritten.
-  await launch(page, database, 'LMSGetValue');
+  const before = {...database};
+  await launch(page, database, '#LMSGetValue');
   await waitForText('is not recording your answers');
   await press('Enter');
   await readToQuestion();
-  assert.deepEqual(await run(() => parent.database), database);
+  assert.deepEqual(database, before);
   await browser.send('/frame', {id: null});
 });
+
+if (name === 'chromium') {
+  const kStale = 'open the activity again from the course page';
+  // Without storage, only the kind of navigation shows that a page is stale.
+  const kWithoutStorage = {also: `() => { (${speedUpClock})(); delete window.localStorage; }`};
+  // The score and the progress, without the differences that make a commit new to the platform.
+  const recordIn = database => [scoreIn(database).toFixed(2), database['cmi.suspend_data'].slice(0, -1)];
+
+  // Answers the first question, with 2 rightly and with 3 wrongly, and returns the server's record.
+  async function answerFirstQuestion(database, key) {
+    await press('Enter');
+    await readToQuestion();
+    await press(key);
+    await until('the answer to be recorded', () => /:[Bc]/.test(database['cmi.suspend_data']));
+    await waitForScore(database, key === '2' ? 33.33 : 0);
+    return recordIn(database);
+  }
+
+  // Checks that the package shows nothing but the advice, and that the server still has `record`.
+  async function expectStop(database, record, advice = kStale) {
+    await waitInPage('the package to start or stop', () => performance.getEntriesByName('whole').length);
+    await waitForFrames();
+    assert.deepEqual(recordIn(database), record);
+    await waitForText(advice);
+    await press('Enter', 'PageDown', '2');
+    assert.equal(await pageText(), await run(() => splash.innerText));
+    assert.deepEqual(recordIn(database), record);
+    assert.deepEqual(await run(() => faults), []);
+  }
+
+  // Reloads the package, but not the platform's page.
+  async function reloadPackage() {
+    await run(() => { window.isOld = true; setTimeout(() => location.reload()); });
+    await waitInPage('the reload', () => !window.isOld);
+  }
+
+  // Goes to the platform's home page, and then `steps` through the history to the activity.
+  async function leaveAndReturn(url, steps = -1) {
+    await browser.send('/frame', {id: null});
+    await (steps < 0 ? browser.go(`${url}home.html`) : browser.send('/back', {}));
+    await waitForText('The course');
+    await browser.send(steps < 0 ? '/back' : '/forward', {});
+  }
+
+  const switchTo = handle => browser.send('/window', {handle});
+
+  for (const [button, steps] of [['Back', -1], ['Forward', 1]]) {
+    testAll(`after ${button}, a SCORM package neither erases a first answer nor asks again`, async () => {
+      const database = {};
+      const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, kWithoutStorage);
+      await browser.go(`${url}home.html`);
+      await openActivity(`${url}course.html`);
+      const record = await answerFirstQuestion(database, '3');
+      await leaveAndReturn(url, steps);
+      assert.doesNotMatch(await run(() => document.body.innerHTML), /suspend_data":/, 'the page is not cached');
+      await enterFrame();
+      await expectStop(database, record);
+      await reloadPackage();
+      await expectStop(database, record);
+      assert.deepEqual(await run(() => parent.calls), []);
+
+      await openActivity(`${url}course.html?again`);
+      await press('Enter');
+      await at('Who is the leader after S1 restarts?', '2');
+      await at('S2 remains the leader');
+      await closePackage();
+      assert.equal(scoreIn(database), 0);
+    });
+  }
+
+  testAll('a SCORM package from the back-forward cache keeps the answers of another device', async () => {
+    const page = pageInZip(exportLessons('lessons.zip'));
+    const database = {};
+    await launch(page, database);
+    const record = await answerFirstQuestion(database, '2');
+    await closePackage();
+    const onOtherDevice = {...database};
+
+    for (const key in database) delete database[key];
+    const url = await launch(page, database, '?bfcache');
+    await waitForScore(database, 0);
+    const onOpening = database['cmi.suspend_data'];
+    await run(() => { parent.isKept = true; });
+    await browser.send('/frame', {id: null});
+    await browser.go(`${url}home.html`);
+    await until('the commit on leaving', () => database['cmi.suspend_data'] !== onOpening);
+    Object.assign(database, onOtherDevice);
+    await browser.send('/back', {});
+    assert.ok(await run(() => window.isKept), 'the page was not in the back-forward cache');
+    await enterFrame();
+    await expectStop(database, record);
+    await reloadPackage();
+    await expectStop(database, record);
+    await browser.send('/frame', {id: null});
+  });
+
+  testAll('a SCORM package stops when another tab makes progress, but not for a new attempt', async () => {
+    const database = {};
+    const url = await launch(pageInZip(exportLessons('lessons.zip')), database);
+    const firstTab = await browser.send('/window');
+    await switchTo((await browser.send('/window/new', {type: 'tab'})).handle);
+    await openActivity(`${url}course.html`);
+    const record = await answerFirstQuestion(database, '3');
+    await reloadPackage();
+    await at(kContents);
+    await closePackage();
+    await browser.send('/window', undefined, 'DELETE');
+
+    await switchTo(firstTab);
+    await enterFrame();
+    await expectStop(database, record);
+    await reloadPackage();
+    await expectStop(database, record);
+
+    for (const key in database) delete database[key];
+    await openActivity(`${url}course.html?again`);
+    await answerFirstQuestion(database, '2');
+    await closePackage();
+  });
+
+  testAll('a SCORM package stops after 30 minutes without input, and says so in Chinese', async () => {
+    const database = {};
+    const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, {language: 'zh-CN'});
+    await browser.go(`${url}course.html`);
+    await enterFrame();
+    await at('开始课程');
+    await waitForScore(database, 0);
+    const waitMinutes = minutes => run(milliseconds => {
+      const {now} = Date;
+      Date.now = () => now() + milliseconds;
+    }, minutes * 60_000);
+    for (let i = 0; i < 2; ++i) {
+      await waitMinutes(25);
+      await press('Shift');
+    }
+    assert.ok(await run(() => splash.hidden));
+    database['cmi.core.score.raw'] = '50';  // From another device.
+    const record = recordIn(database);
+    await waitMinutes(31);
+    await press('Enter');
+    await expectStop(database, record, '请从课程页面重新打开此活动');
+    await browser.send('/frame', {id: null});
+  });
+
+  testAll('a SCORM package in a pop-up stops if its opener is a cached page', async () => {
+    const database = {};
+    const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, kWithoutStorage);
+    await browser.go(`${url}course.html?popup`);
+    const opener = await browser.send('/window');
+    const inPopup = async body => {
+      await browser.click('mouse', [100, 100]);
+      await switchTo(await until('the pop-up', async () =>
+          (await browser.send('/window/handles')).find(handle => handle !== opener)));
+      const result = await body();
+      await browser.send('/window', undefined, 'DELETE');
+      await switchTo(opener);
+      return result;
+    };
+    const record = await inPopup(() => at(kContents).then(() => answerFirstQuestion(database, '2')));
+    await leaveAndReturn(url);
+    await inPopup(() => expectStop(database, record));
+  });
+}
 
 testAll('the menu exports the same SCORM package as the command line', async () => {
   await visit(kElectionLesson, {size: [700, 560]});
@@ -1199,7 +1378,12 @@ async function checkFirstDownload(renderer) {
     assert.ok(
         others < (language === 'en-US' ? 50_000 : 230_000), `${others} bytes beside the program`);
   }
-});
+}
+
+const kFirstDownload = 'the first frame needs at most 550 kB of the program, and a click on it is queued';
+(name === 'chromium' ? testAll : testExtended)(
+    `${kFirstDownload}, in software`, () => checkFirstDownload({gpu: false}));
+testExtended(`${kFirstDownload}, with WebGL`, () => checkFirstDownload({gpu: true}));
 
 // ---- Rendering ----
 
@@ -1225,12 +1409,7 @@ testAll('both renderers draw the same picture, also when zoomed on a dense scree
     const count = differing(software[i], webgl[i]);
     assert.ok(count < 200, `${count} pixels differ in picture ${i}`);
   }
-}
-
-const kFirstDownload = 'the first frame needs at most 550 kB of the program, and a click on it is queued';
-(name === 'chromium' ? testAll : testExtended)(
-    `${kFirstDownload}, in software`, () => checkFirstDownload({gpu: false}));
-testExtended(`${kFirstDownload}, with WebGL`, () => checkFirstDownload({gpu: true}));
+});
 
 if (name !== 'webkit') {
   testAll('in software, partial updates add up to the frame, and a pause stops them', async () => {

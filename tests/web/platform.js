@@ -1,15 +1,18 @@
 // A learning platform for tests/web/page.js. Its page hosts a SCORM 1.2 package with scorm-again.
 //
-// It adds what was observed in Moodle: the frame's size and position, that only changed values are
-// sent to the server, that scores are compared as numbers, and that a commit can be lost without an
-// error. scorm-again accepts calls that the standard forbids, so those are collected in `violations`.
+// It adds what was observed in Moodle: the frame's size and position, that the page contains the
+// student's values and is cached, that only changed values are sent to the server, that scores are
+// compared as numbers, and that a commit can be lost without an error. scorm-again accepts calls
+// that the standard forbids, so those are collected in `violations`.
 'use strict';
 const {readFileSync} = require('fs');
+const {json} = require('stream/consumers');
 
-// Runs in the platform's page. `database` has the server's values, such as 'cmi.core.score.raw'.
-function hostPackage(database) {
-  const runtime = new Scorm12API({mastery_override: false, logLevel: 5});
-  runtime.loadFromFlattenedJSON(database);
+// Runs in the platform's page. `values`, such as 'cmi.core.score.raw', are those that the server had
+// when it sent the page.
+function hostPackage(values) {
+  // This keeps the page out of the back-forward cache.
+  if (location.search !== '?bfcache') addEventListener('unload', () => {});
   const kValidValues = {
     'cmi.suspend_data': /^[ -~]{0,4096}$/,
     'cmi.core.score.raw': /^(100(\.0+)?|\d\d?(\.\d+)?)$/,
@@ -18,10 +21,30 @@ function hostPackage(database) {
     'cmi.core.lesson_status': /^(completed|incomplete)$/,
     'cmi.core.exit': /^suspend$/,
   };
-  const sent = {...database};
-  const uncommitted = {};
+  const sent = {...values};
+  let runtime, uncommitted;
+  const beginSession = () => {
+    runtime = new Scorm12API({mastery_override: false, logLevel: 5});
+    runtime.loadFromFlattenedJSON(sent);
+    uncommitted = {};
+  };
   // The test may set `fault` to 'lose' for commits, or to the name of a function that should fail.
-  Object.assign(window, {database, violations: [], calls: [], fault: location.hash.slice(1)});
+  // `unsent` has the changes that are on their way to the server, or null.
+  Object.assign(window, {violations: [], calls: [], fault: location.hash.slice(1), unsent: null});
+  const post = changes => {
+    try {
+      const request = new XMLHttpRequest();
+      request.open('POST', 'commit', false);
+      request.send(JSON.stringify(changes));
+    } catch {
+      // A page that is closing cannot wait. One request for all its commits keeps them in order.
+      if (!unsent) {
+        queueMicrotask(() => fetch('commit', {method: 'POST', body: JSON.stringify(unsent), keepalive: true})
+            .finally(() => { unsent = null; }));
+      }
+      unsent = {...unsent, ...changes};
+    }
+  };
   let hasFailed = false;
   window.API = {
     LMSGetLastError: () => hasFailed ? '101' : runtime.LMSGetLastError(),
@@ -29,7 +52,9 @@ function hostPackage(database) {
   };
   for (const name of ['LMSInitialize', 'LMSGetValue', 'LMSSetValue', 'LMSCommit', 'LMSFinish']) {
     API[name] = (element, value) => {
-      const isOutOfOrder = calls.includes('LMSFinish') || !calls.length !== (name === 'LMSInitialize');
+      const isInSession = calls.length > 0 && calls.at(-1) !== 'LMSFinish';
+      const isOutOfOrder = isInSession === (name === 'LMSInitialize');
+      if (name === 'LMSInitialize') beginSession();
       const isInvalid = name === 'LMSSetValue' &&
           !(typeof value === 'string' && kValidValues[element]?.test(value));
       if (isOutOfOrder || isInvalid) violations.push([name, element, value]);
@@ -41,21 +66,34 @@ function hostPackage(database) {
       if (name === 'LMSSetValue') {
         uncommitted[element] = element === 'cmi.core.score.raw' ? String(Number(value)) : value;
       }
-      for (const [key, text] of name === 'LMSCommit' ? Object.entries(uncommitted) : []) {
-        if (sent[key] !== text && fault !== 'lose') database[key] = text;
-        sent[key] = text;
+      if (name === 'LMSCommit') {
+        const changes = Object.entries(uncommitted).filter(([key, text]) => sent[key] !== text);
+        if (fault !== 'lose') post(Object.fromEntries(changes));
+        Object.assign(sent, uncommitted);
       }
       return result;
     };
   }
 }
 
-// Returns the files that the platform serves beside the package's index.html.
+// Returns the files that the platform serves beside the package's index.html. Commits change
+// `database`. With "?popup", the page has no frame, and a click opens the package in a window.
 const platformFiles = database => ({
   'scorm12.js': readFileSync('build/third_party/web_tests/node_modules/scorm-again/dist/scorm12.min.js'),
-  'course.html': `<!doctype html><body style="margin: 254px 0 100px">
-      <script src="scorm12.js"></script><script>(${hostPackage})(${JSON.stringify(database)})</script>
-      <iframe src="index.html" style="width: 900px; height: 666px; border: 0" allowfullscreen></iframe>`,
+  'home.html': '<!doctype html>The course',
+  'course.html'(response) {
+    const launcher = response.req.url.endsWith('?popup')
+        ? `<script>onclick = () => open('index.html', 'package', 'width=900,height=666')</script>`
+        : '<iframe src="index.html" style="width: 900px; height: 666px; border: 0" allowfullscreen></iframe>';
+    // A link asks the server again, but Back and Forward use the browser's copy.
+    response.writeHead(200, {'Content-Type': 'text/html', 'Cache-Control': 'private, max-age=0'});
+    response.end(`<!doctype html><body style="margin: 254px 0 100px"><script src="scorm12.js"></script>
+        <script>(${hostPackage})(${JSON.stringify(database)})</script>${launcher}`);
+  },
+  async commit(response) {
+    Object.assign(database, await json(response.req));
+    response.end();
+  },
 });
 
 module.exports = {platformFiles};
