@@ -54,7 +54,6 @@ Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers)
         const bool is_prompt = line.command.Is<sim::Question, sim::Task, sim::ActionPrompt>();
         page_count_ += is_text_page || is_prompt ? 1 : 0;
     }
-    has_pages_ = page_count_ > 0;
 }
 
 std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
@@ -146,24 +145,25 @@ void Narrator::LookAheadState::Take(const std::vector<sim::Event>& events) {
 
 void Narrator::RunAhead(Run run) {
     sim::History& history = run.history;
-    if (look_ahead_ == nullptr) {
+    if (!Is<LookingAhead>()) {
         // Before the first text there is nothing to see yet.
-        look_ahead_ = std::make_shared<LookAheadState>(LookAheadState{
+        state_ = std::make_shared<LookAheadState>(LookAheadState{
             .start_cursor = history.cursor(),
             .pace = PaceRecorder(history,
                                  MovingPartsAfter(script_, run.runner.next_line_index(history))),
             .skips_animation = pages_.empty()});
     }
+    const LookingAhead look_ahead = *As<LookingAhead>();
     std::optional<std::size_t> target_page;
     const std::uint64_t work_limit = history.total_work() + sim::kWorkPerFrameMax;
     while (!target_page) {
-        target_page = look_ahead_->end_cursor ? AskAsServer(run) : LookAhead(run);
-        look_ahead_->slice_count += 1;
+        target_page =
+            look_ahead->end_cursor ? AskAsServer(run, *look_ahead) : LookAhead(run, *look_ahead);
+        look_ahead->slice_count += 1;
         if (history.total_work() > work_limit)
-            look_ahead_->slice_count = std::max(look_ahead_->slice_count, kSlicesPerCall);
-        if (!target_page && look_ahead_->slice_count >= kSlicesPerCall) return;
+            look_ahead->slice_count = std::max(look_ahead->slice_count, kSlicesPerCall);
+        if (!target_page && look_ahead->slice_count >= kSlicesPerCall) return;
     }
-    const auto look_ahead = std::exchange(look_ahead_, nullptr);
     NumberExamples(history, *target_page, look_ahead->start_cursor);
     const sim::HistoryCursor& destination_cursor = pages_[*target_page].cursor;
     if (look_ahead->skips_animation || !pages_[*target_page].shows_cluster ||
@@ -179,21 +179,21 @@ void Narrator::RunAhead(Run run) {
     if (IsOnSlide(script_, pages_[*target_page].end_line))
         pages_[*target_page].slide_pace = animation.pace;
     history.Go(look_ahead->start_cursor);
-    animation_ = std::move(animation);
+    state_ = std::move(animation);
 }
 
-std::optional<std::size_t> Narrator::LookAhead(Run run) {
+std::optional<std::size_t> Narrator::LookAhead(Run run, LookAheadState& look_ahead) {
     using End = sim::ScriptRunner::Stop;
     auto& [history, runner] = run;
     End stop = runner.RunSlice(history, true);
-    look_ahead_->Take(history.cluster().events());
+    look_ahead.Take(history.cluster().events());
     history.ClearEvents();
-    if (look_ahead_->played_server) {
+    if (look_ahead.played_server) {
         if (stop != End::kReachedLimit && stop != End::kPauseHere)
-            look_ahead_->end_cursor = history.cursor();
+            look_ahead.end_cursor = history.cursor();
         return std::nullopt;
     }
-    look_ahead_->skips_animation = look_ahead_->skips_animation || stop == End::kJumped;
+    look_ahead.skips_animation = look_ahead.skips_animation || stop == End::kJumped;
     const bool starts_new_cluster =
         stop == End::kAboutToJump && StartsNewCluster(script_, runner.next_line_index(history));
     constexpr std::size_t kKeptBytesMax = std::size_t{128} << 20U;
@@ -218,7 +218,7 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
     } else if (stop == End::kNarrated) {
         const std::size_t line = runner.next_line_index(history) - 1;
         const auto* const play_as_server = script_.lines[line].command.As<sim::PlayAsServer>();
-        if (play_as_server != nullptr) look_ahead_->played_server = play_as_server->server;
+        if (play_as_server != nullptr) look_ahead.played_server = play_as_server->server;
         next_page = PageAt(line);
     }
     if (!next_page) return std::nullopt;
@@ -232,10 +232,9 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
     return pages_.size() - 1;
 }
 
-std::optional<std::size_t> Narrator::AskAsServer(Run run) {
+std::optional<std::size_t> Narrator::AskAsServer(Run run, LookAheadState& look_ahead) {
     constexpr std::size_t kMessagesPerSlice = 10;
     auto& [history, runner] = run;
-    LookAheadState& look_ahead = *look_ahead_;
     for (std::size_t i = 0;
          i < kMessagesPerSlice && look_ahead.next_arrival < look_ahead.arrivals.size(); ++i) {
         const auto& [event_id, message_id, at] = look_ahead.arrivals[look_ahead.next_arrival++];
@@ -294,10 +293,8 @@ void Narrator::RestorePage(Run run, const Page& page) {
 }
 
 void Narrator::JumpTo(Run run, std::size_t page) {
-    look_ahead_.reset();
     RestorePage(run, pages_[page]);
     page_index_ = page;
-    returns_to_question_ = false;
     Arrive(run);
 }
 
@@ -309,30 +306,34 @@ void Narrator::MoveTo(Run run, std::size_t page) {
     const sim::HistoryCursor& to = pages_[page].cursor;
     if (to.branch != history.branch()) history.Go({to.branch, current_page().cursor.position});
     PaceRecorder pace(history);
-    animation_ = Animation{.pace = pages_[page].slide_pace.value_or(pace.End(to.position.at)),
-                           .target_page = page};
+    state_ = Animation{.pace = pages_[page].slide_pace.value_or(pace.End(to.position.at)),
+                       .target_page = page};
 }
 
 void Narrator::Arrive(Run run) {
-    animation_.reset();
-    solution_steps_.clear();
-    real_time_on_page_ = 0;
-    feedback_ = unmet_goal_text_ = {};
+    has_returned_ = false;
     selected_targets_.clear();
-    task_running_ = has_returned_ = false;
-    Page& page = current_page();
-    selected_choices_.assign(page.choices.size(), false);
-    ended_ = page.kind == Page::Kind::kEnd;
+    selected_choices_.assign(current_page().choices.size(), false);
     if (DisplayedPageIndex() != page_index_) RestorePage(run, pages_[DisplayedPageIndex()]);
-    goal_watch_.reset();
-    time_until_solved_.reset();
+    Wait(run.history);
+}
+
+void Narrator::Wait(const sim::History& history) {
+    const Page& page = current_page();
     if (page.kind == Page::Kind::kTask && !page.is_finished) {
-        goal_watch_.emplace(page.goal, run.history.cluster().last_event());
+        state_ = OpenTask{sim::ConditionWatch(page.goal, history.cluster().last_event())};
+    } else {
+        state_ = Waiting{};
     }
 }
 
+std::size_t Narrator::ShownPageIndex() const {
+    if (const auto* const animation = As<Animation>()) return animation->target_page;
+    return Is<LeftPage>() ? As<LeftPage>()->page_index : DisplayedPageIndex();
+}
+
 std::size_t Narrator::DisplayedPageIndex() const {
-    if (!ended_) return page_index_;
+    if (!ended()) return page_index_;
     const auto main_line = std::ranges::find_if(script_.lines, [](const sim::Script::Line& line) {
         return SayIn(line) != nullptr && SayIn(line)->is_main_page;
     });
@@ -346,33 +347,34 @@ std::size_t Narrator::DisplayedPageIndex() const {
 // ---- Time ----
 
 void Narrator::Advance(Run run, Micros elapsed) {
-    sim::History& history = run.history;
-    if (animation_) {
-        animation_->elapsed += elapsed;
-        const std::optional<Micros> sim_time = animation_->pace.SimTimeAt(animation_->elapsed);
-        if (!sim_time) return Finish(run);
-        history.RunUntil(*sim_time);
-        return;
-    }
-    real_time_on_page_ += elapsed;
-    if (!solution_steps_.empty()) return AdvanceSolutionPlayback(run);
-    // Delay the hint after the task starts and after each action.
-    constexpr Micros kHintDelay = 5 * kSecond;
-    if (goal_watch_ && !current_page().is_finished && !(task_running_ && time_until_solved_) &&
-        real_time_on_page_ > kHintDelay) {
-        sim::ConditionWatch watch = *goal_watch_;
-        const bool expects_requests = current_page().deadline.has_value() ||
-                                      std::ranges::any_of(current_page().solution, SendsRequest);
-        if (!watch.Holds(history.cluster().simulation())) {
-            unmet_goal_text_ = WhySettingFails(history.cluster());
-            if (unmet_goal_text_.empty())
-                unmet_goal_text_ = DescribeUnmetGoal(watch, history.cluster(), expects_requests);
-        }
-    }
-    if (task_running_ && goal_watch_) RunTask(history, elapsed);
+    if (Is<SolutionPlayback>()) return AdvanceSolutionPlayback(run, elapsed);
+    if (Is<OpenTask>()) return AdvanceTask(run.history, elapsed);
+    auto* const animation = As<Animation>();
+    if (animation == nullptr) return;
+    animation->elapsed += elapsed;
+    const std::optional<Micros> sim_time = animation->pace.SimTimeAt(animation->elapsed);
+    if (!sim_time) return Finish(run);
+    run.history.RunUntil(*sim_time);
 }
 
-void Narrator::RunTask(sim::History& history, Micros real_elapsed) {
+void Narrator::AdvanceTask(sim::History& history, Micros real_elapsed) {
+    // Delay the hint after the task starts and after each action.
+    constexpr Micros kHintDelay = 5 * kSecond;
+    OpenTask& task = *As<OpenTask>();
+    const Page& page = current_page();
+    task.idle_time += real_elapsed;
+    if (task.idle_time > kHintDelay && !(task.is_running && task.time_until_solved)) {
+        sim::ConditionWatch watch = task.goal_watch;
+        const bool expects_requests =
+            page.deadline.has_value() || std::ranges::any_of(page.solution, SendsRequest);
+        if (!watch.Holds(history.cluster().simulation())) {
+            task.unmet_goal_text = WhySettingFails(history.cluster());
+            if (task.unmet_goal_text.empty())
+                task.unmet_goal_text =
+                    DescribeUnmetGoal(watch, history.cluster(), expects_requests);
+        }
+    }
+    if (!task.is_running) return;
     real_time_remainder_ +=
         real_elapsed * sim::Profiles()[history.cluster().options().profile_index].playback_speed /
         sim::Profiles()[0].playback_speed;
@@ -382,20 +384,21 @@ void Narrator::RunTask(sim::History& history, Micros real_elapsed) {
     constexpr Micros kWaitMax = 5 * kSecond;
     const Micros target_time =
         history.now() + std::max(real_time_remainder_ / slowdown,
-                                 time_until_solved_.value_or(0) * real_elapsed / kWaitMax);
+                                 task.time_until_solved.value_or(0) * real_elapsed / kWaitMax);
     real_time_remainder_ %= slowdown;
-    while (task_running_ && history.NextDue() && *history.NextDue() <= target_time) {
-        task_running_ = history.StepEvent();  // It fails at a limit.
+    while (history.NextDue() && *history.NextDue() <= target_time) {
+        task.is_running = history.StepEvent();  // It fails at a limit.
         CheckTaskDone(history);
+        if (!playing()) return;
     }
-    if (task_running_) history.RunUntil(target_time);
-    if (task_running_ && current_page().deadline && history.now() >= *current_page().deadline)
-        FailTask(history);
+    history.RunUntil(target_time);
+    if (page.deadline && history.now() >= *page.deadline) FailTask(history);
 }
 
 void Narrator::Finish(Run run) {
     sim::History& history = run.history;
-    const sim::HistoryCursor destination_cursor = pages_[animation_->target_page].cursor;
+    page_index_ = ShownPageIndex();
+    const sim::HistoryCursor destination_cursor = current_page().cursor;
     while (history.position() < destination_cursor.position) {
         const auto due = history.NextDue();
         const sim::Position position_before = history.position();
@@ -408,7 +411,6 @@ void Narrator::Finish(Run run) {
         if (history.position() == position_before) break;  // A limit was hit.
     }
     if (history.position() != destination_cursor.position) history.Go(destination_cursor);
-    page_index_ = animation_->target_page;
     Arrive(run);
 }
 
@@ -416,16 +418,16 @@ void Narrator::Finish(Run run) {
 
 void Narrator::Continue(Run run) {
     if (!active()) return;
-    if (look_ahead_ != nullptr) return RunAhead(run);
-    if (animation_) return Finish(run);
-    if (!solution_steps_.empty()) return EndSolutionPlayback(run);
+    if (Is<LookingAhead>()) return RunAhead(run);
+    if (Is<Animation>()) return Finish(run);
+    if (Is<SolutionPlayback>()) return EndSolutionPlayback(run);
     if (TaskFailed()) return RestartTask(run);
     if (!pages_.empty()) {
         Page& page = current_page();
-        if (ended_) return;
-        if (!feedback_.empty()) {
-            feedback_ = {};
-            if (std::exchange(returns_to_question_, false)) return;
+        if (ended()) return;
+        if (Is<Feedback>()) {
+            state_ = Waiting{};
+            if (!page.is_finished) return;
         } else if (std::ranges::count(selected_choices_, true) > 0) {
             return JudgeSelection(run);
         } else if (!selected_targets_.empty()) {
@@ -464,7 +466,7 @@ void Narrator::MarkAnswer(bool is_marked) {
 void Narrator::ShowAnswer(Run run) {
     if (current_page().is_step) return Answer(run, *RightChoice());
     RecordAttempt(std::nullopt, false);
-    feedback_ = {};
+    state_ = Waiting{};
     selected_targets_.clear();
     const std::size_t question_page_index = page_index_;
     if (current_page().is_multi_select) {
@@ -501,44 +503,42 @@ void Narrator::JudgeSelection(Run run) {
                                                         : Narration::Verdict::kPartlyRight;
     const std::string scene_name = mistakes.empty() ? "" : page.choices[reported_choice].scene_name;
     page.is_finished = true;
-    feedback_ = page.choices[reported_choice].feedback;
-    FollowVerdict(run, scene_name);
+    FollowVerdict(run, scene_name, page.choices[reported_choice].feedback);
 }
 
-void Narrator::FollowVerdict(Run run, const std::string& scene_name) {
+void Narrator::FollowVerdict(Run run, const std::string& scene_name, LocalizedText feedback) {
     const Page& page = current_page();
-    returns_to_question_ = !page.is_finished;
     const auto named_scene =
         std::ranges::find(script_.scenes, scene_name, &sim::Script::NamedScene::name);
     const bool has_scene = named_scene != script_.scenes.end();
     if (has_scene) pending_scene_ = sim::Script{.lines = named_scene->lines};
-    if (!page.is_finished || !feedback_.empty()) return;
+    state_ = feedback.empty() ? State(Waiting{}) : Feedback{std::move(feedback)};
+    if (!page.is_finished || Is<Feedback>()) return;
     if (page.is_step || (!has_scene && ExplainedNext(script_, page.end_line))) return Continue(run);
     // The verdict is displayed with the question: the next page is about something else, or the
     // student comes back from a scene and has to see where the lesson goes on.
-    feedback_ = page.prompt;
+    if (!page.prompt.empty()) state_ = Feedback{page.prompt};
 }
 
 void Narrator::GoBack(Run run) {
-    if (!solution_steps_.empty()) return EndSolutionPlayback(run);
-    if (active() && TaskFailed()) return RestartTask(run);
-    const bool stays_on_page =
-        look_ahead_ != nullptr || animation_.has_value() || !feedback_.empty();
-    if (active() && !pages_.empty() && !stays_on_page && current_page().is_answer_marked)
-        return MarkAnswer(false);
-    if (!active() || pages_.empty() || (!stays_on_page && page_index_ == 0)) return;
+    if (Is<SolutionPlayback>()) return EndSolutionPlayback(run);
+    if (!active() || pages_.empty()) return;
+    if (TaskFailed()) return RestartTask(run);
+    const bool stays_on_page = Is<LookingAhead, Animation, Feedback>();
+    if (!stays_on_page && current_page().is_answer_marked) return MarkAnswer(false);
+    if (!stays_on_page && page_index_ == 0) return;
     JumpTo(run, stays_on_page ? page_index_ : page_index_ - 1);
 }
 
 bool Narrator::ReturnToPage(Run run, std::size_t number) {
     if (!active() || pages_.empty() || number == 0) return false;
-    if (!solution_steps_.empty()) EndSolutionPlayback(run);
+    if (Is<SolutionPlayback>()) EndSolutionPlayback(run);
     if (pages_.back().kind == Page::Kind::kEnd) number = std::min(number, pages_.size());
     // The questions of a `be` block exist before the student has reached them.
     const auto is_open = [this](const Page& page) { return AwaitsFirstAttempt(page); };
     if (number > pages_.size() || std::ranges::any_of(std::span(pages_).first(number - 1), is_open))
         return false;
-    if (number - 1 != page_index_ || animation_) JumpTo(run, number - 1);
+    if (number - 1 != page_index_ || Is<Animation>()) JumpTo(run, number - 1);
     return true;
 }
 
@@ -582,11 +582,11 @@ std::optional<std::size_t> Narrator::RightChoice() const {
 
 void Narrator::Answer(Run run, std::size_t which) {
     Page& page = current_page();
-    if (!active() || animation_ || page.kind != Page::Kind::kQuestion ||
+    if (!Is<Waiting, Feedback>() || page.kind != Page::Kind::kQuestion ||
         which >= page.choices.size())
         return;
     if (page.is_multi_select) {
-        if (feedback_.empty()) selected_choices_[which] = !selected_choices_[which];
+        if (Is<Waiting>()) selected_choices_[which] = !selected_choices_[which];
         return;
     }
     const sim::Choice& choice = page.choices[which];
@@ -608,7 +608,6 @@ void Narrator::Answer(Run run, std::size_t which) {
                               (is_stray_click || choice.verdict == sim::Choice::Verdict::kHalf);
     page.is_finished =
         page.is_step ? choice.verdict == sim::Choice::Verdict::kRight : !allows_retry;
-    feedback_ = page.played_server ? page.explanation : choice.feedback;
     page.chosen_index.assign(page.choices.size(), false);
     page.chosen_index[which] = true;
     page.verdict = choice.verdict == sim::Choice::Verdict::kRight ? Narration::Verdict::kRight
@@ -617,7 +616,8 @@ void Narrator::Answer(Run run, std::size_t which) {
                        : Narration::Verdict::kWrong;
     if (page.is_step)
         page.verdict = page.is_finished ? Narration::Verdict::kNone : Narration::Verdict::kShown;
-    FollowVerdict(run, std::string(choice.scene_name));
+    FollowVerdict(run, std::string(choice.scene_name),
+                  page.played_server ? page.explanation : choice.feedback);
 }
 
 namespace {
@@ -667,11 +667,11 @@ void Narrator::AnswerClicked(Run run) {
 }
 
 bool Narrator::AnswerByClick(Run run, const Target& target) {
-    if (!active() || animation_ || pages_.empty()) return false;
+    if (!Is<Waiting, Feedback>() || pages_.empty()) return false;
     const Page& page = current_page();
     if (page.kind != Page::Kind::kQuestion || !AnsweredByClick(page)) return false;
     // A finished question can be answered again after Back, like one with buttons.
-    if (page.is_finished && (!feedback_.empty() || look_ahead_ != nullptr)) return false;
+    if (page.is_finished && Is<Feedback>()) return false;
     // An entry can stand for its server. Any other object of the wrong kind is no answer at all.
     const std::vector<TargetKind> kinds = TargetKindsOf(page.choices);
     if (std::ranges::count(kinds, target.kind) == 0) {
@@ -729,18 +729,18 @@ void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
 }  // namespace
 
 std::optional<Narrator::Way> Narrator::WayToPage(const sim::History& history) const {
-    if (!active() || pages_.empty() || look_ahead_ != nullptr || !solution_steps_.empty())
-        return std::nullopt;
-    const std::size_t index = animation_ ? animation_->target_page : page_index_;
+    if (pages_.empty() || Is<LookingAhead, SolutionPlayback, LeftPage>()) return std::nullopt;
+    const std::size_t index = Is<Animation>() ? ShownPageIndex() : page_index_;
     const Page& page = pages_[index];
     const auto parts = PartsAt(script_, page.end_line);
     if (!page.shows_cluster || (parts && std::ranges::count(*parts, sim::ScreenPart::kWaiting) > 0))
         return std::nullopt;
-    const sim::HistoryCursor to = animation_ ? page.cursor : history.cursor();
+    const sim::HistoryCursor to = Is<Animation>() ? page.cursor : history.cursor();
     const bool has_moved_on = to.position != page.cursor.position;
     if (has_moved_on && page.kind == Page::Kind::kTask && page.is_finished)
         return Way{to.branch, page.cursor.position, to.position};
-    if (has_moved_on || task_running_ || index == 0 || page.kind == Page::Kind::kEnd)
+    if (has_moved_on || (Is<OpenTask>() && playing()) || index == 0 ||
+        page.kind == Page::Kind::kEnd)
         return std::nullopt;
     const Page& previous = pages_[index - 1];
     if (previous.cluster_index != page.cluster_index || !GoesThrough(history, to, previous.cursor))
@@ -779,11 +779,10 @@ void Narrator::NumberExamples(const sim::History& history, std::size_t first,
 }
 
 Example Narrator::CurrentExample() const {
-    const Page& page = pages_[animation_ ? animation_->target_page : DisplayedPageIndex()];
+    const Page& page = pages_[ShownPageIndex()];
     if (!page.shows_cluster) return {};
     Example example = page.example;
-    const bool has_moved_on = animation_ || side_run_start_ || !solution_steps_.empty() ||
-                              !feedback_.empty() ||
+    const bool has_moved_on = Is<Animation, LeftPage, SolutionPlayback, Feedback>() ||
                               (page.kind == Page::Kind::kTask && page.is_finished);
     if (has_moved_on) example.change = Example::Change::kNone;
     if (DisplayedPageIndex() != page_index_) {
@@ -794,7 +793,7 @@ Example Narrator::CurrentExample() const {
                              last.cursor.position == example.cursor.position;
         example.change = is_same ? Example::Change::kNone : Example::Change::kBackInTime;
     }
-    if (has_returned_ && !animation_ && !side_run_start_ && solution_steps_.empty())
+    if (has_returned_ && !Is<Animation, LeftPage, SolutionPlayback>())
         example.change = Example::Change::kBackInTime;
     return example;
 }
@@ -856,16 +855,16 @@ void Narrator::AddPromptTo(Narration& narration) const {
                                                                             page.shown_hint_count));
     }
     narration.solution = page.solution;
-    if (ended_) narration.chosen_bugs = ChosenBugs();
-    if (ended_ && !narration.chosen_bugs) narration.score = ResultSoFar();
+    if (ended()) narration.chosen_bugs = ChosenBugs();
+    if (ended() && !narration.chosen_bugs) narration.score = ResultSoFar();
     narration.has_more_hints = page.shown_hint_count < page.hints.size();
     narration.solution_was_shown = page.solution_was_shown;
-    if (!page.is_finished) narration.unmet_goal_text = unmet_goal_text_;
+    if (const auto* const task = As<OpenTask>()) narration.unmet_goal_text = task->unmet_goal_text;
 }
 
 void Narrator::AddFeedbackTo(Narration& narration) const {
     const Page& page = current_page();
-    narration.feedback = feedback_;
+    narration.feedback = As<Feedback>()->text;
     narration.task_failed = TaskFailed();
     narration.judged_answer = JudgedAt(page);
     narration.state = Narration::State::kWaiting;
@@ -910,42 +909,41 @@ static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
 }
 
 Narration Narrator::CurrentNarration() const {
-    Narration narration{.page_count = page_count_, .in_side_run = side_run_start_.has_value()};
-    if (look_ahead_ != nullptr) narration.state = Narration::State::kAnimating;
-    if (!has_pages_ || pages_.empty()) return narration;
+    Narration narration{.page_count = page_count_, .in_side_run = Is<LeftPage>()};
+    if (Is<LookingAhead>()) narration.state = Narration::State::kAnimating;
+    if (pages_.empty()) return narration;
     const Page& page = current_page();
-    const auto line = pages_[animation_ ? animation_->target_page : DisplayedPageIndex()].end_line;
+    const auto line = pages_[ShownPageIndex()].end_line;
     AddPartsTo(narration, script_, line);
     narration.departs_from_raft = DepartsFromRaft();
     narration.example = CurrentExample();
-    if (!ended_) narration.slide = SlideAt(script_, line);
+    if (!ended()) narration.slide = SlideAt(script_, line);
     narration.page = std::min(page_index_ + 1, page_count_);
-    narration.can_go_back =
-        page_index_ > 0 || animation_ || !feedback_.empty() || page.is_answer_marked;
-    if (side_run_start_) {
-        AdaptNarrationToSideRun(narration, side_run_start_->at);
+    narration.can_go_back = page_index_ > 0 || Is<Animation, Feedback>() || page.is_answer_marked;
+    if (const auto* const left = As<LeftPage>()) {
+        AdaptNarrationToSideRun(narration, left->start.at);
         return narration;
     }
     narration.allows_side_run = AllowsSideRun();
-    if (!ended_ && page_index_ > 0 && page.example.change == Example::Change::kNone &&
+    if (!ended() && page_index_ > 0 && page.example.change == Example::Change::kNone &&
         pages_[page_index_ - 1].cluster_index == page.cluster_index)
         narration.previous_page_time = pages_[page_index_ - 1].cursor.position.at;
     // The text above a task describes the state before it.
     const bool is_solved = page.kind == Page::Kind::kTask && page.is_finished;
     narration.text = is_solved ? FeedbackOnTask(script_, page.line_after_task) : page.text;
     narration.subjects = page.subjects;
-    using State = Narration::State;
-    if (!solution_steps_.empty()) {
+    using Shown = Narration::State;
+    if (const auto* const playback = As<SolutionPlayback>()) {
         AddPromptTo(narration);
-        const ShownStep& step = solution_steps_.front();
-        narration.solution_step = {step.command, static_cast<float>(real_time_on_page_) /
+        const ShownStep& step = playback->steps.front();
+        narration.solution_step = {step.command, static_cast<float>(playback->elapsed) /
                                                      static_cast<float>(step.display_time)};
-        narration.state = State::kAnimating;
+        narration.state = Shown::kAnimating;
         return narration;
     }
     // The text after a question explains its answer. A new question keeps only the verdict.
-    if (animation_) narration.judged_answer = JudgedAt(page);
-    if (!animation_ && page_index_ > 0 && !pages_[page_index_ - 1].played_server &&
+    if (Is<Animation>()) narration.judged_answer = JudgedAt(page);
+    if (!Is<Animation>() && page_index_ > 0 && !pages_[page_index_ - 1].played_server &&
         ExplainedNext(script_, pages_[page_index_ - 1].end_line) &&
         page.verdict == Narration::Verdict::kNone) {
         const Page& question_page = pages_[page_index_ - 1];
@@ -960,8 +958,8 @@ Narration Narrator::CurrentNarration() const {
         if (page.kind != Page::Kind::kText || page.requested_action)
             narration.judged_answer.choices.clear();
     }
-    if (animation_ || look_ahead_ != nullptr) {
-        narration.state = State::kAnimating;
+    if (Is<Animation, LookingAhead>()) {
+        narration.state = Shown::kAnimating;
         narration.has_unseen_future = HasUnseenFuture();
         return narration;
     }
@@ -970,13 +968,13 @@ Narration Narrator::CurrentNarration() const {
     if (!is_solved) narration.highlighted_targets = FocusAt(script_, line);
     narration.lesson_link = PageLinkAt(script_, page.end_line);
     narration.why_not_goal = GoalAt(script_, page.end_line);
-    narration.state = ended_                               ? State::kEnded
-                      : page.kind == Page::Kind::kText     ? State::kWaiting
-                      : page.kind == Page::Kind::kQuestion ? State::kQuestion
-                      : page.is_finished                   ? State::kTaskDone
-                                                           : State::kTask;
+    narration.state = ended()                              ? Shown::kEnded
+                      : page.kind == Page::Kind::kText     ? Shown::kWaiting
+                      : page.kind == Page::Kind::kQuestion ? Shown::kQuestion
+                      : page.is_finished                   ? Shown::kTaskDone
+                                                           : Shown::kTask;
     AddPromptTo(narration);
-    if (!feedback_.empty()) AddFeedbackTo(narration);
+    if (Is<Feedback>()) AddFeedbackTo(narration);
     MarkOpenQuestion(narration, page.text_is_question);
     return narration;
 }
@@ -1016,7 +1014,7 @@ void Narrator::RestartTask(Run run) {
 void Narrator::ShowSolution(Run run) {
     // Long enough to see the pointer move, the menu open and the click.
     constexpr Micros kDisplayTimePerAction = 2400 * kMillisecond;
-    if (active() && !animation_ && !pages_.empty() &&
+    if (Is<Waiting, Feedback>() && !pages_.empty() &&
         current_page().kind == Page::Kind::kQuestion && !current_page().is_finished)
         return ShowAnswer(run);
     if (!waits_for_action()) return;
@@ -1025,6 +1023,7 @@ void Narrator::ShowSolution(Run run) {
     RestartTask(run);
     const auto script_branch = runner.BranchAtScript(history);
     const sim::EventId event_limit = history.cluster().last_event() + sim::kQuickCheckEvents;
+    std::vector<ShownStep> steps;
     for (const sim::Command& command : current_page().solution) {
         const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
         if (!is_action && sim::KindOf(command) != sim::CommandKind::kTime) continue;
@@ -1038,31 +1037,33 @@ void Narrator::ShowSolution(Run run) {
         }
         const Micros display_time =
             (history.now() - start_cursor.position.at) * kSlowdownWithMessages;
-        solution_steps_.push_back({command, start_cursor, history.cursor(),
-                                   is_action
-                                       ? kDisplayTimePerAction
-                                       : std::clamp(display_time, kSecond / 2, kAnimationMax)});
+        steps.push_back({command, start_cursor, history.cursor(),
+                         is_action ? kDisplayTimePerAction
+                                   : std::clamp(display_time, kSecond / 2, kAnimationMax)});
     }
-    solution_steps_.push_back(
+    steps.push_back(
         {sim::Command(), history.cursor(), history.cursor(), 2 * kSecond});  // A final pause.
     runner.Follow(history, script_branch);
     history.ClearEvents();
     history.Go(current_page().cursor);
+    state_ = SolutionPlayback{std::move(steps)};
 }
 
-void Narrator::AdvanceSolutionPlayback(Run run) {
-    const ShownStep& step = solution_steps_.front();
-    if (real_time_on_page_ < step.display_time) {
+void Narrator::AdvanceSolutionPlayback(Run run, Micros elapsed) {
+    SolutionPlayback& playback = *As<SolutionPlayback>();
+    const ShownStep& step = playback.steps.front();
+    playback.elapsed += elapsed;
+    if (playback.elapsed < step.display_time) {
         const Micros length = step.to.position.at - step.from.position.at;
         if (length > 0)
             run.history.RunUntil(step.from.position.at +
-                                 length * real_time_on_page_ / step.display_time);
+                                 length * playback.elapsed / step.display_time);
         return;
     }
     run.history.Go(step.to);
-    real_time_on_page_ = 0;
-    solution_steps_.erase(solution_steps_.begin());
-    if (solution_steps_.empty()) EndSolutionPlayback(run);
+    playback.elapsed = 0;
+    playback.steps.erase(playback.steps.begin());
+    if (playback.steps.empty()) EndSolutionPlayback(run);
 }
 
 void Narrator::EndSolutionPlayback(Run run) {
@@ -1076,29 +1077,30 @@ void Narrator::TryAgain(Run run) {
 }
 
 bool Narrator::IsRequestedAction(const sim::Command& command, const sim::Cluster& cluster) const {
-    if (!active() || pages_.empty() || animation_ || look_ahead_ != nullptr) return false;
+    if (pages_.empty() || Is<Animation, LookingAhead, LeftPage>()) return false;
     const auto& action = current_page().requested_action;
     return action && IsSameAction(command, action->command, cluster);
 }
 
 bool Narrator::AllowsSideRun() const {
-    if (!active() || pages_.empty() || look_ahead_ != nullptr) return false;
-    const Page& shown_page = pages_[animation_ ? animation_->target_page : DisplayedPageIndex()];
+    if (pages_.empty() || Is<LookingAhead, LeftPage>()) return false;
+    const Page& shown_page = pages_[ShownPageIndex()];
     const auto parts = PartsAt(script_, shown_page.end_line);
     if (!shown_page.shows_cluster ||
         (parts && std::ranges::count(*parts, sim::ScreenPart::kWaiting) > 0))
         return false;
     const Page& page = current_page();
-    if (animation_ || page.kind == Page::Kind::kText || page.kind == Page::Kind::kEnd) return true;
+    if (Is<Animation>() || page.kind == Page::Kind::kText || page.kind == Page::Kind::kEnd)
+        return true;
     // After Back, a click in the picture answers a finished question again.
-    return page.is_finished && (!AnsweredByClick(page) || !feedback_.empty());
+    return page.is_finished && (!AnsweredByClick(page) || Is<Feedback>());
 }
 
 bool Narrator::StopForSideRun(Run run) {
-    if (pages_.empty() || side_run_start_) return false;
-    if (look_ahead_ != nullptr) GoBack(run);
-    if (!solution_steps_.empty()) EndSolutionPlayback(run);
-    task_running_ = false;
+    if (pages_.empty() || Is<LeftPage>()) return false;
+    if (Is<LookingAhead>()) GoBack(run);
+    if (Is<SolutionPlayback>()) EndSolutionPlayback(run);
+    SetRunning(false);
     return true;
 }
 
@@ -1109,7 +1111,7 @@ void Narrator::LeavePage(Run run) {
     BranchOff(history, "unchanged-");
     if (history.cluster().has_held_timers()) static_cast<void>(history.Do(sim::ReleaseTimers{}));
     BranchOff(history, "what-if-");
-    side_run_start_ = history.position();
+    state_ = LeftPage{history.position(), ShownPageIndex()};
 }
 
 void Narrator::AnchorToCurrentState(Run run) {
@@ -1121,16 +1123,15 @@ void Narrator::AnchorToCurrentState(Run run) {
 }
 
 bool Narrator::HasUnseenFuture() const {
-    return animation_ && animation_->target_page + 1 == pages_.size();
+    return Is<Animation>() && ShownPageIndex() + 1 == pages_.size();
 }
 
 void Narrator::BeforeAct(Run run) {
     // An action replaces look-ahead that the student has not seen, but not history up to the page.
     const sim::History& history = run.history;
-    const bool is_future_unseen =
-        active() && HasUnseenFuture() &&
-        history.branch() == pages_[animation_->target_page].cursor.branch &&
-        GoesThrough(history, history.cursor(), current_page().cursor);
+    const bool is_future_unseen = HasUnseenFuture() &&
+                                  history.branch() == pages_[ShownPageIndex()].cursor.branch &&
+                                  GoesThrough(history, history.cursor(), current_page().cursor);
     if (is_future_unseen) run.history.MarkUndone();
     truncation_count_ = run.history.branches()[run.history.branch()].overwrite_count;
 }
@@ -1138,7 +1139,7 @@ void Narrator::BeforeAct(Run run) {
 void Narrator::AfterAct(Run run) {
     if (!active() || pages_.empty()) return;
     has_returned_ = false;
-    animation_.reset();
+    if (Is<Animation>()) Wait(run.history);
     pages_.resize(page_index_ + 1);
     const auto branch = run.history.branch();
     const sim::Branch& current_branch = run.history.branches()[branch];
@@ -1150,31 +1151,28 @@ void Narrator::AfterAct(Run run) {
             page.cursor.position = current_branch.overwrite_position;
         }
     }
-    if (!goal_watch_) return;
+    auto* const task = As<OpenTask>();
+    if (task == nullptr) return;
     // The student cannot rewind to before the start of the task.
     if (!GoesThrough(run.history, run.history.cursor(), current_page().cursor)) {
         return RestorePage(run, current_page());
     }
-    task_running_ = true;
-    real_time_on_page_ = 0;
-    unmet_goal_text_ = {};
+    *task = {.goal_watch = std::move(task->goal_watch), .is_running = true};
     CheckTaskDone(run.history);
-    ForecastTask(run.history);
+    if (Is<OpenTask>()) ForecastTask(run.history);
 }
 
 void Narrator::ForecastTask(const sim::History& history) {
     constexpr sim::EventId kEventsMax = 20'000;  // A few milliseconds of work.
-    time_until_solved_.reset();
-    const Page& page = current_page();
-    if (page.is_finished) return;
+    OpenTask& task = *As<OpenTask>();
     sim::Cluster future_cluster = history.cluster();
-    sim::ConditionWatch watch = *goal_watch_;
+    sim::ConditionWatch watch = task.goal_watch;
     const Micros span = 2 * sim::StableLeaderDuration(future_cluster);
-    const Micros horizon = page.deadline.value_or(history.now() + span);
+    const Micros horizon = current_page().deadline.value_or(history.now() + span);
     while (future_cluster.last_event() < history.cluster().last_event() + kEventsMax &&
            future_cluster.NextDue().value_or(horizon) < horizon && future_cluster.StepEvent()) {
         if (watch.Holds(future_cluster.simulation())) {
-            time_until_solved_ = future_cluster.now() - history.now();
+            task.time_until_solved = future_cluster.now() - history.now();
             return;
         }
         future_cluster.ClearEvents();
@@ -1182,8 +1180,8 @@ void Narrator::ForecastTask(const sim::History& history) {
 }
 
 void Narrator::ObserveEvents(const sim::History& history) {
-    if (active() && goal_watch_)
-        static_cast<void>(goal_watch_->Holds(history.cluster().simulation()));
+    if (auto* const task = As<OpenTask>())
+        static_cast<void>(task->goal_watch.Holds(history.cluster().simulation()));
 }
 
 namespace {
@@ -1220,42 +1218,39 @@ LocalizedText Narrator::WhyTaskForbids(const sim::Command& command) const {
 }
 
 void Narrator::SetRunning(bool running) {
-    task_running_ = running && goal_watch_.has_value() && solution_steps_.empty() &&
-                    !current_page().is_finished;
+    if (auto* const task = As<OpenTask>()) task->is_running = running;
 }
 
 void Narrator::Step(Run run) {
-    if (!goal_watch_ || current_page().is_finished || !solution_steps_.empty()) return;
-    task_running_ = false;
+    if (!Is<OpenTask>()) return;
+    SetRunning(false);
     run.history.StepEvent();
     CheckTaskDone(run.history);
 }
 
 void Narrator::CheckTaskDone(const sim::History& history) {
-    if (!goal_watch_ || current_page().is_finished ||
-        !goal_watch_->Holds(history.cluster().simulation()))
-        return;
+    if (!As<OpenTask>()->goal_watch.Holds(history.cluster().simulation())) return;
     current_page().is_finished = true;
-    task_running_ = false;
+    state_ = Waiting{};
     RecordAttempt(std::nullopt, true,
                   sim::ScriptTo(history, history.cursor(), {current_page().cursor.position}));
 }
 
 void Narrator::FailTask(const sim::History& history) {
-    if (goal_watch_->Holds(history.cluster().simulation())) return CheckTaskDone(history);
-    feedback_ = WhySettingFails(history.cluster());
-    if (feedback_.empty()) {
-        feedback_ = FormatText(
+    sim::ConditionWatch& watch = As<OpenTask>()->goal_watch;
+    if (watch.Holds(history.cluster().simulation())) return CheckTaskDone(history);
+    LocalizedText reason = WhySettingFails(history.cluster());
+    if (reason.empty()) {
+        reason = FormatText(
             _("The scheduled events have all happened, and the goal was not reached. {unmet}"),
-            {{"unmet", DescribeUnmetFact(*goal_watch_->first_unmet_fact(), history.cluster())}});
+            {{"unmet", DescribeUnmetFact(*watch.first_unmet_fact(), history.cluster())}});
     }
-    task_running_ = false;
-    goal_watch_.reset();
+    state_ = Feedback{std::move(reason)};
     ShowHint();
 }
 
 LocalizedText Narrator::WhySettingFails(const sim::Cluster& cluster) const {
-    if (time_until_solved_) return {};
+    if (As<OpenTask>()->time_until_solved) return {};
     for (const sim::OptionButton& button : current_page().option_buttons) {
         if (sim::ValueOf(cluster.options(), button.option.name) == button.option)
             return button.feedback;
@@ -1264,7 +1259,7 @@ LocalizedText Narrator::WhySettingFails(const sim::Cluster& cluster) const {
 }
 
 bool Narrator::TaskFailed() const {
-    return !pages_.empty() && current_page().kind == Page::Kind::kTask && !feedback_.empty();
+    return Is<Feedback>() && current_page().kind == Page::Kind::kTask;
 }
 
 const AnswerRecord* Narrator::RecordOfCurrentPage() const {
@@ -1273,7 +1268,7 @@ const AnswerRecord* Narrator::RecordOfCurrentPage() const {
 }
 
 bool Narrator::AwaitsFirstAttempt() const {
-    return active() && !pages_.empty() && !animation_ && AwaitsFirstAttempt(current_page());
+    return active() && !pages_.empty() && !Is<Animation>() && AwaitsFirstAttempt(current_page());
 }
 
 bool Narrator::AwaitsFirstAttempt(const Page& page) const {

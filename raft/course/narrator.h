@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "raft/course/advice.h"
@@ -41,9 +42,11 @@ class Narrator {
 
     // Returns whether the script has pages and this is no side run. Otherwise the user controls
     // time.
-    [[nodiscard]] bool active() const { return has_pages_ && !side_run_start_; }
+    [[nodiscard]] bool active() const { return page_count_ > 0 && !Is<LeftPage>(); }
     // Returns the position at which the side run left its page; nullopt if this is no side run.
-    [[nodiscard]] std::optional<sim::Position> side_run_start() const { return side_run_start_; }
+    [[nodiscard]] std::optional<sim::Position> side_run_start() const {
+        return Is<LeftPage>() ? std::optional(As<LeftPage>()->start) : std::nullopt;
+    }
     // Returns whether the page shows a cluster, and neither a question nor a task is open.
     [[nodiscard]] bool AllowsSideRun() const;
     // Returns whether the page asks for an action, and `command` is that action.
@@ -61,10 +64,7 @@ class Narrator {
         return DisplayedPageIndex() == 0 ? 0 : pages_[DisplayedPageIndex() - 1].end_line;
     }
     // Returns whether an unfinished task is waiting for the student.
-    [[nodiscard]] bool waits_for_action() const {
-        return active() && goal_watch_.has_value() && !animation_ && look_ahead_ == nullptr &&
-               solution_steps_.empty() && !current_page().is_finished;
-    }
+    [[nodiscard]] bool waits_for_action() const { return Is<OpenTask>(); }
     // Returns whether the page has a graded question or task that was never attempted.
     [[nodiscard]] bool AwaitsFirstAttempt() const;
     // Returns whether the student has acted in the unfinished task.
@@ -75,16 +75,16 @@ class Narrator {
     }
     // Returns whether simulating to the next page is taking several frames. Each `Continue` then
     // runs another slice, and `GoBack` cancels.
-    [[nodiscard]] bool is_looking_ahead() const { return look_ahead_ != nullptr; }
+    [[nodiscard]] bool is_looking_ahead() const { return Is<LookingAhead>(); }
     // Returns whether simulated time is advancing.
     [[nodiscard]] bool playing() const {
-        return active() && (animation_.has_value() || task_running_ || !solution_steps_.empty());
+        return Is<Animation, SolutionPlayback>() || (Is<OpenTask>() && As<OpenTask>()->is_running);
     }
 
     // Returns the position that the running animation leads to; nullopt if there is none.
     [[nodiscard]] std::optional<sim::Position> animation_end_position() const {
-        return animation_ ? std::optional(pages_[animation_->target_page].cursor.position)
-                          : std::nullopt;
+        return Is<Animation>() ? std::optional(pages_[ShownPageIndex()].cursor.position)
+                               : std::nullopt;
     }
 
     // The part of the run between the previous page and a page.
@@ -176,7 +176,9 @@ class Narrator {
     // Returns the commands given so far in the current unfinished task.
     [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const sim::History& history) const;
     // Returns whether the student has continued past the last page.
-    [[nodiscard]] bool ended() const { return ended_; }
+    [[nodiscard]] bool ended() const {
+        return !pages_.empty() && current_page().kind == Page::Kind::kEnd;
+    }
 
   private:
     // One point at which the script waits for the student.
@@ -226,11 +228,35 @@ class Narrator {
         LocalizedText explanation{};
     };
 
-    // A running animation towards page `target_page`, with `elapsed` real time elapsed.
+    // ---- The states. Each has the data that has a meaning only there. ----
+
+    // The page waits for Continue or for an answer.
+    struct Waiting {};
+
+    // The simulation is running ahead to the next page.
+    struct LookAheadState;
+    using LookingAhead = std::shared_ptr<LookAheadState>;
+
+    // The way to the page with index `target_page` is being played.
     struct Animation {
         Pace pace{};
-        Micros elapsed = 0;
+        Micros elapsed = 0;  // Real time.
         std::size_t target_page = 0;
+    };
+
+    // The response to an answer, or the reason why a task has failed, is shown until Continue.
+    struct Feedback {
+        LocalizedText text{};  // Not empty.
+    };
+
+    // The student is working on the page's task.
+    struct OpenTask {
+        sim::ConditionWatch goal_watch;
+        bool is_running = false;
+        // Set if the task will be completed without another action: the simulated time until then.
+        std::optional<Micros> time_until_solved{};
+        Micros idle_time = 0;  // Real time since the task began, or since the last action.
+        LocalizedText unmet_goal_text{};
     };
 
     // One command of the author's solution, and the stretch of history that it covers.
@@ -240,15 +266,42 @@ class Narrator {
         sim::HistoryCursor to{};
         Micros display_time = 0;  // Display duration in real time.
     };
+    // The author's solution to the task is being played.
+    struct SolutionPlayback {
+        std::vector<ShownStep> steps{};  // The remaining ones; not empty.
+        Micros elapsed = 0;              // Real time spent on the first of them.
+    };
 
-    // The state of the look-ahead to the next page.
-    struct LookAheadState;
+    // This is the narrator of a side run. It only says which parts of the picture to show.
+    struct LeftPage {
+        sim::Position start{};       // After the release of the timers.
+        std::size_t page_index = 0;  // The `ShownPageIndex` when the side run began.
+    };
+
+    using State = std::variant<Waiting, LookingAhead, Animation, Feedback, OpenTask,
+                               SolutionPlayback, LeftPage>;
+
+    template <class... States>
+    [[nodiscard]] bool Is() const {
+        return (std::holds_alternative<States>(state_) || ...);
+    }
+    // Returns null in any other state. The pointer is valid until the state changes.
+    template <class One>
+    [[nodiscard]] One* As() {
+        return std::get_if<One>(&state_);
+    }
+    template <class One>
+    [[nodiscard]] const One* As() const {
+        return std::get_if<One>(&state_);
+    }
 
     [[nodiscard]] Page& current_page() { return pages_[page_index_]; }
     [[nodiscard]] const Page& current_page() const { return pages_[page_index_]; }
     // Returns the index of the page whose cluster is displayed: at the end, that of the main page
     // (`sim::Say::is_main_page`), if there is one.
     [[nodiscard]] std::size_t DisplayedPageIndex() const;
+    // The same, but on the way to a page, the index of that page.
+    [[nodiscard]] std::size_t ShownPageIndex() const;
     [[nodiscard]] Narration::Result ResultSoFar() const;
     // Simulates towards the next page, over several calls if needed, then starts moving to it.
     void RunAhead(Run run);
@@ -257,30 +310,32 @@ class Narrator {
                         const sim::HistoryCursor& seen);
     [[nodiscard]] Example CurrentExample() const;
     // Runs one slice of the look-ahead. Returns the index of the page, if one was reached.
-    std::optional<std::size_t> LookAhead(Run run);
+    std::optional<std::size_t> LookAhead(Run run, LookAheadState& look_ahead);
     // Returns the page for the line just executed, or nullopt if that line does not wait.
     [[nodiscard]] std::optional<Page> PageAt(std::size_t line);
     // After a `be` command, adds a page for each question about the delivered messages. Returns the
     // first one's index, or nullopt if there are none or more slices are needed.
-    std::optional<std::size_t> AskAsServer(Run run);
+    std::optional<std::size_t> AskAsServer(Run run, LookAheadState& look_ahead);
     void MoveTo(Run run, std::size_t page);  // Starts the animation, or jumps.
     void JumpTo(Run run, std::size_t page);
     // Skips to the end of the animation.
     void Finish(Run run);
-    void Arrive(Run run);  // Resets the per-page state; starts watching an unfinished task.
+    void Arrive(Run run);  // Resets what belongs to one visit of the page, and calls `Wait`.
+    // Enters the state in which the current page waits for the student.
+    void Wait(const sim::History& history);
     // Restores the cluster and the history position of `page`.
     void RestorePage(Run run, const Page& page);
     void AnswerClicked(Run run);
     // Judges `selected_choices_` as the answer to a multiple-selection question.
     void JudgeSelection(Run run);
-    // After a verdict: plays `scene_name`, if it names one, or else moves on if the next page
-    // explains the answer.
-    void FollowVerdict(Run run, const std::string& scene_name);
+    // After a verdict: plays `scene_name`, if it names one. Shows `feedback` or, if that is empty
+    // and the next page explains the answer, moves on.
+    void FollowVerdict(Run run, const std::string& scene_name, LocalizedText feedback);
     // Reveals the answer to the current question.
     void ShowAnswer(Run run);
     // Reveals or hides the right choices of a question on a slide, and stays there.
     void MarkAnswer(bool is_marked);
-    void AdvanceSolutionPlayback(Run run);
+    void AdvanceSolutionPlayback(Run run, Micros elapsed);
     void EndSolutionPlayback(Run run);  // Also restarts the task.
     [[nodiscard]] static Narration::JudgedAnswer JudgedAt(const Page& page);
     // Adds the current question or task, with its choices and hints.
@@ -290,7 +345,7 @@ class Narrator {
     // Returns whether a text up to the displayed page marks its cluster's run as `not-raft`.
     [[nodiscard]] bool DepartsFromRaft() const;
     // Returns the author's explanation of why the offered setting now in effect does not solve the
-    // task; empty if there is none.
+    // task; empty if there is none. REQUIRES: the state is `OpenTask`.
     [[nodiscard]] LocalizedText WhySettingFails(const sim::Cluster& cluster) const;
     // Return whether the page is answered by clicking objects, and whether by more than one.
     [[nodiscard]] static bool AnsweredByClick(const Page& page);
@@ -299,11 +354,12 @@ class Narrator {
     [[nodiscard]] static bool ChoosesRules(const Page& page);
     // Returns whether the animation leads to the newest page.
     [[nodiscard]] bool HasUnseenFuture() const;
-    // If the task's condition holds, marks it done, pauses and records the student's commands.
+    // The next four require the state `OpenTask`.
+    // If the task's condition holds, marks it done and records the student's commands.
     void CheckTaskDone(const sim::History& history);
-    // Simulates a copy of the cluster, to set `time_until_solved_`.
+    // Simulates a copy of the cluster, to set `OpenTask::time_until_solved`.
     void ForecastTask(const sim::History& history);
-    void RunTask(sim::History& history, Micros real_elapsed);
+    void AdvanceTask(sim::History& history, Micros real_elapsed);
     // Stops a task that has missed its deadline, and says which part of the goal is unmet.
     void FailTask(const sim::History& history);
     // Returns whether the task has failed and its explanation is displayed.
@@ -320,8 +376,7 @@ class Narrator {
 
     sim::Script script_{};
     std::size_t page_count_ = 0;  // How many pages the script will have.
-    bool has_pages_ = false;
-    bool ended_ = false;
+    State state_{};
     // A script can create several clusters. Earlier ones are saved so that the student can go back.
     struct SavedCluster {
         sim::History history{};
@@ -329,28 +384,16 @@ class Narrator {
     };
     std::vector<SavedCluster> clusters_{};  // The element at `cluster_index_` is stale.
     std::size_t cluster_index_ = 0;
-    std::optional<sim::Position> side_run_start_{};  // After the release of the timers.
     bool cluster_changed_ = false;
     bool has_returned_ = false;  // The page's state is back, after a scene or an attempt at a task.
     std::vector<Page> pages_{};
     std::size_t page_index_ = 0;  // Index of the current page.
-    std::shared_ptr<LookAheadState> look_ahead_{};
-    std::optional<Animation> animation_{};
-    std::optional<sim::ConditionWatch> goal_watch_{};
-    // Set if the task will be completed without another action: how much simulated time that takes.
-    std::optional<Micros> time_until_solved_{};
-    bool task_running_ = false;  // During a task.
-    Micros real_time_remainder_ =
-        0;                          // Real time left over after rounding to simulated microseconds.
-    Micros real_time_on_page_ = 0;  // Real time spent on the current page or solution step.
+    // Real time of a task that is left over after rounding to simulated microseconds.
+    Micros real_time_remainder_ = 0;
     std::uint32_t truncation_count_ = 0;  // The branch's `overwrite_count` at the last `BeforeAct`.
     std::vector<Target> selected_targets_{};
     // Indexed by choice, in a multiple-selection question.
     std::vector<bool> selected_choices_{};
-    LocalizedText feedback_{};                 // Feedback shown until the student continues.
-    std::vector<ShownStep> solution_steps_{};  // The remaining steps of the author's solution.
-    LocalizedText unmet_goal_text_{};
-    bool returns_to_question_ = false;
     std::optional<sim::Script> pending_scene_{};
     std::vector<AnswerRecord> answers_{};
 };
