@@ -12,7 +12,7 @@
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/json.h"
-#include "app/session/session.h"
+#include "app/session/run.h"
 #include "app/session/session_file.h"
 #include "raft/base/check.h"
 #include "raft/sim/events/translator.h"
@@ -111,19 +111,19 @@ struct ExploreStart {
 Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
     auto loaded = options.script_flags.Load(options.file, options.language);
     if (!loaded.ok()) return Error{loaded.error()};
-    session::Session session(std::move(loaded.value()));
-    if (!session.script().saved_session) session.document().FinishScript();
-    if (session.document().script_problem()) {
+    session::Run run(std::move(loaded.value()));
+    if (!run.script().saved_session) run.document().FinishScript();
+    if (run.document().script_problem()) {
         return Error{raft::FormatText(
             _("{file}: {sentence}"),
-            {{"file", options.file}, {"sentence", session.document().script_problem()->message}})};
+            {{"file", options.file}, {"sentence", run.document().script_problem()->message}})};
     }
-    const raft::sim::History& history = session.history();
+    const raft::sim::History& history = run.history();
     return ExploreStart{
         {.cluster = history.cluster(),
          .bounds = raft::verify::DefaultBoundsFor(history.cluster().options().node)},
-        session::ReplayScriptText(history, history.cursor(), session.script().title.english(),
-                                  session.document().runner())};
+        session::ReplayScriptText(history, history.cursor(), run.script().title.english(),
+                                  run.document().runner())};
 }
 
 ExploreStart StartFromNewCluster(const ExploreOptions& options) {

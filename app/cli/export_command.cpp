@@ -15,7 +15,7 @@
 #include "app/session/link.h"
 #include "app/session/package_player.h"
 #include "app/session/packed_text.h"
-#include "app/session/session.h"
+#include "app/session/run.h"
 #include "app/session/session_file.h"
 #include "raft/base/text.h"
 
@@ -68,7 +68,7 @@ Result<render::views::PackagedScript> ScriptToPackage(const std::string& operand
     if (!script.ok()) return Error{script.error()};
     if (!session::IsLink(operand))
         return render::views::PackagedScript{.id = script.value().path_or_id};
-    return session::PackagedScriptOf(session::Session(script.value()));
+    return session::PackagedScriptOf(session::Run(script.value()));
 }
 
 Result<int> WritePackage(const CommandLine& args, render::views::Package package,
@@ -141,17 +141,17 @@ Result<int> ExportMain(CommandLine& args) {
         return WriteOutput(output_path.empty() ? kStandardOutput : output_path, copy, {file},
                            "way.raft");
     }
-    session::Session session(std::move(loaded.value()));
+    session::Run run(std::move(loaded.value()));
     // Export a saved session as it was left, without running its pending script lines.
-    if (!session.script().saved_session) session.document().FinishScript();
-    if (session.document().script_problem()) {
+    if (!run.script().saved_session) run.document().FinishScript();
+    if (run.document().script_problem()) {
         return Error{raft::FormatText(
             _("{file}: {sentence}"),
-            {{"file", file}, {"sentence", session.document().script_problem()->message}})};
+            {{"file", file}, {"sentence", run.document().script_problem()->message}})};
     }
-    const std::string text =
-        as_session ? session::SessionText(session)
-                   : session::SavedScriptText(session.document(), /*keeps_rest=*/false);
+    const std::string text = as_session
+                                 ? session::SessionText(run)
+                                 : session::SavedScriptText(run.document(), /*keeps_rest=*/false);
     return WriteOutput(output_path.empty() ? kStandardOutput : output_path, text, {file},
                        "way.raft");
 }

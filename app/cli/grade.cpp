@@ -19,7 +19,7 @@
 #include "app/os/terminal.h"
 #include "app/session/json.h"
 #include "app/session/link.h"
-#include "app/session/session.h"
+#include "app/session/run.h"
 #include "raft/base/text.h"
 #include "raft/course/choices.h"
 #include "raft/sim/events/translator.h"
@@ -218,12 +218,12 @@ Result<ClassGrades> EmptyGrades(const session::LoadedScript& lesson) {
     if (lesson.homework.lesson_text.empty())
         return refuse(_("not a lesson; --lesson needs the lesson that the students were given"));
     const raft::sim::HistoryLimits limits = raft::course::GradingLimits();
-    session::Session session(lesson, limits);
-    session.GoToPage(session::kLinkLastPage);
-    if (*limits.remaining_steps == 0 || session.history().is_budget_exhausted())
+    session::Run run(lesson, limits);
+    run.GoToPage(session::kLinkLastPage);
+    if (*limits.remaining_steps == 0 || run.history().is_budget_exhausted())
         return refuse(_("the lesson simulates too much to be graded; shorten its runs"));
-    if (const auto& problem = session.document().script_problem()) return refuse(problem->message);
-    const raft::course::Narrator& narrator = session.lesson().narrator();
+    if (const auto& problem = run.document().script_problem()) return refuse(problem->message);
+    const raft::course::Narrator& narrator = run.lesson().narrator();
     if (narrator.answers().empty())
         return refuse(_("the lesson has no questions or tasks to grade"));
     ClassGrades grades{.lesson_title = lesson.title, .lesson_items = narrator.answers()};

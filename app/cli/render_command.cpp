@@ -20,7 +20,7 @@
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/link.h"
-#include "app/session/session.h"
+#include "app/session/run.h"
 #include "app/session/session_file.h"
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
@@ -470,17 +470,17 @@ void PrintFigureSnippets(const RenderOptions& options, const exports::Figure& fi
 using PendingFiles = std::vector<exports::OutputFile>;
 
 // Returns an error if the script has failed, and its output would replace a file.
-std::optional<Error> CheckOutputOf(const session::Session& session, const RenderOptions& options) {
-    if (!session.document().script_problem()) return std::nullopt;
+std::optional<Error> CheckOutputOf(const session::Run& run, const RenderOptions& options) {
+    if (!run.document().script_problem()) return std::nullopt;
     return exports::CheckIncompleteOutput(options.output_path);
 }
 
 // Writes the figure or, if `pending` is not null, appends it there.
-Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
-                         const RenderOptions& options, PendingFiles* pending) {
-    const auto figure_result = exports::DrawFigure(session, ui, *options.figure);
+Result<bool> WriteFigure(session::Run& run, views::UiState& ui, const RenderOptions& options,
+                         PendingFiles* pending) {
+    const auto figure_result = exports::DrawFigure(run, ui, *options.figure);
     if (!figure_result.ok()) return Error{figure_result.error()};
-    if (auto refusal = CheckOutputOf(session, options)) return *refusal;
+    if (auto refusal = CheckOutputOf(run, options)) return *refusal;
     const exports::Figure& figure = figure_result.value();
     std::string bytes = exports::EncodeFigure(figure, exports::FigureFormatOf(options));
     if (pending != nullptr) {
@@ -495,10 +495,10 @@ Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
     return true;
 }
 
-Result<bool> WriteScreenshot(session::Session& session, views::UiState& ui,
+Result<bool> WriteScreenshot(session::Workspace& workspace, views::UiState& ui,
                              const RenderOptions& options) {
-    const exports::Image image = exports::DrawOffscreen(session, ui, options.size);
-    if (auto refusal = CheckOutputOf(session, options)) return *refusal;
+    const exports::Image image = exports::DrawOffscreen(workspace, ui, options.size);
+    if (auto refusal = CheckOutputOf(workspace.run(), options)) return *refusal;
     const auto written = exports::WritePng(image, options.output_path);
     return written.ok() ? Result<bool>(true) : Error{written.error()};
 }
@@ -524,9 +524,9 @@ bool RunWithProgress(raft::Job& job, const TerminationSignals& signals, Language
 }
 
 // Returns false if a signal interrupted the export.
-Result<bool> WriteVideo(session::Session& session, const views::UiState& ui,
+Result<bool> WriteVideo(session::Workspace& workspace, const views::UiState& ui,
                         const RenderOptions& options) {
-    const session::LoadedScript& script = session.script();
+    const session::LoadedScript& script = workspace.run().script();
     const bool has_texts = std::ranges::any_of(script.script.lines, [](const auto& line) {
         return line.command.template Is<raft::sim::Say>();
     });
@@ -544,7 +544,7 @@ Result<bool> WriteVideo(session::Session& session, const views::UiState& ui,
         if (planning) std::_Exit(kExitInterrupted);
     });
     const auto export_result =
-        exports::VideoExport::Start(session, ui, video, options.size, options.output_path);
+        exports::VideoExport::Start(workspace, ui, video, options.size, options.output_path);
     planning = false;
     if (!export_result.ok()) return Error{export_result.error()};
     exports::VideoExport& job = *export_result.value();
@@ -557,9 +557,9 @@ Result<bool> WriteVideo(session::Session& session, const views::UiState& ui,
 
 // Returns an error message if --page is out of range, else an empty one. A lesson has one extra
 // page, its summary, after the last text.
-raft::LocalizedText CheckPageNumber(const session::Session& session, std::size_t text_count,
+raft::LocalizedText CheckPageNumber(const session::Run& run, std::size_t text_count,
                                     const RenderOptions& options) {
-    const bool has_summary = HasClosingPage(session.script().kind);
+    const bool has_summary = HasClosingPage(run.script().kind);
     if (*options.page > 0 && *options.page <= text_count + (has_summary ? 1 : 0)) return {};
     return raft::FormatText(
         has_summary ? _("there is no page {page}: {file} has {n} texts, and page {end} is its end")
@@ -581,25 +581,26 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
                       PendingFiles* pending = nullptr) {
     const auto writable = CheckReplaceable(options.output_path, options);
     if (!writable.ok()) return Error{writable.error()};
-    session::Session session = exports::SessionFor(options, std::move(script));
+    session::Workspace workspace = exports::WorkspaceFor(options, std::move(script));
+    session::Run& run = workspace.run();
     if (options.video || (options.figure && !options.figure->times.empty())) {
         // These seek by themselves.
     } else if (options.page) {
         const raft::LocalizedText page_error =
-            CheckPageNumber(session, session.GoToPage(*options.page), options);
+            CheckPageNumber(run, run.GoToPage(*options.page), options);
         if (!page_error.empty()) return Error{page_error};
     } else if (options.screenshot_time) {
-        const auto seek_result = session::GoToTime(session, *options.screenshot_time);
+        const auto seek_result = session::GoToTime(run, *options.screenshot_time);
         if (!seek_result.ok()) return Error{seek_result.error()};
         // The script's latest text describes an earlier instant.
-        if (!session.document().script_problem()) session.document().MarkNoticeOutdated();
-    } else if (!session.script().saved_session) {
-        session.document().FinishScript();
+        if (!run.document().script_problem()) run.document().MarkNoticeOutdated();
+    } else if (!run.script().saved_session) {
+        run.document().FinishScript();
     }
-    const auto server_count = session.cluster().servers().size();
+    const auto server_count = run.cluster().servers().size();
     const auto selection = options.selected_name.empty()
                                ? std::optional(options.selection)
-                               : ServerNamed(options.selected_name, session.cluster());
+                               : ServerNamed(options.selected_name, run.cluster());
     if (!selection ||
         (selection->kind == raft::course::TargetKind::kServer && selection->id >= server_count)) {
         return Error{raft::FormatText(
@@ -607,24 +608,24 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
             {{"n", server_count}})};
     }
 
-    views::UiState ui = exports::UiStateFor(options, session.script());
+    views::UiState ui = exports::UiStateFor(options, run.script());
     ui.selected_target = *selection;
     if (!options.page && !options.screenshot_time)
         ui.why_not_goal =
-            raft::course::GoalAt(session.script().script, session.script().script.lines.size());
-    const auto written = options.video    ? WriteVideo(session, ui, options)
-                         : options.figure ? WriteFigure(session, ui, options, pending)
-                                          : WriteScreenshot(session, ui, options);
+            raft::course::GoalAt(run.script().script, run.script().script.lines.size());
+    const auto written = options.video    ? WriteVideo(workspace, ui, options)
+                         : options.figure ? WriteFigure(run, ui, options, pending)
+                                          : WriteScreenshot(workspace, ui, options);
     if (written.ok() && !written.value()) return kExitInterrupted;
-    if (!written.ok() && !CheckOutputOf(session, options)) return Error{written.error()};
+    if (!written.ok() && !CheckOutputOf(run, options)) return Error{written.error()};
     if (written.ok() && options.video)
-        Print(WithOwnNames(exports::AltTextOf(session.cluster(), options.language),
-                           session.cluster(), options.language) +
+        Print(WithOwnNames(exports::AltTextOf(run.cluster(), options.language), run.cluster(),
+                           options.language) +
               "\n");
-    if (!session.document().script_problem()) return 0;
+    if (!run.document().script_problem()) return 0;
     ReportError(raft::FormatText(_("{file}: {sentence}"),
                                  {{"file", options.input_path},
-                                  {"sentence", session.document().script_problem()->message}}),
+                                  {"sentence", run.document().script_problem()->message}}),
                 options.language);
     if (!written.ok()) ReportError(written.error(), options.language);
     return 1;

@@ -28,9 +28,9 @@
 #include "app/os/terminal.h"
 #include "app/session/main_loop.h"
 #include "app/session/scenarios.h"
-#include "app/session/session.h"
 #include "app/session/session_file.h"
 #include "app/session/settings.h"
+#include "app/session/workspace.h"
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
 #include "raft/sim/events/translator.h"
@@ -445,18 +445,20 @@ void Wait(const session::MainLoop& loop, bool is_visible, bool watches_file) {
 // and keeps the old one.
 class ScriptReloader {
   public:
-    ScriptReloader(session::Session& session, views::UiState& ui) : session_(session), ui_(ui) {}
+    ScriptReloader(session::Workspace& workspace, views::UiState& ui)
+        : workspace_(workspace), ui_(ui) {}
 
     // Whether there is a file to poll every `FileWatcher::kPollInterval`.
     [[nodiscard]] bool watches_file() const {
         std::error_code error;
-        return !session_.script().saved_session &&
-               std::filesystem::is_regular_file(session_.script().path_or_id, error);
+        return !workspace_.saved_run().script().saved_session &&
+               std::filesystem::is_regular_file(workspace_.saved_run().script().path_or_id, error);
     }
     // Polls the file. Returns true if a redraw is needed.
     bool PollFile() {
-        const std::string path =
-            session_.script().saved_session ? "" : session_.script().path_or_id;
+        const std::string path = workspace_.saved_run().script().saved_session
+                                     ? ""
+                                     : workspace_.saved_run().script().path_or_id;
         if (!watcher_.Changed(path, clock_.Lap())) return false;
         auto loaded = session::LoadScript(path);
         ui_.toast_text = loaded.ok() ? "" : loaded.error().In(ui_.language);
@@ -475,7 +477,7 @@ class ScriptReloader {
             if (!problem)
                 problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);
         }
-        if (!session_.ReloadScript(std::move(script))) {
+        if (!workspace_.ReloadScript(std::move(script))) {
             return report(raft::FormatText(
                 _("{file} has changed. Press {keys} to reload it and discard your actions."),
                 {{"file", path},
@@ -486,7 +488,7 @@ class ScriptReloader {
                                 {{"file", path}, {"sentence", problem->message}}));
     }
 
-    session::Session& session_;
+    session::Workspace& workspace_;
     views::UiState& ui_;
     FileWatcher watcher_{};
     session::Stopwatch clock_{};
@@ -500,20 +502,19 @@ session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& record
         return pixels;
     };
     session::Platform platform = exports::DesktopPlatform();
-    platform.save_package = [](session::Session& session, const views::Package& package) {
-        exports::SavePackage(session, package, exports::WebAppPathFor(ExecutablePath()));
+    platform.save_package = [](session::Workspace& workspace, const views::Package& package) {
+        exports::SavePackage(workspace, package, exports::WebAppPathFor(ExecutablePath()));
     };
     platform.why_no_package = [] {
         const auto page = exports::ReadWebApp(exports::WebAppPathFor(ExecutablePath()));
         return page.ok() ? raft::LocalizedText() : page.error();
     };
-    platform.record = [framebuffer_size, &recorder](const session::Session& session,
-                                                    views::UiState& ui,
+    platform.record = [framebuffer_size, &recorder](const session::Run& run, views::UiState& ui,
                                                     views::RecordVideo request) {
         if (request.starts) {
             const exports::VideoFormat format = exports::BestRecordingFormat();
             const char* const extension = format == exports::VideoFormat::kGif ? ".gif" : ".mp4";
-            recorder.Start(format, framebuffer_size(), session.document().SuggestedPath(extension));
+            recorder.Start(format, framebuffer_size(), run.document().SuggestedPath(extension));
         } else {
             recorder.Stop(session::Stopwatch::Now());
         }
@@ -532,19 +533,19 @@ session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& record
     return platform;
 }
 
-void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Session& session,
+void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& workspace,
              views::UiState& ui, exports::WindowRecorder& recorder,
              const TerminationSignals& signals) {
     constexpr double kMinimizedWaitSeconds = 0.5;
     FullScreen full_screen;
     ProjectorWindow projector(window, loop, ui);
-    ScriptReloader reloader(session, ui);
+    ScriptReloader reloader(workspace, ui);
     glfwSetWindowUserPointer(window, &loop);
-    while (!session.quit_requested() && !signals.received()) {
+    while (!workspace.quit_requested() && !signals.received()) {
         if (glfwWindowShouldClose(window) == GLFW_TRUE) {
             glfwSetWindowShouldClose(window, GLFW_FALSE);
-            session::RequestQuit(session, ui);
-            if (session.quit_requested()) break;
+            session::RequestQuit(workspace, ui);
+            if (workspace.quit_requested()) break;
             if (IsMinimized(window)) glfwRestoreWindow(window);
             loop.Wake();
         }
@@ -582,16 +583,16 @@ static int RunWindow(const cli::WindowOptions& options) {
     // A second window starts a new session.
     session::StartOptions start = options.start;
     start.new_session = start.new_session || !locked_file.is_first_instance();
-    auto session = session::StartSession(start, file);
+    auto workspace = session::StartWorkspace(start, file);
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
     const auto fail = [&](const raft::LocalizedText& message) {
         AlertIfUnseen(message.In(output_language));
         return ReportError(message, output_language);
     };
-    if (!session.ok()) return fail(session.error());
+    if (!workspace.ok()) return fail(workspace.error());
     // With --new, a lesson also restarts from its first page.
-    if (options.start.new_session && session.value().lesson().homework().page > 0) {
-        session.value().Apply(views::Restart{});
+    if (options.start.new_session && workspace.value().run().lesson().homework().page > 0) {
+        workspace.value().Apply(views::Restart{});
     }
     const auto window = OpenWindow(options);
     if (!window.ok()) return fail(window.error());
@@ -610,15 +611,15 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(glfw_window, true)) {
         return fail(NoOpenGl().message);
     }
-    if (!options.start.start_time && !options.start.link) session.value().Narrate();
+    if (!options.start.start_time && !options.start.link) workspace.value().Narrate();
     const auto begin_frame = [glfw_window] {
         ImGui_ImplGlfw_NewFrame();
         return SurfaceOf(glfw_window);
     };
     exports::WindowRecorder recorder;
-    session::MainLoop loop(begin_frame, gui, session.value(), ui, file, settings,
+    session::MainLoop loop(begin_frame, gui, workspace.value(), ui, file, settings,
                            PlatformOf(glfw_window, recorder));
-    RunLoop(glfw_window, loop, session.value(), ui, recorder, signals);
+    RunLoop(glfw_window, loop, workspace.value(), ui, recorder, signals);
     ImGui_ImplGlfw_Shutdown();
     return 0;
 }

@@ -49,11 +49,11 @@ bool IsSlide(const views::ExportOptions& options) {
     return options.main_view_only || (options.video && !OpensWindowPanel(options));
 }
 
-session::Session SessionFor(const views::ExportOptions& options, session::LoadedScript script) {
+session::Workspace WorkspaceFor(const views::ExportOptions& options, session::LoadedScript script) {
     if ((IsSlide(options) || options.figure) && !options.page) RemoveInvitations(script);
     // Otherwise the first frame would switch to the tab that the scenario prefers.
     if (const auto tab = RequestedTab(options)) script.dock_view_id = views::RowOf(*tab).id;
-    return session::Session(std::move(script));
+    return session::Workspace(std::move(script));
 }
 
 views::UiState UiStateFor(const views::ExportOptions& options,
@@ -87,26 +87,26 @@ views::UiState UiStateFor(const views::ExportOptions& options,
     return ui;
 }
 
-Result<session::Session> SessionFor(session::Session& window, const views::UiState& window_ui,
-                                    const views::ExportRequest& request) {
+Result<session::Workspace> WorkspaceFor(session::Run& window, const views::UiState& window_ui,
+                                        const views::ExportRequest& request) {
     const auto text = session::ExportScriptText(window, window_ui, request);
     if (!text.ok()) return Error{text.error()};
     auto script = session::LoadScriptText("", text.value());
     if (!script.ok()) return Error{script.error()};
-    return SessionFor(request.options, std::move(script.value()));
+    return WorkspaceFor(request.options, std::move(script.value()));
 }
 
-Result<Figure> DrawRequestedFigure(session::Session& window, const views::UiState& window_ui,
+Result<Figure> DrawRequestedFigure(session::Run& window, const views::UiState& window_ui,
                                    const views::ExportRequest& request) {
     if (request.experiment)
         return DrawFigure(*request.experiment, window_ui.language, FigureOptions().width_mm, false);
-    auto replay = SessionFor(window, window_ui, request);
+    auto replay = WorkspaceFor(window, window_ui, request);
     if (!replay.ok()) return Error{replay.error()};
-    views::UiState ui = UiStateFor(request.options, replay.value().script());
-    return DrawFigure(replay.value(), ui, request.options.figure.value());
+    views::UiState ui = UiStateFor(request.options, replay.value().run().script());
+    return DrawFigure(replay.value().run(), ui, request.options.figure.value());
 }
 
-views::FigurePreview PreviewFigure(session::Session& window, const views::UiState& window_ui,
+views::FigurePreview PreviewFigure(session::Run& window, const views::UiState& window_ui,
                                    const views::ExportRequest& request) {
     const auto figure = DrawRequestedFigure(window, window_ui, request);
     if (!figure.ok()) return {.error = figure.error()};

@@ -4,7 +4,7 @@
 
 #include "app/export/figure.h"
 #include "app/os/result.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 
@@ -16,24 +16,24 @@ namespace app::exports {
 [[nodiscard]] bool IsSlide(const views::ExportOptions& options);
 
 // Returns a session at the start of `script`.
-[[nodiscard]] session::Session SessionFor(const views::ExportOptions& options,
-                                          session::LoadedScript script);
+[[nodiscard]] session::Workspace WorkspaceFor(const views::ExportOptions& options,
+                                              session::LoadedScript script);
 // Returns the UI state for the screenshot, figure or video that `options` describes.
 [[nodiscard]] views::UiState UiStateFor(const views::ExportOptions& options,
                                         const session::LoadedScript& script);
 
 // ---- Requests of the window. `window` and `window_ui` are what it shows. ----
 
-// Returns `SessionFor` the script of `session::ExportScriptText`.
-[[nodiscard]] Result<session::Session> SessionFor(session::Session& window,
-                                                  const views::UiState& window_ui,
-                                                  const views::ExportRequest& request);
+// Returns `WorkspaceFor` the script of `session::ExportScriptText`.
+[[nodiscard]] Result<session::Workspace> WorkspaceFor(session::Run& window,
+                                                      const views::UiState& window_ui,
+                                                      const views::ExportRequest& request);
 // REQUIRES: `request` is for a figure or an experiment.
-[[nodiscard]] Result<Figure> DrawRequestedFigure(session::Session& window,
+[[nodiscard]] Result<Figure> DrawRequestedFigure(session::Run& window,
                                                  const views::UiState& window_ui,
                                                  const views::ExportRequest& request);
 // The same, for display in the export dialog.
-[[nodiscard]] views::FigurePreview PreviewFigure(session::Session& window,
+[[nodiscard]] views::FigurePreview PreviewFigure(session::Run& window,
                                                  const views::UiState& window_ui,
                                                  const views::ExportRequest& request);
 

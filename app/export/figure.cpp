@@ -48,15 +48,15 @@ using session::WithoutPageAnnotations;
 // One point in time that the figure shows.
 struct Shot {
     // REQUIRES: `at` is positioned at that time.
-    Shot(session::Session& at, raft::Language language)
-        : session(&at), settings(session::FigureSettingsHere(at, language)) {
+    Shot(session::Run& at, raft::Language language)
+        : run(&at), settings(session::FigureSettingsHere(at, language)) {
         for (std::size_t type = 0; type < raft::kMessageTypeCount; ++type) {
             settings_without_messages.hidden_messages.push_back(
                 {.type = static_cast<raft::MessageType>(type)});
         }
     }
 
-    session::Session* session;
+    session::Run* run;
     // A lesson or lecture can hide other servers or fields from one page to the next.
     views::FigureSettings settings;
     views::FigureSettings settings_without_messages = settings;
@@ -89,41 +89,40 @@ Result<std::vector<session::TimeSpec>> ExpandBookmarks(
                                   {{"most", kTimesMax}, {"n", times.size()}})};
 }
 
-// Creates one session per time, stored in `sessions`. One would not do: a script may replace its
+// Creates one session per time, stored in `runs`. One would not do: a script may replace its
 // cluster between two times, and then cannot seek back.
-Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions& options,
-                                  raft::Language language, std::deque<session::Session>& sessions) {
-    const raft::sim::Script& script = session.script().script;
+Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& options,
+                                  raft::Language language, std::deque<session::Run>& runs) {
+    const raft::sim::Script& script = run.script().script;
     const auto times = ExpandBookmarks(script, options.times);
     if (!times.ok()) return Error{times.error()};
     std::vector<Shot> shots;
     for (const session::TimeSpec& time : times.value()) {
         raft::sim::HistoryLimits limits;
         limits.max_bytes /= times.value().size();
-        session::Session& shot_session = sessions.emplace_back(session.script(), limits);
-        if (const auto seek_result = session::GoToTime(shot_session, time); !seek_result.ok())
+        session::Run& shot_run = runs.emplace_back(run.script(), limits);
+        if (const auto seek_result = session::GoToTime(shot_run, time); !seek_result.ok())
             return Error{seek_result.error()};
-        if (shot_session.document().script_problem())
-            return Error{shot_session.document().script_problem()->message};
-        if (shot_session.history().is_budget_exhausted()) {
+        if (shot_run.document().script_problem())
+            return Error{shot_run.document().script_problem()->message};
+        if (shot_run.history().is_budget_exhausted()) {
             return Error{
                 _("reaching these points in time takes too many events; choose fewer or earlier "
                   "ones")};
         }
-        Shot& shot = shots.emplace_back(shot_session, language);
+        Shot& shot = shots.emplace_back(shot_run, language);
         if (!time.bookmark_name.empty())
             shot.annotations = AnnotationsBefore(script, time.bookmark_name);
         if (times.value().size() == 1) break;
         const std::string letter(1, static_cast<char>('a' + shots.size() - 1));
         const std::string name = time.bookmark_name.empty() || time.offset != 0
-                                     ? raft::sim::TimeText(shot_session.history().now())
+                                     ? raft::sim::TimeText(shot_run.history().now())
                                      : time.bookmark_name;
         shot.heading = "(" + letter + ")" + (name == letter ? "" : " " + name);
     }
     if (shots.empty()) {
-        shots.emplace_back(session, language).annotations = session.lesson().narrator().active()
-                                                                ? AnnotationsHere(session)
-                                                                : AnnotationsBefore(script, "");
+        shots.emplace_back(run, language).annotations =
+            run.lesson().narrator().active() ? AnnotationsHere(run) : AnnotationsBefore(script, "");
         return shots;
     }
     // The annotations of the last page may be false at the chosen time.
@@ -165,7 +164,7 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
         if (!sentence.empty()) text += (text.empty() ? "" : " ") + sentence;
     };
     for (const Shot& shot : shots) {
-        const raft::sim::Cluster& cluster = shot.session->cluster();
+        const raft::sim::Cluster& cluster = shot.run->cluster();
         add(shot.heading.substr(0, shot.heading.find(' ')));
         add(AltTextOf(cluster, language));
         if (include_logs) {
@@ -291,12 +290,12 @@ class FigureLayout {
     }
 
     // See `FigureSteps::draw_other_state`. REQUIRES: `DrawSteps` has succeeded.
-    [[nodiscard]] Result<FigureSteps::Step> DrawOtherState(session::Session& session) {
+    [[nodiscard]] Result<FigureSteps::Step> DrawOtherState(session::Run& run) {
         follows_motion_ = true;
         // What the views learn from this state must not change the layout of the next one.
         const auto measured = std::tuple(log_columns_, ui_.view_state, range_);
-        if (range_.to) range_.to = std::max(*range_.to, session.history().now());
-        const Shot shot(session, ui_.language);
+        if (range_.to) range_.to = std::max(*range_.to, run.history().now());
+        const Shot shot(run, ui_.language);
         auto step = StepOf(shot);
         if (step.ok()) step.value().legend = LegendOf(shot);
         std::tie(log_columns_, ui_.view_state, range_) = measured;
@@ -339,7 +338,7 @@ class FigureLayout {
     // helps. The first guess is enough for the discs alone.
     void ChooseRingHeight(float panel_width) {
         const float height_max = panel_width * 0.85F + 55;
-        const auto server_count = shots_.back().session->cluster().servers().size();
+        const auto server_count = shots_.back().run->cluster().servers().size();
         ring_height_ = std::min(70 + 32 * static_cast<float>(server_count), height_max);
         while (ShowRingAllShots({panel_width, ring_height_}) && ring_height_ < height_max)
             ring_height_ = std::min(ring_height_ * 1.12F, height_max);
@@ -383,7 +382,7 @@ class FigureLayout {
 
     // A slide with a title has no room for the fields of the message in focus.
     [[nodiscard]] bool HasFields(const Shot& shot) const {
-        return !options_.hides_messages && shot.session->narration().slide.title.empty();
+        return !options_.hides_messages && shot.run->narration().slide.title.empty();
     }
     // Returns the height that the cluster leaves to three lines of them. A figure grows instead.
     [[nodiscard]] float FieldsHeight(const Shot& shot) const {
@@ -398,8 +397,8 @@ class FigureLayout {
         for (Drawing& drawing : panels.value()) step.views.push_back(std::move(drawing));
         // The ring names the bugs itself, except in a lesson or on a slide with a title.
         const bool ring_shows_bugs = Has(views::ViewById("ring")) &&
-                                     !shot.session->lesson().InLesson() &&
-                                     shot.session->narration().slide.title.empty();
+                                     !shot.run->lesson().InLesson() &&
+                                     shot.run->narration().slide.title.empty();
         views::FigurePanel panel;
         step.bug_banner = ring_shows_bugs ? std::make_unique<render::DisplayList>(metrics_)
                                           : RunView(shot, panel, &DrawBannerAlone, {width_, 28});
@@ -442,7 +441,7 @@ class FigureLayout {
     }
 
     [[nodiscard]] float HeightOf(views::ViewKind view, const Shot& shot, float panel_width) const {
-        const auto server_count = static_cast<float>(shot.session->cluster().servers().size());
+        const auto server_count = static_cast<float>(shot.run->cluster().servers().size());
         if (view == views::ViewById("terms")) return 110 + server_count * 20;
         if (view == views::ViewById("roles")) return 240 + server_count * 4;
         if (view == views::ViewById("clients")) return 210;
@@ -468,7 +467,7 @@ class FigureLayout {
             drawing = std::make_unique<render::DisplayList>(metrics_);
             panel = initial_panel;
             imgui_.Frame([&] {
-                session::RunFigureView(*shot.session, ui_, ContextFor(*drawing), panel, draw,
+                session::RunFigureView(*shot.run, ui_, ContextFor(*drawing), panel, draw,
                                        {{}, size});
             });
         }
@@ -487,12 +486,12 @@ class FigureLayout {
                             views::FigurePanel& panel) {
         constexpr raft::sim::Micros kDiagramSpan = 60 * raft::sim::kMillisecond;
         const raft::sim::Micros to =
-            range_.to.value_or(std::max<raft::sim::Micros>(shot.session->history().now(), 1));
-        const raft::sim::Micros from = range_.from.value_or(
-            view == views::ViewById("diagram") &&
-                    shot.session->cluster().Knows(raft::sim::Knowledge::kInternals)
-                ? std::max<raft::sim::Micros>(to - kDiagramSpan, 0)
-                : 0);
+            range_.to.value_or(std::max<raft::sim::Micros>(shot.run->history().now(), 1));
+        const raft::sim::Micros from =
+            range_.from.value_or(view == views::ViewById("diagram") &&
+                                         shot.run->cluster().Knows(raft::sim::Knowledge::kInternals)
+                                     ? std::max<raft::sim::Micros>(to - kDiagramSpan, 0)
+                                     : 0);
         if (to <= from) {
             return Error{
                 raft::FormatText(_("--from must be earlier than the time of the figure, {time}"),
@@ -504,8 +503,7 @@ class FigureLayout {
         // On a slide, the cluster has the scale of the logs, so that its text is as large.
         const bool use_slide_size = drawing_slides_ && view == views::ViewById("ring");
         if (use_slide_size) panel_width = slide_size_.x;
-        const bool fills_slide =
-            drawing_slides_ && !shot.session->narration().slide.view_id.empty();
+        const bool fills_slide = drawing_slides_ && !shot.run->narration().slide.view_id.empty();
         for (float height = use_slide_size    ? slide_size_.y - FieldsHeight(shot)
                             : fills_slide     ? slide_size_.y
                             : use_half_height ? panel_width / 2
@@ -546,7 +544,7 @@ class FigureLayout {
         const auto is_hidden = [&](const raft::sim::Server& server) {
             return raft::Contains(shot.settings.hidden_servers, server.id());
         };
-        if (std::ranges::all_of(shot.session->cluster().servers(), is_hidden))
+        if (std::ranges::all_of(shot.run->cluster().servers(), is_hidden))
             return Error{_("the script hides all servers; remove one from its hide commands")};
         std::vector<Drawing> panels;
         hit_areas_.clear();
@@ -560,7 +558,7 @@ class FigureLayout {
             panel.annotations = AnnotationsIn(unplaced_annotations);
             const auto missed_annotations =
                 views::Annotate(ContextFor(drawing), drawing, panel_width, panel,
-                                shot.session->cluster(), ui_.language);
+                                shot.run->cluster(), ui_.language);
             std::erase_if(unplaced_annotations, [&](const raft::sim::Script::Line* line) {
                 return std::ranges::count(missed_annotations,
                                           line->command.As<raft::sim::Annotation>()) == 0;
@@ -573,7 +571,7 @@ class FigureLayout {
                 raft::FormatText(_("line {line} annotates something that the figure does not show "
                                    "at {time}: {text}"),
                                  {{"line", line->line_number},
-                                  {"time", raft::sim::TimeText(shot.session->history().now())},
+                                  {"time", raft::sim::TimeText(shot.run->history().now())},
                                   {"text", line->text}}));
         }
         return panels;
@@ -617,7 +615,7 @@ class FigureLayout {
         Figure figure{combined,
                       options_.width_mm,
                       options_.use_serif_font,
-                      shots_.front().session->script().title.In(ui_.language),
+                      shots_.front().run->script().title.In(ui_.language),
                       AltTextOfShots(shots_, HasLogs(), omitted_annotations_, ui_.language),
                       warnings_};
         const bool hides_servers = std::ranges::any_of(
@@ -668,10 +666,10 @@ class FigureLayout {
 // Returns whether the script's `show` lists `part`: on the page of `shot` or, without pages, in its
 // last `show` line.
 bool ScriptAsksFor(const Shot& shot, raft::sim::ScreenPart part) {
-    auto parts = shot.session->narration().visible_parts;
-    for (const raft::sim::Script::Line& line : shot.session->script().script.lines) {
+    auto parts = shot.run->narration().visible_parts;
+    for (const raft::sim::Script::Line& line : shot.run->script().script.lines) {
         const auto* const show = line.command.As<raft::sim::Show>();
-        if (show != nullptr && !shot.session->lesson().narrator().active()) parts = show->parts;
+        if (show != nullptr && !shot.run->lesson().narrator().active()) parts = show->parts;
     }
     return parts && std::ranges::count(*parts, part) > 0;
 }
@@ -727,18 +725,17 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
     return text;
 }
 
-Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
-                          const FigureOptions& options) {
+Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOptions& options) {
     if (options.use_serif_font && !session::FindAsset("fonts/Serif-Regular.ttf")) {
         return Error{
             _("this raftarium was built without a serif font; install Debian's package "
               "fonts-liberation2 and rebuild it, or omit --font")};
     }
-    std::deque<session::Session> sessions;
-    const auto shots = ShotsOf(session, options, ui.language, sessions);
+    std::deque<session::Run> runs;
+    const auto shots = ShotsOf(run, options, ui.language, runs);
     if (!shots.ok()) return Error{shots.error()};
-    const auto range = session::RangeOf(shots.value().front().session->script(),
-                                        options.range_start, options.range_end);
+    const auto range = session::RangeOf(shots.value().front().run->script(), options.range_start,
+                                        options.range_end);
     if (!range.ok()) return Error{range.error()};
     ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     FigureOptions chosen_options = options;
@@ -773,7 +770,7 @@ raft::LocalizedText SizeTextOf(const Figure& figure) {
 
 Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const views::UiState& ui,
                                     const FigureOptions& options, Vec2 logs_size) {
-    // What `FigureSteps::draw_other_state` keeps alive. It never reads the sessions of `shots`.
+    // What `FigureSteps::draw_other_state` keeps alive. It never reads the runs of `shots`.
     struct State {
         views::UiState ui{};
         FigureOptions options{};
@@ -787,12 +784,12 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
     std::vector<Shot>& shots = state->shots;
     raft::sim::Micros last_time = 1;
     for (const FigureStep& step : steps) {
-        Shot& shot = shots.emplace_back(*step.session, ui.language);
+        Shot& shot = shots.emplace_back(*step.run, ui.language);
         for (std::size_t i = step.first_line; i < step.end_line; ++i) {
-            const raft::sim::Script::Line& line = step.session->script().script.lines[i];
+            const raft::sim::Script::Line& line = step.run->script().script.lines[i];
             if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);
         }
-        last_time = std::max(last_time, step.session->history().now());
+        last_time = std::max(last_time, step.run->history().now());
     }
     // All steps share one time axis, except in the sequence diagram, which follows the step.
     session::ResolvedTimeRange range;
@@ -801,9 +798,9 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
     auto drawn =
         state->layout.emplace(shots, state->ui, state->options, range, true).DrawSteps(logs_size);
     if (!drawn.ok()) return drawn;
-    drawn.value().draw_other_state = [state](session::Session& session) {
+    drawn.value().draw_other_state = [state](session::Run& run) {
         const session::ImguiContextScope inner_scope;
-        return state->layout->DrawOtherState(session);
+        return state->layout->DrawOtherState(run);
     };
     return drawn;
 }

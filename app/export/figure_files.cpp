@@ -53,20 +53,19 @@ std::string EncodePdf(std::span<const Figure> pages) {
 // ---- The export dialog ----
 
 // Draws the steps of the open script or, if it has no texts, the bookmarks of the current run.
-static Result<Deck> DrawDeckOf(session::Session& session, const views::UiState& window_ui) {
-    const session::LoadedScript& open_script = session.script();
+static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_ui) {
+    const session::LoadedScript& open_script = run.script();
     DeckPart part{open_script};
     const auto is_page = [](const raft::sim::Script::Line& line) {
         return line.command
             .Is<raft::sim::Say, raft::sim::Question, raft::sim::Task, raft::sim::ActionPrompt>();
     };
     if (std::ranges::none_of(open_script.script.lines, is_page)) {
-        auto run = session::LoadScriptText(
-            open_script.path_or_id,
-            session::ReplayScriptText(session.history(), session.history().cursor(), "",
-                                      session.document().runner()));
-        if (!run.ok()) return Error{run.error()};
-        part.script = std::move(run.value());
+        auto replay = session::LoadScriptText(
+            open_script.path_or_id, session::ReplayScriptText(run.history(), run.history().cursor(),
+                                                              "", run.document().runner()));
+        if (!replay.ok()) return Error{replay.error()};
+        part.script = std::move(replay.value());
         part.script.title = open_script.title;
     }
     part.script.homework = {};  // The student's answers would change the steps.
@@ -74,19 +73,19 @@ static Result<Deck> DrawDeckOf(session::Session& session, const views::UiState& 
     return DrawDeck({part}, {.language = window_ui.language});
 }
 
-static views::FigurePreview PreviewFigureOrSlides(session::Session& session,
+static views::FigurePreview PreviewFigureOrSlides(session::Run& run,
                                                   const views::UiState& window_ui,
                                                   const views::ExportRequest& request) {
-    if (!request.is_slide_deck) return PreviewFigure(session, window_ui, request);
-    const auto deck = DrawDeckOf(session, window_ui);
+    if (!request.is_slide_deck) return PreviewFigure(run, window_ui, request);
+    const auto deck = DrawDeckOf(run, window_ui);
     if (!deck.ok()) return {.error = deck.error()};
     return {DrawDeckOverview(deck.value()).drawing};
 }
 
-static Result<std::vector<OutputFile>> SlideFilesOf(session::Session& session,
+static Result<std::vector<OutputFile>> SlideFilesOf(session::Run& run,
                                                     const views::UiState& window_ui,
                                                     const std::string& path) {
-    const auto deck = DrawDeckOf(session, window_ui);
+    const auto deck = DrawDeckOf(run, window_ui);
     if (!deck.ok()) return Error{deck.error()};
     if (path.ends_with(".pdf"))
         return std::vector<OutputFile>{{path, EncodePdf(DrawDeckPages(deck.value(), false))}};
@@ -97,32 +96,31 @@ static Result<std::vector<OutputFile>> SlideFilesOf(session::Session& session,
     return std::vector<OutputFile>{{path, bytes.value()}};
 }
 
-static Result<Done> SaveFigureOrSlides(session::Session& session, const views::UiState& window_ui,
+static Result<Done> SaveFigureOrSlides(session::Run& run, const views::UiState& window_ui,
                                        const views::ExportRequest& request) {
     const std::string& path = request.options.output_path;
     if (request.is_slide_deck) {
-        const auto files = SlideFilesOf(session, window_ui, path);
+        const auto files = SlideFilesOf(run, window_ui, path);
         return files.ok() ? WriteFilesTogether(files.value()) : Error{files.error()};
     }
-    const auto figure = DrawRequestedFigure(session, window_ui, request);
+    const auto figure = DrawRequestedFigure(run, window_ui, request);
     if (!figure.ok()) return Error{figure.error()};
     const OutputFile files[] = {
         {path, EncodeFigure(figure.value(), FigureFormatOf(request.options))}};
     return WriteFilesTogether(files);
 }
 
-static Result<session::ClipExport> StartClip(session::Session& window,
-                                             const views::UiState& window_ui,
+static Result<session::ClipExport> StartClip(session::Run& window, const views::UiState& window_ui,
                                              const views::ExportRequest& request) {
     struct Clip {
-        session::Session replay;
+        session::Workspace replay;
         std::unique_ptr<VideoExport> job{};  // Refers to `replay`.
     };
-    auto replay = SessionFor(window, window_ui, request);
+    auto replay = WorkspaceFor(window, window_ui, request);
     if (!replay.ok()) return Error{replay.error()};
     const auto clip = std::make_shared<Clip>(Clip{std::move(replay.value())});
     const views::ExportOptions& options = request.options;
-    auto job = VideoExport::Start(clip->replay, UiStateFor(options, clip->replay.script()),
+    auto job = VideoExport::Start(clip->replay, UiStateFor(options, clip->replay.run().script()),
                                   options.video.value(), options.size, options.output_path);
     if (!job.ok()) return Error{job.error()};
     clip->job = std::move(job.value());

@@ -23,9 +23,9 @@ OffscreenRenderer::OffscreenRenderer(PixelSize size)
       rasterizer_(size),
       platform_(DesktopPlatform()) {}
 
-void OffscreenRenderer::Frame(session::Session& session, views::UiState& ui, float seconds) {
+void OffscreenRenderer::Frame(session::Workspace& workspace, views::UiState& ui, float seconds) {
     ui.scale = scale_ * ui.user_ui_scale;
-    imgui_.Frame([&] { session::RunFrame(session, ui, imgui_.fonts(), platform_, 0); }, seconds);
+    imgui_.Frame([&] { session::RunFrame(workspace, ui, imgui_.fonts(), platform_, 0); }, seconds);
 }
 
 const Image& OffscreenRenderer::Rasterize() {
@@ -33,11 +33,11 @@ const Image& OffscreenRenderer::Rasterize() {
     return rasterizer_.image();
 }
 
-Image DrawOffscreen(session::Session& session, views::UiState& ui, PixelSize size) {
+Image DrawOffscreen(session::Workspace& workspace, views::UiState& ui, PixelSize size) {
     OffscreenRenderer screen(size);
     // The layout, such as the number of log columns, settles in the second frame.
     constexpr int kFrames = 3;
-    for (int i = 0; i < kFrames; ++i) screen.Frame(session, ui);
+    for (int i = 0; i < kFrames; ++i) screen.Frame(workspace, ui);
     return screen.Rasterize();
 }
 

@@ -7,7 +7,7 @@
 #include "app/export/image.h"
 #include "app/export/rasterizer.h"
 #include "app/session/platform.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "render/state/ui_state.h"
 
 namespace app::exports {
@@ -21,7 +21,7 @@ class OffscreenRenderer {
 
     // Runs one frame and applies its intents. Animations advance by `seconds` > 0, but no simulated
     // time passes. Nothing is rasterized.
-    void Frame(session::Session& session, views::UiState& ui, float seconds = 1.0F / 60);
+    void Frame(session::Workspace& workspace, views::UiState& ui, float seconds = 1.0F / 60);
     // Rasterizes the last frame. The next call updates the same image. REQUIRES: a frame has run.
     const Image& Rasterize();
     // The result of the last call of `Rasterize`.
@@ -39,6 +39,7 @@ class OffscreenRenderer {
 };
 
 // Returns a screenshot of the session in its current state. No time passes.
-[[nodiscard]] Image DrawOffscreen(session::Session& session, views::UiState& ui, PixelSize size);
+[[nodiscard]] Image DrawOffscreen(session::Workspace& workspace, views::UiState& ui,
+                                  PixelSize size);
 
 }  // namespace app::exports

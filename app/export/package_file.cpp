@@ -122,16 +122,16 @@ Result<std::string> EncodePackage(const render::views::Package& package,
                                 ZipEntry{"index.html", std::move(page.value())}});
 }
 
-void SavePackage(session::Session& session, const render::views::Package& package,
+void SavePackage(session::Workspace& workspace, const render::views::Package& package,
                  const std::string& web_app_path) {
     const auto bytes = EncodePackage(package, web_app_path);
-    if (!bytes.ok()) return session.Notify({bytes.error(), raft::sim::Tone::kBad});
+    if (!bytes.ok()) return workspace.Notify({bytes.error(), raft::sim::Tone::kBad});
     const std::string path =
         session::UnusedPath(package.title.empty() ? "lessons" : package.title,
                             session::ExportFolder(), package.is_scorm ? ".zip" : ".html");
     const auto written = WriteFileAtomically(path, bytes.value());
-    if (!written.ok()) return session.Notify({written.error(), raft::sim::Tone::kBad});
-    session.Notify(
+    if (!written.ok()) return workspace.Notify({written.error(), raft::sim::Tone::kBad});
+    workspace.Notify(
         {raft::FormatText(_("Saved as {path}"), {{"path", path}}), raft::sim::Tone::kGood});
 }
 

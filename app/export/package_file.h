@@ -4,7 +4,7 @@
 #include <string>
 
 #include "app/os/result.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "render/state/intent.h"
 
 namespace app::exports {
@@ -20,7 +20,7 @@ namespace app::exports {
 
 // Writes that file under an unused name in the export folder, and reports the result as the
 // session's notice.
-void SavePackage(session::Session& session, const render::views::Package& package,
+void SavePackage(session::Workspace& workspace, const render::views::Package& package,
                  const std::string& web_app_path);
 
 // Returns the path of standalone.html in an installation or a checkout, given the path of the

@@ -51,7 +51,7 @@ struct StepList {
 
 // One step, with a session that has been run up to it.
 struct SlideStep {
-    std::shared_ptr<session::Session> session{};
+    std::shared_ptr<session::Run> run{};
     std::size_t first_line = 0;  // Indexes of the script lines since the previous step.
     std::size_t end_line = 0;
     // The last event of the previous step, if that is in this step's past.
@@ -64,9 +64,9 @@ struct SlideStep {
     [[nodiscard]] raft::sim::Translator TranslatorFor(raft::Language language) const {
         return raft::sim::Translator(language, false, &server_names);
     }
-    // Call once `session` and `text` are set.
+    // Call once `run` and `text` are set.
     void UseServerNames(raft::Language language) {
-        server_names = FigureSettingsHere(*session, language).server_names;
+        server_names = FigureSettingsHere(*run, language).server_names;
         text = TranslatorFor(language).Relabel(std::move(text));
     }
 };
@@ -89,11 +89,11 @@ bool IsBuiltinScenario(const session::LoadedScript& script) {
 // Runs the whole script, so that a failing one is rejected before anything is drawn.
 Result<StepList> ListSteps(const session::LoadedScript& script) {
     StepList list;
-    session::Session session(script);
-    const std::size_t page_count = session.GoToPage(SIZE_MAX);
+    session::Run run(script);
+    const std::size_t page_count = run.GoToPage(SIZE_MAX);
     list.has_pages = page_count > 0;
-    if (!list.has_pages) session.document().FinishScript();
-    if (const auto& problem = session.document().script_problem())
+    if (!list.has_pages) run.document().FinishScript();
+    if (const auto& problem = run.document().script_problem())
         return ErrorIn(script, problem->message);
     for (std::size_t i = 0; i < script.script.lines.size() && !list.has_pages; ++i) {
         if (session::BookmarkIn(script.script.lines[i]) != nullptr)
@@ -121,13 +121,13 @@ Result<std::vector<std::size_t>> SelectSteps(const DeckPart& part, std::size_t c
     return numbers;
 }
 
-// Runs a new session up to step `step_number`. It keeps at most 1 / `session_count` of the usual
+// Plays a new run up to step `step_number`. It keeps at most 1 / `run_count` of the usual
 // history.
 Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_list,
-                           std::size_t step_number, std::size_t session_count,
+                           std::size_t step_number, std::size_t run_count,
                            raft::Language language) {
     raft::sim::HistoryLimits limits;
-    limits.max_bytes /= session_count;
+    limits.max_bytes /= run_count;
     SlideStep step{.end_line = script.script.lines.size()};
     if (!step_list.bookmark_lines.empty()) {
         step.first_line = step_number > 1 ? step_list.bookmark_lines[step_number - 2] : 0;
@@ -135,29 +135,29 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
         step.text = *session::BookmarkIn(script.script.lines[step.end_line]);
         script.script.lines.resize(step.end_line);
     }
-    step.session = std::make_shared<session::Session>(std::move(script), limits);
-    session::Session& session = *step.session;
+    step.run = std::make_shared<session::Run>(std::move(script), limits);
+    session::Run& run = *step.run;
     if (step_list.has_pages) {
-        if (step_number > 1) session.GoToPage(step_number - 1);
-        step.first_line = step_number > 1 ? session.lesson().narrator().page_end_line() : 0;
-        const raft::sim::BranchId branch = session.history().branch();
-        const raft::sim::EventId event = session.cluster().last_event();
-        session.GoToPage(step_number);
-        step.end_line = session.lesson().narrator().page_end_line();
-        step.text = session.narration().text.In(language);
-        const raft::sim::Script& lines = session.script().script;
-        if (step_number > 1 && branch == session.history().branch() &&
+        if (step_number > 1) run.GoToPage(step_number - 1);
+        step.first_line = step_number > 1 ? run.lesson().narrator().page_end_line() : 0;
+        const raft::sim::BranchId branch = run.history().branch();
+        const raft::sim::EventId event = run.cluster().last_event();
+        run.GoToPage(step_number);
+        step.end_line = run.lesson().narrator().page_end_line();
+        step.text = run.narration().text.In(language);
+        const raft::sim::Script& lines = run.script().script;
+        if (step_number > 1 && branch == run.history().branch() &&
             ClusterCountAt(lines, step.first_line) == ClusterCountAt(lines, step.end_line))
             step.previous_event = event;
     } else {
-        session.document().FinishScript();
+        run.document().FinishScript();
     }
     step.UseServerNames(language);
     // Keep "x = 1" on one line of the caption. A titled slide has the window's caption instead.
-    if (session.narration().slide.title.empty())
+    if (run.narration().slide.title.empty())
         step.text = raft::ReplaceAll(step.text, " = ", "\u00A0=\u00A0");
-    if (!session.history().is_budget_exhausted()) return step;
-    return ErrorIn(session.script(),
+    if (!run.history().is_budget_exhausted()) return step;
+    return ErrorIn(run.script(),
                    _("reaching these points in time takes too many events; choose fewer or earlier "
                      "ones"));
 }
@@ -165,15 +165,15 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
 // Returns nullopt if the script has no such page.
 std::optional<SlideStep> StepOfPage(const session::LoadedScript& script, std::size_t number,
                                     raft::Language language) {
-    constexpr std::size_t kHistoryShare = 16;  // A section keeps a session for each slide.
+    constexpr std::size_t kHistoryShare = 16;  // A section keeps a run for each slide.
     raft::sim::HistoryLimits limits;
     limits.max_bytes /= kHistoryShare;
-    SlideStep step{std::make_shared<session::Session>(script, limits)};
-    step.session->GoToPage(number);
-    const raft::course::Narration narration = step.session->narration();
+    SlideStep step{std::make_shared<session::Run>(script, limits)};
+    step.run->GoToPage(number);
+    const raft::course::Narration narration = step.run->narration();
     if (number == 0 || narration.page != number) return std::nullopt;
-    step.first_line = step.session->lesson().narrator().page_start_line();
-    step.end_line = step.session->lesson().narrator().page_end_line();
+    step.first_line = step.run->lesson().narrator().page_start_line();
+    step.end_line = step.run->lesson().narrator().page_end_line();
     step.text = narration.text.In(language);
     step.example = narration.example;
     step.UseServerNames(language);
@@ -283,7 +283,7 @@ std::size_t CaptionLines(std::string_view text, const SlideText& slide_text) {
 std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide_text,
                                    raft::Language language) {
     constexpr std::size_t kLinesMax = 4;
-    const raft::course::Narration page = step.session->narration();
+    const raft::course::Narration page = step.run->narration();
     std::vector<std::string> caption;
     std::size_t free_lines = kLinesMax;
     const auto add = [&](const std::string& text) {
@@ -315,7 +315,7 @@ std::string EventsText(const SlideStep& step, raft::Language language) {
     constexpr std::size_t kEventsMax = 4;
     constexpr raft::sim::EventId kSearchedMax = 5000;
     if (!step.previous_event) return "";
-    session::Document& document = step.session->document();
+    session::Document& document = step.run->document();
     const raft::sim::EventId last_event_id = document.cluster().last_event();
     const bool under_load = raft::sim::IsUnderLoad(document.cluster());
     std::vector<std::pair<int, raft::sim::EventId>> ranked_events;
@@ -347,10 +347,10 @@ std::string EventsText(const SlideStep& step, raft::Language language) {
 }
 
 // Returns the answer to the step's question or the solution of its task; "" if there is none. This
-// moves the session past the step.
+// moves the run past the step.
 std::string RevealAnswer(const SlideStep& step, raft::Language language) {
     using State = raft::course::Narration::State;
-    const raft::course::Narration page = step.session->narration();
+    const raft::course::Narration page = step.run->narration();
     std::string answer;
     if (page.state == State::kTask) {
         for (const raft::sim::Command& command : page.solution) {
@@ -359,12 +359,12 @@ std::string RevealAnswer(const SlideStep& step, raft::Language language) {
         }
     } else if (page.state == State::kQuestion && !page.answer_chooses_rule && !page.asks_for_step) {
         // Without a slide title, the first request only closes the vote.
-        session::LessonPlayer& lesson = step.session->lesson();
+        session::LessonPlayer& lesson = step.run->lesson();
         lesson.NextPage();
         answer = lesson.narrator().judged_answer().correct_answer.In(language);
         if (answer.empty()) {
             lesson.NextPage();
-            answer = step.session->narration().judged_answer.correct_answer.In(language);
+            answer = step.run->narration().judged_answer.correct_answer.In(language);
         }
     }
     if (answer.empty()) return "";
@@ -372,15 +372,15 @@ std::string RevealAnswer(const SlideStep& step, raft::Language language) {
         .In(language);
 }
 
-// REQUIRES: the step has been drawn, because its session moves on.
+// REQUIRES: the step has been drawn, because its run moves on.
 std::vector<std::string> NotesOf(const SlideStep& step, const std::string& state_description,
                                  raft::Language language) {
-    const raft::course::Narration page = step.session->narration();
+    const raft::course::Narration page = step.run->narration();
     const raft::sim::Translator translator = step.TranslatorFor(language);
     std::vector<std::string> notes{step.text, translator.Say(page.prompt),
                                    translator.Relabel(ChoicesText(page, language))};
     std::vector<std::string> speaker_notes;
-    const auto& lines = step.session->script().script.lines;
+    const auto& lines = step.run->script().script.lines;
     for (std::size_t i = step.first_line; i < step.end_line; ++i) {
         if (const auto* const note = lines[i].command.As<raft::sim::SpeakerNote>())
             speaker_notes.push_back(translator.Say(note->text));
@@ -397,7 +397,7 @@ std::vector<std::string> NotesOf(const SlideStep& step, const std::string& state
 
 // Whether the step shows `part`. A lesson hides what it has not introduced, or what it asks about.
 bool StepShows(const SlideStep& step, ScreenPart part) {
-    const raft::course::Narration page = step.session->narration();
+    const raft::course::Narration page = step.run->narration();
     return !HasLessonLayout(page.kind) || !page.visible_parts || page.played_server ||
            std::ranges::count(*page.visible_parts, part) > 0;
 }
@@ -424,7 +424,7 @@ std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
         IsBuiltinScenario(script) && !IsAbout(script, ScreenPart::kLogs);
     const auto has_logs = [&](const SlideStep& step) {
         return StepShows(step, ScreenPart::kLogs) &&
-               std::ranges::any_of(step.session->cluster().servers(), [&](const auto& server) {
+               std::ranges::any_of(step.run->cluster().servers(), [&](const auto& server) {
                    return server.node().log().last_index() > (ignores_noop_entry ? 1U : 0U);
                });
     };
@@ -439,7 +439,7 @@ std::vector<views::ViewKind> OwnViews(const SlideStep& step, const DeckPart& par
     constexpr views::ViewKind kRing = views::ViewById("ring");
     constexpr views::ViewKind kLogs = views::ViewById("logs");
     if (!part.views.empty()) return part.views;
-    const raft::course::Narration page = step.session->narration();
+    const raft::course::Narration page = step.run->narration();
     if (const auto named_view = views::FindViewById(page.slide.view_id)) return {*named_view};
     const auto shows = [&](ScreenPart wanted) {
         return page.visible_parts && std::ranges::count(*page.visible_parts, wanted) > 0;
@@ -478,7 +478,7 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
     if (options.views.empty()) options.views = DefaultViews(steps, part.script);
     // The views lay themselves out for this printed width, and are then enlarged.
     options.width_mm = options.views.size() > 1 ? 106 : 220;
-    if (has_slide_title && steps.front().session->narration().visible_parts) return options;
+    if (has_slide_title && steps.front().run->narration().visible_parts) return options;
     // A lesson chooses its own marks. Elsewhere, some are shown only where they are the topic.
     if (!HasLessonLayout(part.script.kind) && !IsAbout(part.script, ScreenPart::kProgress))
         options.hidden_parts.push_back(ScreenPart::kProgress);
@@ -705,7 +705,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
                                  SlideText& slide_text, Section& section) {
     std::vector<FigureStep> wanted;
     for (const SlideStep& step : steps)
-        wanted.push_back({step.session.get(), step.first_line, step.end_line});
+        wanted.push_back({step.run.get(), step.first_line, step.end_line});
     const views::UiState ui = SlideUiState(part, options);
     FigureOptions figure_options = FigureOptionsOf(steps, part, layout.has_slide_title, options);
     if (layout.has_slide_title && figure_options.views.size() == 1) {
@@ -726,7 +726,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         drawn = DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options, layout));
     }
     if (const std::size_t end = steps.front().end_line; !drawn.ok()) {
-        return end == 0 || steps.front().session->narration().page == 0
+        return end == 0 || steps.front().run->narration().page == 0
                    ? ErrorIn(part.script, drawn.error())
                    : ErrorIn(part.script, part.script.script.lines[end - 1], drawn.error());
     }
@@ -754,14 +754,13 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
 // since more would be too small to read.
 std::vector<SlideStep> StepsToRecap(const SlideStep& recap, raft::Language language) {
     constexpr std::size_t kStepsMax = 6;
-    const session::LoadedScript& script = recap.session->script();
+    const session::LoadedScript& script = recap.run->script();
     const auto cluster_count = ClusterCountAt(script.script, recap.end_line);
     std::vector<SlideStep> steps;
-    for (std::size_t page = recap.session->narration().page;
-         page > 1 && steps.size() < kStepsMax;) {
+    for (std::size_t page = recap.run->narration().page; page > 1 && steps.size() < kStepsMax;) {
         auto step = StepOfPage(script, --page, language);
         if (!step || ClusterCountAt(script.script, step->end_line) != cluster_count) break;
-        const raft::course::Narration::Slide slide = step->session->narration().slide;
+        const raft::course::Narration::Slide slide = step->run->narration().slide;
         if (slide.bullet_points.empty() && slide.view_id.empty())
             steps.insert(steps.begin(), std::move(*step));
     }
@@ -781,7 +780,7 @@ Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
     const float pitch = (size.x + kGap) / static_cast<float>(steps.size());
     const Vec2 room{pitch - kGap, size.y - kTitleHeight - kGap};
     std::vector<FigureStep> wanted;  // Without the annotations, for which there is no room.
-    for (const SlideStep& step : steps) wanted.push_back({step.session.get()});
+    for (const SlideStep& step : steps) wanted.push_back({step.run.get()});
     const FigureOptions figure_options{.views = {views::ViewById("logs")},
                                        .hidden_parts = options.hidden_parts};
     const auto drawn = DrawFigureSteps(wanted, SlideUiState(part, options), figure_options,
@@ -794,7 +793,7 @@ Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
     for (std::size_t i = 0; i < steps.size(); ++i) {
         const Vec2 corner{pitch * static_cast<float>(i), kGap / 2};
         const std::string title =
-            steps[i].TranslatorFor(options.language).Say(steps[i].session->narration().slide.title);
+            steps[i].TranslatorFor(options.language).Say(steps[i].run->narration().slide.title);
         const auto [heading, topic] = views::SplitPoint(title);
         render::DrawEllipsized(*drawing, corner + Vec2{0, kTextSize / 2}, heading,
                                {theme.accent, kTextSize, render::FontKind::kSemiBold}, room.x);
@@ -817,11 +816,11 @@ Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
 // Returns the step's slide without its picture.
 views::SlideContent SlideTextsOf(const SlideStep& step, const SlideText& slide_text,
                                  raft::Language language) {
-    const raft::course::Narration page = step.session->narration();
+    const raft::course::Narration page = step.run->narration();
     if (!page.slide.title.empty()) return views::SlideContentOf(page, step.TranslatorFor(language));
     // A script's title, such as "Replicated is not committed", could answer a question.
     const raft::LocalizedText title =
-        page.is_open_question ? _("Question") : step.session->script().title;
+        page.is_open_question ? _("Question") : step.run->script().title;
     views::SlideContent slide{.title = title.In(language),
                               .caption = CaptionOf(step, slide_text, language)};
     std::size_t line_count = 0;
@@ -855,7 +854,7 @@ void WarnOfUnusedLines(const session::LoadedScript& script, std::size_t first, s
 Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& part,
                             const DeckOptions& options, SlideText& slide_text) {
     Section section{.alt_texts = std::vector<std::string>(steps.size())};
-    const raft::course::Narration::Slide first = steps.front().session->narration().slide;
+    const raft::course::Narration::Slide first = steps.front().run->narration().slide;
     SectionLayout layout{.has_slide_title = !first.title.empty()};
     for (const SlideStep& step : steps)
         section.slides.push_back(SlideTextsOf(step, slide_text, options.language));
@@ -891,7 +890,7 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     if (section.slides.front().example.is_numbered)
         layout.figure_size.y -= views::kExampleLabelHeight;
     const bool is_recap = first.view_id == NameOf(raft::sim::SlideTitle::View::kRecap) &&
-                          part.views.empty() && !steps.front().session->narration().has_left_page();
+                          part.views.empty() && !steps.front().run->narration().has_left_page();
     const std::vector<SlideStep> earlier_steps =
         is_recap ? StepsToRecap(steps.front(), options.language) : std::vector<SlideStep>();
     const auto drawn =
@@ -931,7 +930,7 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
             slide.figure.alt_text +=
                 " " + steps[i]
                           .TranslatorFor(options.language)
-                          .Relabel(ChoicesText(steps[i].session->narration(), options.language));
+                          .Relabel(ChoicesText(steps[i].run->narration(), options.language));
         slide.speaker_notes = NotesOf(steps[i], section.alt_texts[i], options.language);
     }
     return Done{};
@@ -941,7 +940,7 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
 bool InSameSection(const SlideStep& previous, const SlideStep& next, const DeckPart& part) {
     const auto& lines = part.script.script.lines;
     const auto [first, end] = std::minmax(previous.end_line, next.end_line);
-    const bool has_slide_title = !next.session->narration().slide.title.empty();
+    const bool has_slide_title = !next.run->narration().slide.title.empty();
     for (std::size_t i = first; i < end; ++i) {
         const raft::sim::Command& command = lines[i].command;
         if (command.Is<raft::sim::MakeCluster>()) return false;
@@ -949,10 +948,10 @@ bool InSameSection(const SlideStep& previous, const SlideStep& next, const DeckP
             return false;
     }
     const auto is_text_slide = [](const SlideStep& step) {
-        return !step.session->narration().slide.bullet_points.empty();
+        return !step.run->narration().slide.bullet_points.empty();
     };
     return is_text_slide(previous) == is_text_slide(next) &&
-           previous.session->narration().slide.view_id == next.session->narration().slide.view_id &&
+           previous.run->narration().slide.view_id == next.run->narration().slide.view_id &&
            OwnViews(previous, part) == OwnViews(next, part);
 }
 
@@ -985,19 +984,19 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
         auto step = GoToStep(plan.part.script, plan.step_list, number, plan.step_numbers.size(),
                              options.language);
         if (!step.ok()) return Error{step.error()};
-        const session::Session& session = *step.value().session;
+        const session::Run& run = *step.value().run;
         // A step that only asks the student for an action would be a slide without any text.
-        if (const raft::course::Narration page = session.narration();
+        if (const raft::course::Narration page = run.narration();
             page.requested_action && page.text.empty() && page.slide.title.empty() &&
             plan.part.step_ranges.empty() && !section.empty())
             continue;
-        if (!plan.step_list.has_pages || session.narration().example.number > 0) {
-            example = example.Next(ClusterCountAt(session.script().script, step.value().end_line),
-                                   session.history(), session.history().cursor());
+        if (!plan.step_list.has_pages || run.narration().example.number > 0) {
+            example = example.Next(ClusterCountAt(run.script().script, step.value().end_line),
+                                   run.history(), run.history().cursor());
         }
         // The narrator has compared the step with the one before it in the script.
         example.is_evidently_new = std::exchange(previous_number, number) + 1 == number &&
-                                   session.narration().example.is_evidently_new;
+                                   run.narration().example.is_evidently_new;
         step.value().example = example;
         if (!section.empty() && !InSameSection(section.back(), step.value(), plan.part)) {
             if (auto added = AddSection(section, plan.part, options, slide_text, deck); !added.ok())
@@ -1040,16 +1039,15 @@ class SlideShow {
         return pages_[number].slide;
     }
 
-    [[nodiscard]] std::shared_ptr<const views::SlidePicture> PictureOf(session::Session& session) {
-        const raft::course::Narration narration = session.narration();
-        const bool is_moving = session.lesson().narrator().animation_end_position().has_value();
+    [[nodiscard]] std::shared_ptr<const views::SlidePicture> PictureOf(session::Run& run) {
+        const raft::course::Narration narration = run.narration();
+        const bool is_moving = run.lesson().narrator().animation_end_position().has_value();
         const std::size_t number = narration.page + (is_moving ? 1 : 0);
         if (!pages_.contains(number)) moving_section_ = LayOutSection(number);
         const Page& page = pages_[number];
         if (!page.slide) return nullptr;
-        const bool is_as_written = !is_moving &&
-                                   session.cluster().last_event() == page.last_event &&
-                                   session.cluster().now() == page.time;
+        const bool is_as_written = !is_moving && run.cluster().last_event() == page.last_event &&
+                                   run.cluster().now() == page.time;
         if (!narration.has_left_page() && (is_as_written || !page.shows_cluster)) {
             moving_composer_.reset();
             return {page.slide, &page.slide->picture};
@@ -1062,7 +1060,7 @@ class SlideShow {
         }
         if (!moving_section_ || !moving_section_->section.composer) return nullptr;
         const Section& section = moving_section_->section;
-        const auto step = section.draw_other_state(session);
+        const auto step = section.draw_other_state(run);
         if (!step.ok()) return nullptr;
         if (!moving_composer_) moving_composer_ = section.composer;
         // The next slide has the section's layout again, so a short overhang is the lesser evil.
@@ -1113,7 +1111,7 @@ class SlideShow {
             drawn.value().slides[i].number = first_number + i;
             page = {std::make_shared<views::SlideContent>(drawn.value().slides[i]),
                     drawn.value().composer.has_value(), drawn.value().shows_ring,
-                    steps[i].session->cluster().last_event(), steps[i].session->cluster().now()};
+                    steps[i].run->cluster().last_event(), steps[i].run->cluster().now()};
         }
         if (!drawn.ok()) return std::nullopt;
         return NumberedSection{first_number, std::move(drawn.value())};
@@ -1125,8 +1123,8 @@ class SlideShow {
         NumberedSection side_run{number, {.slides = std::vector<views::SlideContent>(1)}, true};
         auto step = StepAt(number);
         if (!step) return side_run;
-        step->session->Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
-        step->session = {step->session, &step->session->visible_session()};
+        step->run = step->run->MakeSideRun();
+        if (step->run == nullptr) return side_run;
         step->first_line = step->end_line;  // The annotations no longer apply.
         auto drawn = DrawSection({&*step, 1}, part_, options_, slide_text_);
         if (drawn.ok()) side_run.section = std::move(drawn.value());
@@ -1143,11 +1141,11 @@ class SlideShow {
 };
 
 // REQUIRES: an `ImguiContextScope` exists.
-SlideShow& SlideShowOf(const session::Session& session, views::UiState& ui) {
+SlideShow& SlideShowOf(const session::Run& run, views::UiState& ui) {
     std::shared_ptr<SlideShow>& show = ui.view_state.Of<std::shared_ptr<SlideShow>>();
-    if (show == nullptr || !show->IsFor(session.script(), ui)) {
+    if (show == nullptr || !show->IsFor(run.script(), ui)) {
         show.reset();
-        show = std::make_shared<SlideShow>(session.script(), ui);
+        show = std::make_shared<SlideShow>(run.script(), ui);
     }
     return *show;
 }
@@ -1239,16 +1237,15 @@ Figure DrawDeckOverview(const Deck& deck) {
     return figure;
 }
 
-std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Session& session,
-                                                            views::UiState& ui) {
+std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Run& run, views::UiState& ui) {
     const session::ImguiContextScope scope;
-    return SlideShowOf(session, ui).PictureOf(session.reproducible_session());
+    return SlideShowOf(run, ui).PictureOf(run);
 }
 
-std::shared_ptr<const views::SlideContent> PresentedSlide(session::Session& session,
-                                                          views::UiState& ui, std::size_t number) {
+std::shared_ptr<const views::SlideContent> PresentedSlide(session::Run& run, views::UiState& ui,
+                                                          std::size_t number) {
     const session::ImguiContextScope scope;
-    return SlideShowOf(session, ui).SlideAt(number);
+    return SlideShowOf(run, ui).SlideAt(number);
 }
 
 void RemoveInvitations(session::LoadedScript& script) {

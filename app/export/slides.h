@@ -65,9 +65,9 @@ struct Deck {
 
 // These implement `Platform::slide_picture` and `Platform::slide_at`. They lay a slide out when it
 // is first asked for, by replaying the script up to it, and keep the result in `ui`.
-[[nodiscard]] std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Session& session,
+[[nodiscard]] std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Run& run,
                                                                           views::UiState& ui);
-[[nodiscard]] std::shared_ptr<const views::SlideContent> PresentedSlide(session::Session& session,
+[[nodiscard]] std::shared_ptr<const views::SlideContent> PresentedSlide(session::Run& run,
                                                                         views::UiState& ui,
                                                                         std::size_t number);
 

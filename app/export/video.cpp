@@ -68,7 +68,7 @@ std::string WebVttOf(const std::vector<CaptionCue>& cues, std::uint32_t fps) {
 
 // One run through the timeline.
 struct VideoExport::Pass {
-    session::Session& session;
+    session::Workspace& workspace;
     views::UiState ui;
     VideoTimeline timeline;
     std::uint32_t fps;
@@ -82,9 +82,9 @@ struct VideoExport::Pass {
         if (!renderer) {
             renderer.emplace(size);
             // The layout settles in the second frame.
-            for (int i = 0; i < 2; ++i) renderer->Frame(session, ui);
+            for (int i = 0; i < 2; ++i) renderer->Frame(workspace, ui);
         }
-        renderer->Frame(session, ui, 1 / static_cast<float>(fps));
+        renderer->Frame(workspace, ui, 1 / static_cast<float>(fps));
         renderer->Rasterize();
         // An image is held, and no longer drawn, once its animations and its layout have settled.
         const bool settled = !ui.needs_another_frame && renderer->damaged_rects().empty();
@@ -99,7 +99,7 @@ VideoExport::VideoExport(VideoOptions video, PixelSize size, std::string path)
 
 VideoExport::~VideoExport() = default;
 
-Result<std::unique_ptr<VideoExport>> VideoExport::Start(session::Session& session,
+Result<std::unique_ptr<VideoExport>> VideoExport::Start(session::Workspace& workspace,
                                                         const views::UiState& ui,
                                                         const VideoOptions& video, PixelSize size,
                                                         const std::string& path) {
@@ -107,18 +107,18 @@ Result<std::unique_ptr<VideoExport>> VideoExport::Start(session::Session& sessio
     // 4:2:0 chroma subsampling needs even dimensions.
     if (UsesFfmpeg(video.format)) size = {size.width & ~1, size.height & ~1};
     std::unique_ptr<VideoExport> job(new VideoExport(video, size, path));
-    auto timeline = VideoTimeline::Start(session, video);
+    auto timeline = VideoTimeline::Start(workspace, video);
     if (!timeline.ok()) return Error{timeline.error()};
-    job->main_pass_.reset(new Pass{session, ui, std::move(timeline.value()), video.fps});
+    job->main_pass_.reset(new Pass{workspace, ui, std::move(timeline.value()), video.fps});
     if (UsesFfmpeg(video.format)) return job;
 
     VideoOptions sample_options = video;
     sample_options.fps = std::min(video.fps, 2U);
-    job->sample_session_ = std::make_unique<session::Session>(session.script());
-    auto sample_timeline = VideoTimeline::Start(*job->sample_session_, sample_options);
+    job->sample_workspace_ = std::make_unique<session::Workspace>(workspace.run().script());
+    auto sample_timeline = VideoTimeline::Start(*job->sample_workspace_, sample_options);
     if (!sample_timeline.ok()) return Error{sample_timeline.error()};
-    job->sample_pass_.reset(new Pass{*job->sample_session_, ui, std::move(sample_timeline.value()),
-                                     sample_options.fps});
+    job->sample_pass_.reset(new Pass{*job->sample_workspace_, ui,
+                                     std::move(sample_timeline.value()), sample_options.fps});
     return job;
 }
 
@@ -136,7 +136,7 @@ void VideoExport::RunSlice(std::int64_t /*events*/) {
         CountColors(sample_pass_->renderer->image(), color_counts_);
     } else {
         sample_pass_.reset();
-        sample_session_.reset();
+        sample_workspace_.reset();
     }
     ImGui::SetCurrentContext(previous_context);
 }
@@ -159,7 +159,7 @@ Result<Done> VideoExport::EncodeNextImage() {
 }
 
 Result<Done> VideoExport::WriteFiles() {
-    if (main_pass_->session.document().script_problem()) {
+    if (main_pass_->workspace.run().document().script_problem()) {
         if (auto refusal = CheckIncompleteOutput(path_)) return *refusal;
     }
     const auto bytes = encoder_->finish();

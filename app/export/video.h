@@ -12,7 +12,7 @@
 #include "app/export/video_encoder.h"
 #include "app/export/video_timeline.h"
 #include "app/os/result.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "raft/base/job.h"
 #include "render/state/ui_state.h"
 
@@ -37,10 +37,10 @@ struct CaptionCue {
 // A slice restores the current ImGui context, so it may run during a frame of the window.
 class VideoExport : public raft::Job {
   public:
-    // Moves `session` to the start of the video. Returns an error if `path` is not writable, or for
-    // the reasons of `VideoTimeline::Start`.
-    // REQUIRES: `session` has just been opened, and outlives the result.
-    [[nodiscard]] static Result<std::unique_ptr<VideoExport>> Start(session::Session& session,
+    // Moves `workspace` to the start of the video. Returns an error if `path` is not writable, or
+    // for the reasons of `VideoTimeline::Start`. REQUIRES: `workspace` has just been opened, and
+    // outlives the result.
+    [[nodiscard]] static Result<std::unique_ptr<VideoExport>> Start(session::Workspace& workspace,
                                                                     const views::UiState& ui,
                                                                     const VideoOptions& video,
                                                                     PixelSize size,
@@ -73,7 +73,7 @@ class VideoExport : public raft::Job {
     PixelSize size_;
     std::string path_;
     // A GIF needs its palette first. A pass at a low frame rate collects `color_counts_`.
-    std::unique_ptr<session::Session> sample_session_{};
+    std::unique_ptr<session::Workspace> sample_workspace_{};
     std::unique_ptr<Pass> sample_pass_;
     ColorCounts color_counts_{};
     std::unique_ptr<Pass> main_pass_;

@@ -25,10 +25,10 @@ constexpr Micros kVideoFramesMax = 20'000;
 constexpr Micros kFinalHold = 2 * kSecond;
 
 // Returns the simulated time that the rest of the script takes, not counting seeks.
-Micros TimeLeftInScript(const session::Session& session) {
+Micros TimeLeftInScript(const session::Run& run) {
     using Stop = raft::sim::ScriptRunner::Stop;
-    raft::sim::History history = session.history();
-    raft::sim::ScriptRunner runner = session.document().runner();
+    raft::sim::History history = run.history();
+    raft::sim::ScriptRunner runner = run.document().runner();
     Micros time_left = 0;
     for (Stop stop = Stop::kReachedLimit; stop != Stop::kFinished && stop != Stop::kProblem;) {
         if (history.is_budget_exhausted()) break;
@@ -43,24 +43,24 @@ Micros TimeLeftInScript(const session::Session& session) {
 
 // Seeks to the start of the video, and returns its end. The time is set unless the video ends with
 // the script, which has yet to run. The position is set if it ends exactly at a named event.
-EventPlayer::End GoToFirstMoment(session::Session& session, const VideoOptions& video,
+EventPlayer::End GoToFirstMoment(session::Run& run, const VideoOptions& video,
                                  const session::ResolvedTimeRange& range) {
     const Micros from = range.from.value_or(0);
     const auto& event_time_spec =
         video.range_end && !video.range_end->is_absolute() ? video.range_end : video.range_start;
     // A saved session is already at its end, so its past is replayed.
-    EventPlayer::End end{.time = session.cluster().now()};
+    EventPlayer::End end{.time = run.cluster().now()};
     if (event_time_spec && !event_time_spec->is_absolute()) {
         // So is the branch that contains a named event. `RangeOf` has checked that it occurs.
-        (void)session::GoToTime(session, *event_time_spec);
-        end.time = session.history().branches()[session.history().branch()].end_position.at;
+        (void)session::GoToTime(run, *event_time_spec);
+        end.time = run.history().branches()[run.history().branch()].end_position.at;
         if (event_time_spec == video.range_end && event_time_spec->offset == 0)
-            end.position = session.history().position();
-    } else if (!session.script().saved_session) {
-        session.document().SkipTo(from);
+            end.position = run.history().position();
+    } else if (!run.script().saved_session) {
+        run.document().SkipTo(from);
         return {.time = range.to};
     }
-    session.Apply(views::GoToTime{from});
+    run.document().Scrub(from);
     if (range.to) end.time = range.to;
     return end;
 }
@@ -103,29 +103,31 @@ Micros TimeToRead(const std::string& text) {
     return std::max(time, kReadingTimeMin);
 }
 
-bool PagesLeft(const session::Session& session) {
-    const PageState state = session.narration().state;
+bool PagesLeft(const session::Run& run) {
+    const PageState state = run.narration().state;
     return state != PageState::kInactive && state != PageState::kEnded;
 }
 
 // Leaves the current page, or completes the way to the next one.
-void TurnPage(session::Session& session) {
-    session.Apply(views::NarratorRequest{});
-    session.FinishWork();
+void TurnPage(session::Workspace& workspace) {
+    workspace.Apply(views::NarratorRequest{});
+    workspace.FinishWork();
 }
 
 }  // namespace
 
 // ---- Planning ----
 
-Result<VideoTimeline> VideoTimeline::Start(session::Session& session, const VideoOptions& video) {
-    VideoTimeline timeline(session, video.fps);
-    const auto range = session::RangeOf(session.script(), video.range_start, video.range_end);
+Result<VideoTimeline> VideoTimeline::Start(session::Workspace& workspace,
+                                           const VideoOptions& video) {
+    VideoTimeline timeline(workspace, video.fps);
+    const auto range =
+        session::RangeOf(workspace.saved_run().script(), video.range_start, video.range_end);
     if (!range.ok()) return Error{range.error()};
     timeline.range_ = range.value();
     for (const VideoCaption& caption : video.captions) {
-        const auto from =
-            session::TimeOf(session.script(), caption.start_time, session::Edge::kBeginning);
+        const auto from = session::TimeOf(workspace.saved_run().script(), caption.start_time,
+                                          session::Edge::kBeginning);
         if (!from.ok()) return Error{from.error()};
         timeline.captions_[from.value()] = caption.text;
     }
@@ -136,31 +138,36 @@ Result<VideoTimeline> VideoTimeline::Start(session::Session& session, const Vide
 }
 
 Result<Done> VideoTimeline::GoToFirstPage(const VideoOptions& video) {
-    session::Session& session = *session_;
+    session::Workspace& workspace = *workspace_;
     const std::size_t first_page =
         video.page_range ? static_cast<std::size_t>(video.page_range->first) : 1;
-    const std::size_t page_count = session.GoToPage(first_page);
+    const std::size_t page_count = workspace.run().GoToPage(first_page);
     if (video.page_range) {
         if (first_page == 0 || first_page > page_count) {
-            return Error{raft::FormatText(
-                _("there is no page {page}; the last page of {file} is {n}"),
-                {{"page", first_page}, {"file", session.script().path_or_id}, {"n", page_count}})};
+            return Error{
+                raft::FormatText(_("there is no page {page}; the last page of {file} is {n}"),
+                                 {{"page", first_page},
+                                  {"file", workspace.saved_run().script().path_or_id},
+                                  {"n", page_count}})};
         }
         last_page_ = static_cast<std::size_t>(video.page_range->last);
     }
     const Micros from = range_.from.value_or(0);
-    while (PagesLeft(session) && session.cluster().now() < from) TurnPage(session);
-    if (PagesLeft(session) && session.narration().page <= last_page_) return Done{};
+    while (PagesLeft(workspace.saved_run()) && workspace.saved_run().cluster().now() < from)
+        TurnPage(workspace);
+    if (PagesLeft(workspace.saved_run()) && workspace.saved_run().narration().page <= last_page_)
+        return Done{};
     return Error{raft::FormatText(_("there is no narration after {from}; omit --captions"),
                                   {{"from", raft::sim::TimeText(from)}})};
 }
 
 Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
     const Micros from = range_.from.value_or(0);
-    const EventPlayer::End end = GoToFirstMoment(*session_, video, range_);
+    const EventPlayer::End end = GoToFirstMoment(workspace_->run(), video, range_);
     // The last frame skips to this time. That would pass over a position, to later commands.
     range_.to = end.position ? std::nullopt : end.time;
-    const Micros simulated_duration = end.time ? *end.time - from : TimeLeftInScript(*session_);
+    const Micros simulated_duration =
+        end.time ? *end.time - from : TimeLeftInScript(workspace_->run());
     if (simulated_duration <= 0) {
         return Error{
             raft::FormatText(_("the script ends at or before {from}, so there is nothing to "
@@ -175,9 +182,10 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
                              {{"time", raft::sim::TimeText(from + simulated_duration)},
                               {"text", late_caption->second}})};
     }
-    session::Document& document = session_->document();
+    session::Document& document = workspace_->saved_run().document();
     document.PlayThrough();
-    example_.is_numbered = raft::course::HasSeveralExamples(session_->script().script);
+    example_.is_numbered =
+        raft::course::HasSeveralExamples(workspace_->saved_run().script().script);
     Clip& clip = clip_.emplace(Clip());
     if (!video.speed && document.uses_auto_pacing()) {
         // The limit only keeps `PlayingTimeAt` from overflowing.
@@ -222,13 +230,12 @@ std::size_t VideoTimeline::Next(views::UiState& ui) {
     if (finished_) return 0;
     const std::size_t frames = narrated_ ? NextOfPages(ui) : NextOfClip(ui);
     // The notice holds the script's latest text, which may no longer be true. An error stays.
-    session::Document& document = session_->visible_session().document();
+    session::Document& document = workspace_->run().document();
     if (!document.script_problem()) document.MarkNoticeOutdated();
     if (!narrated_) UpdateExample();
     if (!ui.slide) return frames;
     if (narrated_) {
-        const bool is_moving =
-            session_->visible_session().narration().state == PageState::kAnimating;
+        const bool is_moving = workspace_->run().narration().state == PageState::kAnimating;
         ui.slide->caption = is_moving ? std::optional<std::string>("") : std::nullopt;
         return frames;
     }
@@ -241,7 +248,7 @@ std::size_t VideoTimeline::Next(views::UiState& ui) {
 void VideoTimeline::UpdateExample() {
     using Change = raft::course::Example::Change;
     constexpr Micros kMarkDuration = 3 * kSecond;
-    const raft::sim::History& history = session_->history();
+    const raft::sim::History& history = workspace_->saved_run().history();
     const Change marked_change = example_.change;
     example_ = example_.Next(history.restart_count(), history, history.cursor());
     if (example_.change != Change::kNone) {
@@ -249,16 +256,16 @@ void VideoTimeline::UpdateExample() {
     } else if (--mark_frames_left_ > 0) {
         example_.change = marked_change;
     }
-    session_->lesson().SetExample(example_);
+    workspace_->saved_run().lesson().SetExample(example_);
 }
 
 bool VideoTimeline::UpdateCaption(views::UiState& ui) {
     std::optional<std::string>& caption = ui.slide->caption;
     const std::optional<std::string> previous_caption = std::exchange(caption, std::nullopt);
     if (captions_.empty()) {
-        caption = session::CaptionOf(*session_, ui);
+        caption = session::CaptionOf(workspace_->run(), ui);
     } else {
-        const auto next = captions_.upper_bound(session_->history().now());
+        const auto next = captions_.upper_bound(workspace_->saved_run().history().now());
         caption = next == captions_.begin() ? "" : std::prev(next)->second;
     }
     return caption != previous_caption;
@@ -266,19 +273,20 @@ bool VideoTimeline::UpdateCaption(views::UiState& ui) {
 
 std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
     Clip& clip = *clip_;
-    session::Document& document = session_->document();
+    session::Document& document = workspace_->saved_run().document();
     const Micros frame = clip.next_frame++;
     if (clip.player) {
-        if (!session_->playing() && !document.script_problem()) document.PlayThrough();
+        if (!workspace_->saved_run().playing() && !document.script_problem())
+            document.PlayThrough();
         clip.player->PlayUntil(document, clip.PlayingTimeAt(frame));
         if (frame == clip.frame_count && range_.to && !document.script_problem())
             document.SkipTo(*range_.to);
     } else if (frame > 0) {
         // Differences of absolute times keep rounding errors from accumulating.
-        session_->Advance(clip.PlayingTimeAt(frame) - clip.PlayingTimeAt(frame - 1));
+        workspace_->Advance(clip.PlayingTimeAt(frame) - clip.PlayingTimeAt(frame - 1));
     }
     // Playback stops if the script fails or the history is full.
-    finished_ = frame == clip.frame_count || !session_->playing();
+    finished_ = frame == clip.frame_count || !workspace_->saved_run().playing();
     if (!finished_) return 1;
     // The last image stays on screen, so it must not show a commit in the middle of its animation.
     ui.reduced_motion = true;
@@ -286,9 +294,9 @@ std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
 }
 
 std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
-    if (std::exchange(should_turn_page_, false)) TurnPage(*session_);
+    if (std::exchange(should_turn_page_, false)) TurnPage(*workspace_);
     const auto is_beyond_pages = [&] {
-        const raft::course::Narration narration = session_->narration();
+        const raft::course::Narration narration = workspace_->saved_run().narration();
         const bool is_leaving_page =
             narration.state == PageState::kAnimating || narration.state == PageState::kEnded;
         // A scenario has no closing page, so its last text was the last image.
@@ -301,9 +309,9 @@ std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
         return finished_ ? static_cast<std::size_t>(FramesIn(kFinalHold)) : 1;
     }
     if (is_beyond_pages()) return 0;
-    finished_ = !PagesLeft(*session_) || IsPastEnd();
+    finished_ = !PagesLeft(workspace_->saved_run()) || IsPastEnd();
     should_turn_page_ = true;
-    const raft::course::Narration narration = session_->visible_session().narration();
+    const raft::course::Narration narration = workspace_->run().narration();
     // A step that only asks for an action has nothing to read.
     if (narration.requested_action && narration.text.empty()) return 1;
     // The question has been read before voting was closed.
@@ -313,32 +321,31 @@ std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
 }
 
 bool VideoTimeline::PlayToPage() {
-    session::Session& front_session = session_->visible_session();
-    if (!front_session.lesson().narrator().animation_end_position()) return false;
+    session::Run& run = workspace_->run();
+    if (!run.lesson().narrator().animation_end_position()) return false;
     // The narrator sets the pace, as it does in the window.
-    front_session.lesson().Advance(kSecond / fps_);
-    if (front_session.lesson().narrator().animation_end_position()) return true;
+    run.lesson().Advance(kSecond / fps_);
+    if (run.lesson().narrator().animation_end_position()) return true;
     // A scene has no closing page.
-    if (&front_session != session_ && front_session.lesson().narrator().ended())
-        TurnPage(*session_);
+    if (run.lesson().is_scene() && run.lesson().narrator().ended()) TurnPage(*workspace_);
     return false;
 }
 
 bool VideoTimeline::IsPastEnd() const {
-    return range_.to && session_->cluster().now() > *range_.to;
+    return range_.to && workspace_->saved_run().cluster().now() > *range_.to;
 }
 
 std::string VideoTimeline::Caption(views::UiState& ui) const {
-    if (!narrated_) return session::CaptionOf(*session_, ui);
-    const raft::course::Narration narration = session_->visible_session().narration();
-    const auto names = OwnNamesOf(session_->visible_session().cluster(), ui.language);
+    if (!narrated_) return session::CaptionOf(workspace_->run(), ui);
+    const raft::course::Narration narration = workspace_->run().narration();
+    const auto names = OwnNamesOf(workspace_->run().cluster(), ui.language);
     return narration.state == PageState::kAnimating ? "" : TextOfPage(narration, ui, &names);
 }
 
 float VideoTimeline::progress() const {
     if (!narrated_)
         return static_cast<float>(clip_->next_frame) / static_cast<float>(clip_->frame_count + 1);
-    const raft::course::Narration narration = session_->narration();
+    const raft::course::Narration narration = workspace_->saved_run().narration();
     return static_cast<float>(narration.page) / static_cast<float>(narration.page_count + 1);
 }
 

@@ -12,8 +12,8 @@
 #include "app/export/video_encoder.h"
 #include "app/os/result.h"
 #include "app/session/parse_values.h"
-#include "app/session/session.h"
 #include "app/session/time_spec.h"
+#include "app/session/workspace.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 
@@ -29,10 +29,10 @@ using views::VideoOptions;
 // the options fix the pace, the clock stops at each new caption for as long as it takes to read.
 class VideoTimeline {
   public:
-    // Moves `session` to the start of the video. Returns an error if the range or the pages do not
-    // exist, or if the video would be too long.
-    // REQUIRES: `session` has just been opened, and outlives the result.
-    [[nodiscard]] static Result<VideoTimeline> Start(session::Session& session,
+    // Moves `workspace` to the start of the video. Returns an error if the range or the pages do
+    // not exist, or if the video would be too long. REQUIRES: `workspace` has just been opened, and
+    // outlives the result.
+    [[nodiscard]] static Result<VideoTimeline> Start(session::Workspace& workspace,
                                                      const VideoOptions& video);
 
     // Prepares the session and `ui` for the next image. Returns the number of frames for which that
@@ -58,7 +58,8 @@ class VideoTimeline {
         }
     };
 
-    VideoTimeline(session::Session& session, std::uint32_t fps) : session_(&session), fps_(fps) {}
+    VideoTimeline(session::Workspace& workspace, std::uint32_t fps)
+        : workspace_(&workspace), fps_(fps) {}
 
     [[nodiscard]] Result<Done> GoToFirstPage(const VideoOptions& video);
     [[nodiscard]] Result<Done> PlanClip(const VideoOptions& video);
@@ -74,7 +75,7 @@ class VideoTimeline {
     // The number of frames in `playing_time`, rounded up.
     [[nodiscard]] raft::sim::Micros FramesIn(raft::sim::Micros playing_time) const;
 
-    session::Session* session_;
+    session::Workspace* workspace_;
     std::uint32_t fps_;
     session::ResolvedTimeRange range_{};
     std::map<raft::sim::Micros, std::string> captions_{};

@@ -1,4 +1,4 @@
-# The open document and the main loop, shared by the desktop and the web app.
+# The runs, their workspace and the main loop, shared by the desktop and the web app.
 #
 # The folders above this one add their sources to the same library. They include the same large
 # headers, so compiling them as one unit takes a third less time.
@@ -19,24 +19,25 @@ raftarium_library(app
     input_files.cpp
     job_queue.cpp
     json.cpp
+    kept_runs.cpp
     learning.cpp
     lesson_player.cpp
     link.cpp
     main_loop.cpp
-    other_runs.cpp
     package_player.cpp
     packed_text.cpp
     page_scrubber.cpp
     parse_values.cpp
     projector.cpp
+    run.cpp
     saved_session.cpp
     scenarios.cpp
-    session.cpp
     session_file.cpp
-    session_intents.cpp
     settings.cpp
     time_spec.cpp
-    undo_stack.cpp)
+    undo_stack.cpp
+    workspace.cpp
+    workspace_intents.cpp)
 target_link_libraries(app
     PUBLIC app_os raft_json_trace render_views nlohmann_json::nlohmann_json
     PRIVATE imgui_backends qrcodegen zlib_library)

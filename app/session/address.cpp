@@ -43,33 +43,33 @@ Result<LoadedScript> LinkedScript(const Link& link, const LinkContext& context) 
 
 // Shows the target of `link` in a run of `script` that is open or kept. Returns false if none has
 // it.
-bool ReturnToTarget(Session& session, const Link& link, const LoadedScript& script,
+bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& script,
                     const LinkContext& context) {
-    if (link.HasTargetPosition() || link.in_side_run || session.busy_session() != nullptr)
+    if (link.HasTargetPosition() || link.in_side_run || workspace.pending_jobs() != nullptr)
         return false;
     const auto is_wanted = [&, address =
                                    AddressOfScript(script, context.package)](const Document& run) {
         return AddressOfScript(run.script(), context.package) == address;
     };
-    const bool is_open = is_wanted(session.document());
-    if (is_open && session.lesson().narrator().active()) {
-        if (link.page > 0) return session.ReturnToPage(link.page);
+    const bool is_open = is_wanted(workspace.saved_run().document());
+    if (is_open && CurrentStop(workspace.saved_run()).page > 0) {
+        if (link.page > 0) return workspace.ReturnToPage(link.page);
         // A lesson or lecture from a file has the address of the sandbox.
         return RecordsAnswers(script.kind) || (context.is_revisit && link.opened_page);
     }
     if (!context.is_revisit || RecordsAnswers(script.kind)) return false;
-    if (is_open) return link.page == 0 || session.document().modified();
-    return link.page == 0 && session.ReturnToRun(is_wanted);
+    if (is_open) return link.page == 0 || workspace.saved_run().document().modified();
+    return link.page == 0 && workspace.Reopen(is_wanted);
 }
 
 // Gives the lesson `script` the student's latest attempt at it in this window, and the answers that
 // they have given only in others.
-void RestoreAnswers(LoadedScript& script, const Session& session,
+void RestoreAnswers(LoadedScript& script, const Workspace& workspace,
                     const raft::course::StudentProgress& progress) {
     Homework& homework = script.homework;
-    if (session.script().homework.lesson_text == homework.lesson_text) {
-        homework = session.lesson().homework();
-        script.predecessor = {.document_id = session.document().id()};
+    if (workspace.saved_run().script().homework.lesson_text == homework.lesson_text) {
+        homework = workspace.saved_run().lesson().homework();
+        script.predecessor = {.document_id = workspace.script_id()};
     } else {
         RestoreAutosavedHomework(script);
     }
@@ -83,7 +83,7 @@ void RestoreAnswers(LoadedScript& script, const Session& session,
     }
 }
 
-Result<Done> OpenTarget(Session& session, views::UiState& ui, Link link,
+Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
                         const LinkContext& context) {
     if (link.opened_page.value_or(views::Page::kSession) != views::Page::kSession) return Done{};
     if (context.is_for_student)
@@ -91,7 +91,7 @@ Result<Done> OpenTarget(Session& session, views::UiState& ui, Link link,
     auto loaded = LinkedScript(link, context);
     if (!loaded.ok()) return Error{loaded.error()};
     LoadedScript& script = loaded.value();
-    if (!context.is_for_student) return LinkNavigator::Open(session, link, std::move(script));
+    if (!context.is_for_student) return FollowLink(workspace, link, std::move(script));
     const bool is_lesson = !script.homework.lesson_text.empty();
     const bool is_packaged =
         context.package != nullptr && context.package->Find(link.scenario_id) != nullptr;
@@ -104,11 +104,11 @@ Result<Done> OpenTarget(Session& session, views::UiState& ui, Link link,
         }
         link = {.page = link.page, .stops_at_unanswered = true};
     }
-    if (ReturnToTarget(session, link, script, context)) {
+    if (ReturnToTarget(workspace, link, script, context)) {
         NoteJump(ui);
         return Done{};
     }
-    if (is_lesson && !is_packaged) RestoreAnswers(script, session, ui.progress);
+    if (is_lesson && !is_packaged) RestoreAnswers(script, workspace, ui.progress);
     // A link without a page resumes an unfinished lesson.
     const bool resumes = link.page == 0 ? !ui.progress.completed_ids.contains(link.scenario_id)
                                         : link.page == script.homework.page;
@@ -116,32 +116,32 @@ Result<Done> OpenTarget(Session& session, views::UiState& ui, Link link,
         script.homework.page = 0;
         script.homework.pending_commands.clear();
     }
-    return LinkNavigator::Open(session, link, std::move(script));
+    return FollowLink(workspace, link, std::move(script));
 }
 
 }  // namespace
 
-void OpenLink(Session& session, views::UiState& ui, const std::string& text,
+void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
               const LinkContext& context) {
     if (text == "#") return ui.Open(views::Page::kStart);
     const auto link = ParseLink(text);
     const Result<Done> opened =
-        link.ok() ? OpenTarget(session, ui, link.value(), context) : Error{link.error()};
+        link.ok() ? OpenTarget(workspace, ui, link.value(), context) : Error{link.error()};
     if (opened.ok()) return ApplyLinkAppearance(link.value(), ui);
     ui.toast_text = opened.error().In(ui.language);
 }
 
-std::string AddressOf(const Session& session, const views::UiState& ui,
+std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
                       const PackagePlayer* package) {
     if (ui.page == views::Page::kStart) return "#";
     if (ui.page == views::Page::kMockExam || ui.page == views::Page::kRules)
         return FormatLink({.opened_page = ui.page});
-    if (session.busy_session() != nullptr || ui.slide) return "";
-    std::string address = AddressOfScript(session.script(), package);
-    const std::size_t page = CurrentStop(session).page;
+    if (workspace.pending_jobs() != nullptr || ui.slide) return "";
+    std::string address = AddressOfScript(workspace.saved_run().script(), package);
+    const std::size_t page = CurrentStop(workspace.saved_run()).page;
     if (page == 0 || address.starts_with("#open=")) return address;
-    return address +
-           "&page=" + (session.lesson().narrator().ended() ? "end" : std::to_string(page));
+    return address + "&page=" +
+           (workspace.saved_run().lesson().narrator().ended() ? "end" : std::to_string(page));
 }
 
 }  // namespace app::session

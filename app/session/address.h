@@ -4,7 +4,7 @@
 #include <string>
 
 #include "app/session/package_player.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "render/state/ui_state.h"
 
 namespace app::session {
@@ -21,12 +21,12 @@ struct LinkContext {
 
 // Shows the target of the link `text`; "#" is the start page. On failure, puts the error in
 // `UiState::toast_text`.
-void OpenLink(Session& session, views::UiState& ui, const std::string& text,
+void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
               const LinkContext& context = {});
 
 // Returns the link, from its "#", to the page and script on screen. It has none of the user's
 // answers or actions. Returns "" while a script is being opened, and in a bare view.
-[[nodiscard]] std::string AddressOf(const Session& session, const views::UiState& ui,
+[[nodiscard]] std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
                                     const PackagePlayer* package);
 
 }  // namespace app::session

@@ -56,8 +56,8 @@ ScriptLines SplitLines(std::string_view text) {
 }
 
 // Returns the script from which the run began. A saved session only names it.
-LoadedScript OriginalOf(const Session& session) {
-    const LoadedScript& open_script = session.script();
+LoadedScript OriginalOf(const Run& run) {
+    const LoadedScript& open_script = run.script();
     if (!open_script.saved_session || open_script.saved_session->scenario_source.empty())
         return open_script;
     auto original = LoadScript(open_script.saved_session->scenario_source);
@@ -72,16 +72,16 @@ bool DecoratesPage(const sim::Command& command) {
 
 // Returns whether the screen shows a page as the script's text defines it. It replays the script,
 // so it must not be called in every frame.
-bool ShowsUnchangedPage(const Session& session) {
-    const raft::course::Narrator& narrator = session.lesson().narrator();
+bool ShowsUnchangedPage(const Run& run) {
+    const raft::course::Narrator& narrator = run.lesson().narrator();
     if (!narrator.active() || narrator.page_end_line() == 0 || narrator.ended() ||
-        narrator.playing() || session.document().modified() || session.script().source_text.empty())
+        narrator.playing() || run.document().modified() || run.script().source_text.empty())
         return false;
-    LoadedScript script = session.script();
+    LoadedScript script = run.script();
     script.homework = {};
-    Session replayed_session(std::move(script));
-    replayed_session.GoToPage(session.narration().page);
-    return replayed_session.history().position() == session.history().position();
+    Run replayed_run(std::move(script));
+    replayed_run.GoToPage(run.narration().page);
+    return replayed_run.history().position() == run.history().position();
 }
 
 // ---- The run as lines ----
@@ -171,13 +171,13 @@ class PageRestorer {
 
 // Writes the run as a script, including what lies ahead of the current position. `insert_index` is
 // valid only for `KeptBranches::kCurrent`.
-Result<ScriptInLines> RunInLines(const Session& session, KeptBranches kept) {
-    const LoadedScript original = OriginalOf(session);
+Result<ScriptInLines> RunInLines(const Run& run, KeptBranches kept) {
+    const LoadedScript original = OriginalOf(run);
     const sim::Script& script = original.script;
     const bool is_linear = CountLines<sim::MakeCluster>(script) < 2 && script.scenes.empty() &&
                            CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer, sim::GoTo,
                                       sim::GoBack, sim::SwitchBranch>(script) == 0;
-    if (session.document().starts_from_cluster_copy() ||
+    if (run.document().starts_from_cluster_copy() ||
         (!is_linear && CountLines<sim::Say, sim::Question>(script) > 0)) {
         return Error{
             _("this script has several clusters, branches or tasks, so it can be edited "
@@ -188,13 +188,12 @@ Result<ScriptInLines> RunInLines(const Session& session, KeptBranches kept) {
         if (!line.starts_with('#')) break;
         result.lines.push_back(line);
     }
-    const sim::History& history = session.history();
-    ScriptLines remaining_lines =
-        session.document().runner().RemainingLines(history, history.branch());
+    const sim::History& history = run.history();
+    ScriptLines remaining_lines = run.document().runner().RemainingLines(history, history.branch());
     // A side run has no script, but the later pages must stay.
-    if (session.lesson().has_left_page()) {
+    if (run.lesson().has_left_page()) {
         for (const sim::Script::Line& line :
-             std::span(script.lines).subspan(session.lesson().narrator().page_end_line()))
+             std::span(script.lines).subspan(run.lesson().narrator().page_end_line()))
             remaining_lines.push_back(line.text);
     }
     const sim::HistoryCursor end = EndOfRun(history);
@@ -214,30 +213,30 @@ Result<ScriptInLines> RunInLines(const Session& session, KeptBranches kept) {
         return result;
     if (!writes_tree)
         restorer.Append(ScriptTo(history, end, {}, history.position()), true, result.lines);
-    restorer.Append(remaining_lines, !session.document().modified(), result.lines);
+    restorer.Append(remaining_lines, !run.document().modified(), result.lines);
     return result;
 }
 
 // Uses the script's own text where that describes the run, which keeps its comments and checks.
-Result<ScriptInLines> SessionInLines(const Session& session) {
-    const LoadedScript& script = session.script();
-    const raft::course::Narrator& narrator = session.lesson().narrator();
+Result<ScriptInLines> EditableLines(const Run& run) {
+    const LoadedScript& script = run.script();
+    const raft::course::Narrator& narrator = run.lesson().narrator();
     // The number of text lines up to the end of the first `count` commands.
     const auto text_lines_through = [&](std::size_t count) {
         return count == 0 ? 0
                           : static_cast<std::size_t>(script.script.lines[count - 1].line_number);
     };
-    if (ShowsUnchangedPage(session)) {
+    if (ShowsUnchangedPage(run)) {
         return ScriptInLines{SplitLines(script.source_text),
                              text_lines_through(narrator.page_end_line()),
                              text_lines_through(narrator.page_start_line())};
     }
-    const bool at_setup = !script.source_text.empty() && !session.document().modified() &&
-                          !narrator.active() && session.history().at_end() &&
-                          session.history().now() == 0 &&
-                          session.document().runner().finished(session.history());
+    const bool at_setup = !script.source_text.empty() && !run.document().modified() &&
+                          !narrator.active() && run.history().at_end() &&
+                          run.history().now() == 0 &&
+                          run.document().runner().finished(run.history());
     // A script with several branches could be edited only at its steps.
-    if (!at_setup) return RunInLines(session, KeptBranches::kCurrent);
+    if (!at_setup) return RunInLines(run, KeptBranches::kCurrent);
     return ScriptInLines{SplitLines(script.source_text),
                          text_lines_through(script.script.lines.size())};
 }
@@ -321,11 +320,11 @@ std::size_t LastPageWithin(sim::Script script, std::size_t line_count) {
 }
 
 // Adds a title if the script has none. `insert_index` and `page_start_index` move with their lines.
-void EnsureTitle(ScriptInLines& script, const Session& session) {
+void EnsureTitle(ScriptInLines& script, const Run& run) {
     const auto is_title = [](const std::string& line) { return line.starts_with("# title:"); };
     if (std::ranges::any_of(script.lines, is_title)) return;
     const ScriptLines header = SplitLines(raft::course::HeaderComments(
-        "title", session.script().path_or_id.empty() ? _("My scenario") : session.script().title));
+        "title", run.script().path_or_id.empty() ? _("My scenario") : run.script().title));
     script.lines.insert(script.lines.begin(), header.begin(), header.end());
     script.insert_index += header.size();
     if (script.page_start_index) *script.page_start_index += header.size();
@@ -360,10 +359,10 @@ Result<LoadedScript> EditedScript(const ScriptLines& lines, std::shared_ptr<User
 }
 
 // Deletes the page after the question that ends at `script.insert_index`, if that is its answer.
-void DeleteAnswer(ScriptInLines& script, const Session& session) {
-    const sim::Script& parsed = session.script().script;
-    const std::size_t end = session.lesson().narrator().page_end_line();
-    if (session.narration().prompt.empty() || !raft::course::ExplainedNext(parsed, end)) return;
+void DeleteAnswer(ScriptInLines& script, const Run& run) {
+    const sim::Script& parsed = run.script().script;
+    const std::size_t end = run.lesson().narrator().page_end_line();
+    if (run.narration().prompt.empty() || !raft::course::ExplainedNext(parsed, end)) return;
     const auto later_lines = std::span(parsed.lines).subspan(end);
     const auto answer = std::ranges::find_if(later_lines, raft::course::SayIn);
     // A text that shares its page with the next question belongs to that one.
@@ -430,7 +429,7 @@ LectureInLines SplitLecture(const LoadedScript& lecture) {
 }
 
 // Opens `lecture`, which replaces `original`, at the first slide of the example at `shown_index`.
-Result<Done> OpenLecture(Session& session, const LoadedScript& original,
+Result<Done> OpenLecture(Workspace& workspace, const LoadedScript& original,
                          const LectureInLines& lecture, std::size_t shown_index) {
     ScriptLines lines = lecture.preamble;
     std::size_t earlier_line_count = 0;
@@ -443,9 +442,9 @@ Result<Done> OpenLecture(Session& session, const LoadedScript& original,
     auto edited = EditedScript(lines, original.user_file);
     if (!edited.ok()) return Error{edited.error()};
     const std::size_t slide = LastPageWithin(edited.value().script, earlier_line_count) + 1;
-    session.lesson().SetNarrates(true);
-    session.Open(std::move(edited.value()), slide);
-    session.FinishWork();
+    workspace.NarrateLaterScripts();
+    workspace.Open(std::move(edited.value()), slide);
+    workspace.FinishWork();
     return Done{};
 }
 
@@ -491,16 +490,16 @@ raft::LocalizedText CaptionOfStop(sim::History& history, const sim::Position& fr
 }
 
 // Returns the current branch as an example whose slides have the title `title`.
-Result<ScriptLines> RunAsExample(const Session& session, const raft::LocalizedText& title) {
+Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title) {
     ScriptLines lines;
-    if (CountLines<sim::Say, sim::Question>(OriginalOf(session).script) > 0 ||
-        session.document().starts_from_cluster_copy()) {
-        const auto script = RunInLines(session, KeptBranches::kCurrent);
+    if (CountLines<sim::Say, sim::Question>(OriginalOf(run).script) > 0 ||
+        run.document().starts_from_cluster_copy()) {
+        const auto script = RunInLines(run, KeptBranches::kCurrent);
         if (!script.ok()) return Error{script.error()};
         lines = script.value().lines;
         std::erase_if(lines, [](const std::string& line) { return line.starts_with('#'); });
     } else {
-        sim::History history = session.history();
+        sim::History history = run.history();
         const std::vector<sim::Position> stops = StopsOfRun(history);
         lines = WithExplicitSetup(history, ScriptTo(history, EndOfRun(history), stops));
         sim::Position from = history.StartOf(history.branch());
@@ -596,12 +595,12 @@ bool HasSlideTitles(const sim::Script& script) {
     return CountLines<sim::SlideTitle>(script) > 0;
 }
 
-bool HasQuestions(const Session& session) {
-    return CountLines<sim::Question>(OriginalOf(session).script) > 0;
+bool HasQuestions(const Run& run) {
+    return CountLines<sim::Question>(OriginalOf(run).script) > 0;
 }
 
-bool HasAuthoredSteps(const Session& session) {
-    const LoadedScript& script = session.script();
+bool HasAuthoredSteps(const Run& run) {
+    const LoadedScript& script = run.script();
     if (script.saved_session)
         return script.saved_session->scenario_source.starts_with(kStoryPrefix);
     return !RecordsAnswers(script.kind) && !script.source_text.empty() &&
@@ -609,23 +608,23 @@ bool HasAuthoredSteps(const Session& session) {
             CountLines<sim::Question, sim::SlideTitle>(script.script) > 0);
 }
 
-std::vector<sim::Command> StepCommands(const Session& session) {
+std::vector<sim::Command> StepCommands(const Run& run) {
     std::vector<sim::Command> commands;
-    if (!ShowsUnchangedPage(session)) return commands;
-    const raft::course::Narrator& narrator = session.lesson().narrator();
+    if (!ShowsUnchangedPage(run)) return commands;
+    const raft::course::Narrator& narrator = run.lesson().narrator();
     for (std::size_t i = narrator.page_start_line(); i < narrator.page_end_line(); ++i)
-        commands.push_back(session.script().script.lines[i].command);
+        commands.push_back(run.script().script.lines[i].command);
     return commands;
 }
 
-Result<KeptBranches> EditStep(Session& session, const views::EditStep& edit) {
+Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit) {
     using Kind = views::EditStep::Kind;
-    const Session& shown_session = session.reproducible_session();
-    auto script_in_lines = SessionInLines(shown_session);
+    Run& run = workspace.saved_run();
+    auto script_in_lines = EditableLines(run);
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
     ScriptInLines& script = script_in_lines.value();
-    if (edit.kind == Kind::kDelete && script.page_start_index) DeleteAnswer(script, shown_session);
-    EnsureTitle(script, shown_session);
+    if (edit.kind == Kind::kDelete && script.page_start_index) DeleteAnswer(script, run);
+    EnsureTitle(script, run);
     if (script.page_start_index &&
         (edit.kind != Kind::kAdd || edit.commands.front().Is<sim::Annotation>())) {
         EditPage(script, edit);
@@ -634,16 +633,16 @@ Result<KeptBranches> EditStep(Session& session, const views::EditStep& edit) {
     } else {
         return Error{_("there is no step at this moment; go to the step that you want to change")};
     }
-    const std::shared_ptr<UserFile> file = session.document().EnsureUserFile();
+    const std::shared_ptr<UserFile> file = run.document().EnsureUserFile();
     auto edited_script = EditedScript(script.lines, file);
     if (!edited_script.ok()) return Error{edited_script.error()};
     // Successive edits are one piece of work.
-    if (session.script().is_edited_in_app && !shown_session.document().modified())
-        edited_script.value().predecessor.document_id = session.document().id();
+    if (run.script().is_edited_in_app && !run.document().modified())
+        edited_script.value().predecessor.document_id = workspace.script_id();
     if (script.kept_branches != KeptBranches::kAll) file->text_hash = 0;
     const std::size_t page = LastPageWithin(edited_script.value().script, script.insert_index);
-    session.lesson().SetNarrates(true);
-    session.Open(std::move(edited_script.value()), page);
+    workspace.NarrateLaterScripts();
+    workspace.Open(std::move(edited_script.value()), page);
     return script.kept_branches;
 }
 
@@ -651,61 +650,60 @@ std::vector<std::size_t> ExampleStarts(const LoadedScript& lecture) {
     return SplitLecture(lecture).first_slides;
 }
 
-std::vector<LoadedScript> LecturesToExtend(const Session& session) {
+std::vector<LoadedScript> LecturesToExtend(const Workspace& workspace) {
     std::vector<LoadedScript> lectures;
-    for (const LoadedScript* const own : session.OwnLectures()) lectures.push_back(*own);
+    for (const Document* const own : workspace.OwnLectures()) lectures.push_back(own->script());
     const auto built_in = std::ranges::find(Course(), 'L', &Topic::code_letter);
     for (const std::size_t index : built_in->scenario_indexes)
         lectures.push_back(CopyOfLecture(LoadBuiltin(Scenarios()[index].id).value()));
     return lectures;
 }
 
-Result<Done> EditLecture(Session& session, const views::EditLecture& edit) {
+Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     using Kind = views::EditLecture::Kind;
-    const LoadedScript original = FindScenario(session.script().path_or_id)
-                                      ? CopyOfLecture(session.script())
-                                      : session.script();
+    const LoadedScript original = FindScenario(workspace.saved_run().script().path_or_id)
+                                      ? CopyOfLecture(workspace.saved_run().script())
+                                      : workspace.saved_run().script();
     LectureInLines lecture = SplitLecture(original);
     std::vector<ScriptLines>& examples = lecture.examples;
     const auto index = lecture.ExampleOf(edit.slide);
     if (!index) return Error{_("This slide is not in an example that can be moved or deleted.")};
-    if (edit.kind == Kind::kCopy) return OpenLecture(session, original, lecture, *index);
+    if (edit.kind == Kind::kCopy) return OpenLecture(workspace, original, lecture, *index);
     if (examples.size() == 1) return Error{_("This is the only example of the lecture.")};
     const auto at = [&](std::size_t i) {
         return examples.begin() + static_cast<std::ptrdiff_t>(i);
     };
     const ScriptLines example = examples[*index];
     examples.erase(at(*index));
-    if (edit.kind == Kind::kDelete) return OpenLecture(session, original, lecture, *index);
+    if (edit.kind == Kind::kDelete) return OpenLecture(workspace, original, lecture, *index);
     const std::size_t new_index = lecture.ExampleOf(edit.to_slide).value_or(0);
     examples.insert(at(new_index), example);
-    return OpenLecture(session, original, lecture, new_index);
+    return OpenLecture(workspace, original, lecture, new_index);
 }
 
-Result<Done> AddToLecture(Session& session, const views::AddToLecture& request) {
-    const std::vector<LoadedScript> lectures = LecturesToExtend(session);
+Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request) {
+    const std::vector<LoadedScript> lectures = LecturesToExtend(workspace);
     // The list may have become shorter since it was shown; it ends with the built-in lectures.
     const LoadedScript& original = lectures[std::min(request.lecture_index, lectures.size() - 1)];
-    const auto example =
-        RunAsExample(session.visible_session(), request.slide_title.empty()
-                                                    ? raft::LocalizedText(_("Demonstration"))
-                                                    : raft::LocalizedText(request.slide_title));
+    const auto example = RunAsExample(
+        workspace.run(), request.slide_title.empty() ? raft::LocalizedText(_("Demonstration"))
+                                                     : raft::LocalizedText(request.slide_title));
     if (!example.ok()) return Error{example.error()};
     LectureInLines lecture = SplitLecture(original);
     lecture.examples.push_back(example.value());
-    return OpenLecture(session, original, lecture, lecture.examples.size() - 1);
+    return OpenLecture(workspace, original, lecture, lecture.examples.size() - 1);
 }
 
-Result<std::string> AuthoredScriptText(const Session& session, const std::string& title,
-                                       bool as_lesson, KeptBranches kept) {
-    const LoadedScript& open_script = session.script();
-    const bool is_unchanged = !open_script.source_text.empty() && !session.document().modified() &&
-                              !session.document().has_edited_bookmarks();
+Result<std::string> AuthoredScriptText(const Run& run, const std::string& title, bool as_lesson,
+                                       KeptBranches kept) {
+    const LoadedScript& open_script = run.script();
+    const bool is_unchanged = !open_script.source_text.empty() && !run.document().modified() &&
+                              !run.document().has_edited_bookmarks();
     auto script_in_lines =
         is_unchanged ? Result<ScriptInLines>(ScriptInLines{SplitLines(open_script.source_text)})
-                     : RunInLines(session, kept);
+                     : RunInLines(run, kept);
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
-    EnsureTitle(script_in_lines.value(), session);
+    EnsureTitle(script_in_lines.value(), run);
     ScriptLines& lines = script_in_lines.value().lines;
     EnsureSeed(lines);
     const auto erase_header = [&](std::string_view prefix) {

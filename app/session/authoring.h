@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/os/result.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 
 namespace app::session {
 
@@ -19,35 +19,35 @@ namespace app::session {
 [[nodiscard]] bool HasSlideTitles(const raft::sim::Script& script);
 
 // Returns whether the script from which the run began has an `ask` line.
-[[nodiscard]] bool HasQuestions(const Session& session);
+[[nodiscard]] bool HasQuestions(const Run& run);
 // Returns whether a plain replay of the run would lose questions, slide titles or added steps.
-[[nodiscard]] bool HasAuthoredSteps(const Session& session);
+[[nodiscard]] bool HasAuthoredSteps(const Run& run);
 
 // Returns the commands from the end of the previous page to the end of the one on screen. Empty if
 // no page is shown, or the user has acted or moved in time since.
-[[nodiscard]] std::vector<raft::sim::Command> StepCommands(const Session& session);
+[[nodiscard]] std::vector<raft::sim::Command> StepCommands(const Run& run);
 
 // Which branches of a run a script has.
 enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 
 // Carries out `edit`, and opens the result at the page that it concerns. Returns which branches of
 // the run that has. Returns an error, and changes nothing, if it would not be a valid script.
-[[nodiscard]] Result<KeptBranches> EditStep(Session& session, const views::EditStep& edit);
+[[nodiscard]] Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit);
 
 // Returns the number of the first slide of each example of `lecture`, in order. It is empty if the
 // script's text is not available, or has scenes.
 [[nodiscard]] std::vector<std::size_t> ExampleStarts(const LoadedScript& lecture);
-// Returns `Session::OwnLectures`, and then a copy of each built-in lecture.
-[[nodiscard]] std::vector<LoadedScript> LecturesToExtend(const Session& session);
+// Returns `Workspace::OwnLectures`, and then a copy of each built-in lecture.
+[[nodiscard]] std::vector<LoadedScript> LecturesToExtend(const Workspace& workspace);
 // These open the edited lecture at the example that they concern. After an error, nothing has
 // changed. A run without captions gets one slide for each of its `StopsOfRun`.
-[[nodiscard]] Result<Done> EditLecture(Session& session, const views::EditLecture& edit);
-[[nodiscard]] Result<Done> AddToLecture(Session& session, const views::AddToLecture& request);
+[[nodiscard]] Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit);
+[[nodiscard]] Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request);
 
 // Returns a script for the run, with its captions, notes and questions. An empty `title` keeps the
 // script's own.
-[[nodiscard]] Result<std::string> AuthoredScriptText(const Session& session,
-                                                     const std::string& title, bool as_lesson,
+[[nodiscard]] Result<std::string> AuthoredScriptText(const Run& run, const std::string& title,
+                                                     bool as_lesson,
                                                      KeptBranches kept = KeptBranches::kCurrent);
 
 // Returns the script `text` with every text and header field in `language` alone, or in English

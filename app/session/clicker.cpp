@@ -13,35 +13,32 @@ namespace {
 
 using raft::course::Narration;
 
-bool InScene(const Session& session) {
-    return session.visible_session().lesson().is_scene();
-}
-
-bool ClickToNextPage(Session& session, const Link& link) {
-    const Narration narration = session.narration();
+bool ClickToNextPage(Workspace& workspace, const Link& link) {
+    const Narration narration = workspace.saved_run().narration();
     // The step after a scenario's last page would end its narration.
     std::size_t last_page = narration.page_count + (HasClosingPage(narration.kind) ? 1 : 0);
     if (link.until_page > 0) last_page = std::min(last_page, link.until_page);
-    const ClickerStop current_stop = CurrentStop(session);
-    const bool at_end = session.lesson().narrator().ended() || current_stop.page >= last_page ||
+    const ClickerStop current_stop = CurrentStop(workspace.saved_run());
+    const bool at_end = workspace.saved_run().lesson().narrator().ended() ||
+                        current_stop.page >= last_page ||
                         (link.until_time && current_stop.at >= *link.until_time);
-    const bool busy = InScene(session) || !narration.feedback.empty() ||
+    const bool busy = workspace.run().lesson().is_scene() || !narration.feedback.empty() ||
                       narration.state == Narration::State::kAnimating;
     if (at_end && !busy) return false;
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
     return true;
 }
 
-bool ClickToNextEvent(Session& session, const Link& link, const ClickerStop& start) {
+bool ClickToNextEvent(Workspace& workspace, const Link& link, const ClickerStop& start) {
     // A cluster that cannot elect a leader never settles, so stop after this many timeouts.
     constexpr int kTimeoutsMax = 5;
-    Document& document = session.document();
+    Document& document = workspace.run().document();
     if (document.steps_by_actions())
-        return (!link.until_time || session.history().now() < *link.until_time) &&
+        return (!link.until_time || workspace.run().history().now() < *link.until_time) &&
                document.PlayToNextStop();
-    raft::sim::History& history = session.history();
+    raft::sim::History& history = workspace.run().history();
     const raft::sim::Position start_position = history.position();
-    const raft::sim::EventId previous_event_id = session.cluster().last_event();
+    const raft::sim::EventId previous_event_id = workspace.run().cluster().last_event();
     const std::size_t line = document.runner().next_line_index(history);
     const auto actions =
         ActionsTo(history, {history.branch(), history.branches()[history.branch()].end_position});
@@ -51,12 +48,12 @@ bool ClickToNextEvent(Session& session, const Link& link, const ClickerStop& sta
         !document.runner().finished(history) || start_position < last_action_position;
     const raft::sim::Micros time_limit =
         std::max(start.at, last_action_position.at) +
-        kTimeoutsMax * session.cluster().options().node.election_timeout_max;
+        kTimeoutsMax * workspace.run().cluster().options().node.election_timeout_max;
     if (link.until_time ? start_position.at >= *link.until_time
                         : !has_actions_ahead && start_position.at >= time_limit)
         return false;
 
-    session.Apply(views::StepForward{.key_events_only = true});
+    workspace.Apply(views::StepForward{.key_events_only = true});
     if (history.position() == start_position)
         return document.runner().next_line_index(history) != line;
     if (link.until_time && history.now() > *link.until_time) {
@@ -65,51 +62,55 @@ bool ClickToNextEvent(Session& session, const Link& link, const ClickerStop& sta
     }
     const auto find_event = [&document](raft::sim::EventId id) { return document.Find(id); };
     if (link.until_time || has_actions_ahead ||
-        raft::sim::LastMoment(find_event, previous_event_id, session.cluster().last_event(), 0) !=
-            0) {
+        raft::sim::LastMoment(find_event, previous_event_id, workspace.run().cluster().last_event(),
+                              0) != 0) {
         return true;
     }
-    session.Apply(views::StepBack{});  // The step reached nothing but heartbeats.
+    workspace.Apply(views::StepBack{});  // The step reached nothing but heartbeats.
     return false;
 }
 
 }  // namespace
 
-ClickerStop CurrentStop(const Session& session) {
-    const raft::course::Narrator& narrator = session.lesson().narrator();
-    return {narrator.active() ? session.narration().page + (narrator.ended() ? 1 : 0) : 0,
-            session.history().now()};
+ClickerStop CurrentStop(const Run& run) {
+    const raft::course::Narrator& narrator = run.lesson().narrator();
+    return {narrator.active() || run.lesson().has_left_page()
+                ? run.narration().page + (narrator.ended() ? 1 : 0)
+                : 0,
+            run.history().now()};
 }
 
-bool ClickForward(Session& session, const Link& link, const ClickerStop& start) {
-    session.FinishWork();
-    Session& run = session.reproducible_session();
-    const bool narrated = run.lesson().narrator().active() || InScene(run);
-    return narrated ? ClickToNextPage(run, link) : ClickToNextEvent(run, link, start);
+bool ClickForward(Workspace& workspace, const Link& link, const ClickerStop& start) {
+    workspace.FinishWork();
+    const LessonPlayer& lesson = workspace.run().lesson();
+    return lesson.narrator().active() || lesson.is_scene()
+               ? ClickToNextPage(workspace, link)
+               : ClickToNextEvent(workspace, link, start);
 }
 
-bool ClickBack(Session& session, const ClickerStop& start) {
+bool ClickBack(Workspace& workspace, const ClickerStop& start) {
     using Navigation = views::NarratorRequest::Kind;
-    session.FinishWork();
-    const Narration narration = session.visible_session().narration();
-    if (InScene(session)) {
-        session.Apply(
+    workspace.FinishWork();
+    const Narration narration = workspace.run().narration();
+    if (workspace.run().lesson().is_scene()) {
+        workspace.Apply(
             views::NarratorRequest{narration.can_go_back ? Navigation::kBack : Navigation::kLeave});
         return true;
     }
-    Session& run = session.reproducible_session();
+    Run& run = workspace.run();
     if (run.lesson().narrator().active()) {
         const bool busy =
             narration.state == Narration::State::kAnimating || !narration.feedback.empty();
-        if (!narration.can_go_back || (!busy && CurrentStop(session).page <= start.page))
+        if (!narration.can_go_back ||
+            (!busy && CurrentStop(workspace.saved_run()).page <= start.page))
             return false;
-        session.Apply(views::NarratorRequest{Navigation::kBack});
+        workspace.Apply(views::NarratorRequest{Navigation::kBack});
         return true;
     }
     raft::sim::History& history = run.history();
     const raft::sim::Position start_position = history.position();
     if (start_position.at <= start.at) return false;
-    session.Apply(views::StepBack{.key_events_only = true});
+    workspace.Apply(views::StepBack{.key_events_only = true});
     if (history.now() < start.at) {
         history.SeekToTime(start.at);
         run.document().Sync();

@@ -1,10 +1,10 @@
-// Steps through a session on a slide, and decides when the presentation should move on instead.
+// Steps through a run on a slide, and decides when the presentation should move on instead.
 #pragma once
 
 #include <cstddef>
 
 #include "app/session/link.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "raft/sim/cluster/time.h"
 
 namespace app::session {
@@ -15,15 +15,15 @@ struct ClickerStop {
     raft::sim::Micros at = 0;
 };
 
-[[nodiscard]] ClickerStop CurrentStop(const Session& session);
+[[nodiscard]] ClickerStop CurrentStop(const Run& run);
 
 // Goes to the next page or, without narration, to the next key event. Returns false, and stays, at
 // the end: the `until` parameter of `link`, the last page or, without narration, the point after
 // the script's last line at which the cluster has settled. `start` is where `link` opened the
-// session.
-bool ClickForward(Session& session, const Link& link, const ClickerStop& start);
+// run.
+bool ClickForward(Workspace& workspace, const Link& link, const ClickerStop& start);
 
 // Goes to the previous page or key event. Returns false, and stays, at `start`.
-bool ClickBack(Session& session, const ClickerStop& start);
+bool ClickBack(Workspace& workspace, const ClickerStop& start);
 
 }  // namespace app::session

@@ -9,25 +9,26 @@
 
 namespace app::session {
 
-DemoCluster::DemoCluster() : session_(LoadScriptText("demo", "seed 2\ncluster 5\n").value()) {}
+DemoCluster::DemoCluster() : workspace_(LoadScriptText("demo", "seed 2\ncluster 5\n").value()) {}
 
 void DemoCluster::Advance(raft::sim::Micros elapsed, bool had_input, bool reduced_motion) {
     const bool changed = std::exchange(changed_, false);
     idle_time_ = had_input || changed ? 0 : idle_time_ + elapsed;
-    Document& document = session_.document();
+    Document& document = workspace_.run().document();
     // One simulated second is enough for several rounds of an election.
-    if (reduced_motion && changed) document.SkipTo(session_.history().now() + raft::sim::kSecond);
+    if (reduced_motion && changed)
+        document.SkipTo(workspace_.run().history().now() + raft::sim::kSecond);
     if (reduced_motion || idle_time_ >= kIdleLimit) {
         document.Pause();
     } else {
         document.Play();
     }
-    session_.Advance(elapsed);
+    workspace_.Advance(elapsed);
 }
 
 raft::LocalizedText DemoCluster::Caption() const {
     using raft::sim::Server;
-    const raft::sim::Cluster& cluster = session_.cluster();
+    const raft::sim::Cluster& cluster = workspace_.run().cluster();
     const auto& servers = cluster.servers();
     const auto format_with_server = [](const raft::MsgId& text, raft::NodeId server) {
         return raft::FormatText(text, {{"server", raft::PrintServer(server)}});
@@ -48,7 +49,7 @@ raft::LocalizedText DemoCluster::Caption() const {
 }
 
 void DemoCluster::Act(const raft::sim::Command& command) {
-    session_.Apply(command);
+    workspace_.Apply(command);
     changed_ = true;
 }
 

@@ -1,7 +1,7 @@
 // `DemoCluster`: the live cluster on the start page.
 #pragma once
 
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/time.h"
 
@@ -26,10 +26,10 @@ class DemoCluster {
     // Says what the cluster is doing, in the words of the first lesson.
     [[nodiscard]] raft::LocalizedText Caption() const;
 
-    [[nodiscard]] Session& session() { return session_; }
+    [[nodiscard]] Workspace& workspace() { return workspace_; }
 
   private:
-    Session session_;
+    Workspace workspace_;
     raft::sim::Micros idle_time_ = 0;  // Wall-clock time since the last input.
     bool changed_ = true;              // Created or acted on since the last `Advance`.
 };

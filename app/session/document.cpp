@@ -47,6 +47,7 @@ Document Document::CopyForSideRun() const {
     Document copy = *this;
     copy.id_ = NextDocumentId();
     copy.script_.predecessor = {};
+    // A side run must not be saved over the file of its page.
     copy.script_.user_file.reset();
     copy.playback_.Pause();
     copy.undo_stack_.Clear();
@@ -392,7 +393,7 @@ bool Document::ReplaySlice() {
     return runner_.finished(history_);
 }
 
-bool Document::RestoreSavedPosition() {
+void Document::RestoreSavedPosition() {
     was_resumed_ = true;
     modified_ = script_.saved_session->user_acted;
     user_controls_timers_ = modified_;  // The first action has released those of the script.
@@ -414,7 +415,6 @@ bool Document::RestoreSavedPosition() {
                                     {{"time", raft::sim::TimeText(history_.now())}}),
                    raft::sim::Tone::kPlain};
     }
-    return replay_succeeded;
 }
 
 void Document::Scrub(Micros at) {

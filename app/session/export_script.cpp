@@ -20,13 +20,13 @@ namespace app::session {
 namespace {
 
 // Returns the `name`, `hide` and `fields` lines that apply to the cluster on screen.
-std::string StyleLinesHere(Session& session) {
+std::string StyleLinesHere(Run& run) {
     std::string text;
     for (const raft::sim::Script::Line& line :
-         std::span(session.script().script.lines).first(SettingsLineCount(session))) {
+         std::span(run.script().script.lines).first(SettingsLineCount(run))) {
         if (line.command.Is<raft::sim::MakeCluster>()) text.clear();
         // See `FigureSettingsHere`.
-        if (line.command.Is<raft::sim::Hide>() && session.lesson().has_left_page()) continue;
+        if (line.command.Is<raft::sim::Hide>() && run.lesson().has_left_page()) continue;
         if (EffectOf(line.command) == raft::sim::CommandEffect::kFigureStyle)
             text += raft::sim::Print(line.command) + "\n";
     }
@@ -34,13 +34,13 @@ std::string StyleLinesHere(Session& session) {
 }
 
 // Returns the annotations that the window shows at `moment`, followed by its bookmark.
-std::string BookmarkLines(Session& session, const views::FigureMoment& moment) {
+std::string BookmarkLines(Run& run, const views::FigureMoment& moment) {
     std::string text;
     AnnotationLines lines;
-    if (moment.position == session.history().position()) {
-        lines = AnnotationsHere(session);
+    if (moment.position == run.history().position()) {
+        lines = AnnotationsHere(run);
     } else if (!moment.source_bookmark.empty()) {
-        lines = AnnotationsBefore(session.script().script, moment.source_bookmark);
+        lines = AnnotationsBefore(run.script().script, moment.source_bookmark);
     }
     for (const raft::sim::Script::Line* line : lines)
         text += raft::sim::Print(line->command) + "\n";
@@ -49,32 +49,32 @@ std::string BookmarkLines(Session& session, const views::FigureMoment& moment) {
 
 }  // namespace
 
-Result<std::string> ExportScriptText(Session& session, const views::UiState& ui,
+Result<std::string> ExportScriptText(Run& run, const views::UiState& ui,
                                      const views::ExportRequest& request) {
-    if (session.document().starts_from_cluster_copy()) {
+    if (run.document().starts_from_cluster_copy()) {
         return Error{
             _("this replay starts in the middle of a run and cannot be exported; return to the run "
               "and export that")};
     }
     std::vector<raft::sim::Position> positions;
     for (const views::FigureMoment& moment : request.moments) positions.push_back(moment.position);
-    const raft::sim::History& history = session.history();
+    const raft::sim::History& history = run.history();
     const raft::sim::HistoryCursor end{
         history.branch(),
         positions.empty() ? history.branches()[history.branch()].end_position : positions.back()};
-    std::string text = raft::course::HeaderComments("title", session.script().title);
+    std::string text = raft::course::HeaderComments("title", run.script().title);
     if (ui.uses_classroom_names) text += "# names: class\n";
     // The pauses mark the places of the new bookmarks.
     const std::string pause = raft::sim::Print(raft::sim::PauseHere{});
     std::size_t moment_count = 0;
     for (const std::string& line : WithExplicitSetup(history, ScriptTo(history, end, positions))) {
         if (line == pause) {
-            text += BookmarkLines(session, request.moments.at(moment_count++));
+            text += BookmarkLines(run, request.moments.at(moment_count++));
         } else if (!line.starts_with("bookmark ")) {
             text += line + "\n";
         }
     }
-    text += StyleLinesHere(session);
+    text += StyleLinesHere(run);
     if (!request.hidden_servers.empty())
         text += raft::sim::Print(raft::sim::Hide{.targets = {.servers = request.hidden_servers}}) +
                 "\n";

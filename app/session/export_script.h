@@ -5,7 +5,7 @@
 #include <string>
 
 #include "app/os/result.h"
-#include "app/session/session.h"
+#include "app/session/run.h"
 #include "render/state/intent.h"
 #include "render/state/ui_state.h"
 
@@ -14,7 +14,7 @@ namespace app::session {
 // Returns a script that replays the current branch, with the names, hidden parts and notes that the
 // window shows. Its bookmarks are `request.moments`, and it ends at the last of them, if there is
 // one. Returns an error for a scene, which no script can reproduce.
-[[nodiscard]] Result<std::string> ExportScriptText(Session& session, const views::UiState& ui,
+[[nodiscard]] Result<std::string> ExportScriptText(Run& run, const views::UiState& ui,
                                                    const views::ExportRequest& request);
 
 }  // namespace app::session

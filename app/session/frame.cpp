@@ -1,4 +1,4 @@
-// Sets up ImGui's fonts and renderer, passes the session to the views, and dispatches their
+// Sets up ImGui's fonts and renderer, passes the workspace to the views, and dispatches their
 // intents.
 
 #include "app/session/frame.h"
@@ -98,11 +98,12 @@ void MergeChinese(float size, float line_height, bool bold) {
 }
 
 // Says that a lesson was resumed, or how to return to the run that the new session replaced.
-void ShowOpeningToast(Session& session, views::UiState& ui, bool opened_by_user) {
-    const std::string& source = session.script().path_or_id;
-    const bool is_lesson = RecordsAnswers(session.script().kind);
+void ShowOpeningToast(Workspace& workspace, views::UiState& ui, bool opened_by_user) {
+    const std::string& source = workspace.saved_run().script().path_or_id;
+    const bool is_lesson = RecordsAnswers(workspace.saved_run().script().kind);
     // The start page has its own message for this.
-    if (is_lesson && session.document().was_resumed() && !IsCoursePage(ui.page) && !ui.slide) {
+    if (is_lesson && workspace.saved_run().document().was_resumed() && !IsCoursePage(ui.page) &&
+        !ui.slide) {
         const std::string key = views::ShortcutLabel(views::SpecOf(views::Action::kRestart), ui);
         ui.toast_text =
             raft::FormatText(
@@ -113,9 +114,9 @@ void ShowOpeningToast(Session& session, views::UiState& ui, bool opened_by_user)
                 .In(ui.language);
     }
     // Moving from one lesson to the next needs no reminder.
-    if (opened_by_user && ui.toast_text.empty() && session.undo_restores_work() && !ui.slide &&
+    if (opened_by_user && ui.toast_text.empty() && workspace.undo_restores_work() && !ui.slide &&
         !ui.in_present_mode && !ui.lesson_detour && !ui.is_touch_input && !source.empty() &&
-        !session.document().was_resumed()) {
+        !workspace.saved_run().document().was_resumed()) {
         ui.toast_text =
             raft::FormatText(_("Your previous run is kept. Press {key} to return to it."),
                              {{"key", views::ShortcutLabel(views::Action::kUndo, ui.language)}})
@@ -129,9 +130,9 @@ struct ShownProfileNotice {
 
 // Says once that the run has left the situations that its profile covers. A lesson or a slide has
 // its own account of the system.
-void ShowProfileNotice(const Session& session, views::UiState& ui) {
-    if (ui.page != views::Page::kSession || ui.slide || session.lesson().InLesson()) return;
-    const raft::LocalizedText notice = ProfileNotice(session.cluster().simulation());
+void ShowProfileNotice(const Run& run, views::UiState& ui) {
+    if (ui.page != views::Page::kSession || ui.slide || run.lesson().InLesson()) return;
+    const raft::LocalizedText notice = ProfileNotice(run.cluster().simulation());
     raft::LocalizedText& shown = ui.session_view_state.Of<ShownProfileNotice>().text;
     if (notice.empty() || notice == shown) return;
     shown = notice;
@@ -148,61 +149,60 @@ bool OpensInPresentMode(const LoadedScript& script) {
 }
 
 // Lets an edited file be saved under its own name, unless the platform only has a copy of it.
-void AdoptFile(Session& session, const Platform& platform) {
-    const std::string& source = session.script().path_or_id;
-    if (std::error_code error; !platform.choose_file && !session.script().saved_session &&
+void AdoptFile(Run& run, const Platform& platform) {
+    const std::string& source = run.script().path_or_id;
+    if (std::error_code error; !platform.choose_file && !run.script().saved_session &&
                                source.ends_with(".raft") &&
                                std::filesystem::is_regular_file(source, error)) {
-        UserFile& file = *session.document().EnsureUserFile();
+        UserFile& file = *run.document().EnsureUserFile();
         if (file.path.empty()) file.path = ResolvePath(source);
     }
 }
 
 // Syncs `ui` with the session. When the session changes, resets per-session view state. Marks
 // opened scenarios and finished lessons as done. Applies a scenario's pupil names while it is open.
-void FollowSession(Session& session, views::UiState& ui) {
-    NoteRestarts(session, ui);
-    if (ui.preferences_session_id == session.document().id()) {
-        NoteProgress(session, ui);
-        const raft::course::Narration narration = session.reproducible_session().narration();
+void FollowSession(Workspace& workspace, views::UiState& ui) {
+    NoteRestarts(workspace.saved_run(), ui);
+    if (ui.preferences_session_id == workspace.script_id()) {
+        NoteProgress(workspace.saved_run(), ui);
+        const raft::course::Narration narration = workspace.saved_run().narration();
         ui.shows_all_panels = ui.shows_all_panels && narration.in_side_run;
         // A presentation resumes with the slide as written, whatever was tried among the panels.
         if (narration.has_left_page() && !narration.slide.title.empty() && !ui.slide &&
             std::exchange(ui.shows_all_panels, !ui.in_present_mode) && ui.in_present_mode)
-            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
+            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
         return;
     }
     // The first session was opened by default, not by the user.
     const bool opened_by_user = ui.preferences_session_id != 0;
-    ui.preferences_session_id = session.document().id();
-    ui.recorded_answer_count = session.lesson().narrator().answers().size();
+    ui.preferences_session_id = workspace.script_id();
+    ui.recorded_answer_count = workspace.saved_run().lesson().narrator().answers().size();
     ui.session_view_state = {};
-    session.analyses().ForgetHistory();
-    session.comparison().Discard();
+    workspace.analyses().ForgetHistory();
     ui.hand_in_confirmation = {};
     if (opened_by_user) {
         ui.selected_target = {};
         ui.why_event_id.reset();
     }
-    const std::string& source = session.script().path_or_id;
+    const std::string& source = workspace.saved_run().script().path_or_id;
     if (ui.lesson_detour && ui.lesson_detour->lesson_id != source) ui.lesson_detour.reset();
     ui.Close(views::Dialog::kDefinition);
-    const bool is_lesson = RecordsAnswers(session.script().kind);
+    const bool is_lesson = RecordsAnswers(workspace.saved_run().script().kind);
     if (opened_by_user && !is_lesson && FindScenario(source) &&
         ui.progress.completed_ids.insert(source).second)
         ui.progress.Tick();
-    NoteProgress(session, ui);
+    NoteProgress(workspace.saved_run(), ui);
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
-    const std::string& view_id = session.script().dock_view_id;
+    const std::string& view_id = workspace.saved_run().script().dock_view_id;
     if (const auto view = views::FindViewById(is_lesson && view_id.empty() ? "logs" : view_id);
         view && *view != ui.stage_view && !ui.slide) {
         ui.dock_view = *view;
     }
-    const bool is_presented = OpensInPresentMode(session.script());
+    const bool is_presented = OpensInPresentMode(workspace.saved_run().script());
     if (is_presented && !IsCoursePage(ui.page) && !ui.slide) ui.in_present_mode = true;
     ui.shows_title_slide = is_presented && !ui.is_screenshot;
-    ShowOpeningToast(session, ui, opened_by_user);
-    const bool uses_student_names = session.script().use_student_names;
+    ShowOpeningToast(workspace, ui, opened_by_user);
+    const bool uses_student_names = workspace.saved_run().script().use_student_names;
     if (uses_student_names && !ui.uses_classroom_names) {
         ui.uses_classroom_names = ui.classroom_names_from_scenario = true;
     } else if (!uses_student_names && ui.classroom_names_from_scenario) {
@@ -211,34 +211,33 @@ void FollowSession(Session& session, views::UiState& ui) {
 }
 
 // Keeps the run of the what-if page, which has been closed, and says where to find it.
-void KeepWhatIfRun(Session& session, views::UiState& ui) {
-    const std::string branch = session.KeepWhatIfRun();
+void KeepWhatIfRun(Workspace& workspace, views::UiState& ui) {
+    const std::string branch = workspace.KeepWhatIfRun();
     // A lesson does not show its branches.
-    if (branch.empty() || session.visible_session().lesson().InLesson()) return;
+    if (branch.empty() || workspace.run().lesson().InLesson()) return;
     ui.toast_text =
         raft::FormatText(_("The what-if run is kept as the branch {name}."), {{"name", branch}})
             .In(ui.language);
 }
 
-void HandInAs(const Session& session, views::UiState& ui, const std::string& name) {
-    const auto path = WriteSubmission(session, name);
+void HandInAs(const Run& run, views::UiState& ui, const std::string& name) {
+    const auto path = WriteSubmission(run, name);
     const raft::LocalizedText message =
         path.ok()
             ? raft::FormatText(_("Your work was saved as {path}. Send this file to your teacher."),
                                {{"path", raft::LocalizedText(path.value())}})
             : path.error();
     if (path.ok()) ui.hand_in_confirmation = message;
-    const bool lesson_ended =
-        session.visible_session().narration().state == raft::course::Narration::State::kEnded;
+    const bool lesson_ended = run.narration().state == raft::course::Narration::State::kEnded;
     if (!path.ok() || !lesson_ended) ui.toast_text = message.In(ui.language);
 }
 
-Json JsonOf(const Session& session, const raft::course::Target& target) {
-    const raft::sim::Cluster& cluster = session.cluster();
+Json JsonOf(const Run& run, const raft::course::Target& target) {
+    const raft::sim::Cluster& cluster = run.cluster();
     if (const auto* server = views::ServerAt(cluster, target)) return ServerJson(cluster, *server);
     if (const auto* flight = views::FlightAt(cluster, target)) return FlightJson(*flight);
     if (target.kind == raft::course::TargetKind::kEvent) {
-        const raft::sim::Event* event = session.document().recent_events().Find(target.id);
+        const raft::sim::Event* event = run.document().recent_events().Find(target.id);
         return event == nullptr ? Json() : EventJson(*event);
     }
     if (target.kind != raft::course::TargetKind::kEntry) return {};
@@ -261,12 +260,12 @@ std::vector<views::JsonField> FieldsOf(const Json& json) {
 }
 
 // Returns the session's narration. In a package, a lesson leads to the package's next part.
-raft::course::Narration NarrationOf(const Session& session, const views::PackageSummary* package) {
-    raft::course::Narration narration = session.narration();
+raft::course::Narration NarrationOf(const Run& run, const views::PackageSummary* package) {
+    raft::course::Narration narration = run.narration();
     if (package == nullptr) return narration;
     const auto& rows = package->rows;
     const auto row =
-        std::ranges::find(rows, session.script().path_or_id, &views::PackageSummary::Row::id);
+        std::ranges::find(rows, run.script().path_or_id, &views::PackageSummary::Row::id);
     narration.next_lesson_id = rows.end() - row > 1 ? (row + 1)->id : "";
     // Without a platform, a lesson earns a grade only if it is handed in, even a built-in one.
     narration.is_homework =
@@ -277,78 +276,64 @@ raft::course::Narration NarrationOf(const Session& session, const views::Package
     return narration;
 }
 
-std::vector<raft::LocalizedText> LectureTitles(const Session& session) {
+std::vector<raft::LocalizedText> LectureTitles(const Workspace& workspace) {
     std::vector<raft::LocalizedText> titles;
-    for (const LoadedScript& lecture : LecturesToExtend(session)) {
-        const bool is_new = titles.size() >= session.OwnLectures().size();
+    for (const LoadedScript& lecture : LecturesToExtend(workspace)) {
+        const bool is_new = titles.size() >= workspace.OwnLectures().size();
         titles.push_back(is_new ? raft::FormatText(_("New: {title}"), {{"title", lecture.title}})
                                 : lecture.title);
     }
     return titles;
 }
 
-// Builds the views' interface to the session that `outermost` shows.
-views::AppState AppStateOf(Session& outermost, const views::UiState& ui, const Platform& platform) {
-    Session& session = outermost.visible_session();
-    Document& document = session.document();
-    const Session* const busy_session = outermost.busy_session();
-    const auto& load_failure = outermost.load_failure();
-    const bool paced = document.uses_auto_pacing() && !session.lesson().narrator().active();
+// Builds the views' interface to `run`.
+views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& platform) {
+    Document& document = run.document();
+    const bool paced = document.uses_auto_pacing() && !run.lesson().narrator().active();
     const views::PackageSummary* const package =
         platform.package_player != nullptr ? &platform.package_player->summary() : nullptr;
-    PageScrubber& scrubber = session.lesson().UpdatedScrubber();
+    PageScrubber& scrubber = run.lesson().UpdatedScrubber();
     const bool is_rewound = scrubber.is_rewound();
     return {
-        .history = is_rewound ? scrubber.history() : session.history(),
+        .history = is_rewound ? scrubber.history() : run.history(),
         .recent_events = is_rewound ? scrubber.recent_events() : document.recent_events(),
         .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
         .choose_file = platform.choose_file,
         .open_documentation = platform.open_documentation,
         .json_fields_of =
-            [&session](const raft::course::Target& target) {
-                return FieldsOf(JsonOf(session, target));
-            },
+            [&run](const raft::course::Target& target) { return FieldsOf(JsonOf(run, target)); },
         .default_save_path =
             [&](const std::string& suffix) { return document.SuggestedPath(suffix); },
         .render_figure = [&](const views::ExportRequest& request) -> views::FigurePreview {
             if (!platform.preview_figure) return {};
-            return platform.preview_figure(session, ui, request);
+            return platform.preview_figure(run, ui, request);
         },
-        .step_commands = [&session] { return StepCommands(session); },
+        .step_commands = [&run] { return StepCommands(run); },
         .why_no_package = platform.why_no_package,
-        .packaged_script = [&session]() -> std::optional<views::PackagedScript> {
-            const auto script = PackagedScriptOf(session);
+        .packaged_script = [&run]() -> std::optional<views::PackagedScript> {
+            const auto script = PackagedScriptOf(run);
             return script.ok() ? std::optional(script.value()) : std::nullopt;
         },
         .package = package,
         .can_copy_links = !LinkBaseUrl(ui).empty(),
         .has_web_address = LinkBaseUrl(ui).starts_with("http"),
-        .has_authored_steps = HasAuthoredSteps(session),
+        .has_authored_steps = HasAuthoredSteps(run),
         .can_write_pdf = platform.can_write_pdf,
         .can_export_clips = platform.start_clip != nullptr,
         .can_show_folders = platform.show_folder_of != nullptr,
-        .title = session.script().title,
-        .script_path_or_id = session.script().path_or_id,
+        .title = run.script().title,
+        .script_path_or_id = run.script().path_or_id,
         .is_modified = document.modified(),
         .is_restored_session = document.was_resumed(),
-        .save_error = outermost.save_error(),
         .script_error = document.script_error(),
-        .playing = session.playing(),
+        .playing = run.playing(),
         .auto_speed = document.auto_speed(),
-        .speed = paced ? TypicalAutoSpeed(session.cluster()) : session.speed(),
+        .speed = paced ? TypicalAutoSpeed(run.cluster()) : run.speed(),
         .at_end = document.at_end(),
-        .focused_event = is_rewound ? nullptr : document.FocusedEvent(!session.playing()),
+        .focused_event = is_rewound ? nullptr : document.FocusedEvent(!run.playing()),
         .notice = document.notice(),
-        .narration = NarrationOf(session, package),
-        .scrubber = scrubber.StateAt(session.history().position()),
-        .undo_text = session.undo_text(),
-        .redo_text = session.redo_text(),
-        .damaged_file_error = load_failure ? &load_failure->error : nullptr,
-        .readable_part_description = load_failure ? &load_failure->valid_prefix_text : nullptr,
-        .job_cluster = busy_session != nullptr ? &busy_session->cluster() : nullptr,
-        .job_status = busy_session != nullptr ? busy_session->jobs().status() : views::JobStatus(),
-        .job_progress = busy_session != nullptr ? busy_session->jobs().progress() : std::nullopt,
-        .what_if = session.comparison().runs(),
+        .narration = NarrationOf(run, package),
+        .scrubber = scrubber.StateAt(run.history().position()),
         .scenarios = Scenarios(),
         .topics = Course(),
     };
@@ -365,18 +350,17 @@ struct ScriptFigure {
 };
 
 // Adds the script's names, hidden servers and notes to `app_state`.
-void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& app_state) {
+void AddFigureCommands(Run& run, views::UiState& ui, views::AppState& app_state) {
     ScriptFigure& figure = ui.view_state.Of<ScriptFigure>();
-    const std::size_t line_count = SettingsLineCount(session);
-    if (figure.document_id != session.document().id() || figure.language != ui.language ||
-        figure.line_count != line_count ||
-        figure.has_left_page != session.lesson().has_left_page()) {
-        const raft::sim::Script& script = session.script().script;
-        figure = {session.document().id(),
+    const std::size_t line_count = SettingsLineCount(run);
+    if (figure.document_id != run.document().id() || figure.language != ui.language ||
+        figure.line_count != line_count || figure.has_left_page != run.lesson().has_left_page()) {
+        const raft::sim::Script& script = run.script().script;
+        figure = {run.document().id(),
                   ui.language,
                   line_count,
-                  session.lesson().has_left_page(),
-                  FigureSettingsHere(session, ui.language),
+                  run.lesson().has_left_page(),
+                  FigureSettingsHere(run, ui.language),
                   std::ranges::any_of(script.lines, [](const raft::sim::Script::Line& line) {
                       return line.command.Is<raft::sim::Annotation>();
                   })};
@@ -384,28 +368,48 @@ void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& ap
     app_state.figure_settings = &figure.settings;
     // The notes are about the page, and may be false earlier.
     if (!figure.has_annotations || app_state.scrubber.is_rewound) return;
-    for (const raft::sim::Script::Line* line : AnnotationsHere(session))
+    for (const raft::sim::Script::Line* line : AnnotationsHere(run))
         app_state.annotations.push_back(line->command.As<raft::sim::Annotation>());
 }
 
 // Hides the title slide unless a lecture is presented and waits at its first page.
-void CheckTitleSlide(Session& session, views::UiState& ui) {
+void CheckTitleSlide(Workspace& workspace, views::UiState& ui) {
     if (!ui.shows_title_slide) return;
-    const raft::course::Narration narration = session.visible_session().narration();
-    ui.shows_title_slide = ui.in_present_mode && session.script().kind == RunKind::kLecture &&
-                           !session.script().title.empty() && narration.page == 1 &&
+    const raft::course::Narration narration = workspace.run().narration();
+    ui.shows_title_slide = ui.in_present_mode &&
+                           workspace.saved_run().script().kind == RunKind::kLecture &&
+                           !workspace.saved_run().script().title.empty() && narration.page == 1 &&
                            !narration.can_go_back && !narration.in_side_run;
 }
 
-// Lets the views draw and edit the slides of the script.
-void AddSlides(Session& session, views::UiState& ui, const Platform& platform,
-               views::AppState& app_state) {
-    app_state.is_own_lecture = IsOwnLecture(session.script());
-    app_state.example_starts = [&] { return ExampleStarts(session.script()); };
-    app_state.lecture_titles = [&] { return LectureTitles(session); };
-    if (!platform.slide_picture) return;
-    app_state.slide_picture = [&] { return platform.slide_picture(session, ui); };
-    app_state.slide_at = [&](std::size_t number) { return platform.slide_at(session, ui, number); };
+// Builds the views' interface to `workspace`. The slides are laid out for `slides_ui`.
+views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiState& slides_ui,
+                           const Platform& platform) {
+    views::AppState state = AppStateOf(workspace.run(), ui, platform);
+    AddFigureCommands(workspace.run(), ui, state);
+    state.save_error = workspace.save_error();
+    state.undo_text = workspace.undo_text();
+    state.redo_text = workspace.redo_text();
+    state.has_saved_sandbox = workspace.can_return_to_sandbox();
+    state.analyses = workspace.analyses().jobs();
+    state.what_if = workspace.comparison().runs();
+    if (const auto& failure = workspace.load_failure()) {
+        state.damaged_file_error = &failure->script.error;
+        state.readable_part_description = &failure->script.valid_prefix_text;
+    }
+    if (const JobQueue* const jobs = workspace.pending_jobs()) {
+        state.job_cluster = &jobs->document().cluster();
+        state.job_status = jobs->status();
+        state.job_progress = jobs->progress();
+    }
+    Run& run = workspace.saved_run();
+    state.is_own_lecture = IsOwnLecture(run.script());
+    state.example_starts = [&] { return ExampleStarts(run.script()); };
+    state.lecture_titles = [&] { return LectureTitles(workspace); };
+    if (!platform.slide_picture) return state;
+    state.slide_picture = [&] { return platform.slide_picture(run, slides_ui); };
+    state.slide_at = [&](std::size_t number) { return platform.slide_at(run, slides_ui, number); };
+    return state;
 }
 
 // Returns the start page's live cluster, which is null while that page is not visible.
@@ -426,7 +430,7 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     const bool had_input =
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
     demo->Advance(elapsed, had_input, ui.reduced_motion);
-    views::AppState state = AppStateOf(demo->session(), ui, platform);
+    views::AppState state = AppStateOf(demo->workspace().run(), ui, platform);
     // The views then draw it as for a lesson's task: large, and with short menus. Those offer the
     // commands of a solution besides the basic ones.
     state.narration = {.state = raft::course::Narration::State::kTask,
@@ -455,18 +459,17 @@ void Ask(views::UiState& ui, views::Confirmation confirmation) {
     ui.Open(views::Dialog::kConfirmation);
 }
 
-void ReportExport(Session& session, views::UiState& ui, const std::string& path,
+void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& path,
                   const Result<Done>& result) {
-    if (!result.ok()) return session.Notify({result.error(), raft::sim::Tone::kBad});
+    if (!result.ok()) return workspace.Notify({result.error(), raft::sim::Tone::kBad});
     ui.last_export_path = path;
-    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}}),
-                    raft::sim::Tone::kGood});
+    workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}}),
+                      raft::sim::Tone::kGood});
     // The dialog shows the result, which then needs no toast.
-    if (ui.IsOpen(views::Dialog::kExport))
-        session.visible_session().document().MarkNoticeOutdated();
+    if (ui.IsOpen(views::Dialog::kExport)) workspace.run().document().MarkNoticeOutdated();
 }
 
-void AdvanceClip(Session& session, views::UiState& ui) {
+void AdvanceClip(Workspace& workspace, views::UiState& ui) {
     if (!ui.clip_progress) return;
     const RunningClip& clip = ui.view_state.Of<RunningClip>();
     const Result<float> progress = clip.advance();
@@ -474,7 +477,7 @@ void AdvanceClip(Session& session, views::UiState& ui) {
         ui.clip_progress = progress.value();
         return;
     }
-    ReportExport(session, ui, clip.path,
+    ReportExport(workspace, ui, clip.path,
                  progress.ok() ? Result<Done>(Done{}) : Error{progress.error()});
     EndClip(ui);
     // That question says that the export is still running.
@@ -483,35 +486,37 @@ void AdvanceClip(Session& session, views::UiState& ui) {
 
 // Passes each group of intents to its owner, and carries out the app's own.
 struct Dispatcher {
-    Session& session;
+    Workspace& workspace;
     views::UiState& ui;
     const Platform& platform;
     bool is_confirmed = false;  // The user has answered a `views::Confirmation` for the intent.
 
     void operator()(const views::SessionIntent& intent) const {
         if (std::holds_alternative<views::Quit>(intent) && !is_confirmed)
-            return RequestQuit(session, ui);
+            return RequestQuit(workspace, ui);
         const auto* const request = std::get_if<views::OpenScenario>(&intent);
         if (PassesTitleSlide(intent)) return;
-        if (request == nullptr) return session.Apply(intent);
+        if (request == nullptr) return workspace.Apply(intent);
         const views::OpenScenario open = ForStudent(*request, ui);
         const PackagePlayer* const package = platform.package_player;
-        if (package != nullptr && package->Open(session, open.path)) return;
+        if (package != nullptr && package->Open(workspace, open.path)) return;
         if (open.resume_page > 1 && FindScenario(open.path)) {
-            OpenLink(session, ui, FormatLink({.scenario_id = open.path, .page = open.resume_page}),
+            OpenLink(workspace, ui,
+                     FormatLink({.scenario_id = open.path, .page = open.resume_page}),
                      {.is_for_student = true});
         } else if (IsLink(open.path)) {
-            OpenLink(session, ui, open.path,
+            OpenLink(workspace, ui, open.path,
                      {.is_for_student = package != nullptr, .package = package});
         } else {
-            session.Apply(open);
+            workspace.Apply(open);
         }
     }
-    void operator()(const views::AnalysisIntent& intent) const { session.analyses().Apply(intent); }
+    void operator()(const views::AnalysisIntent& intent) const {
+        workspace.analyses().Apply(intent);
+    }
     void operator()(const views::UiIntent& intent) const {
         const auto* const select = std::get_if<views::Select>(&intent);
-        if (select != nullptr && session.visible_session().lesson().AnswerByClick(select->target))
-            return;
+        if (select != nullptr && workspace.AnswerByClick(select->target)) return;
         views::ApplyToUiState(ui, intent);
     }
     void operator()(const views::AppIntent& intent) const {
@@ -526,7 +531,7 @@ struct Dispatcher {
             ui.shows_title_slide = jump->number == 0;
         const auto* const request = std::get_if<views::NarratorRequest>(&intent);
         if (request == nullptr) return false;
-        if (request->kind == Kind::kBack && !session.reproducible_session().narration().can_go_back)
+        if (request->kind == Kind::kBack && !workspace.saved_run().narration().can_go_back)
             ui.shows_title_slide = true;
         return request->kind == Kind::kNext && std::exchange(ui.shows_title_slide, false);
     }
@@ -537,11 +542,11 @@ struct Dispatcher {
         // The messages of the previous save would pass for the result of this one.
         ui.last_export_path.clear();
         ui.toast_text.clear();
-        session.Notify({});
+        workspace.Notify({});
         if (std::error_code error; !std::filesystem::exists(path, error)) return true;
         const std::string example = "new" + std::filesystem::path(path).extension().string();
         if (const auto check = CheckSafeToOverwrite(path, {}, example, ""); !check.ok()) {
-            session.Notify({check.error(), raft::sim::Tone::kBad});
+            workspace.Notify({check.error(), raft::sim::Tone::kBad});
             return false;
         }
         if (is_confirmed) return true;
@@ -557,34 +562,36 @@ struct Dispatcher {
     [[nodiscard]] bool MaySave(const Document& run, const std::string& typed_path,
                                const views::Intent& intent) const {
         const std::string path = FullPath(typed_path, ".raft");
-        return Dispatcher{session, ui, platform, is_confirmed || run.OwnsFile(path)}.MayWrite(
+        return Dispatcher{workspace, ui, platform, is_confirmed || run.OwnsFile(path)}.MayWrite(
             path, intent);
     }
 
     void Handle(views::Confirm /*intent*/) const {
         ui.Close(views::Dialog::kConfirmation);
         const views::AnyIntent& intent = ui.confirmation.intent;
-        std::visit(Dispatcher{session, ui, platform, true}, intent);
+        std::visit(Dispatcher{workspace, ui, platform, true}, intent);
     }
     void Handle(const views::SaveScript& save) const {
-        Document& run = session.visible_session().document();
+        Document& run = workspace.run().document();
         // The prompt stays until the run is saved, so that the user can try another name.
         ui.Open(views::Dialog::kSave);
         if (MaySave(run, save.path, save) && run.SaveAs(save.path)) ui.Close(views::Dialog::kSave);
     }
-    void Handle(const views::HandIn& hand_in) const { HandInAs(session, ui, hand_in.student_name); }
+    void Handle(const views::HandIn& hand_in) const {
+        HandInAs(workspace.saved_run(), ui, hand_in.student_name);
+    }
     void Handle(const views::SaveExport& save) const {
         views::ExportRequest request = save.request;
         std::string& path = request.options.output_path;
         path = FullPath(path, "");
-        Session& shown = session.visible_session();
+        Run& shown = workspace.run();
         if (!MayWrite(path, save)) return;
         if (!request.options.video) {
             if (platform.save_figure)
-                ReportExport(session, ui, path, platform.save_figure(shown, ui, request));
+                ReportExport(workspace, ui, path, platform.save_figure(shown, ui, request));
         } else if (platform.start_clip) {
             auto clip = platform.start_clip(shown, ui, request);
-            if (!clip.ok()) return ReportExport(session, ui, path, Error{clip.error()});
+            if (!clip.ok()) return ReportExport(workspace, ui, path, Error{clip.error()});
             ui.view_state.Of<RunningClip>() = {std::move(clip.value()), path};
             ui.clip_progress = 0;
         }
@@ -592,8 +599,8 @@ struct Dispatcher {
     void Handle(const views::SaveExportScript& save) const {
         const std::string path = FullPath(save.path, "");
         if (!MayWrite(path, save)) return;
-        const auto text = ExportScriptText(session.visible_session(), ui, save.request);
-        ReportExport(session, ui, path,
+        const auto text = ExportScriptText(workspace.run(), ui, save.request);
+        ReportExport(workspace, ui, path,
                      text.ok() ? WriteFileAtomically(path, text.value()) : Error{text.error()});
     }
     void Handle(const views::SaveQuestion& save) const {
@@ -618,37 +625,37 @@ struct Dispatcher {
     }
     void Handle(views::CancelClip /*intent*/) const {
         EndClip(ui);
-        session.Notify({_("The export was cancelled.")});
+        workspace.Notify({_("The export was cancelled.")});
     }
     void Handle(views::ShowExportFolder /*intent*/) const {
         if (platform.show_folder_of) platform.show_folder_of(ui.last_export_path);
     }
     void Handle(views::RecordVideo request) const {
-        if (platform.record) platform.record(session, ui, request);
+        if (platform.record) platform.record(workspace.saved_run(), ui, request);
     }
     void Handle(views::CopyLink /*intent*/) const {
-        ShareLink(session.reproducible_session(), LinkMedium::kClipboard, ui);
+        ShareLink(workspace.saved_run(), LinkMedium::kClipboard, ui);
     }
     void Handle(views::ShowQrCode /*intent*/) const {
-        ShareLink(session.reproducible_session(), LinkMedium::kQrCode, ui);
+        ShareLink(workspace.saved_run(), LinkMedium::kQrCode, ui);
     }
     void Handle(const views::ExportPackage& request) const {
-        if (platform.save_package) platform.save_package(session, request.package);
+        if (platform.save_package) platform.save_package(workspace, request.package);
     }
     void Handle(const views::OpenState& open) const {
         auto script = ScriptOf(Link{.embedded_script = open.script_text});
-        if (!script.ok()) return session.visible_session().document().ReportError(script.error());
-        session.Open(OpenedScript(std::move(script.value())));
-        session.FinishWork();
+        if (!script.ok()) return workspace.run().document().ReportError(script.error());
+        workspace.Open(OpenedScript(std::move(script.value())));
+        workspace.FinishWork();
         if (open.is_story) return;
-        session.document().FinishScript();
-        if (!open.starts_playback) session.Apply(views::Pause{});
+        workspace.saved_run().document().FinishScript();
+        if (!open.starts_playback) workspace.Apply(views::Pause{});
     }
     void Handle(const views::EditLecture& edit) const {
-        ShowEditedLecture(EditLecture(session, edit));
+        ShowEditedLecture(EditLecture(workspace, edit));
     }
     void Handle(const views::AddToLecture& request) const {
-        ShowEditedLecture(AddToLecture(session, request));
+        ShowEditedLecture(AddToLecture(workspace, request));
     }
     void ShowEditedLecture(const Result<Done>& result) const {
         ui.toast_text = result.ok() ? "" : result.error().In(ui.language);
@@ -657,8 +664,8 @@ struct Dispatcher {
         ui.dialogs = {views::Dialog::kEditSlides};
     }
     void Handle(const views::EditStep& edit) const {
-        AdoptFile(session, platform);
-        const auto kept = EditStep(session, edit);
+        AdoptFile(workspace.saved_run(), platform);
+        const auto kept = EditStep(workspace, edit);
         const raft::LocalizedText message =
             !kept.ok() ? kept.error()
             : kept.value() == KeptBranches::kCurrent
@@ -671,9 +678,9 @@ struct Dispatcher {
         if (kept.ok()) ui.Close(views::Dialog::kAuthoring);
     }
     void Handle(const views::ShareScript& share) const {
-        Session& shared_session = session.reproducible_session();
+        Run& shared_run = workspace.saved_run();
         const bool is_link = share.path.empty();
-        auto text = AuthoredScriptText(shared_session, share.title, share.as_lesson,
+        auto text = AuthoredScriptText(shared_run, share.title, share.as_lesson,
                                        is_link ? KeptBranches::kCurrent : KeptBranches::kAll);
         if (!text.ok()) {
             ui.toast_text = text.error().In(ui.language);
@@ -681,7 +688,7 @@ struct Dispatcher {
         }
         if (share.only_language) text = InOneLanguage(text.value(), *share.only_language);
         if (is_link) return ShareScriptLink(text.value(), 0, LinkMedium::kClipboard, ui);
-        Document& run = shared_session.document();
+        Document& run = shared_run.document();
         if (!MaySave(run, share.path, share)) return;
         const bool is_saved = run.SaveAs(share.path, text.value());
         ui.toast_text = run.notice().text.In(ui.language);
@@ -689,41 +696,40 @@ struct Dispatcher {
         ui.Close(views::Dialog::kAuthoring);
         // Later edits are meant for the copy, and not for the built-in lecture.
         if (run.script().kind == RunKind::kLecture && FindScenario(run.script().path_or_id))
-            session.Open(OpenScript(run.script().user_file->path), session.narration().page);
+            workspace.Open(OpenScript(run.script().user_file->path),
+                           workspace.saved_run().narration().page);
     }
-    void Handle(const views::SteerWhatIf& request) const {
-        session.visible_session().comparison().Steer(request);
-    }
+    void Handle(const views::SteerWhatIf& request) const { workspace.comparison().Steer(request); }
     void Handle(const views::ActOnDemo& act) const { DemoOf(ui)->Act(act.command); }
 };
 
 }  // namespace
 
-std::optional<views::Confirmation> QuestionBeforeQuit(const Session& session,
+std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace,
                                                       const views::UiState& ui) {
     views::Confirmation question{
         .title = _("Quit Raftarium?"), .button_label = _("Quit"), .intent = views::Quit{}};
     std::vector<raft::LocalizedText>& reasons = question.paragraphs;
     if (ui.clip_progress)
         reasons.emplace_back(_("A clip is still being exported. Quitting cancels the export."));
-    if (const Document* const run = session.RunWithUnsavedEdit()) {
+    if (const Document* const run = workspace.RunWithUnsavedEdit()) {
         reasons.push_back(raft::FormatText(
             _("Your changes to the steps of \"{title}\" are not saved as a script."),
             {{"title", run->script().title}}));
-        question.offers_save = run == &session.document();
+        question.offers_save = run == &workspace.run().document();
     }
-    if (!session.save_error().empty() && session.HasWork()) {
+    if (!workspace.save_error().empty() && workspace.HasWork()) {
         reasons.push_back(
             raft::FormatText(_("Automatic saving has failed, so your work may be lost: {error}"),
-                             {{"error", session.save_error()}}));
+                             {{"error", workspace.save_error()}}));
     }
     if (reasons.empty()) return std::nullopt;
     return question;
 }
 
-void RequestQuit(Session& session, views::UiState& ui) {
-    if (auto question = QuestionBeforeQuit(session, ui)) return Ask(ui, std::move(*question));
-    session.Apply(views::Quit{});
+void RequestQuit(Workspace& workspace, views::UiState& ui) {
+    if (auto question = QuestionBeforeQuit(workspace, ui)) return Ask(ui, std::move(*question));
+    workspace.Apply(views::Quit{});
 }
 
 void SetFallbackGlyphs(MergeGlyphs merge) {
@@ -794,38 +800,35 @@ std::vector<std::uint8_t> ReadFramebuffer(int width, int height) {
     return bytes;
 }
 
-void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
+void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros elapsed) {
     // Once time passes, the cluster forgets which fields its `given` commands have omitted.
-    const auto& lines = session.script().script.lines;
-    const bool opens_table = ui.preferences_session_id != session.document().id() &&
-                             !lines.empty() && lines.back().command.Is<raft::sim::AskReconstruct>();
+    const auto& lines = workspace.saved_run().script().script.lines;
+    const bool opens_table = ui.preferences_session_id != workspace.script_id() && !lines.empty() &&
+                             lines.back().command.Is<raft::sim::AskReconstruct>();
     const bool is_covered = ui.page != views::Page::kSession || ui.is_screen_blank;
-    Session& visible = session.visible_session();
+    Run& visible = workspace.run();
     visible.document().SetLessonPace(visible.lesson().has_left_page() && !ui.shows_all_panels &&
                                      HasLessonLayout(visible.script().kind));
-    session.Advance(is_covered || opens_table ? 0 : elapsed);
-    if (platform.package_player != nullptr) platform.package_player->Update(session);
+    workspace.Advance(is_covered || opens_table ? 0 : elapsed);
+    if (platform.package_player != nullptr) platform.package_player->Update(workspace.saved_run());
     // A run can be added to a lecture after that has been left.
-    if (ui.preferences_session_id != session.document().id() && IsOwnLecture(session.script()))
-        AdoptFile(session, platform);
-    FollowSession(session, ui);
-    ShowProfileNotice(session.visible_session(), ui);
-    CheckTitleSlide(session, ui);
-    if (opens_table && session.document().runner().finished(session.history()))
+    if (ui.preferences_session_id != workspace.script_id() &&
+        IsOwnLecture(workspace.saved_run().script()))
+        AdoptFile(workspace.saved_run(), platform);
+    FollowSession(workspace, ui);
+    ShowProfileNotice(workspace.run(), ui);
+    CheckTitleSlide(workspace, ui);
+    if (opens_table &&
+        workspace.saved_run().document().runner().finished(workspace.saved_run().history()))
         views::ApplyToUiState(ui, views::ReconstructCluster{});
-    if (ui.page != views::Page::kWhatIf || ui.compare_right_branch) KeepWhatIfRun(session, ui);
-    session.visible_session().comparison().Advance(session.visible_session().history(), ui);
-    Analyses& analyses = session.analyses();
-    analyses.Advance(ui);
-    AdvanceClip(session, ui);
+    if (ui.page != views::Page::kWhatIf || ui.compare_right_branch) KeepWhatIfRun(workspace, ui);
+    workspace.comparison().Advance(workspace.run().history(), ui);
+    workspace.analyses().Advance(ui);
+    AdvanceClip(workspace, ui);
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
-    views::AppState app_state = AppStateOf(session, ui, platform);
-    AddFigureCommands(session.visible_session(), ui, app_state);
-    AddSlides(session, ui, platform, app_state);
-    app_state.analyses = analyses.jobs();
-    app_state.has_saved_sandbox = session.can_return_to_sandbox();
+    views::AppState app_state = AppStateOf(workspace, ui, ui, platform);
     const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, elapsed);
     if (demo) app_state.start_page_demo = &*demo;
     auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
@@ -839,33 +842,30 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
         intents.emplace_back(views::RecordVideo{.starts = false});
     // The commands of one frame come from one gesture, such as a drag across several links. A long
     // command defers the rest to later frames.
-    UndoStack& undo_stack = session.visible_session().document().undo_stack();
-    if (session.visible_session().busy_session() == nullptr) undo_stack.EndGesture();
+    UndoStack& undo_stack = workspace.run().document().undo_stack();
+    if (workspace.pending_jobs() == nullptr) undo_stack.EndGesture();
     if (std::ranges::count_if(intents, &views::Intent::Is<raft::sim::Command>) > 1)
         undo_stack.BeginGesture();
     // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const views::AnyIntent& intent : intents)
-        std::visit(Dispatcher{session, ui, platform}, intent);
-    CheckTitleSlide(session, ui);
+        std::visit(Dispatcher{workspace, ui, platform}, intent);
+    CheckTitleSlide(workspace, ui);
 }
 
-void DrawForAudience(Session& session, views::UiState& ui, views::UiState& lecturer_ui,
+void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& lecturer_ui,
                      const render::UiFonts& fonts, const Platform& platform) {
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
-    views::AppState app_state = AppStateOf(session, ui, platform);
-    AddFigureCommands(session.visible_session(), ui, app_state);
-    AddSlides(session, lecturer_ui, platform, app_state);
-    app_state.analyses = session.analyses().jobs();
+    views::AppState app_state = AppStateOf(workspace, ui, lecturer_ui, platform);
     if (app_state.notice.is_user_response) app_state.notice = {};
     static_cast<void>(views::DrawScreen({.theme = theme, .fonts = fonts, .shows_controls = false},
                                         app_state, ui));
 }
 
-std::string CaptionOf(Session& session, views::UiState& ui) {
+std::string CaptionOf(Run& run, views::UiState& ui) {
     const Platform empty_platform;
-    views::AppState app_state = AppStateOf(session, ui, empty_platform);
-    AddFigureCommands(session.visible_session(), ui, app_state);
+    views::AppState app_state = AppStateOf(run, ui, empty_platform);
+    AddFigureCommands(run, ui, app_state);
     const render::Theme theme = render::MakeTheme(ui.theme);
     const render::UiFonts fonts;
     std::vector<views::Intent> intents;
@@ -878,11 +878,11 @@ std::string CaptionOf(Session& session, views::UiState& ui) {
                                     intents});
 }
 
-void RunFigureView(Session& session, views::UiState& ui, const render::UiContext& ui_context,
+void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
                    views::FigurePanel& panel, views::DrawView draw, const render::Rect& area) {
     render::ApplyStyle(ui_context.theme);
     const Platform empty_platform;
-    views::AppState app_state = AppStateOf(session, ui, empty_platform);
+    views::AppState app_state = AppStateOf(run, ui, empty_platform);
     if (panel.hides_focus) app_state.focused_event = nullptr;
     views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);
 }

@@ -1,4 +1,4 @@
-// Renders one frame of a session with Dear ImGui, on any OpenGL context or in software.
+// Renders one frame of a workspace with Dear ImGui, on any OpenGL context or in software.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/session/platform.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "render/panels/panels.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/theme.h"
@@ -77,29 +77,30 @@ class Gui {
 // first. REQUIRES: a `Gui` that draws with OpenGL exists.
 [[nodiscard]] std::vector<std::uint8_t> ReadFramebuffer(int width, int height);
 
-// Advances the session by `elapsed`, the wall-clock time since the last frame, steps its analyses,
-// builds the whole UI and applies the intents. Call it between ImGui's `NewFrame` and `Render`.
-void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
+// Advances the workspace by `elapsed`, the wall-clock time since the last frame, steps its
+// analyses, builds the whole UI and applies the intents. Call it between ImGui's `NewFrame` and
+// `Render`.
+void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros elapsed);
 
 // Returns what the user would lose by quitting now, as a question; nullopt if nothing. A run that
 // autosave keeps needs none, since the next start resumes it. Edited steps do, because their author
 // expects them in a file.
-[[nodiscard]] std::optional<views::Confirmation> QuestionBeforeQuit(const Session& session,
+[[nodiscard]] std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace,
                                                                     const views::UiState& ui);
-// Asks that question or, if there is none, sets `Session::quit_requested`.
-void RequestQuit(Session& session, views::UiState& ui);
+// Asks that question or, if there is none, sets `Workspace::quit_requested`.
+void RequestQuit(Workspace& workspace, views::UiState& ui);
 
-// Like `RunFrame`, but builds the screen without its controls, and changes nothing in the session.
-// It uses the slides that `RunFrame` has laid out and kept in `lecturer_ui`.
-void DrawForAudience(Session& session, views::UiState& ui, views::UiState& lecturer_ui,
+// Like `RunFrame`, but builds the screen without its controls, and changes nothing in the
+// workspace. It uses the slides that `RunFrame` has laid out and kept in `lecturer_ui`.
+void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& lecturer_ui,
                      const render::UiFonts& fonts, const Platform& platform);
 
 // Returns the caption that the next frame would show. Needs no ImGui context.
-[[nodiscard]] std::string CaptionOf(Session& session, views::UiState& ui);
+[[nodiscard]] std::string CaptionOf(Run& run, views::UiState& ui);
 
 // Like `RunFrame`, but builds a single view for a figure, and no time passes.
-void RunFigureView(Session& session, views::UiState& ui, const render::UiContext& ui_context,
+void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
                    views::FigurePanel& panel, views::DrawView draw, const render::Rect& area);
 
 }  // namespace app::session

@@ -109,6 +109,15 @@ void JobQueue::RunSlice(std::int64_t /*events*/) {
     if (failure_) tasks_.clear();
 }
 
+void JobQueue::RunInitialSlices() {
+    // The narrator has already used its own budget.
+    if (lesson_.narrator().is_looking_ahead()) return;
+    // A count rather than a time, to be deterministic.
+    constexpr int kInitialSlices = 25;
+    const std::uint64_t work_limit = history_.total_work() + raft::sim::kWorkPerFrameMax;
+    for (int i = 0; i < kInitialSlices && history_.total_work() <= work_limit; ++i) Step();
+}
+
 void JobQueue::Clear() {
     tasks_.clear();
     command_run_ = {};
@@ -299,18 +308,20 @@ void JobQueue::UndoInTask() {
         const auto command = Parse(lines.back());
         is_action = command && IsAction(*command);
     }
-    lesson_.HandleRequest({views::NarratorRequest::Kind::kRetry});
+    lesson_.TurnPage({views::NarratorRequest::Kind::kRetry});
     document_.undo_stack().Clear();
     PrependAction([this] { lesson_.narrator().SetRunning(false); });
     PrependCommands(lines);
+    RunInitialSlices();
 }
 
 bool JobQueue::SeekPageSlice(std::size_t page) {
     using State = raft::course::Narration::State;
+    (void)lesson_.narrator().TakeScene();  // A scene changes no page, so a seek leaves it out.
     const raft::course::Narration narration = lesson_.narration();
     if (narration.state == State::kEnded || narration.state == State::kInactive) return true;
     const bool reached = narration.page >= page && narration.state != State::kAnimating;
-    if (!reached) PrependAction([this] { lesson_.HandleRequest({}); });
+    if (!reached) PrependAction([this] { lesson_.NextPage(); });
     if (narration.state == State::kTask) PrependCommands(lesson_.narrator().SavedSolution());
     return reached;
 }

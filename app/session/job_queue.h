@@ -33,6 +33,8 @@ class JobQueue : public raft::Job {
     // Queue `action` as a task of a single slice, last or first.
     void AppendAction(std::function<void()> action);
     void PrependAction(std::function<void()> action);
+    // Does a fixed number of slices, so that short work ends without a progress display.
+    void RunInitialSlices();
     // Drops all tasks without undoing anything.
     void Clear();
     // Drops all tasks, undoes the command in progress and pauses. The notice says so.
@@ -44,6 +46,7 @@ class JobQueue : public raft::Job {
     // events.
     void LimitEvents(raft::sim::EventId events_max) { events_max_ = events_max; }
 
+    [[nodiscard]] const Document& document() const { return document_; }
     // Describes the work for the progress display.
     [[nodiscard]] views::JobStatus status() const;
     void SetStatus(views::JobStatus status) { status_ = std::move(status); }

@@ -1,4 +1,4 @@
-// Updates the student model (raft/course/exercise_scheduler.h) from a session.
+// Updates the student model (raft/course/exercise_scheduler.h) from a run.
 
 #include "app/session/learning.h"
 
@@ -45,12 +45,12 @@ struct NotedPage {
 
 }  // namespace
 
-void NoteProgress(const Session& session, views::UiState& ui) {
-    if (session.busy_session() == &session) return;
+void NoteProgress(const Run& run, views::UiState& ui) {
+    if (!run.jobs().done()) return;
     raft::course::StudentProgress& progress = ui.progress;
-    const LoadedScript& script = session.script();
+    const LoadedScript& script = run.script();
     const std::string& id = script.path_or_id;
-    const raft::course::Narrator& narrator = session.lesson().narrator();
+    const raft::course::Narrator& narrator = run.lesson().narrator();
     if (!RecordsAnswers(script.kind) || !narrator.active()) return;
     const bool is_builtin = FindScenario(id).has_value();
     const std::string subject = id.starts_with(kPracticePrefix)
@@ -64,7 +64,7 @@ void NoteProgress(const Session& session, views::UiState& ui) {
     }
     // Only an answer or turning a page counts. Opening a link, or a tab that has fallen behind,
     // must neither finish a lesson nor move the student's place.
-    const std::size_t page = CurrentStop(session).page;
+    const std::size_t page = CurrentStop(run).page;
     const auto previous_page = std::exchange(ui.session_view_state.Of<NotedPage>().number, page);
     if (!is_builtin || (previous_page.value_or(page) == page && !has_new_answer)) return;
     const std::uint64_t time = progress.Tick();
@@ -97,14 +97,13 @@ std::uint32_t Today() {
     return static_cast<std::uint32_t>(ToLocalTime(std::time(nullptr)) / kSecondsPerDay);
 }
 
-void NoteRestarts(Session& session, views::UiState& ui) {
-    Homework& homework = session.document().homework();
+void NoteRestarts(Run& run, views::UiState& ui) {
+    Homework& homework = run.document().homework();
     // While a lesson is being resumed, its answers are not final.
-    if (homework.session_id == 0 || session.busy_session() == &session ||
-        session.script().kind == RunKind::kExercise)
+    if (homework.session_id == 0 || !run.jobs().done() || run.script().kind == RunKind::kExercise)
         return;
     homework.restart_count = raft::course::CountRestarts(
-        homework, session.lesson().narrator().answers().size(), ui.lesson_attempt_lines);
+        homework, run.lesson().narrator().answers().size(), ui.lesson_attempt_lines);
 }
 
 views::OpenScenario ForStudent(const views::OpenScenario& request, const views::UiState& ui) {
@@ -114,21 +113,21 @@ views::OpenScenario ForStudent(const views::OpenScenario& request, const views::
 }
 
 std::string LinkToLine(const std::string& id, int line) {
-    Session session(LoadBuiltin(id).value());
-    session.Narrate();
-    const auto& lines = session.script().script.lines;
+    Run run(LoadBuiltin(id).value());
+    run.Narrate();
+    const auto& lines = run.script().script.lines;
     const auto lines_before = static_cast<std::size_t>(
         std::ranges::count_if(lines, [&](const auto& other) { return other.line_number < line; }));
     using State = raft::course::Narration::State;
     for (;;) {
-        session.FinishWork();
-        const raft::course::Narration narration = session.narration();
+        run.jobs().Finish();
+        const raft::course::Narration narration = run.narration();
         if (narration.state == State::kEnded || narration.state == State::kInactive)
             return "#" + id;
         if (narration.state != State::kAnimating &&
-            session.lesson().narrator().page_end_line() > lines_before)
+            run.lesson().narrator().page_end_line() > lines_before)
             return "#" + id + "&page=" + std::to_string(narration.page);
-        session.Apply(views::NarratorRequest{});
+        run.lesson().NextPage();
     }
 }
 

@@ -1,7 +1,7 @@
 // Tracks a student's progress across sessions, and chooses exercises and lesson pages from it.
 #pragma once
 
-#include "app/session/session.h"
+#include "app/session/run.h"
 #include "render/state/ui_state.h"
 
 namespace app::session {
@@ -10,11 +10,11 @@ namespace app::session {
 [[nodiscard]] std::uint32_t Today();
 
 // Adds to `UiState::progress` the answers given and the pages turned since the last call.
-void NoteProgress(const Session& session, views::UiState& ui);
+void NoteProgress(const Run& run, views::UiState& ui);
 // Tells `NoteProgress` that an address, and not the student, has just turned the page.
 void NoteJump(views::UiState& ui);
 // Updates the `restart_count` of the open lesson, and the record of attempts in `ui`.
-void NoteRestarts(Session& session, views::UiState& ui);
+void NoteRestarts(Run& run, views::UiState& ui);
 // Resolves a "practice:" path to an exercise that suits the student, and a `line` to its page.
 // Returns other requests unchanged.
 [[nodiscard]] views::OpenScenario ForStudent(const views::OpenScenario& request,

@@ -1,8 +1,7 @@
-// Drives the narrator, and begins side runs.
+// Drives the narrator, and checks the user's commands against its page.
 
 #include "app/session/lesson_player.h"
 
-#include "app/session/session.h"
 #include "raft/course/what_if_title.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/display_settings.h"
@@ -14,15 +13,18 @@ namespace app::session {
 
 using raft::sim::Command;
 
-LessonPlayer::LessonPlayer(Document& document) : document_(document) {}
-LessonPlayer::~LessonPlayer() = default;
+Activity LessonPlayer::activity() const {
+    if (!narrator_.active()) return has_origin() ? Activity::kInSideRun : Activity::kFree;
+    if (!ProtectsPages()) return Activity::kOnCaption;
+    if (narrator_.waits_for_action()) return Activity::kInTask;
+    return is_scene_ ? Activity::kInScene : Activity::kOnPage;
+}
 
 void LessonPlayer::Reset() {
     const LoadedScript& script = document_.script();
     narrator_ = narrates_ && !script.saved_session
                     ? raft::course::Narrator(script.script, script.homework.answers)
                     : raft::course::Narrator();
-    EndSideRun();
 }
 
 // ---- Pages ----
@@ -36,11 +38,10 @@ void LessonPlayer::WithNarrator(const std::function<void()>& action) {
     document_.ReportScriptProblem();
     document_.Sync();
     if (narrator_.active() && narrator_.ended() && !HasClosingPage(document_.script().kind) &&
-        !has_origin_) {
+        !is_scene_) {
         narrator_ = raft::course::Narrator();
         document_.ReleaseScriptTimers(false);
     }
-    if (auto scene = narrator_.TakeScene()) PlayScene(std::move(*scene));
 }
 
 void LessonPlayer::Advance(raft::sim::Micros elapsed) {
@@ -49,47 +50,6 @@ void LessonPlayer::Advance(raft::sim::Micros elapsed) {
 
 void LessonPlayer::NextPage() {
     WithNarrator([&] { narrator_.Continue(narrator_context()); });
-}
-
-void LessonPlayer::HandleRequest(const views::NarratorRequest& request) {
-    using Navigation = views::NarratorRequest::Kind;
-    if (side_run_ == nullptr) return TurnPage(request);
-    Session& side_run = *side_run_;
-    LessonPlayer& player = side_run.lesson();
-    const bool leaves_scene = request.kind == Navigation::kLeave && player.is_scene_;
-    if (player.side_run_ != nullptr && !leaves_scene) return player.HandleRequest(request);
-    if (player.has_left_page() && !leaves_scene) {
-        if (player.StepFreely(request)) EndSideRun();
-        return;
-    }
-    if (request.kind == Navigation::kRetry) {
-        KeepWorkOfSideRun();
-        return side_run.Begin(side_run.script());
-    }
-    if (!leaves_scene && !player.TurnScenePage(request)) return;
-    if (side_run.cluster().last_event() != document_.cluster().last_event()) narrator_.MarkReturn();
-    EndSideRun();
-}
-
-bool LessonPlayer::StepFreely(const views::NarratorRequest& request) {
-    using Navigation = views::NarratorRequest::Kind;
-    if (request.kind != Navigation::kNext && request.kind != Navigation::kBack)
-        return request.kind == Navigation::kReturn;
-    DiscardUndoneFuture();
-    if (request.kind == Navigation::kNext) {
-        document_.StepForward(/*coarse=*/true, [this] { return document_.StepOne(); });
-        return false;
-    }
-    const auto previous_stop = document_.PreviousStop(/*coarse=*/true);
-    if (!previous_stop || previous_stop->position <= *narrator_.side_run_start()) return true;
-    document_.StepBack(/*coarse=*/true);
-    return false;
-}
-
-bool LessonPlayer::TurnScenePage(const views::NarratorRequest& request) {
-    if (!narrator_.active() || narrator_.ended()) return true;
-    TurnPage(request);
-    return request.kind == views::NarratorRequest::Kind::kNext && narrator_.ended();
 }
 
 void LessonPlayer::TurnPage(const views::NarratorRequest& request) {
@@ -132,7 +92,7 @@ void LessonPlayer::StepOneEvent() {
 
 void LessonPlayer::StepForward(bool coarse) {
     // Outside a task, time passes only between pages.
-    if (!narrator_.waits_for_action()) return HandleRequest({views::NarratorRequest::Kind::kNext});
+    if (!narrator_.waits_for_action()) return NextPage();
     document_.StepForward(coarse, [this] {
         const raft::sim::Position before = document_.history().position();
         StepOneEvent();
@@ -141,7 +101,7 @@ void LessonPlayer::StepForward(bool coarse) {
 }
 
 void LessonPlayer::StepBack(bool coarse) {
-    if (!narrator_.waits_for_action()) return HandleRequest({views::NarratorRequest::Kind::kBack});
+    if (!narrator_.waits_for_action()) return TurnPage({views::NarratorRequest::Kind::kBack});
     WithNarrator([&] {
         narrator_.BeforeAct(narrator_context());
         document_.StepBack(coarse);
@@ -198,7 +158,7 @@ raft::course::Narration LessonPlayer::narration() const {
     }
     if (is_scene_ && narration.judged_answer.verdict == raft::course::Narration::Verdict::kNone)
         narration.judged_answer = judged_answer_;
-    narration.in_side_run = has_origin_ && !narrator_.active();
+    narration.in_side_run = has_origin() && !narrator_.active();
     narration.allows_side_run =
         narration.allows_side_run && ProtectsPages() && !document_.cluster().is_read_only();
     if (const auto start = narrator_.side_run_start()) {
@@ -222,7 +182,8 @@ bool LessonPlayer::InLesson() const {
 }
 
 bool LessonPlayer::ProtectsPages() const {
-    return InLesson() || (narrator_.active() && !narrator_.CurrentNarration().slide.title.empty());
+    return InLesson() ||
+           (narrator_.active() && (is_scene_ || !narrator_.CurrentNarration().slide.title.empty()));
 }
 
 Homework LessonPlayer::homework() const {
@@ -257,71 +218,68 @@ void LessonPlayer::Scrub(float fraction) {
     UpdatedScrubber().Seek(fraction, document_.recent_events());
 }
 
-// ---- Side runs ----
+// ---- Side runs and scenes ----
 
-void LessonPlayer::EndSideRun() {
-    if (side_run_ == nullptr) return;
-    KeepWorkOfSideRun();
-    document_.OnReturnFrom(side_run_->document());
-    side_run_.reset();
+void LessonPlayer::FinishWayToSlide() {
+    if (!InLesson() && ProtectsPages() && narrator_.animation_end_position()) NextPage();
 }
 
-void LessonPlayer::KeepWorkOfSideRun() {
-    side_run_->EndSideRun();
-    side_run_->Save();
-    const auto keep = [this](Document run) {
-        if (!run.modified()) return;
-        run.Detach();
-        ended_side_runs_.push_back(std::move(run));
-    };
-    for (auto* const runs : {&side_run_->earlier_runs_, &side_run_->later_runs_}) {
-        for (Session::OtherRun& run : std::exchange(*runs, {})) keep(std::move(run.document));
-    }
-    keep(side_run_->document());
-}
-
-Session* LessonPlayer::BeginSideRun() {
+bool LessonPlayer::StopForSideRun() {
     bool has_page = false;
+    FinishWayToSlide();
     WithNarrator([&] { has_page = narrator_.StopForSideRun(narrator_context()); });
-    if (!has_page || side_run_ != nullptr) return nullptr;
-    side_run_.reset(new Session(document_.CopyForSideRun()));
-    LessonPlayer& player = side_run_->lesson();
-    player.narrator_ = narrator_;
-    player.example_ = example_;
-    player.judged_answer_ = judged_answer_;
-    player.is_scene_ = is_scene_;
-    player.has_origin_ = player.narrates_ = true;
-    player.WithNarrator([&] { player.narrator_.LeavePage(player.narrator_context()); });
-    player.document_.SetNotice({});
-    // If the side run began on the way to the next page, that way starts over on return.
-    if (narrator_.animation_end_position())
-        WithNarrator([&] { narrator_.GoBack(narrator_context()); });
-    return side_run();
+    return has_page;
 }
 
-Session& LessonPlayer::BeginScene(LoadedScript script,
-                                  std::shared_ptr<const raft::sim::Cluster> initial_cluster) {
-    EndSideRun();
-    side_run_.reset(new Session(Document(document_.limits(), std::move(initial_cluster))));
-    Session& scene = *side_run_;
-    scene.document().CopySpeedFrom(document_);
-    LessonPlayer& player = scene.lesson();
-    player.has_origin_ = player.is_scene_ = player.narrates_ = true;
-    scene.Begin(std::move(script));
-    return scene;
+void LessonPlayer::CopyFrom(const LessonPlayer& other) {
+    narrator_ = other.narrator_;
+    example_ = other.example_;
+    judged_answer_ = other.judged_answer_;
+    is_scene_ = other.is_scene_;
 }
 
-void LessonPlayer::BeginScene(const views::WatchRun& watch) {
-    document_.Pause();
-    LoadedScript scene{.title = _("Counterexample"), .kind = RunKind::kCounterexample};
-    for (const Command& command : watch.commands)
-        scene.script.lines.push_back({0, raft::sim::Print(command), command});
-    BeginScene(std::move(scene), watch.from_current_state
-                                     ? std::make_shared<raft::sim::Cluster>(document_.cluster())
-                                     : nullptr);
+void LessonPlayer::LeavePage() {
+    WithNarrator([&] { narrator_.LeavePage(narrator_context()); });
+    document_.SetNotice({});
 }
 
-void LessonPlayer::PlayScene(raft::sim::Script scene) {
+void LessonPlayer::Detach() {
+    CopyFrom(LessonPlayer(document_));
+    document_.Detach();
+}
+
+bool LessonPlayer::StepInSideRun(const views::NarratorRequest& request) {
+    using Navigation = views::NarratorRequest::Kind;
+    if (!has_left_page()) return false;  // A scene without pages.
+    if (request.kind != Navigation::kNext && request.kind != Navigation::kBack)
+        return request.kind != Navigation::kReturn;
+    DiscardUndoneFuture();
+    if (request.kind == Navigation::kNext) {
+        document_.StepForward(/*coarse=*/true, [this] { return document_.StepOne(); });
+        return true;
+    }
+    const auto previous_stop = document_.PreviousStop(/*coarse=*/true);
+    if (!previous_stop || previous_stop->position <= *narrator_.side_run_start()) return false;
+    document_.StepBack(/*coarse=*/true);
+    return true;
+}
+
+bool LessonPlayer::TurnScenePage(const views::NarratorRequest& request) {
+    if (narrator_.ended()) return false;
+    TurnPage(request);
+    return request.kind != views::NarratorRequest::Kind::kNext || !narrator_.ended();
+}
+
+void LessonPlayer::MarkAsScene(const Scene& scene) {
+    is_scene_ = true;
+    example_ = scene.example;
+    judged_answer_ = scene.judged_answer;
+}
+
+std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
+    std::optional<raft::sim::Script> taken = narrator_.TakeScene();
+    if (!taken) return std::nullopt;
+    raft::sim::Script& scene = *taken;
     // A scene continues the page's example, unless it brings a cluster of its own.
     raft::course::Example example = narration().example;
     example.change = raft::course::Example::Change::kNone;
@@ -342,15 +300,11 @@ void LessonPlayer::PlayScene(raft::sim::Script scene) {
         const Command show = raft::sim::Show{*parts};
         script.script.lines.insert(script.script.lines.begin(), {0, raft::sim::Print(show), show});
     }
-    LessonPlayer& player =
-        BeginScene(std::move(script), std::make_shared<raft::sim::Cluster>(document_.cluster()))
-            .lesson();
-    player.example_ = example;
     // The right answer is revealed when the student returns, after the wrong one has played out.
-    player.judged_answer_ = narrator_.judged_answer();
-    player.judged_answer_.correct_answer = {};
-    for (auto& choice : player.judged_answer_.choices)
-        choice.is_correct = choice.is_correct && choice.was_chosen;
+    raft::course::Narration::JudgedAnswer answer = narrator_.judged_answer();
+    answer.correct_answer = {};
+    for (auto& choice : answer.choices) choice.is_correct = choice.is_correct && choice.was_chosen;
+    return Scene{std::move(script), example, std::move(answer)};
 }
 
 // ---- Commands ----
@@ -364,7 +318,7 @@ static bool OpensSandbox(const Command& command) {
 raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const {
     if (OpensSandbox(command)) return {};
     if (!ProtectsPages() || KindOf(command) == raft::sim::CommandKind::kQuestion) return {};
-    if (!narrator_.waits_for_action()) {
+    if (activity() != Activity::kInTask) {
         if (command.Is<raft::sim::MakeCluster>() && !InLesson()) return {};
         if (command.Is<raft::sim::MakeCluster, raft::sim::Undo, raft::sim::Redo>())
             return _("Not available on this page.");
@@ -384,7 +338,7 @@ raft::sim::Status LessonPlayer::Do(const Command& command) {
             document_.ReportError(status.error());
             return status;
         }
-        narrator_ = raft::course::Narrator();
+        CopyFrom(LessonPlayer(document_));
         document_.OnNewCluster(command);
         return raft::sim::Status::Ok();
     }

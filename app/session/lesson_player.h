@@ -1,11 +1,9 @@
 // `LessonPlayer`: the narration and scenes of a `Document`.
 #pragma once
 
+#include <cstdint>
 #include <functional>
-#include <memory>
 #include <optional>
-#include <utility>
-#include <vector>
 
 #include "app/session/document.h"
 #include "app/session/page_scrubber.h"
@@ -16,31 +14,39 @@ namespace app::session {
 
 namespace views = render::views;
 
-class Session;
+// What a run is doing. It decides what the user's commands and the keys that turn pages do.
+enum class Activity : std::uint8_t {
+    kFree,       // No page is shown: the sandbox, or a scenario that has ended.
+    kInSideRun,  // The same, in a copy of the run below it: after an action on a page or a slide.
+    kOnCaption,  // A scenario's text. Commands change the run, and the script goes on from there.
+    kOnPage,     // A lesson's page or a slide. Commands go to a side run, so it stays as written.
+    kInTask,     // The student's commands change the run, if the task allows them.
+    kInScene,    // Like `kOnPage`, in the response to an answer or in a counterexample.
+};
 
 // Stops a document's script at each page, and checks the user's commands against the current task.
 // Without narration, commands pass through unchanged.
 class LessonPlayer {
   public:
     // REQUIRES: `document` outlives this object.
-    explicit LessonPlayer(Document& document);
-    ~LessonPlayer();
+    explicit LessonPlayer(Document& document) : document_(document) {}
+
+    [[nodiscard]] Activity activity() const;
 
     // Whether scripts are narrated, from the next `Reset` on.
     [[nodiscard]] bool narrates() const { return narrates_; }
     void SetNarrates(bool narrates) { narrates_ = narrates; }
-    // Call after `Document::Reset`. Ends the side run.
+    // Call after `Document::Reset`.
     void Reset();
 
     // ---- Pages ----
 
     // Advances the animation or the running task by `elapsed` microseconds of wall-clock time.
     void Advance(raft::sim::Micros elapsed);
-    // See `Narrator::Continue`. Unlike `HandleRequest`, it ignores a side run.
-    void NextPage();
-    // Handles a page-navigation request, such as next, back or hint, in the innermost side run.
-    void HandleRequest(const views::NarratorRequest& request);
-    // See `Narrator::ReturnToPage`. REQUIRES: there is no side run.
+    void NextPage();  // See `Narrator::Continue`.
+    // Handles a page-navigation request, such as next, back or hint.
+    void TurnPage(const views::NarratorRequest& request);
+    // See `Narrator::ReturnToPage`.
     bool ReturnToPage(std::size_t number);
     // Answers the current question with an index into `Narration::choices`.
     void Answer(std::size_t choice);
@@ -61,8 +67,7 @@ class LessonPlayer {
     void SetExample(const raft::course::Example& example) { example_ = example; }
     // Whether a lesson is being narrated.
     [[nodiscard]] bool InLesson() const;
-    // Whether a page of a lesson or a slide is shown. Outside a task, the user's commands must then
-    // not reach its run. In other scenarios they do, and the script goes on from the changed state.
+    // Whether the activity is `kOnPage`, `kInTask` or `kInScene`.
     [[nodiscard]] bool ProtectsPages() const;
     // The student's progress in this lesson. Its `lesson_text` is empty if this is not a lesson.
     [[nodiscard]] Homework homework() const;
@@ -82,37 +87,34 @@ class LessonPlayer {
     // Shows the page itself again.
     void EndScrubbing() { scrubber_.Release(); }
 
-    // ---- Side runs ----
-    //
-    // A side run is a session that is shown instead of this one, and can have side runs in turn. It
-    // works on a copy, so this run is unchanged on return. The user begins one by acting on a page
-    // or a slide. A scene is one that a script plays: the response to an answer, a counterexample
-    // or a failure that the fuzzer has found.
+    // ---- Side runs and scenes; see `Run` ----
 
-    // Null if there is none.
-    [[nodiscard]] Session* side_run() const { return side_run_.get(); }
-    // Returns to this run, also from the side runs of `side_run()`. Does nothing if that is null.
-    void EndSideRun();
-    // Returns and forgets the side runs that have ended and in which the user has acted.
-    [[nodiscard]] std::vector<Document> TakeEndedSideRuns() {
-        return std::exchange(ended_side_runs_, {});
-    }
-    // Whether an action on the cluster would begin a side run.
-    [[nodiscard]] bool DivertsActions() const {
-        return ProtectsPages() && narrator_.AllowsSideRun();
-    }
-    // Leaves the page for a copy of its run, which the user controls. Returns the session of that
-    // run; null if there is no page to leave.
-    Session* BeginSideRun();
-    // Starts the scene that `watch` describes.
-    void BeginScene(const views::WatchRun& watch);
-    // Starts a scene that runs `script` on `initial_cluster`, or on a new cluster if that is null.
-    Session& BeginScene(LoadedScript script,
-                        std::shared_ptr<const raft::sim::Cluster> initial_cluster);
-    // Whether this player's own run is one that `BeginSideRun` has begun.
+    struct Scene {
+        LoadedScript script{};
+        std::optional<raft::course::Example> example{};
+        raft::course::Narration::JudgedAnswer judged_answer{};  // The answer that it responds to.
+    };
+    // Returns the scene that the last answer has triggered, once.
+    [[nodiscard]] std::optional<Scene> TakeScene();
+    // Call before the script of `scene` begins.
+    void MarkAsScene(const Scene& scene);
+    // A slide that is still moving already has the next one's title, so a what-if starts there.
+    void FinishWayToSlide();
+    // A side run begins with these three, the last two on the copy. See the methods of `Narrator`.
+    bool StopForSideRun();
+    void CopyFrom(const LessonPlayer& other);
+    void LeavePage();
+    // Turns a side run or a scene that has ended into a run of its own, without pages.
+    void Detach();
+    // Next and Back step between key events in a side run, and turn the pages of a scene. Both
+    // return false if `request` leads out of that run.
+    bool StepInSideRun(const views::NarratorRequest& request);
+    bool TurnScenePage(const views::NarratorRequest& request);
     [[nodiscard]] bool has_left_page() const { return narrator_.side_run_start().has_value(); }
-    // Whether this player's own run is a scene, or has left one.
+    // Whether this run is a scene, or has left one.
     [[nodiscard]] bool is_scene() const { return is_scene_; }
+    // Whether this run is a side run or a scene.
+    [[nodiscard]] bool has_origin() const { return is_scene_ || has_left_page(); }
 
     // ---- Commands ----
 
@@ -131,27 +133,14 @@ class LessonPlayer {
   private:
     // Runs `action`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
     void WithNarrator(const std::function<void()>& action);
-    void TurnPage(const views::NarratorRequest& request);
-    // These two handle `request` in a side run, and return whether it ends that run. Forward and
-    // back step between key events in one that has left a page, and turn the pages of a scene.
-    bool StepFreely(const views::NarratorRequest& request);
-    bool TurnScenePage(const views::NarratorRequest& request);
-    // Adds the user's runs in `side_run_` to `ended_side_runs_`.
-    void KeepWorkOfSideRun();
-    // Starts `scene` on a copy of the current cluster, as the response to the judged answer.
-    void PlayScene(raft::sim::Script scene);
 
     Document& document_;
-    std::unique_ptr<Session> side_run_;
-    std::vector<Document> ended_side_runs_{};
     raft::course::Narrator narrator_{};
     PageScrubber scrubber_{};
     std::optional<raft::course::Example> example_{};
     bool narrates_ = false;
-    bool has_origin_ = false;  // This run is a side run of another.
     bool is_scene_ = false;
-    raft::course::Narration::JudgedAnswer
-        judged_answer_{};  // The answer that this scene responds to.
+    raft::course::Narration::JudgedAnswer judged_answer_{};  // As in `Scene`.
 };
 
 }  // namespace app::session

@@ -1,4 +1,4 @@
-// Parses, formats and follows links, and builds the link for a session's current state.
+// Parses, formats and follows links, and builds the link for a run's current state.
 
 #include "app/session/link.h"
 
@@ -324,9 +324,9 @@ Result<LoadedScript> ScriptFromLink(std::string_view text) {
     const Link& link = parsed_link.value();
     auto script = ScriptOf(link);
     if (!script.ok() || !link.HasTargetPosition()) return script;
-    auto reopened = LinkNavigator::At(link, script.value());
+    auto reopened = WorkspaceAt(link, script.value());
     if (!reopened.ok()) return Error{reopened.error()};
-    const Document& run = reopened.value().reproducible_session().document();
+    const Document& run = reopened.value().run().document();
     const raft::sim::History& history = run.history();
     auto replay =
         LoadScriptText("link", ReplayScriptText(history, history.cursor(), "link", run.runner()));
@@ -372,117 +372,36 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     if (ui.page == views::Page::kExperiments) ui.experiment_arguments = link.experiment_arguments;
 }
 
-Result<Session> LinkNavigator::At(const Link& link, LoadedScript script) {
-    Session session(std::move(script));
-    Follow(session, link);
-    session.FinishWork();
-    if (const auto& failure = session.jobs().failure()) return Error{*failure};
-    return session;
-}
-
-Result<Done> LinkNavigator::Open(Session& session, const Link& link, LoadedScript script) {
-    Session& next_session = session.CreateNext();
-    next_session.Begin(std::move(script));
-    if (Document& document = next_session.document(); document.script().saved_session) {
-        next_session.jobs().Append([&document] { return document.ReplaySlice(); });
-        next_session.jobs().AppendAction([&document] { document.RestoreSavedPosition(); });
-    }
-    Follow(next_session, link);
-    next_session.jobs().SetStatus({.description = _("Opening the link")});
-    next_session.RunInitialSlices();
-    if (const auto failure = next_session.jobs().failure()) {
-        session.next_session_.reset();
-        return Error{*failure};
-    }
-    // Scripts opened later are narrated as usual.
-    session.lesson().SetNarrates(true);
-    if (next_session.jobs().done()) session.AdoptLoadedSession();
-    return Done{};
-}
-
-void LinkNavigator::Follow(Session& session, const Link& link) {
-    // Give up on links that would take unreasonably long.
-    constexpr raft::sim::EventId kEventsMax = 10'000'000;
-    JobQueue& jobs = session.jobs();
-    jobs.LimitEvents(kEventsMax);
-    if (link.page > 0 || !link.HasTargetPosition()) {
-        session.Narrate();
-        jobs.SeekPage(std::max<std::size_t>(link.page, 1), link.stops_at_unanswered);
-    }
-    if (!link.in_side_run) return FollowFromPage(session, link);
-    jobs.AppendAction([&session, link] {
-        Session* const side_run = session.lesson().BeginSideRun();
-        if (side_run == nullptr) return FollowFromPage(session, link);
-        side_run->jobs().LimitEvents(kEventsMax);
-        FollowFromPage(*side_run, link);
-        // The link is open only when the side run has reached its target.
-        session.jobs().Append([&session, side_run] {
-            const bool is_done = side_run->jobs().Step();
-            if (const auto& failure = side_run->jobs().failure()) session.jobs().Fail(*failure);
-            if (is_done) PauseAtTarget(session, false);
-            return is_done;
-        });
-    });
-}
-
-void LinkNavigator::FollowFromPage(Session& session, const Link& link) {
-    JobQueue& jobs = session.jobs();
-    if (link.after_action_count && link.page == 0)
-        jobs.Append([&session] { return session.document().FinishScriptSlice(); });
-    if (link.after_action_count) {
-        jobs.AppendAction(
-            [&session, after = *link.after_action_count] { SeekAfterAction(session, after); });
-    } else if (link.time) {
-        // Unless the link stops at a page, the script keeps running meanwhile.
-        jobs.Append([&session, &jobs, at = *link.time, with_script = link.page == 0] {
-            if (at < session.history().now()) {
-                session.history().SeekToTime(at);
-                return true;
-            }
-            if (with_script) return jobs.SkipSlice(at);
-            jobs.PassTime(at, [&jobs](const raft::LocalizedText& why) { jobs.Fail(why); });
-            return true;
-        });
-    }
-    const auto lines =
-        std::make_shared<const std::vector<raft::sim::Script::Line>>(session.script().script.lines);
-    const auto repeated_bytes = std::make_shared<std::size_t>(0);
-    for (const std::string& action : link.actions) {
-        jobs.AppendAction([&session, action, lines, repeated_bytes] {
-            ReplayLinkAction(session, action, *lines, *repeated_bytes);
-        });
-    }
-    jobs.AppendAction([&session, after_actions = link.after_action_count.has_value()] {
-        PauseAtTarget(session, after_actions);
-    });
-}
-
-void LinkNavigator::SeekAfterAction(Session& session, std::size_t action_count) {
-    const auto actions = ActionsTo(session.history(), session.history().cursor());
+// Seeks to just after action `action_count` and branches, unless at the end. Fails if there is
+// none.
+static void SeekAfterAction(Run& run, std::size_t action_count) {
+    const auto actions = ActionsTo(run.history(), run.history().cursor());
     if (action_count > actions.size()) {
-        return session.jobs().Fail(raft::FormatText(
+        return run.jobs().Fail(raft::FormatText(
             _("the link starts after command {n} of its scenario, which has only {all}"),
             {{"n", action_count}, {"all", actions.size()}}));
     }
     const Position position =
         action_count == 0 ? Position{} : actions[action_count - 1]->position_after;
-    session.history().Go({session.history().branch(), position});
+    run.history().Go({run.history().branch(), position});
     // Branch, so that the scenario's later actions are not replayed.
-    if (!session.history().at_end()) session.history().Do(raft::sim::MakeBranch{"link"});
+    if (!run.history().at_end()) run.history().Do(raft::sim::MakeBranch{"link"});
 }
 
-void LinkNavigator::ReplayLinkAction(Session& session, const std::string& action,
-                                     const std::vector<raft::sim::Script::Line>& lines,
-                                     std::size_t& repeated_bytes) {
+// Queues one item of "do=": a duration, a command, or a range of the scenario's `lines`.
+// `repeated_bytes` sums the bytes of the lines in all ranges.
+static void ReplayLinkAction(Run& run, const std::string& action,
+                             const std::vector<raft::sim::Script::Line>& lines,
+                             std::size_t& repeated_bytes) {
     // A few characters name a whole range of lines, and a link can name it many times.
     constexpr std::size_t kRepeatedBytesMax = 4 * kPackedTextMax;
-    JobQueue& jobs = session.jobs();
+    JobQueue& jobs = run.jobs();
     const JobQueue::OnError fail = [&jobs, action](const raft::LocalizedText& why) {
         jobs.Fail(raft::FormatText(_("the command \"{act}\" in the link failed: {why}"),
                                    {{"act", action}, {"why", why}}));
     };
     if (const auto length = ParseDuration(action))
-        return jobs.PassTime(session.history().now() + *length, fail);
+        return jobs.PassTime(run.history().now() + *length, fail);
     std::vector<raft::sim::Command> commands;
     const std::size_t dash_pos = std::min(action.find('-'), action.size());
     const auto first = CountIn(std::string_view(action).substr(0, dash_pos));
@@ -498,7 +417,7 @@ void LinkNavigator::ReplayLinkAction(Session& session, const std::string& action
         if (repeated_bytes > kRepeatedBytesMax) return fail(_("the link repeats too many lines"));
         if (commands.empty()) return fail(_("the scenario has no such line"));
     } else {
-        auto parsed = raft::sim::ParseLine(action, ParseContextOf(session.cluster()));
+        auto parsed = raft::sim::ParseLine(action, ParseContextOf(run.cluster()));
         if (!parsed) return;
         const auto* const syntax_error = std::get_if<raft::sim::SyntaxError>(&*parsed);
         if (syntax_error != nullptr) return fail(syntax_error->error);
@@ -513,17 +432,86 @@ void LinkNavigator::ReplayLinkAction(Session& session, const std::string& action
     }
 }
 
-void LinkNavigator::PauseAtTarget(Session& session, bool after_actions) {
-    if (after_actions && session.lesson().narrator().active()) {
-        session.lesson().narrator().AnchorToCurrentState(session.lesson().narrator_context());
+// Pauses and clears the undo stack. `after_actions` ("after=") also re-anchors the narrator or,
+// without narration, abandons the rest of the script.
+static void PauseAtTarget(Run& run, bool after_actions) {
+    if (after_actions && run.lesson().narrator().active()) {
+        run.lesson().narrator().AnchorToCurrentState(run.lesson().narrator_context());
     } else if (after_actions) {
-        session.document().runner().Abandon(session.history().branch());
+        run.document().runner().Abandon(run.history().branch());
     }
-    session.lesson().narrator().SetRunning(false);
-    session.document().Pause();
-    session.document().undo_stack().Clear();
-    session.document().Sync();
-    session.revision_after_link_ = session.revision();
+    run.lesson().narrator().SetRunning(false);
+    run.document().Pause();
+    run.document().undo_stack().Clear();
+    run.document().Sync();
+    run.MarkAsLinked();
+}
+
+// Queues the jobs that follow once the link's page has been reached or left.
+static void FollowFromPage(Run& run, const Link& link) {
+    JobQueue& jobs = run.jobs();
+    if (link.after_action_count && link.page == 0)
+        jobs.Append([&run] { return run.document().FinishScriptSlice(); });
+    if (link.after_action_count) {
+        jobs.AppendAction(
+            [&run, after = *link.after_action_count] { SeekAfterAction(run, after); });
+    } else if (link.time) {
+        // Unless the link stops at a page, the script keeps running meanwhile.
+        jobs.Append([&run, &jobs, at = *link.time, with_script = link.page == 0] {
+            if (at < run.history().now()) {
+                run.history().SeekToTime(at);
+                return true;
+            }
+            if (with_script) return jobs.SkipSlice(at);
+            jobs.PassTime(at, [&jobs](const raft::LocalizedText& why) { jobs.Fail(why); });
+            return true;
+        });
+    }
+    const auto lines =
+        std::make_shared<const std::vector<raft::sim::Script::Line>>(run.script().script.lines);
+    const auto repeated_bytes = std::make_shared<std::size_t>(0);
+    for (const std::string& action : link.actions) {
+        jobs.AppendAction([&run, action, lines, repeated_bytes] {
+            ReplayLinkAction(run, action, *lines, *repeated_bytes);
+        });
+    }
+    jobs.AppendAction([&run, after_actions = link.after_action_count.has_value()] {
+        PauseAtTarget(run, after_actions);
+    });
+}
+
+Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script) {
+    const auto prepare = [](JobQueue& jobs) {
+        // Give up on links that would take unreasonably long.
+        jobs.LimitEvents(10'000'000);
+        jobs.SetStatus({.description = _("Opening the link")});
+    };
+    const bool stops_at_page = link.page > 0 || !link.HasTargetPosition();
+    Opening opening{std::make_unique<Run>(Document({}, nullptr), stops_at_page)};
+    Run& run = *opening.run;
+    run.Begin(std::move(script));
+    prepare(run.jobs());
+    if (stops_at_page)
+        run.jobs().SeekPage(std::max<std::size_t>(link.page, 1), link.stops_at_unanswered);
+    FollowFromPage(run, link.in_side_run ? Link() : link);
+    if (link.in_side_run) {
+        opening.load_side_run = [=](Run& side_run) {
+            prepare(side_run.jobs());
+            FollowFromPage(side_run, link);
+        };
+    }
+    workspace.NarrateLaterScripts();
+    return workspace.Open(std::move(opening));
+}
+
+Result<Workspace> WorkspaceAt(const Link& link, LoadedScript script) {
+    Workspace workspace(SandboxScript());
+    const std::size_t sandbox_id = workspace.script_id();
+    if (const auto opened = FollowLink(workspace, link, std::move(script)); !opened.ok())
+        return Error{opened.error()};
+    workspace.FinishWork();
+    if (workspace.script_id() == sandbox_id) return Error{workspace.run().document().notice().text};
+    return workspace;
 }
 
 // ---- Building a link ----
@@ -564,53 +552,20 @@ std::vector<std::string> LinkActionsFrom(const std::vector<std::string>& replay_
     return actions;
 }
 
-}  // namespace
-
-Result<Link> LinkNavigator::LinkToCurrentState(Session& session) {
-    using State = raft::course::Narration::State;
-    // Between two pages, link to the next one.
-    if (session.lesson().narrator().CurrentNarration().state == State::kAnimating)
-        session.lesson().NextPage();
-    // Each candidate link is verified by replaying it, which costs as much as the run so far.
-    constexpr raft::sim::EventId kEventsMax = 300'000;
-    const raft::MsgId too_many_events =
-        _("this run has too many events for a link; save it as a script instead");
-    if (session.cluster().last_event() > kEventsMax) return Error{too_many_events};
-    Link link;
-    const std::string& source = session.script().saved_session
-                                    ? session.script().saved_session->scenario_source
-                                    : session.script().path_or_id;
-    LoadedScript script = SandboxScript();
-    if (auto builtin = LoadBuiltin(source); builtin.ok()) {
-        link.scenario_id = source;
-        script = std::move(builtin.value());
-    } else if (const auto source_link = ParseLink(source);
-               source.starts_with(kStoryPrefix) && source_link.ok()) {
-        link.embedded_script = source_link.value().embedded_script;
-        if (auto loaded = ScriptOf(link); loaded.ok()) script = std::move(loaded.value());
-    } else if (!session.script().saved_session && IsAddress(source)) {
-        link.script_url = source;
-        script = session.script();
-    }
-    if (const auto found = LinkFrom(session, std::move(link), script)) return *found;
-    link = {.actions =
-                LinkActionsFrom(ScriptTo(session.history(), session.history().cursor()), {})};
-    if (ReachesSameState(session, At(link, SandboxScript()))) return link;
-    return Error{too_many_events};
+// Whether `reopened` loaded and its cluster has the same `StateJson` as that of `run`.
+bool ReachesSameState(const Run& run, const Result<Workspace>& reopened) {
+    return reopened.ok() && StateJson(reopened.value().run().cluster()) == StateJson(run.cluster());
 }
 
-bool LinkNavigator::ReachesSameState(const Session& session, const Result<Session>& reopened) {
-    return reopened.ok() && StateJson(reopened.value().reproducible_session().cluster()) ==
-                                StateJson(session.cluster());
-}
-
-std::size_t LinkNavigator::PageIn(const Session& session, const LoadedScript& script) {
-    const raft::course::Narration narration = session.lesson().narrator().CurrentNarration();
+// The number that the current page has for a reader who takes no actions; 0: no page is shown.
+std::size_t PageIn(const Run& run, const LoadedScript& script) {
+    const raft::course::Narration narration = run.lesson().narrator().CurrentNarration();
     if (narration.state == raft::course::Narration::State::kEnded) return kLinkLastPage;
     const auto waits_at = [&](std::size_t page) {
-        const auto reopened = At({.page = page, .in_side_run = narration.in_side_run}, script);
-        return reopened.ok() && reopened.value().lesson().narrator().page_end_line() ==
-                                    session.lesson().narrator().page_end_line();
+        const auto reopened =
+            WorkspaceAt({.page = page, .in_side_run = narration.in_side_run}, script);
+        return reopened.ok() && reopened.value().run().lesson().narrator().page_end_line() ==
+                                    run.lesson().narrator().page_end_line();
     };
     if (narration.page == 0 || waits_at(narration.page)) return narration.page;
     // A user who went back and acted differently may have seen a page twice or skipped one.
@@ -619,48 +574,82 @@ std::size_t LinkNavigator::PageIn(const Session& session, const LoadedScript& sc
     return page;
 }
 
-std::optional<Link> LinkNavigator::LinkFrom(const Session& session, Link link,
-                                            const LoadedScript& script) {
-    const raft::course::Narration narration = session.lesson().narrator().CurrentNarration();
-    link.page = PageIn(session, script);
+// Completes `link` so that it reaches the state of `run` through `script`; nullopt if it cannot.
+std::optional<Link> LinkFrom(const Run& run, Link link, const LoadedScript& script) {
+    const raft::course::Narration narration = run.lesson().narrator().CurrentNarration();
+    link.page = PageIn(run, script);
     link.in_side_run = link.page > 0 && narration.in_side_run;
-    if (link.page > 0 && ReachesSameState(session, At(link, script))) return link;
+    if (link.page > 0 && ReachesSameState(run, WorkspaceAt(link, script))) return link;
     Link timed_link = link;
-    timed_link.time = session.history().now();
-    if (ReachesSameState(session, At(timed_link, script))) return timed_link;
+    timed_link.time = run.history().now();
+    if (ReachesSameState(run, WorkspaceAt(timed_link, script))) return timed_link;
     if (script.script.lines.empty()) return std::nullopt;
     // Find the common prefix of the scenario's own actions and the user's.
-    Session unmodified_session(script);
-    if (link.page > 0) unmodified_session.GoToPage(link.page);
-    if (link.page == 0) unmodified_session.document().FinishScript();
+    Run unmodified_run(script);
+    if (link.page > 0) unmodified_run.GoToPage(link.page);
+    if (link.page == 0) unmodified_run.document().FinishScript();
     const auto script_actions =
-        ActionsTo(unmodified_session.history(), unmodified_session.history().cursor());
-    const auto session_actions = ActionsTo(session.history(), session.history().cursor());
+        ActionsTo(unmodified_run.history(), unmodified_run.history().cursor());
+    const auto own_actions = ActionsTo(run.history(), run.history().cursor());
     std::size_t common_count = 0;
-    while (common_count < std::min(script_actions.size(), session_actions.size()) &&
-           script_actions[common_count]->position == session_actions[common_count]->position &&
-           script_actions[common_count]->command == session_actions[common_count]->command) {
+    while (common_count < std::min(script_actions.size(), own_actions.size()) &&
+           script_actions[common_count]->position == own_actions[common_count]->position &&
+           script_actions[common_count]->command == own_actions[common_count]->command) {
         common_count += 1;
     }
-    const Position next_action_position = common_count < session_actions.size()
-                                              ? session_actions[common_count]->position
-                                              : session.history().position();
-    Position start_position = unmodified_session.history().position();
+    const Position next_action_position = common_count < own_actions.size()
+                                              ? own_actions[common_count]->position
+                                              : run.history().position();
+    Position start_position = unmodified_run.history().position();
     // `freely` releases held timers at the page, which is too early for a run that began after it.
     const bool releases_timers_later =
-        link.in_side_run && unmodified_session.cluster().has_held_timers() &&
-        (common_count == session_actions.size() || next_action_position > start_position ||
-         !session_actions[common_count]->command.Is<raft::sim::ReleaseTimers>());
+        link.in_side_run && unmodified_run.cluster().has_held_timers() &&
+        (common_count == own_actions.size() || next_action_position > start_position ||
+         !own_actions[common_count]->command.Is<raft::sim::ReleaseTimers>());
     if (link.page == 0 || common_count < script_actions.size() ||
         next_action_position < start_position || releases_timers_later) {
         link.after_action_count = common_count;
         start_position =
-            common_count == 0 ? Position{} : session_actions[common_count - 1]->position_after;
+            common_count == 0 ? Position{} : own_actions[common_count - 1]->position_after;
     }
     link.actions = LinkActionsFrom(
-        ScriptTo(session.history(), session.history().cursor(), {}, start_position), script.script);
-    if (ReachesSameState(session, At(link, script))) return link;
+        ScriptTo(run.history(), run.history().cursor(), {}, start_position), script.script);
+    if (ReachesSameState(run, WorkspaceAt(link, script))) return link;
     return std::nullopt;
+}
+
+}  // namespace
+
+Result<Link> LinkToCurrentState(Run& run) {
+    using State = raft::course::Narration::State;
+    // Between two pages, link to the next one.
+    if (run.lesson().narrator().CurrentNarration().state == State::kAnimating)
+        run.lesson().NextPage();
+    // Each candidate link is verified by replaying it, which costs as much as the run so far.
+    constexpr raft::sim::EventId kEventsMax = 300'000;
+    const raft::MsgId too_many_events =
+        _("this run has too many events for a link; save it as a script instead");
+    if (run.cluster().last_event() > kEventsMax) return Error{too_many_events};
+    Link link;
+    const std::string& source = run.script().saved_session
+                                    ? run.script().saved_session->scenario_source
+                                    : run.script().path_or_id;
+    LoadedScript script = SandboxScript();
+    if (auto builtin = LoadBuiltin(source); builtin.ok()) {
+        link.scenario_id = source;
+        script = std::move(builtin.value());
+    } else if (const auto source_link = ParseLink(source);
+               source.starts_with(kStoryPrefix) && source_link.ok()) {
+        link.embedded_script = source_link.value().embedded_script;
+        if (auto loaded = ScriptOf(link); loaded.ok()) script = std::move(loaded.value());
+    } else if (!run.script().saved_session && IsAddress(source)) {
+        link.script_url = source;
+        script = run.script();
+    }
+    if (const auto found = LinkFrom(run, std::move(link), script)) return *found;
+    link = {.actions = LinkActionsFrom(ScriptTo(run.history(), run.history().cursor()), {})};
+    if (ReachesSameState(run, WorkspaceAt(link, SandboxScript()))) return link;
+    return Error{too_many_events};
 }
 
 std::string LinkBaseUrl(const views::UiState& ui) {
@@ -720,37 +709,37 @@ void ShareScriptLink(const std::string& script, std::size_t page, LinkMedium med
 
 // Returns whether a link to the current state would lose the script's questions: it names only
 // scripts that the recipient can load, and shows no page once the last one has been left.
-static bool LinkWouldLoseQuestions(const Session& session) {
-    const std::string& source = session.script().saved_session
-                                    ? session.script().saved_session->scenario_source
-                                    : session.script().path_or_id;
-    if (LoadBuiltin(source).ok() || IsAddress(source) || !HasQuestions(session)) return false;
-    return !source.starts_with(kStoryPrefix) || !session.lesson().narrator().active();
+static bool LinkWouldLoseQuestions(const Run& run) {
+    const std::string& source = run.script().saved_session
+                                    ? run.script().saved_session->scenario_source
+                                    : run.script().path_or_id;
+    if (LoadBuiltin(source).ok() || IsAddress(source) || !HasQuestions(run)) return false;
+    return !source.starts_with(kStoryPrefix) || !run.lesson().narrator().active();
 }
 
-void ShareLink(Session& session, LinkMedium medium, views::UiState& ui) {
-    if (ui.page != views::Page::kExperiments && LinkWouldLoseQuestions(session)) {
-        const auto script = AuthoredScriptText(session, "", RecordsAnswers(session.script().kind));
-        const std::size_t page = StepCommands(session).empty() ? 0 : session.narration().page;
+void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
+    if (ui.page != views::Page::kExperiments && LinkWouldLoseQuestions(run)) {
+        const auto script = AuthoredScriptText(run, "", RecordsAnswers(run.script().kind));
+        const std::size_t page = StepCommands(run).empty() ? 0 : run.narration().page;
         if (script.ok()) return ShareScriptLink(script.value(), page, medium, ui);
         ui.toast_text = script.error().In(ui.language);
         return;
     }
     auto link_result = ui.page == views::Page::kExperiments
                            ? Result<Link>(Link{.experiment_arguments = ui.experiment_arguments})
-                           : LinkNavigator::LinkToCurrentState(session);
+                           : LinkToCurrentState(run);
     if (!link_result.ok()) {
         ui.toast_text = link_result.error().In(ui.language);
         return;
     }
     Link& link = link_result.value();
-    if (!HasLessonLayout(session.script().kind) && ui.page != views::Page::kExperiments)
+    if (!HasLessonLayout(run.script().kind) && ui.page != views::Page::kExperiments)
         link.main_view = ui.stage_view;
     if (ui.page == views::Page::kExperiments)
         return DeliverLink(link, medium, ui, _("Copied a link to this experiment."));
     DeliverLink(link, medium, ui,
                 raft::FormatText(_("Copied a link that opens this run, paused at {time}."),
-                                 {{"time", raft::sim::TimeText(session.cluster().now())}}));
+                                 {{"time", raft::sim::TimeText(run.cluster().now())}}));
 }
 
 }  // namespace app::session

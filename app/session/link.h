@@ -18,7 +18,7 @@
 
 #include "app/os/result.h"
 #include "app/session/scenarios.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/time.h"
 #include "render/state/ui_state.h"
@@ -84,47 +84,15 @@ inline constexpr std::size_t kLinkLengthMax = 8000;
 // The inverse of `ParseLink`.
 [[nodiscard]] std::string FormatLink(const Link& link);
 
-// Moves a session to the state that a link names, and builds the link for a session's state.
-class LinkNavigator {
-  public:
-    // Returns a paused session of `script` at the link's target, or an error if that is
-    // unreachable.
-    static Result<Session> At(const Link& link, LoadedScript script);
-    // Like `At`, but works incrementally, and the new session then replaces `session`. Returns an
-    // error if the link fails at once; a later failure becomes the session's notice.
-    static Result<Done> Open(Session& session, const Link& link, LoadedScript script);
-    // Returns a link, without display settings, that reproduces the current cluster state exactly.
-    // Returns an error if there is none.
-    static Result<Link> LinkToCurrentState(Session& session);
+// Opens `script`, paused at the link's target; see `Workspace::Open`.
+Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script);
+// The same in a new workspace, at once. Returns an error if the target is unreachable.
+[[nodiscard]] Result<Workspace> WorkspaceAt(const Link& link, LoadedScript script);
+// Returns a link, without display settings, that reproduces the current cluster state exactly.
+// Returns an error if there is none.
+[[nodiscard]] Result<Link> LinkToCurrentState(Run& run);
 
-  private:
-    // Queues the tasks that carry out the link. REQUIRES: `session` is not moved until they are
-    // done.
-    static void Follow(Session& session, const Link& link);
-    // Queues the part of `Follow` that comes after the page has been reached or left.
-    static void FollowFromPage(Session& session, const Link& link);
-    // Seeks to just after action `action_count` and branches, unless at the end. Fails if there is
-    // none.
-    static void SeekAfterAction(Session& session, std::size_t action_count);
-    // Queues one item of "do=": a duration, a command, or a range of the scenario's `lines`.
-    // `repeated_bytes` sums the bytes of the lines in all ranges.
-    static void ReplayLinkAction(Session& session, const std::string& action,
-                                 const std::vector<raft::sim::Script::Line>& lines,
-                                 std::size_t& repeated_bytes);
-    // Pauses and clears the undo stack. `after_actions` ("after=") also re-anchors the narrator or,
-    // without narration, abandons the rest of the script.
-    static void PauseAtTarget(Session& session, bool after_actions);
-    // Whether `reopened` loaded and its cluster has the same `StateJson` as that of `session`.
-    static bool ReachesSameState(const Session& session, const Result<Session>& reopened);
-    // The number that the current page has for a reader who takes no actions; 0: no page is shown.
-    static std::size_t PageIn(const Session& session, const LoadedScript& script);
-    // Completes `link` so that it reaches the state of `session` through `script`; nullopt if it
-    // cannot.
-    static std::optional<Link> LinkFrom(const Session& session, Link link,
-                                        const LoadedScript& script);
-};
-
-// Loads the script that `link` names, for `LinkNavigator::At`. Returns an error for `src` links: a
+// Loads the script that `link` names, for `FollowLink`. Returns an error for `src` links: a
 // caller that can fetch the URL uses `LoadScriptText` instead.
 [[nodiscard]] Result<LoadedScript> ScriptOf(const Link& link);
 // For the CLI: returns the link's script or, if the link names a point in the run, a script that
@@ -141,7 +109,7 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui);
 enum class LinkMedium : std::uint8_t { kClipboard, kQrCode };
 // Puts a link to the current state and display settings on the clipboard or in `UiState::qr_code`.
 // A confirmation or an error goes to `UiState::toast_text`.
-void ShareLink(Session& session, LinkMedium medium, views::UiState& ui);
+void ShareLink(Run& run, LinkMedium medium, views::UiState& ui);
 // Likewise for a link that contains `script` and opens it at `page`, or at the start if that is 0.
 // REQUIRES: script.size() <= kPackedTextMax.
 void ShareScriptLink(const std::string& script, std::size_t page, LinkMedium medium,

@@ -144,11 +144,11 @@ Micros Stopwatch::SinceLap() const {
     return Now() - lap_start_;
 }
 
-MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, views::UiState& ui,
+MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Workspace& workspace, views::UiState& ui,
                    SessionFile& file, SettingsFile& settings, Platform platform)
     : begin_frame_(std::move(begin_frame)),
       gui_(gui),
-      session_(session),
+      workspace_(workspace),
       ui_(ui),
       session_file_(file),
       settings_(settings),
@@ -167,8 +167,8 @@ void MainLoop::QueueDroppedFile(std::string path) {
 
 bool MainLoop::is_animating() const {
     // Time is paused while a full-screen page is open.
-    const bool is_playing = session_.visible_session().playing() &&
-                            ui_.page == views::Page::kSession && !ui_.is_screen_blank;
+    const bool is_playing =
+        workspace_.run().playing() && ui_.page == views::Page::kSession && !ui_.is_screen_blank;
     return settle_frames_left_ > 0 || is_playing || ui_.needs_another_frame ||
            zoom_.is_animating() || ui_.clip_progress;
 }
@@ -181,8 +181,8 @@ std::optional<double> MainLoop::seconds_until_frame() const {
     constexpr double kRecorderPollSeconds = 0.25;
     if (ui_.recording_state != views::Recording::kOff) return kRecorderPollSeconds;
     if (ImGui::GetIO().WantTextInput) return kCursorBlinkSeconds;
-    if (session_file_.has_unsaved_changes(session_) || settings_.has_unsaved_changes(ui_)) {
-        return session_.save_error().empty() ? kSaveDelaySeconds : kSaveRetrySeconds;
+    if (session_file_.has_unsaved_changes(workspace_) || settings_.has_unsaved_changes(ui_)) {
+        return workspace_.save_error().empty() ? kSaveDelaySeconds : kSaveRetrySeconds;
     }
     constexpr double kClockSeconds = 0.5;
     if (views::ShowsPresenterView(ui_)) return kClockSeconds;
@@ -198,29 +198,29 @@ bool MainLoop::is_frame_due() const {
 
 void MainLoop::Save() {
     const Micros elapsed = save_stopwatch_.Lap();
-    const bool moved_aside = MoveDamagedSessionAside(session_, session_file_);
-    session_file_.SaveIfDue(session_, elapsed);
+    const bool moved_aside = MoveDamagedSessionAside(workspace_, session_file_);
+    session_file_.SaveIfDue(workspace_, elapsed);
     settings_.SaveIfDue(ui_, elapsed);
     raft::LocalizedText save_error = session_file_.last_error();
     if (save_error.empty()) save_error = settings_.last_error();
     if (save_error.empty()) save_error = storage_error_;
     // Redraw to show the message.
-    if (moved_aside || save_error != session_.save_error()) Wake();
-    session_.SetSaveError(save_error);
+    if (moved_aside || save_error != workspace_.save_error()) Wake();
+    workspace_.SetSaveError(save_error);
 }
 
 void MainLoop::Flush() {
-    session_file_.Flush(session_);
+    session_file_.Flush(workspace_);
     settings_.Flush(ui_);
 }
 
 // Runs a frame without drawing it. `seconds` is ImGui's delta time; 0: use the real clock.
 void MainLoop::Frame(Micros elapsed, float seconds) {
     // Keys typed after the quit key are meant for another program.
-    if (session_.quit_requested()) return;
+    if (workspace_.quit_requested()) return;
     if (!dropped_paths_.empty()) {
         ui_.Open(views::Page::kSession);
-        session_.OpenDropped(std::exchange(dropped_paths_, {}));
+        workspace_.OpenDropped(std::exchange(dropped_paths_, {}));
     }
     if (const Surface surface = begin_frame_(); surface.size.x > 0 && surface.size.y > 0) {
         surface_ = surface;
@@ -242,11 +242,11 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     ui_.today = Today();
     if (shows_presenter_view) {
         if (!lecture_stopwatch_) lecture_stopwatch_.emplace();
-        if (RunPresenterFrame(session_, ui_, gui_.fonts(), platform_, elapsed, layout,
+        if (RunPresenterFrame(workspace_, ui_, gui_.fonts(), platform_, elapsed, layout,
                               lecture_stopwatch_->SinceLap()))
             lecture_stopwatch_->Lap();
     } else {
-        RunFrame(session_, ui_, gui_.fonts(), platform_, elapsed);
+        RunFrame(workspace_, ui_, gui_.fonts(), platform_, elapsed);
     }
     ImGui::Render();
 }
@@ -278,7 +278,7 @@ void MainLoop::Draw() {
 void MainLoop::SaveScreenshot(views::PixelSize size) {
     ui_.captures_frame = false;
     if (!platform_.save_screenshot) return;
-    const std::string path = session_.document().SuggestedPath(".png");
+    const std::string path = workspace_.run().document().SuggestedPath(".png");
     const Result<Done> saved = platform_.save_screenshot(size, path);
     const raft::LocalizedText message =
         saved.ok() ? raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}})
@@ -296,7 +296,7 @@ void MainLoop::DrawProjector(Projector& projector, render::Vec2 size) {
     io.DeltaTime = seconds;
     SetFontDensity(zoom_);
     projector.gui().NewFrame();
-    projector.RunFrame(session_, ui_, platform_);
+    projector.RunFrame(workspace_, ui_, platform_);
     ImGui::Render();
     if (zoom_.factor() > 1) {
         const render::Vec2 slide = views::LayOutPresenterView(surface_.size).slide.max;

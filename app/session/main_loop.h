@@ -8,9 +8,9 @@
 
 #include "app/session/frame.h"
 #include "app/session/projector.h"
-#include "app/session/session.h"
 #include "app/session/session_file.h"
 #include "app/session/settings.h"
+#include "app/session/workspace.h"
 #include "render/widgets/geometry.h"
 
 struct ImDrawData;
@@ -107,7 +107,7 @@ class MainLoop {
     // Passes pending input to ImGui and returns the current surface.
     using BeginFrame = std::function<Surface()>;
     // REQUIRES: all references outlive this object.
-    MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, views::UiState& ui,
+    MainLoop(BeginFrame begin_frame, Gui& gui, Workspace& workspace, views::UiState& ui,
              SessionFile& file, SettingsFile& settings, Platform platform);
 
     // Whether something is animating, so that the next frame is due at the next screen refresh.
@@ -145,7 +145,7 @@ class MainLoop {
 
     BeginFrame begin_frame_;
     Gui& gui_;
-    Session& session_;
+    Workspace& workspace_;
     views::UiState& ui_;
     SessionFile& session_file_;
     SettingsFile& settings_;

@@ -41,15 +41,14 @@ std::string StringField(const Json& object, const std::string& name) {
 
 }  // namespace
 
-Result<views::PackagedScript> PackagedScriptOf(const Session& session) {
-    const LoadedScript& script = session.script();
+Result<views::PackagedScript> PackagedScriptOf(const Run& run) {
+    const LoadedScript& script = run.script();
     const bool is_lesson = !script.homework.lesson_text.empty();
-    const bool is_unchanged =
-        is_lesson || (!session.document().modified() && !script.is_edited_in_app);
+    const bool is_unchanged = is_lesson || (!run.document().modified() && !script.is_edited_in_app);
     if (is_unchanged && FindScenario(script.path_or_id))
         return views::PackagedScript{.id = script.path_or_id};
     Result<std::string> text = is_lesson ? script.homework.lesson_text : script.source_text;
-    if (!is_unchanged || text.value().empty()) text = AuthoredScriptText(session, "", false);
+    if (!is_unchanged || text.value().empty()) text = AuthoredScriptText(run, "", false);
     if (!text.ok()) return Error{text.error()};
     const bool is_file = script.path_or_id.ends_with(".raft") && !IsLink(script.path_or_id);
     return views::PackagedScript{
@@ -92,11 +91,11 @@ Result<PackagePlayer::Part> PackagePlayer::LoadPart(const views::PackagedScript&
     }
     Part part{.script = std::move(script.value())};
     if (part.script.homework.lesson_text.empty()) return part;
-    Session session(part.script, raft::course::GradingLimits());
-    part.page_count = session.GoToPage(kLinkLastPage);
-    if (const auto& problem = session.document().script_problem()) return refuse(problem->message);
-    if (session.history().is_budget_exhausted()) return refuse(raft::course::LimitExceededNote());
-    part.items = session.lesson().narrator().answers();
+    Run run(part.script, raft::course::GradingLimits());
+    part.page_count = run.GoToPage(kLinkLastPage);
+    if (const auto& problem = run.document().script_problem()) return refuse(problem->message);
+    if (run.history().is_budget_exhausted()) return refuse(raft::course::LimitExceededNote());
+    part.items = run.lesson().narrator().answers();
     // A corrected explanation must not cost the students their answers, so only prompts count.
     std::uint64_t hash = raft::Fnv1a(packaged.id);
     for (const AnswerRecord& item : part.items) hash = raft::Fnv1a(item.prompt.english(), hash);
@@ -145,44 +144,44 @@ const LoadedScript* PackagePlayer::Find(const std::string& id) const {
     return part != parts_.end() ? &part->script : nullptr;
 }
 
-bool PackagePlayer::Open(Session& session, const std::string& id) const {
+bool PackagePlayer::Open(Workspace& workspace, const std::string& id) const {
     for (std::size_t i = 0; i < parts_.size(); ++i) {
         if (parts_[i].script.path_or_id != id) continue;
         LoadedScript script = parts_[i].script;
         // A file can lead past questions, which the student must still be able to answer.
         if (script.homework.page > parts_[i].page_count && !summary_.rows[i].is_complete())
             script.homework.page = 0;
-        session.Open(std::move(script));
+        workspace.Open(std::move(script));
         return true;
     }
     return false;
 }
 
-void PackagePlayer::Update(Session& session) {
-    if (session.busy_session() != nullptr || session.revision() == session_revision_) return;
-    const bool is_new_run = session.revision().session_id != session_revision_.session_id;
+void PackagePlayer::Update(Run& run) {
+    if (!run.jobs().done() || run.revision() == run_revision_) return;
+    const bool is_new_run = run.revision().run_id != run_revision_.run_id;
     const auto part = std::ranges::find_if(parts_, [&](const Part& one) {
         return !one.fingerprint.empty() &&
-               one.script.homework.lesson_text == session.script().homework.lesson_text;
+               one.script.homework.lesson_text == run.script().homework.lesson_text;
     });
     if (part != parts_.end()) {
         Homework& recorded = part->script.homework;
         const std::string before = CompactProgress(*part);
         // The answers that a run begins with are not the student's: a link has skipped those
         // questions, or they are from somebody's file.
-        for (const AnswerRecord& answer : session.lesson().narrator().answers()) {
+        for (const AnswerRecord& answer : run.lesson().narrator().answers()) {
             if (!is_new_run && FirstAnswerTo(answer, recorded.answers) == nullptr)
                 recorded.answers.push_back(answer);
         }
-        session.lesson().narrator().SetAnswers(recorded.answers);
+        run.lesson().narrator().SetAnswers(recorded.answers);
         // All runs are one attempt, so starting over is not a restart for `raftarium grade`.
-        std::uint64_t& session_id = session.document().homework().session_id;
+        std::uint64_t& session_id = run.document().homework().session_id;
         if (recorded.session_id == 0) recorded.session_id = session_id;
         session_id = recorded.session_id;
-        recorded.page = session.lesson().homework().page;
+        recorded.page = run.lesson().homework().page;
         if (CompactProgress(*part) != before) Summarize();
     }
-    session_revision_ = session.revision();
+    run_revision_ = run.revision();
 }
 
 void PackagePlayer::Summarize() {

@@ -1,6 +1,6 @@
 // `PackagePlayer`: a student's progress in the lessons of an exported package.
 //
-// The player keeps the first answers outside the session, so that no way of restarting, leaving or
+// The player keeps the first answers outside the run, so that no way of restarting, leaving or
 // reopening a lesson changes them. docs/internals/packages.md explains the design.
 #pragma once
 
@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "app/os/result.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "render/state/app_state.h"
 
 namespace app::session {
@@ -18,8 +18,8 @@ namespace app::session {
 // The capacity of cmi.suspend_data in SCORM 1.2, in characters.
 inline constexpr std::size_t kSuspendDataMax = 4096;
 
-// Returns the script of `session` as a part of a package, with the steps that the user has added.
-[[nodiscard]] Result<views::PackagedScript> PackagedScriptOf(const Session& session);
+// Returns the script of `run` as a part of a package, with the steps that the user has added.
+[[nodiscard]] Result<views::PackagedScript> PackagedScriptOf(const Run& run);
 
 // Convert a package to and from JSON. An invalid `text` gives a package without scripts.
 [[nodiscard]] std::string PackageAsJson(const views::Package& package);
@@ -34,10 +34,10 @@ class PackagePlayer {
     // Returns the package's script `id`, with the student's progress, or null.
     [[nodiscard]] const LoadedScript* Find(const std::string& id) const;
     // Opens the package's script `id` where the student left it. Returns false if there is none.
-    bool Open(Session& session, const std::string& id) const;
-    // Call once per frame. If `session` is one of the lessons, records its page and its new
+    bool Open(Workspace& workspace, const std::string& id) const;
+    // Call once per frame. If `run` is one of the lessons, records its page and its new
     // answers, and gives it the earlier ones.
-    void Update(Session& session);
+    void Update(Run& run);
 
     // Returns the progress as text. For SCORM it is printable ASCII of at most `kSuspendDataMax`
     // characters, and lacks the commands of tasks, without which a lesson cannot be handed in.
@@ -66,7 +66,7 @@ class PackagePlayer {
 
     std::vector<Part> parts_{};
     views::PackageSummary summary_{};  // Has a row for each of `parts_`.
-    Revision session_revision_{};      // At the last `Update`.
+    Revision run_revision_{};          // At the last `Update`.
     std::size_t revision_ = 0;
 };
 

@@ -14,35 +14,35 @@ namespace app::session {
 namespace views = render::views;
 
 class PackagePlayer;
-class Session;
+class Run;
+class Workspace;
 
 // Each call draws a little more of a clip. Returns the fraction that is done, which is 1 once the
 // file has been written. Destroying it earlier cancels the export.
 using ClipExport = std::function<Result<float>()>;
 
 // The layers above app/session/ fill this in. An empty function means that the service is
-// unavailable. A result that is not returned is reported as the session's notice.
+// unavailable. A result that is not returned is reported as the run's notice.
 struct Platform {
     // Draws and saves a figure or slides.
-    std::function<views::FigurePreview(Session&, const views::UiState&,
-                                       const views::ExportRequest&)>
+    std::function<views::FigurePreview(Run&, const views::UiState&, const views::ExportRequest&)>
         preview_figure{};
-    std::function<Result<Done>(Session&, const views::UiState&, const views::ExportRequest&)>
+    std::function<Result<Done>(Run&, const views::UiState&, const views::ExportRequest&)>
         save_figure{};
     // Plans a clip, which the result then draws and saves.
-    std::function<Result<ClipExport>(Session&, const views::UiState&, const views::ExportRequest&)>
+    std::function<Result<ClipExport>(Run&, const views::UiState&, const views::ExportRequest&)>
         start_clip{};
     // Saves the frame that has just been drawn, of this size, as a PNG file at this path.
     std::function<Result<Done>(views::PixelSize, const std::string& path)> save_screenshot{};
     bool can_write_pdf = false;
     // See `AppState::slide_picture` and `AppState::slide_at`.
-    std::function<std::shared_ptr<const views::SlidePicture>(Session&, views::UiState&)>
+    std::function<std::shared_ptr<const views::SlidePicture>(Run&, views::UiState&)>
         slide_picture{};
-    std::function<std::shared_ptr<const views::SlideContent>(Session&, views::UiState&,
+    std::function<std::shared_ptr<const views::SlideContent>(Run&, views::UiState&,
                                                              std::size_t number)>
         slide_at{};
     // Saves lessons for students.
-    std::function<void(Session&, const views::Package&)> save_package{};
+    std::function<void(Workspace&, const views::Package&)> save_package{};
     // See `AppState::why_no_package`.
     std::function<raft::LocalizedText()> why_no_package{};
     // The package that this copy of the web app was exported with, or null. Not owned.
@@ -57,7 +57,7 @@ struct Platform {
     std::function<void()> open_documentation{};
     // Starts or stops recording the window. Sets `UiState::recording_state`, and reports in the
     // toast.
-    std::function<void(const Session&, views::UiState&, views::RecordVideo)> record{};
+    std::function<void(const Run&, views::UiState&, views::RecordVideo)> record{};
     // Called during a recording, when the OpenGL framebuffer holds a whole frame but for the
     // recording indicator.
     std::function<void()> capture_frame{};

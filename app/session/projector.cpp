@@ -37,11 +37,10 @@ views::UiState CopyWithoutViewState(views::UiState& ui) {
 
 // Returns the speaker notes of the current page, and the right answers if it is a question. If
 // `is_moving`, they are those of the page that the animation leads to.
-std::vector<std::string> PresenterNotes(const Session& session, bool is_moving,
-                                        raft::Language language) {
+std::vector<std::string> PresenterNotes(const Run& run, bool is_moving, raft::Language language) {
     using raft::sim::Choice;
-    const raft::course::Narrator& narrator = session.lesson().narrator();
-    const auto& lines = session.script().script.lines;
+    const raft::course::Narrator& narrator = run.lesson().narrator();
+    const auto& lines = run.script().script.lines;
     std::size_t first_line = narrator.page_start_line();
     std::size_t end_line = narrator.page_end_line();
     if (is_moving) {
@@ -61,18 +60,19 @@ std::vector<std::string> PresenterNotes(const Session& session, bool is_moving,
                 raft::FormatText(_("Answer: {answer}"), {{"answer", choice->text}}).In(language));
         }
     }
-    for (std::string& note : notes) note = WithOwnNames(note, session.cluster(), language);
+    for (std::string& note : notes) note = WithOwnNames(note, run.cluster(), language);
     return notes;
 }
 
 }  // namespace
 
-void Projector::RunFrame(Session& session, views::UiState& lecturer_ui, const Platform& platform) {
+void Projector::RunFrame(Workspace& workspace, views::UiState& lecturer_ui,
+                         const Platform& platform) {
     // The views' private state depends on the size of the display, so it is not shared.
     views::UiState own = std::exchange(ui_, CopyWithoutViewState(lecturer_ui));
     ui_.view_state = std::move(own.view_state);
     const bool is_same_document =
-        std::exchange(document_id_, session.document().id()) == session.document().id();
+        std::exchange(document_id_, workspace.script_id()) == workspace.script_id();
     ui_.session_view_state =
         is_same_document ? std::move(own.session_view_state) : views::ViewStateStore();
     ui_.scale = SlideScale(ui_, render::FromImgui(ImGui::GetIO().DisplaySize));
@@ -83,11 +83,11 @@ void Projector::RunFrame(Session& session, views::UiState& lecturer_ui, const Pl
     ui_.cut_drag.reset();
     ui_.keyboard_focus = {};
     ui_.toast_text.clear();
-    DrawForAudience(session, ui_, lecturer_ui, gui_.fonts(), platform);
+    DrawForAudience(workspace, ui_, lecturer_ui, gui_.fonts(), platform);
     lecturer_ui.needs_another_frame = lecturer_ui.needs_another_frame || ui_.needs_another_frame;
 }
 
-bool RunPresenterFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
+bool RunPresenterFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& fonts,
                        const Platform& platform, raft::sim::Micros elapsed,
                        const views::PresenterLayout& layout, raft::sim::Micros lecture_time) {
     views::PresenterContent content{
@@ -97,17 +97,18 @@ bool RunPresenterFrame(Session& session, views::UiState& ui, const render::UiFon
     ImVec2& display_size = ImGui::GetIO().DisplaySize;
     const ImVec2 window_size = std::exchange(display_size, render::ToImgui(layout.slide.max));
     ui.scale = SlideScale(ui, layout.slide.max);
-    RunFrame(session, ui, fonts, platform, elapsed);
+    RunFrame(workspace, ui, fonts, platform, elapsed);
     display_size = window_size;
 
-    const raft::course::Narration narration = session.narration();
+    const raft::course::Narration narration = workspace.saved_run().narration();
     content.slide_count = narration.page_count;
     if (narration.page_count > 0 && !ui.shows_title_slide) {
         content.slide_number = views::SlideContentOf(narration, {}).number;
-        content.notes = PresenterNotes(session, content.slide_number > narration.page, ui.language);
+        content.notes = PresenterNotes(workspace.saved_run(), content.slide_number > narration.page,
+                                       ui.language);
     }
     if (content.slide_number < content.slide_count && platform.slide_at)
-        content.next_slide = platform.slide_at(session, ui, content.slide_number + 1);
+        content.next_slide = platform.slide_at(workspace.saved_run(), ui, content.slide_number + 1);
     return views::DrawPresenterView(fonts, ui, layout, content);
 }
 
@@ -123,9 +124,9 @@ void EndPresenterView(views::UiState& ui, const raft::MsgId& message) {
     ui.toast_text = raft::FormatText(message, {{"key", key}}).In(ui.language);
 }
 
-std::string LinkToSlide(const Session& session, const views::UiState& ui) {
-    const LoadedScript& script = session.script();
-    Link link{.page = views::SlideContentOf(session.narration(), {}).number,
+std::string LinkToSlide(const Run& run, const views::UiState& ui) {
+    const LoadedScript& script = run.script();
+    Link link{.page = views::SlideContentOf(run.narration(), {}).number,
               .language = ui.language,
               .theme = ui.theme};
     if (FindScenario(script.path_or_id) && !script.is_edited_in_app) {

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "app/session/frame.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "render/screen/presenter_view.h"
 
 namespace app::session {
@@ -26,7 +26,7 @@ class Projector {
     // Builds the screen as the class should see it: with the settings and the selection of
     // `lecturer_ui`, but without controls, menus and messages. Call it between `NewFrame` and
     // `Render` of the context of `gui()`.
-    void RunFrame(Session& session, views::UiState& lecturer_ui, const Platform& platform);
+    void RunFrame(Workspace& workspace, views::UiState& lecturer_ui, const Platform& platform);
 
   private:
     Gui gui_;
@@ -36,7 +36,7 @@ class Projector {
 
 // Like `RunFrame`, but the screen takes up only `layout.slide`, and the presenter view surrounds
 // it. `lecture_time` is the elapsed time to show. Returns whether the user has reset that.
-[[nodiscard]] bool RunPresenterFrame(Session& session, views::UiState& ui,
+[[nodiscard]] bool RunPresenterFrame(Workspace& workspace, views::UiState& ui,
                                      const render::UiFonts& fonts, const Platform& platform,
                                      raft::sim::Micros elapsed,
                                      const views::PresenterLayout& layout,
@@ -48,6 +48,6 @@ void EndPresenterView(views::UiState& ui, const raft::MsgId& message);
 
 // Returns the fragment of a link that opens the current slide in the language and theme of `ui`.
 // Returns "" if no link can name the script.
-[[nodiscard]] std::string LinkToSlide(const Session& session, const views::UiState& ui);
+[[nodiscard]] std::string LinkToSlide(const Run& run, const views::UiState& ui);
 
 }  // namespace app::session

@@ -40,8 +40,8 @@ std::uint64_t TextHashOf(const std::string& path) {
     return text.ok() ? raft::Fnv1a(text.value()) : 0;
 }
 
-bool IsPartlyReplayed(const Session& session) {
-    return session.script().saved_session && !session.document().was_resumed();
+bool IsPartlyReplayed(const Run& run) {
+    return run.script().saved_session && !run.document().was_resumed();
 }
 
 // A series of numbered files beside last.raft.
@@ -134,35 +134,35 @@ std::string SessionFilePath() {
 
 SessionFile::SessionFile(std::string path) : path_(std::move(path)) {}
 
-bool SessionFile::has_unsaved_changes(const Session& session) const {
+bool SessionFile::has_unsaved_changes(const Workspace& workspace) const {
     if (path_.empty()) return false;
     if (!background_save_.last_save_succeeded()) return true;
-    const Session& run = session.reproducible_session();
+    const Run& run = workspace.saved_run();
     if (run.document().starts_from_cluster_copy()) return false;
     if (!run.document().modified() && (run.lesson().has_left_page() || IsPartlyReplayed(run)))
         return false;
-    if (run.is_unchanged_since_link() && saved_revision_.session_id != run.document().id())
+    if (run.is_unchanged_since_link() && saved_revision_.run_id != run.document().id())
         return false;
     const Revision revision = run.revision();
     return (run.document().worth_saving() || revision.answer_count > 0) &&
            revision != saved_revision_;
 }
 
-void SessionFile::SaveIfDue(const Session& session, raft::sim::Micros elapsed) {
-    if (background_save_.Due(elapsed) && has_unsaved_changes(session))
-        Begin(session.reproducible_session());
+void SessionFile::SaveIfDue(const Workspace& workspace, raft::sim::Micros elapsed) {
+    if (background_save_.Due(elapsed) && has_unsaved_changes(workspace))
+        Begin(workspace.saved_run());
 }
 
-void SessionFile::Save(const Session& session) {
+void SessionFile::Save(const Workspace& workspace) {
     background_save_.Finish();
-    if (has_unsaved_changes(session)) Begin(session.reproducible_session());
+    if (has_unsaved_changes(workspace)) Begin(workspace.saved_run());
 }
 
-void SessionFile::Flush(Session& session) {
-    session.KeepWhatIfRun();
-    Save(session);
+void SessionFile::Flush(Workspace& workspace) {
+    workspace.KeepWhatIfRun();
+    Save(workspace);
     // The first call may only have retried the previous session's save.
-    if (saved_revision_.session_id != session.reproducible_session().document().id()) Save(session);
+    if (saved_revision_.run_id != workspace.saved_run().document().id()) Save(workspace);
     background_save_.Finish();
 }
 
@@ -171,17 +171,16 @@ raft::LocalizedText SessionFile::last_error() const {
     return _("cannot save: neither HOME nor XDG_STATE_HOME is set to a folder");
 }
 
-void SessionFile::Begin(const Session& session) {
+void SessionFile::Begin(const Run& run) {
     // First retry the failed save of the previous session.
-    if (!background_save_.last_save_succeeded() &&
-        saved_revision_.session_id != session.document().id())
+    if (!background_save_.last_save_succeeded() && saved_revision_.run_id != run.document().id())
         return background_save_.Retry();
-    saved_revision_ = session.revision();
+    saved_revision_ = run.revision();
     resumed_session_id_ = 0;
     background_save_.Begin(
-        [this, session_id = session.document().id(),
-         predecessor = IsPartlyReplayed(session) ? Predecessor() : session.script().predecessor,
-         text = SessionText(session)] { return Write(session_id, predecessor, text); });
+        [this, session_id = run.document().id(),
+         predecessor = IsPartlyReplayed(run) ? Predecessor() : run.script().predecessor,
+         text = SessionText(run)] { return Write(session_id, predecessor, text); });
 }
 
 Result<Done> SessionFile::Write(std::size_t session_id, const Predecessor& predecessor,
@@ -353,9 +352,8 @@ std::string FileNameOf(const std::string& title) {
 
 }  // namespace
 
-std::string SessionText(const Session& session, const std::string& student_name,
+std::string SessionText(const Run& run, const std::string& student_name,
                         const std::string& submitted_at) {
-    const Session& run = session.reproducible_session();
     const raft::sim::History& history = run.history();
     Homework homework = run.lesson().homework();
     homework.student_name = student_name;
@@ -436,10 +434,10 @@ Result<Done> CheckSafeToOverwrite(const std::string& path,
           "as {example}"));
 }
 
-Result<std::string> WriteSubmission(const Session& session, const std::string& name) {
-    const std::uint64_t homework_id = session.lesson().homework().session_id;
+Result<std::string> WriteSubmission(const Run& run, const std::string& name) {
+    const std::uint64_t homework_id = run.lesson().homework().session_id;
     if (homework_id == 0) return Error{_("only a lesson can be handed in")};
-    const std::string stem = NameOfLesson(session.script()) + "-" + AllowedInFileName(name);
+    const std::string stem = NameOfLesson(run.script()) + "-" + AllowedInFileName(name);
     std::string path = FullPath(stem, ".raft");
     std::error_code error;
     // Overwrite an earlier submission of the same homework, but never another file.
@@ -448,7 +446,7 @@ Result<std::string> WriteSubmission(const Session& session, const std::string& n
         path = FullPath(stem + "-" + std::to_string(copy_number), ".raft");
     }
     const auto written =
-        WriteFileAtomically(path, SessionText(session, name, FormatUtc(std::time(nullptr))));
+        WriteFileAtomically(path, SessionText(run, name, FormatUtc(std::time(nullptr))));
     return written.ok() ? Result<std::string>(path) : Error{written.error()};
 }
 
@@ -535,60 +533,60 @@ std::string UnusedPath(const std::string& title, const std::string& folder,
 
 namespace {
 
-Result<Session> StartDefault(const std::optional<std::uint64_t>& seed) {
+Result<Workspace> StartDefault(const std::optional<std::uint64_t>& seed) {
     auto loaded = LoadScript(kDefaultScenario);
     if (!loaded.ok()) return Error{loaded.error()};
     if (seed) OverrideSeed(loaded.value().script, *seed);
-    return Session(std::move(loaded.value()));
+    return Workspace(std::move(loaded.value()));
 }
 
-Result<Session> StartLinked(const Link& link) {
+Result<Workspace> StartLinked(const Link& link) {
     auto script = ScriptOf(link);
     if (!script.ok()) return Error{script.error()};
-    auto session = StartDefault(std::nullopt);
-    if (!session.ok()) return session;
-    const auto opened = LinkNavigator::Open(session.value(), link, std::move(script.value()));
+    auto workspace = StartDefault(std::nullopt);
+    if (!workspace.ok()) return workspace;
+    const auto opened = FollowLink(workspace.value(), link, std::move(script.value()));
     if (!opened.ok()) return Error{opened.error()};
-    return session;
+    return workspace;
 }
 
-Result<Session> StartNamed(const StartOptions& options) {
+Result<Workspace> StartNamed(const StartOptions& options) {
     if (options.link) return StartLinked(*options.link);
     OpenedScript opened = OpenScript(options.file);
     if (const auto* error = std::get_if<Error>(&opened)) return *error;
     auto* script = std::get_if<LoadedScript>(&opened);
     if (script != nullptr && options.seed) OverrideSeed(script->script, *options.seed);
-    auto session = StartDefault(std::nullopt);
-    if (session.ok()) session.value().Open(std::move(opened));
-    return session;
+    auto workspace = StartDefault(std::nullopt);
+    if (workspace.ok()) workspace.value().Open(std::move(opened));
+    return workspace;
 }
 
 // Moves the damaged autosave aside, so that the next save does not overwrite it.
-void SetAside(Session& session, SessionFile& file) {
+void SetAside(Workspace& workspace, SessionFile& file) {
     const std::string new_path = file.MoveAside();
     if (new_path.empty()) return;
-    session.AppendToError(raft::FormatText(_("; the file was moved to {aside}"),
-                                           {{"aside", raft::LocalizedText(new_path)}}));
+    workspace.AppendToError(raft::FormatText(_("; the file was moved to {aside}"),
+                                             {{"aside", raft::LocalizedText(new_path)}}));
 }
 
 // Opens the autosaved session, if there is one.
-void ResumeLastSession(Session& session, SessionFile& file) {
+void ResumeLastSession(Workspace& workspace, SessionFile& file) {
     std::error_code error;
     const std::string& path = file.path();
     if (path.empty() || !std::filesystem::exists(path, error)) return;
-    const std::size_t previous_id = session.document().id();
-    session.Open(OpenScript(path));
-    if (session.document().id() != previous_id)
-        return file.SetResumedSession(session.document().id());
+    const std::size_t previous_id = workspace.run().document().id();
+    workspace.Open(OpenScript(path));
+    if (workspace.run().document().id() != previous_id)
+        return file.SetResumedSession(workspace.run().document().id());
     // A long session is still being replayed and will replace this one later.
-    if (session.busy_session() != nullptr)
-        return file.SetResumedSession(session.busy_session()->document().id());
-    SetAside(session, file);
+    if (workspace.pending_jobs() != nullptr)
+        return file.SetResumedSession(workspace.pending_jobs()->document().id());
+    SetAside(workspace, file);
 }
 
 // Lets undo reach the user's autosaved runs, except last.raft if it has been `resumed`. Lessons are
 // resumed from the start page instead.
-void AddAutosavedRuns(Session& session, const std::string& last_session_path, bool resumed) {
+void AddAutosavedRuns(Workspace& workspace, const std::string& last_session_path, bool resumed) {
     if (last_session_path.empty()) return;
     std::vector<std::string> paths = kPreviousRuns.FilesBeside(last_session_path);
     if (!resumed) paths.insert(paths.begin(), last_session_path);
@@ -602,43 +600,47 @@ void AddAutosavedRuns(Session& session, const std::string& last_session_path, bo
             (!saved->homework.lesson_text.empty() && !saved->homework.in_side_run))
             continue;
         if (auto script = LoadScript(path); script.ok() && script.value().saved_session)
-            session.AddOldestRun(std::move(script.value()), work);
+            workspace.AddOldestRun(std::move(script.value()), work);
     }
 }
 
 }  // namespace
 
-bool MoveDamagedSessionAside(Session& session, SessionFile& file) {
-    const std::size_t session_id = session.load_failure() ? session.load_failure()->session_id : 0;
+bool MoveDamagedSessionAside(Workspace& workspace, SessionFile& file) {
+    const std::size_t session_id = workspace.load_failure() ? workspace.load_failure()->run_id : 0;
     if (session_id == 0 || file.resumed_session_id() != session_id) return false;
-    SetAside(session, file);
+    SetAside(workspace, file);
     return true;
 }
 
-Result<Session> StartSession(const StartOptions& options, SessionFile& file) {
+Result<Workspace> StartWorkspace(const StartOptions& options, SessionFile& file) {
     std::error_code error;
     const bool has_file = !options.file.empty();
     const bool wants_last_session =
         has_file ? std::filesystem::equivalent(options.file, file.path(), error)
                  : !options.new_session;
     const bool resumes = wants_last_session && !options.seed;
-    auto session = has_file && !resumes ? StartNamed(options) : StartDefault(options.seed);
-    if (!session.ok()) return session;
-    Session& new_session = session.value();
-    new_session.SetSaveCallback([&file](const Session& old_session) { file.Save(old_session); });
-    if (resumes) ResumeLastSession(new_session, file);
+    auto workspace = has_file && !resumes ? StartNamed(options) : StartDefault(options.seed);
+    if (!workspace.ok()) return workspace;
+    Workspace& started = workspace.value();
+    started.SetSaveCallback([&file](const Workspace& changed) { file.Save(changed); });
+    if (resumes) ResumeLastSession(started, file);
     // A long script may still be loading.
-    const Session* const loading = new_session.busy_session();
+    const JobQueue* const loading = started.pending_jobs();
     const Predecessor& predecessor =
-        (loading != nullptr ? *loading : new_session).script().predecessor;
-    AddAutosavedRuns(new_session, file.path(), resumes && predecessor.text_hash != 0);
-    if (options.speed)
-        new_session.visible_session().document().SetSpeed(raft::sim::SpeedFrom(*options.speed));
-    new_session.SkipToIncrementally(options.start_time);
-    if (!options.link && !new_session.script().saved_session && !new_session.load_failure() &&
-        !new_session.script().opens_complete)
-        new_session.document().Play();
-    return session;
+        (loading != nullptr ? loading->document() : started.run().document()).script().predecessor;
+    AddAutosavedRuns(started, file.path(), resumes && predecessor.text_hash != 0);
+    if (options.speed) started.run().document().SetSpeed(raft::sim::SpeedFrom(*options.speed));
+    Run& run = started.run();
+    if (options.start_time > run.history().now() &&
+        (loading == nullptr || loading == &run.jobs())) {
+        run.jobs().SkipTo(options.start_time);
+        run.jobs().RunInitialSlices();
+    }
+    if (!options.link && !run.script().saved_session && !started.load_failure() &&
+        !run.script().opens_complete)
+        run.document().Play();
+    return workspace;
 }
 
 }  // namespace app::session

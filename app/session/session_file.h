@@ -24,7 +24,7 @@
 #include "app/os/result.h"
 #include "app/session/background_save.h"
 #include "app/session/link.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "raft/sim/history/history.h"
 
 namespace app::session {
@@ -50,15 +50,15 @@ class SessionFile {
     void SetResumedSession(std::size_t session_id) { resumed_session_id_ = session_id; }
 
     // Call once per frame; saves changes twice a second. `elapsed` is the time since the last call.
-    void SaveIfDue(const Session& session, raft::sim::Micros elapsed);
+    void SaveIfDue(const Workspace& workspace, raft::sim::Micros elapsed);
     // Starts saving changes now.
-    void Save(const Session& session);
+    void Save(const Workspace& workspace);
     // Waits for the save in progress.
     void Finish() { background_save_.Finish(); }
     // Saves changes, including the run of an open what-if page, and waits for the write.
-    void Flush(Session& session);
+    void Flush(Workspace& workspace);
     // Whether some change is not yet known to be on disk.
-    [[nodiscard]] bool has_unsaved_changes(const Session& session) const;
+    [[nodiscard]] bool has_unsaved_changes(const Workspace& workspace) const;
     // Why saving currently fails; empty if it works.
     [[nodiscard]] raft::LocalizedText last_error() const;
 
@@ -66,8 +66,8 @@ class SessionFile {
     [[nodiscard]] std::string MoveAside();
 
   private:
-    // Starts saving `session`, unless another session's save failed: that is retried instead.
-    void Begin(const Session& session);
+    // Starts saving `run`, unless another run's save failed: that is retried instead.
+    void Begin(const Run& run);
     // Runs on the saving thread. First archives the file if it belongs to another run.
     [[nodiscard]] Result<Done> Write(std::size_t session_id, const Predecessor& predecessor,
                                      const std::string& text);
@@ -95,7 +95,7 @@ void RestoreProgress(LoadedScript& script);
 
 // Serializes all branches, the unexecuted script lines of each, and the progress in a lesson. For a
 // submission, `student_name` is the student and `submitted_at` the timestamp.
-[[nodiscard]] std::string SessionText(const Session& session, const std::string& student_name = {},
+[[nodiscard]] std::string SessionText(const Run& run, const std::string& student_name = {},
                                       const std::string& submitted_at = {});
 
 // Checks that `bytes` may overwrite the user-supplied `path`. Returns an error if the existing file
@@ -108,7 +108,7 @@ void RestoreProgress(LoadedScript& script);
                                                 std::string_view bytes);
 
 // Writes the student's work on a lesson as a submission for `raftarium grade`. Returns its path.
-[[nodiscard]] Result<std::string> WriteSubmission(const Session& session, const std::string& name);
+[[nodiscard]] Result<std::string> WriteSubmission(const Run& run, const std::string& name);
 
 // Returns the end of the current branch, or the cursor if the rest of the branch was undone.
 [[nodiscard]] raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history);
@@ -152,13 +152,14 @@ struct StartOptions {
     std::optional<std::uint64_t> seed{};  // Replaces the script's seed.
 };
 
-// Creates the session that the window starts with. Returns an error only if the script named in
+// Creates the workspace that the window starts with. Returns an error only if the script named in
 // `options` cannot be opened at all. A damaged autosave is moved aside and its valid prefix
-// offered. `file` must outlive the session, which saves itself there before it is replaced.
-[[nodiscard]] Result<Session> StartSession(const StartOptions& options, SessionFile& file);
+// offered. `file` must outlive the workspace, which saves each run there before it leaves the
+// screen.
+[[nodiscard]] Result<Workspace> StartWorkspace(const StartOptions& options, SessionFile& file);
 
 // Moves the autosave aside if its replay in the background has failed. Returns true if it has just
 // done so.
-bool MoveDamagedSessionAside(Session& session, SessionFile& file);
+bool MoveDamagedSessionAside(Workspace& workspace, SessionFile& file);
 
 }  // namespace app::session

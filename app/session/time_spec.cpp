@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/session/parse_values.h"
-#include "app/session/session.h"
+#include "app/session/run.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -91,8 +91,8 @@ bool EndsNotesOfPage(const raft::sim::Script::Line& line) {
 }
 
 // Truncates the script before any later `cluster` command, which would discard this bookmark.
-void EndWithClusterOf(Session& session, const std::string& bookmark) {
-    LoadedScript script = session.script();
+void EndWithClusterOf(Run& run, const std::string& bookmark) {
+    LoadedScript script = run.script();
     auto& lines = script.script.lines;
     const auto bookmark_line = std::ranges::find_if(lines, [&](const auto& line) {
         return BookmarkIn(line) != nullptr && *BookmarkIn(line) == bookmark;
@@ -100,7 +100,8 @@ void EndWithClusterOf(Session& session, const std::string& bookmark) {
     const auto next_cluster_line = std::find_if(bookmark_line, lines.end(), BeginsCluster);
     if (next_cluster_line == lines.end()) return;
     lines.erase(next_cluster_line, lines.end());
-    session = Session(std::move(script));
+    run.Begin(std::move(script));
+    run.jobs().Finish();
 }
 
 }  // namespace
@@ -157,38 +158,37 @@ AnnotationLines WithoutPageAnnotations(const raft::sim::Script& script,
     return annotations;
 }
 
-std::size_t SettingsLineCount(Session& session) {
-    const std::size_t line = session.lesson().narrator().page_end_line();
-    if (line > 0 &&
-        (HasLessonLayout(session.script().kind) || !session.narration().slide.title.empty()))
+std::size_t SettingsLineCount(Run& run) {
+    const std::size_t line = run.lesson().narrator().page_end_line();
+    if (line > 0 && (HasLessonLayout(run.script().kind) || !run.narration().slide.title.empty()))
         return line;
-    const auto& lines = session.script().script.lines;
+    const auto& lines = run.script().script.lines;
     // Before the first `cluster` has run, there is nothing else to show.
     const auto first_cluster = std::ranges::find_if(lines, BeginsCluster);
     std::size_t end = line > 0 ? line
                                : std::max<std::size_t>(
-                                     session.document().runner().next_line_index(session.history()),
+                                     run.document().runner().next_line_index(run.history()),
                                      static_cast<std::size_t>(first_cluster - lines.begin()) + 1);
     while (end < lines.size() && !BeginsCluster(lines[end])) end += 1;
     return std::min(end, lines.size());
 }
 
-render::views::FigureSettings FigureSettingsHere(Session& session, raft::Language language) {
-    auto settings = render::views::FigureSettingsOf(session.script().script, language,
-                                                    SettingsLineCount(session));
-    if (session.lesson().has_left_page()) {
+render::views::FigureSettings FigureSettingsHere(Run& run, raft::Language language) {
+    auto settings =
+        render::views::FigureSettingsOf(run.script().script, language, SettingsLineCount(run));
+    if (run.lesson().has_left_page()) {
         settings.hidden_servers.clear();
         settings.hidden_messages.clear();
     }
     return settings;
 }
 
-AnnotationLines AnnotationsHere(Session& session) {
-    const raft::sim::Script& script = session.script().script;
-    const raft::sim::History& history = session.history();
-    const raft::course::Narrator& narrator = session.lesson().narrator();
+AnnotationLines AnnotationsHere(Run& run) {
+    const raft::sim::Script& script = run.script().script;
+    const raft::sim::History& history = run.history();
+    const raft::course::Narrator& narrator = run.lesson().narrator();
     AnnotationLines found;
-    if (session.playing() || session.lesson().has_left_page()) return found;
+    if (run.playing() || run.lesson().has_left_page()) return found;
     if (narrator.active()) {
         for (std::size_t i = narrator.page_start_line(); i < narrator.page_end_line(); ++i) {
             if (script.lines[i].command.Is<raft::sim::Annotation>())
@@ -196,11 +196,11 @@ AnnotationLines AnnotationsHere(Session& session) {
         }
         return found;
     }
-    const raft::sim::ScriptRunner& runner = session.document().runner();
+    const raft::sim::ScriptRunner& runner = run.document().runner();
     if (runner.finished(history) && runner.ScriptCursor(history).position == history.position())
         found = AnnotationsBefore(script, "");
     // A note that precedes a page has been shown there.
-    if (session.lesson().narrates()) found = WithoutPageAnnotations(script, found);
+    if (run.lesson().narrates()) found = WithoutPageAnnotations(script, found);
     for (const auto& bookmark : history.branches()[history.OwnerOf(history.cursor())].bookmarks) {
         if (bookmark.position != history.position()) continue;
         const AnnotationLines annotations = AnnotationsBefore(script, bookmark.name);
@@ -214,40 +214,39 @@ const std::string* BookmarkIn(const raft::sim::Script::Line& line) {
     return mark == nullptr ? nullptr : &mark->name;
 }
 
-Result<Done> GoToTime(Session& session, const TimeSpec& spec, Edge edge) {
+Result<Done> GoToTime(Run& run, const TimeSpec& spec, Edge edge) {
     using raft::sim::GoTo;
     raft::sim::Micros target_time = spec.offset;
     if (!spec.is_absolute()) {
         if (spec.kind == TimeSpec::Kind::kBookmark) {
-            EndWithClusterOf(session, spec.bookmark_name);
-        } else if (std::ranges::count_if(session.script().script.lines, BeginsCluster) > 1) {
+            EndWithClusterOf(run, spec.bookmark_name);
+        } else if (std::ranges::count_if(run.script().script.lines, BeginsCluster) > 1) {
             return Error{
                 _("this script has several clusters, each with its own elections, terms and "
                   "crashes; use a bookmark to specify the time")};
         }
-        if (!session.script().saved_session) session.document().FinishScript();
-        if (session.document().script_problem())
-            return Error{session.document().script_problem()->message};
+        if (!run.script().saved_session) run.document().FinishScript();
+        if (run.document().script_problem()) return Error{run.document().script_problem()->message};
         GoTo go_to{.kind = GoTo::Kind::kBookmark, .bookmark = spec.bookmark_name};
         if (spec.kind != TimeSpec::Kind::kBookmark) {
-            const auto event = EventOf(session.history(), spec, edge);
+            const auto event = EventOf(run.history(), spec, edge);
             if (!event.ok()) return Error{event.error()};
             go_to = {.kind = GoTo::Kind::kEvent, .event = event.value()};
         }
-        if (const auto status = session.Do(go_to); !status.ok()) return Error{status.error()};
-        target_time += session.history().now();
+        if (const auto status = run.lesson().Do(go_to); !status.ok()) return Error{status.error()};
+        target_time += run.history().now();
     }
-    if (target_time < session.history().now()) session.Apply(views::GoToTime{target_time});
-    session.document().SkipTo(target_time);
+    if (target_time < run.history().now()) run.document().Scrub(target_time);
+    run.document().SkipTo(target_time);
     return Done{};
 }
 
 Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& spec, Edge edge) {
     if (spec.is_absolute()) return spec.offset;
-    Session session(script);
-    const auto reached = GoToTime(session, spec, edge);
+    Run run(script);
+    const auto reached = GoToTime(run, spec, edge);
     if (!reached.ok()) return Error{reached.error()};
-    return session.history().now();
+    return run.history().now();
 }
 
 Result<ResolvedTimeRange> RangeOf(const LoadedScript& script, const std::optional<TimeSpec>& from,

@@ -13,7 +13,7 @@
 
 namespace app::session {
 
-class Session;
+class Run;
 struct LoadedScript;
 
 using render::views::TimeSpec;
@@ -32,13 +32,12 @@ using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
                                                      AnnotationLines annotations);
 // Returns how many of the script's lines decide names, fields and what is hidden: in a lesson
 // or on a slide with a title, those up to its current page, and otherwise up to the next `cluster`.
-[[nodiscard]] std::size_t SettingsLineCount(Session& session);
+[[nodiscard]] std::size_t SettingsLineCount(Run& run);
 // Returns the settings of those lines. A side run hides no server or message, since any can act.
-[[nodiscard]] render::views::FigureSettings FigureSettingsHere(Session& session,
-                                                               raft::Language language);
-// Returns the annotations for the session's current position: those of its page, of a bookmark
+[[nodiscard]] render::views::FigureSettings FigureSettingsHere(Run& run, raft::Language language);
+// Returns the annotations for the run's current position: those of its page, of a bookmark
 // there, or of the end of its script.
-[[nodiscard]] AnnotationLines AnnotationsHere(Session& session);
+[[nodiscard]] AnnotationLines AnnotationsHere(Run& run);
 
 // Returns the name of the bookmark that `line` sets, or null if it sets none.
 [[nodiscard]] const std::string* BookmarkIn(const raft::sim::Script::Line& line);
@@ -47,9 +46,9 @@ using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 // next election starts.
 enum class Edge : std::uint8_t { kBeginning, kEnd };
 
-// Moves a newly opened session to `spec`. If the run has no such event, the error says what it
+// Moves a newly opened run to `spec`. If the run has no such event, the error says what it
 // does have.
-[[nodiscard]] Result<Done> GoToTime(Session& session, const TimeSpec& spec, Edge edge = Edge::kEnd);
+[[nodiscard]] Result<Done> GoToTime(Run& run, const TimeSpec& spec, Edge edge = Edge::kEnd);
 
 // Returns the simulated time of `spec`. Runs `script` unless `spec` is an absolute time.
 [[nodiscard]] Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& spec,

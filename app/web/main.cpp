@@ -53,12 +53,14 @@ struct LaunchRequest {
 };
 
 // Returns the autosaved session, unless a link is about to replace it.
-app::session::Session FirstSession(const LaunchRequest& request, app::session::SessionFile& file) {
+app::session::Workspace FirstWorkspace(const LaunchRequest& request,
+                                       app::session::SessionFile& file) {
     const bool resumes = request.link.empty() || request.Has("revisit");
-    auto session = std::move(app::session::StartSession({.new_session = !resumes}, file).value());
-    session.Narrate();
-    if (!request.link.empty()) session.FinishWork();
-    return session;
+    auto workspace =
+        std::move(app::session::StartWorkspace({.new_session = !resumes}, file).value());
+    workspace.Narrate();
+    if (!request.link.empty()) workspace.FinishWork();
+    return workspace;
 }
 
 using render::views::HtmlPage;
@@ -67,7 +69,7 @@ using render::views::Page;
 // The whole application state. It lives as long as the page.
 struct WebApp {
     explicit WebApp(const LaunchRequest& request)
-        : launch(request), ui(Remembered()), session(FirstSession(request, file)) {
+        : launch(request), ui(Remembered()), workspace(FirstWorkspace(request, file)) {
         ui.link_base_url = request.base_url;
         if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Page::kStart);
     }
@@ -89,7 +91,7 @@ struct WebApp {
     app::session::SessionFile file{app::session::SessionFilePath()};
     app::session::SettingsFile settings{app::session::SettingsPath()};
     render::views::UiState ui{};
-    app::session::Session session;
+    app::session::Workspace workspace;
     std::unique_ptr<app::session::Gui> gui{};
     std::unique_ptr<app::session::MainLoop> loop{};
     std::optional<app::exports::Rasterizer> rasterizer{};  // Without a GPU: what the canvas shows.
@@ -287,17 +289,17 @@ void WebApp::LoadPackage() {
     package_player = std::move(player.value());
     if (const auto progress = app::ReadWholeFile("/tmp/progress.txt"); progress.ok())
         package_player->RestoreProgress(progress.value());
-    session.lesson().SetNarrates(true);
+    workspace.NarrateLaterScripts();
     // A single scenario needs no table of contents.
     const render::views::PackageSummary& summary = package_player->summary();
     if (summary.rows.size() == 1 && !summary.score_percent && launch.link.empty())
-        ui.Open(package_player->Open(session, summary.rows.front().id) ? Page::kSession
-                                                                       : Page::kStart);
+        ui.Open(package_player->Open(workspace, summary.rows.front().id) ? Page::kSession
+                                                                         : Page::kStart);
 }
 
 void WebApp::OpenLink(const std::string& link, bool is_revisit) {
     // A view in someone's page shows what its author has chosen.
-    app::session::OpenLink(session, ui, link,
+    app::session::OpenLink(workspace, ui, link,
                            {.is_for_student = package_player || !launch.Has("embedded"),
                             .is_revisit = is_revisit,
                             .package = package_player ? &*package_player : nullptr,
@@ -311,7 +313,8 @@ void WebApp::Begin() {
     if (!launch.link.empty()) OpenLink(launch.link, launch.Has("revisit"));
     app::session::Platform platform = app::web::WebPlatform();
     platform.package_player = package_player ? &*package_player : nullptr;
-    platform.save_package = [this](app::session::Session&, const render::views::Package& package) {
+    platform.save_package = [this](app::session::Workspace&,
+                                   const render::views::Package& package) {
         package_to_save = package;
         FetchStandalonePage();
     };
@@ -319,7 +322,7 @@ void WebApp::Begin() {
     if (HasGpu()) UseWebGl();
     gui = std::make_unique<app::session::Gui>(1.0F, HasGpu() ? nullptr : &DrawInSoftware<false>);
     UseBrowsersClipboard();
-    loop = std::make_unique<app::session::MainLoop>(BeginFrame, *gui, session, ui, file, settings,
+    loop = std::make_unique<app::session::MainLoop>(BeginFrame, *gui, workspace, ui, file, settings,
                                                     std::move(platform));
 }
 
@@ -347,12 +350,12 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     }
     ui = Remembered();
     ui.link_base_url = request.base_url;
-    session = FirstSession(request, file);
+    workspace = FirstWorkspace(request, file);
     if (!request.link.empty()) OpenLink(request.link, false);
-    session.FinishWork();
+    workspace.FinishWork();
     if (address.empty() && !resumes) ui.Open(Page::kStart);
-    view_document_id = request.link.empty() ? 0 : session.document().id();
-    view_start = app::session::CurrentStop(session);
+    view_document_id = request.link.empty() ? 0 : workspace.script_id();
+    view_start = app::session::CurrentStop(workspace.saved_run());
     if (!resumes) return;
     view_start = {state.value("start-page", std::size_t{0}),
                   state.value("start-us", raft::sim::Micros{0})};
@@ -362,20 +365,21 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
 }
 
 std::string WebApp::SuspendView() {
-    session.FinishWork();
-    session.KeepWhatIfRun();
+    workspace.FinishWork();
+    workspace.KeepWhatIfRun();
     app::Json state{{"start-page", view_start.page},
                     {"start-us", view_start.at},
                     {"start-open", IsCoursePage(ui.page)},
                     {"settings", app::session::SettingsText(ui)}};
     // A saved session keeps the narration only of lessons and built-in scenarios, so a view that
     // has only been read is reopened from its link.
-    const raft::course::Narrator& narrator = session.lesson().narrator();
-    if (session.document().id() == view_document_id && narrator.active() &&
-        narrator.answers().empty() && !session.reproducible_session().document().modified()) {
-        state["page"] = app::session::CurrentStop(session).page;
+    const raft::course::Narrator& narrator = workspace.saved_run().lesson().narrator();
+    if (workspace.script_id() == view_document_id &&
+        app::session::CurrentStop(workspace.saved_run()).page > 0 && narrator.answers().empty() &&
+        !workspace.saved_run().document().modified()) {
+        state["page"] = app::session::CurrentStop(workspace.saved_run()).page;
     } else {
-        state["session"] = app::session::SessionText(session);
+        state["session"] = app::session::SessionText(workspace.saved_run());
     }
     return app::ToJsonLine(state);
 }
@@ -411,7 +415,7 @@ EMSCRIPTEN_KEEPALIVE double draw_frame() {
     FollowPresenterView();
     FillScreen(web_app->ui.fullscreen ? 1 : 0);
     web_app->loop->Save();
-    if (web_app->session.quit_requested()) {
+    if (web_app->workspace.quit_requested()) {
         web_app->loop->Flush();
         TellEnd();
         return -1;
@@ -435,7 +439,8 @@ EMSCRIPTEN_KEEPALIVE void projector_closed() {
 
 // Returns the result of `LinkToSlide`. Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* link_to_slide() {
-    web_app->returned_string = app::session::LinkToSlide(web_app->session, web_app->ui);
+    web_app->returned_string =
+        app::session::LinkToSlide(web_app->workspace.saved_run(), web_app->ui);
     return web_app->returned_string.c_str();
 }
 
@@ -505,7 +510,7 @@ EMSCRIPTEN_KEEPALIVE bool is_shortcut(const char* key, const char* code, int mod
     // Away from a presentation, F5 reloads the page as usual.
     if (imgui_key == ImGuiKey_F5 && !web_app->ui.in_present_mode &&
         (web_app->ui.page != Page::kSession ||
-         web_app->session.script().kind != raft::course::RunKind::kLecture))
+         web_app->workspace.saved_run().script().kind != raft::course::RunKind::kLecture))
         return false;
     for (const render::views::ActionSpec& action : render::views::Actions()) {
         for (const render::views::KeyChord& chord : action.chords) {
@@ -553,13 +558,14 @@ EMSCRIPTEN_KEEPALIVE void close_overlay() {
 EMSCRIPTEN_KEEPALIVE const char* address() {
     const auto& package = web_app->package_player;
     web_app->returned_string =
-        app::session::AddressOf(web_app->session, web_app->ui, package ? &*package : nullptr);
+        app::session::AddressOf(web_app->workspace, web_app->ui, package ? &*package : nullptr);
     return web_app->returned_string.c_str();
 }
 
 // Whether the screen still shows exactly what a link has opened.
 EMSCRIPTEN_KEEPALIVE bool is_as_linked() {
-    return web_app->session.is_unchanged_since_link() || web_app->ui.page == Page::kExperiments;
+    return web_app->workspace.saved_run().is_unchanged_since_link() ||
+           web_app->ui.page == Page::kExperiments;
 }
 
 // Whether the progress has changed since the last call of `merge_progress`.
@@ -611,8 +617,8 @@ EMSCRIPTEN_KEEPALIVE void set_storage_fails(bool fails) {
 
 // Whether the browser should ask before it closes the page.
 EMSCRIPTEN_KEEPALIVE bool asks_before_quit() {
-    return !web_app->session.quit_requested() &&
-           app::session::QuestionBeforeQuit(web_app->session, web_app->ui).has_value();
+    return !web_app->workspace.quit_requested() &&
+           app::session::QuestionBeforeQuit(web_app->workspace, web_app->ui).has_value();
 }
 
 // Sets the clipboard text. Called before the frame in which ImGui sees the paste keys.
@@ -658,7 +664,7 @@ EMSCRIPTEN_KEEPALIVE const char* take_announcements() {
 
 // Returns the last command, such as "crash S3". Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* last_command() {
-    web_app->returned_string = web_app->session.visible_session().document().last_command();
+    web_app->returned_string = web_app->workspace.run().document().last_command();
     return web_app->returned_string.c_str();
 }
 
@@ -667,11 +673,10 @@ EMSCRIPTEN_KEEPALIVE const char* last_command() {
 EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
     web_app->loop->Wake();
     // Finish earlier work first.
-    web_app->session.FinishWork();
-    app::session::Session& session = web_app->session.visible_session();
+    web_app->workspace.FinishWork();
     app::session::JsonDriver drive(
-        session.history(),
-        [&session](const raft::sim::Command& command) { return session.Do(command); });
+        web_app->workspace.run().history(),
+        [](const raft::sim::Command& command) { return web_app->workspace.Do(command); });
     web_app->returned_string = app::ToJsonLine(drive.Answer(line));
     return web_app->returned_string.c_str();
 }
@@ -709,9 +714,9 @@ EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
     // Discard the time since the last frame, which would cut the animation short.
     web_app->loop->Draw();
     web_app->loop->Wake();
-    return forward != 0 ? app::session::ClickForward(web_app->session, web_app->view_link,
+    return forward != 0 ? app::session::ClickForward(web_app->workspace, web_app->view_link,
                                                      web_app->view_start)
-                        : app::session::ClickBack(web_app->session, web_app->view_start);
+                        : app::session::ClickBack(web_app->workspace, web_app->view_start);
 }
 
 // Whether a text field, menu, dialog or page other than the start page is open, which needs the
@@ -740,7 +745,7 @@ EMSCRIPTEN_KEEPALIVE const char* take_package_report() {
 
 // Finishes the export for students, now that standalone.html has been downloaded to `path`.
 EMSCRIPTEN_KEEPALIVE void save_package(const char* path) {
-    app::exports::SavePackage(web_app->session, web_app->package_to_save, path);
+    app::exports::SavePackage(web_app->workspace, web_app->package_to_save, path);
     web_app->loop->Wake();
 }
 

@@ -56,10 +56,10 @@ void LendFonts() {
     }
 }
 
-Result<Done> DownloadFigure(session::Session& session, const views::UiState& window_ui,
+Result<Done> DownloadFigure(session::Run& run, const views::UiState& window_ui,
                             const views::ExportRequest& request) {
     constexpr double kPixelsPerMillimetre = 300 / 25.4;
-    const auto figure_result = exports::DrawRequestedFigure(session, window_ui, request);
+    const auto figure_result = exports::DrawRequestedFigure(run, window_ui, request);
     if (!figure_result.ok()) return Error{figure_result.error()};
     const exports::Figure& figure = figure_result.value();
     const std::string& path = request.options.output_path;
@@ -76,9 +76,9 @@ Result<Done> DownloadScreenshot(views::PixelSize /*size*/, const std::string& pa
     return Done{};
 }
 
-void RecordCanvas(const session::Session& session, views::UiState& ui, views::RecordVideo request) {
+void RecordCanvas(const session::Run& run, views::UiState& ui, views::RecordVideo request) {
     if (!request.starts) {
-        const std::string path = session::UnusedPath(session.script().title.english(), "", ".webm");
+        const std::string path = session::UnusedPath(run.script().title.english(), "", ".webm");
         EndCanvasRecording(path.c_str());
         ui.recording_state = views::Recording::kOff;
         ui.toast_text = raft::FormatText(_("Saved as {path}"), {{"path", path}}).In(ui.language);

@@ -10,7 +10,7 @@
 
 #include "app/session/json.h"
 #include "app/session/scenarios.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
@@ -27,23 +27,24 @@ inline session::LoadedScript ScriptOf(std::string_view text) {
 }
 
 // Returns a session that has run `script` to its end. Fails the test if the script fails.
-inline session::Session PlayedToEnd(std::string_view script) {
-    session::Session session(ScriptOf(script));
-    session.document().FinishScript();
-    const std::string problem = session.document().script_problem()
-                                    ? session.document().script_problem()->message.english()
-                                    : "";
+inline session::Workspace PlayedToEnd(std::string_view script) {
+    session::Workspace workspace(ScriptOf(script));
+    workspace.saved_run().document().FinishScript();
+    const std::string problem =
+        workspace.saved_run().document().script_problem()
+            ? workspace.saved_run().document().script_problem()->message.english()
+            : "";
     REQUIRE_MESSAGE(problem.empty(), problem);
-    return session;
+    return workspace;
 }
 
 constexpr raft::sim::Micros kFrame = 16'666;
 
 // Plays the session for `length`, in frames of 1/60 s.
-inline void PlayFor(session::Session& session, raft::sim::Micros length) {
-    session.visible_session().document().Play();
+inline void PlayFor(session::Workspace& workspace, raft::sim::Micros length) {
+    workspace.run().document().Play();
     for (raft::sim::Micros passed = 0; passed < length; passed += kFrame) {
-        session.Advance(std::min(kFrame, length - passed));
+        workspace.Advance(std::min(kFrame, length - passed));
     }
 }
 
@@ -71,10 +72,10 @@ inline Lines EndsOf(raft::sim::History& history) {
 }
 
 // Returns the session's recorded events, one line of JSON each.
-inline Lines EventsOf(const session::Session& session) {
+inline Lines EventsOf(const session::Workspace& workspace) {
     Lines lines;
-    for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
-        const auto* event = session.document().recent_events().Find(id);
+    for (raft::sim::EventId id = 1; id <= workspace.saved_run().cluster().last_event(); ++id) {
+        const auto* event = workspace.saved_run().document().recent_events().Find(id);
         if (event != nullptr) lines.push_back(ToJsonLine(session::EventJson(*event)));
     }
     return lines;

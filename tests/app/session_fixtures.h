@@ -47,19 +47,19 @@ class TempDir {
 };
 
 // Returns a session with user commands, a branch, a bookmark and an unfinished scenario.
-inline session::Session SessionWithHistory() {
+inline session::Workspace SessionWithHistory() {
     session::LoadedScript script = ScriptOf("seed 3\nrun 100ms\nrun 100s\ncrash S1\n");
     script.path_or_id = session::kDefaultScenario;
-    session::Session session(std::move(script));
-    session.document().SetSpeed(1000);
-    PlayFor(session, 300 * raft::sim::kMillisecond);
+    session::Workspace workspace(std::move(script));
+    workspace.run().document().SetSpeed(1000);
+    PlayFor(workspace, 300 * raft::sim::kMillisecond);
     for (const char* text : {"crash S2", "bookmark \"it's here\"", "run 100ms", "back 30",
                              "put x 1", "step stage 2"}) {
-        session.Apply(views::RunCommandText{text});
-        CHECK_MESSAGE(session.document().notice().tone != raft::sim::Tone::kBad,
-                      session.document().notice().text.english());
+        workspace.Apply(views::RunCommandText{text});
+        CHECK_MESSAGE(workspace.run().document().notice().tone != raft::sim::Tone::kBad,
+                      workspace.run().document().notice().text.english());
     }
-    return session;
+    return workspace;
 }
 
 }  // namespace app

@@ -10,7 +10,7 @@
 
 #include "app/session/frame.h"
 #include "app/session/scenarios.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "imgui.h"
 #include "render/state/view_kinds.h"
 #include "tests/null_backend.h"
@@ -26,18 +26,18 @@ const char* const kCrowd =
 void Frames(benchmark::State& state, const char* script, render::views::UiState ui) {
     auto loaded = app::session::LoadScriptText("bench.raft", script);
     if (!loaded.ok()) return state.SkipWithError(loaded.error().english().c_str());
-    app::session::Session session(loaded.value());
-    session.document().FinishScript();
-    session.document().Play();
+    app::session::Workspace workspace(loaded.value());
+    workspace.run().document().FinishScript();
+    workspace.run().document().Play();
     const NullBackend screen(1920, 1080);
     ui.selected_target = {raft::course::TargetKind::kServer, 0, 0};
     std::uint64_t messages = 0;
     for (auto _ : state) {
         ImGui::NewFrame();
-        app::session::RunFrame(session, ui, {}, {}, 16'667);
+        app::session::RunFrame(workspace, ui, {}, {}, 16'667);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
-        messages += session.cluster().network().size();
+        messages += workspace.run().cluster().network().size();
     }
     state.counters["in_flight"] =
         static_cast<double>(messages) / static_cast<double>(state.iterations());

@@ -9,7 +9,7 @@
 
 #include "app/session/frame.h"
 #include "app/session/scenarios.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "imgui.h"
 #include "render/state/html_state.h"
 #include "tests/null_backend.h"
@@ -30,26 +30,26 @@ void DragAgainstPlay(benchmark::State& state, const char* lesson_id, bool writes
     FrameCost playing;
     FrameCost dragging;
     for (auto _ : state) {
-        app::session::Session session(app::session::LoadScript(lesson_id).value());
-        session.Narrate();
+        app::session::Workspace workspace(app::session::LoadScript(lesson_id).value());
+        workspace.Narrate();
         render::views::UiState ui;
         ui.view_state.Of<render::views::HtmlPage>().is_enabled = writes_html;
         // Adds one frame to `cost`. If `fraction` is below 1, the frame begins with a seek.
         const auto draw = [&](FrameCost& cost, float fraction) {
             const std::clock_t start = std::clock();
-            if (fraction < 1) session.Apply(render::views::ScrubPage{fraction});
+            if (fraction < 1) workspace.Apply(render::views::ScrubPage{fraction});
             ImGui::NewFrame();
-            app::session::RunFrame(session, ui, {}, {}, 16'667);
+            app::session::RunFrame(workspace, ui, {}, {}, 16'667);
             ImGui::Render();
             NullBackend::AcknowledgeTextures();
             cost.cpu_micros += static_cast<double>(std::clock() - start) * 1e6 / CLOCKS_PER_SEC;
             cost.frame_count += 1;
         };
-        while (session.narration().state != State::kEnded) {
-            session.Apply(render::views::NarratorRequest{});
-            if (session.narration().state != State::kAnimating) continue;
-            while (session.narration().state == State::kAnimating) draw(playing, 1);
-            if (session.lesson().UpdatedScrubber().StateAt({}).track == nullptr) continue;
+        while (workspace.run().narration().state != State::kEnded) {
+            workspace.Apply(render::views::NarratorRequest{});
+            if (workspace.run().narration().state != State::kAnimating) continue;
+            while (workspace.run().narration().state == State::kAnimating) draw(playing, 1);
+            if (workspace.run().lesson().UpdatedScrubber().StateAt({}).track == nullptr) continue;
             for (int i = 1 - kFramesPerSweep; i < kFramesPerSweep; ++i)
                 draw(dragging, static_cast<float>(i < 0 ? -i : i) / kFramesPerSweep);
         }

@@ -9,8 +9,8 @@
 #include <chrono>
 #include <cstdlib>
 
-#include "app/session/session.h"
 #include "app/session/session_file.h"
+#include "app/session/workspace.h"
 
 namespace app::session_bench {
 
@@ -20,13 +20,13 @@ namespace {
 
 void SessionTextOf(benchmark::State& state) {
     auto loaded = session::LoadScriptText("bench.raft", "seed 3\nrun 1ms\n");
-    session::Session session(std::move(loaded.value()));
+    session::Workspace workspace(std::move(loaded.value()));
     for (std::int64_t i = 0; i < state.range(0); ++i) {
-        session.Apply(views::RunCommandText{i % 2 == 0 ? "cut S1 S2" : "heal"});
-        session.Apply(views::RunCommandText{"run 1ms"});
+        workspace.Apply(views::RunCommandText{i % 2 == 0 ? "cut S1 S2" : "heal"});
+        workspace.Apply(views::RunCommandText{"run 1ms"});
     }
     for (auto _ : state) {
-        const std::string text = session::SessionText(session);
+        const std::string text = session::SessionText(workspace.run());
         benchmark::DoNotOptimize(text.data());
     }
 }
@@ -43,14 +43,14 @@ void OpenForHours(benchmark::State& state) {
     const double before = Megabytes();
     for (auto _ : state) {
         auto loaded = session::LoadScriptText("bench.raft", "load 20/s\n");
-        session::Session session(std::move(loaded.value()));
-        session.document().SkipTo(hours * 3600 * raft::sim::kSecond);
-        state.counters["events"] = static_cast<double>(session.cluster().last_event());
+        session::Workspace workspace(std::move(loaded.value()));
+        workspace.run().document().SkipTo(hours * 3600 * raft::sim::kSecond);
+        state.counters["events"] = static_cast<double>(workspace.run().cluster().last_event());
         state.counters["MB"] = Megabytes() - before;
         double worst_ms = 0;
         for (int i = 1; i <= 100; ++i) {
             const auto began = std::chrono::steady_clock::now();
-            session.history().SeekToTime(hours * 36 * (i * 37 % 100) * raft::sim::kSecond);
+            workspace.run().history().SeekToTime(hours * 36 * (i * 37 % 100) * raft::sim::kSecond);
             const std::chrono::duration<double, std::milli> passed =
                 std::chrono::steady_clock::now() - began;
             worst_ms = std::max(worst_ms, passed.count());

@@ -24,21 +24,21 @@ constexpr const char* kCluster =
     "heartbeat S1\nrun 5ms\n";
 
 struct Window {
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui{.reduced_motion = true};
     InputDriver driver;
 
     explicit Window(const std::string& script, Vec2 size = {1280, 720})
-        : session(ScriptOf(script)), driver(session, ui, size) {
-        session.Narrate();
+        : workspace(ScriptOf(script)), driver(workspace, ui, size) {
+        workspace.Narrate();
         Look();
     }
-    [[nodiscard]] Narration page() const { return session.narration(); }
+    [[nodiscard]] Narration page() const { return workspace.saved_run().narration(); }
     // Draws until the way to the next page has been played.
     void Look() {
         for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
         if (page().state != Narration::State::kAnimating) return;
-        session.Advance(4 * raft::kSecond);
+        workspace.Advance(4 * raft::kSecond);
         Look();
     }
     void Press(ImGuiKey key) {
@@ -156,7 +156,7 @@ TEST_CASE("acting: a drag cuts links, and performs the step if it cuts the reque
         const Vec2 a = Lerp(window.ServerCenter(1), window.ServerCenter(2), 0.4F);
         const Vec2 b = Lerp(window.ServerCenter(1), window.ServerCenter(3), 0.4F);
         window.Drag(Lerp(a, b, -0.8F), Lerp(a, b, 1.8F));
-        const session::Session& visible = window.session.visible_session();
+        const session::Run& visible = window.workspace.run();
         CHECK(visible.cluster().network().cut_links().size() == 4);
         CHECK(visible.narration().has_left_page() == (action == "isolate S2"));
         CHECK((window.page().text.english() == "Done.") == (action != "isolate S2"));
@@ -191,7 +191,7 @@ TEST_CASE("acting: the student's own run elects within two seconds, in the lesso
         Window window(LessonWith(shows_terms ? "ring terms" : "ring", "crash S2"));
         window.Click(window.ServerCenter(3));
         window.Click("Forcean");
-        const raft::sim::Cluster& cluster = window.session.visible_session().cluster();
+        const raft::sim::Cluster& cluster = window.workspace.run().cluster();
         for (int frame = 0; cluster.leader() != raft::NodeId{3}; ++frame) {
             REQUIRE(frame < 2 * 20);
             window.driver.DrawFrame(raft::kSecond / 20);
@@ -273,9 +273,9 @@ TEST_CASE("acting: another action replaces the page's text, and a button or Esc 
         CHECK(Window::Sees("yourownrun"));
         CHECK_FALSE(Window::Sees("Quiet."));
         CHECK_FALSE(window.Find("###action-mark-1").has_value());
-        CHECK(window.session.visible_session().playing());
+        CHECK(window.workspace.run().playing());
         window.Press(ImGuiKey_Space);
-        CHECK_FALSE(window.session.visible_session().playing());
+        CHECK_FALSE(window.workspace.run().playing());
         uses_key ? window.Press(ImGuiKey_Escape) : window.Click("Backtothelesson");
         CHECK(Window::Sees("Quiet."));
         CHECK(window.Find("###action-mark-1").has_value());
@@ -320,7 +320,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     CHECK(Window::Sees("WhatifS1crashes?"));
     window.Press(ImGuiKey_PageDown);
     window.Press(ImGuiKey_PageUp);  // Back to the moment at which the slide's text was current.
-    for (int i = 0; !window.session.visible_session().cluster().leader(); ++i) {
+    for (int i = 0; !window.workspace.run().cluster().leader(); ++i) {
         REQUIRE(i < 40);
         for (const char* const old_text : {"Heartbeats", "boss", "Quiet."})
             CHECK_FALSE(Window::Sees(old_text));
@@ -330,7 +330,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     CHECK(Window::Sees("unchanged-1:Noactions.what-if-1:S1wasmadetocrash."));
     window.Press(ImGuiKey_Escape);
     window.Press(ImGuiKey_PageUp);
-    CHECK_FALSE(window.session.visible_session().cluster().leader().has_value());
+    CHECK_FALSE(window.workspace.run().cluster().leader().has_value());
     window.Press(ImGuiKey_Escape);
     window.driver.MoveTo(corner);
     window.Look();
@@ -341,9 +341,9 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     window.Press(ImGuiKey_F);
     window.Press(ImGuiKey_C);
     window.Press(ImGuiKey_Space);
-    CHECK(window.session.visible_session().playing());
+    CHECK(window.workspace.run().playing());
     window.Press(ImGuiKey_F);
-    CHECK(window.session.visible_session().cluster().servers()[0].up());
+    CHECK(window.workspace.run().cluster().servers()[0].up());
     CHECK(Window::Sees("Quiet."));
 }
 

@@ -33,28 +33,30 @@ say "Two are."
 )";
 
 struct Tab {
-    session::Session session{session::LoadBuiltin(session::kDefaultScenario).value()};
+    session::Workspace workspace{session::LoadBuiltin(session::kDefaultScenario).value()};
     views::UiState ui{.reduced_motion = true};
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     const session::PackagePlayer* package = nullptr;
 
     void Settle() {
-        session.FinishWork();
-        while (session.visible_session().narration().state == State::kAnimating)
-            session.Apply(views::NarratorRequest{});
+        workspace.FinishWork();
+        while (workspace.run().narration().state == State::kAnimating)
+            workspace.Apply(views::NarratorRequest{});
         driver.DrawFrame(0);
     }
     void Open(const std::string& link, bool is_revisit = false) {
-        session::OpenLink(session, ui, link,
+        session::OpenLink(workspace, ui, link,
                           {.is_for_student = true, .is_revisit = is_revisit, .package = package});
         Settle();
     }
     void Do(const views::SessionIntent& intent) {
-        session.Apply(intent);
+        workspace.Apply(intent);
         Settle();
     }
-    [[nodiscard]] std::string Address() const { return session::AddressOf(session, ui, package); }
-    [[nodiscard]] const auto& Answers() const { return session.lesson().narrator().answers(); }
+    [[nodiscard]] std::string Address() const { return session::AddressOf(workspace, ui, package); }
+    [[nodiscard]] const auto& Answers() const {
+        return workspace.saved_run().lesson().narrator().answers();
+    }
 };
 
 }  // namespace
@@ -67,10 +69,11 @@ TEST_CASE("address: each page has one, which leads back to it in any order") {
         tab.Open("#" + id);
         std::vector<std::pair<std::string, std::string>> pages;  // The address and the text.
         const auto page = [&] {
-            const raft::course::Narration narration = tab.session.narration();
+            const raft::course::Narration narration = tab.workspace.saved_run().narration();
             return std::pair(tab.Address(), narration.text.english() + narration.prompt.english());
         };
-        for (; tab.session.narration().page < tab.session.narration().page_count;
+        for (; tab.workspace.saved_run().narration().page <
+               tab.workspace.saved_run().narration().page_count;
              tab.Do(views::NarratorRequest{})) {
             if (pages.empty() || pages.back().first != tab.Address()) pages.push_back(page());
         }
@@ -93,19 +96,20 @@ TEST_CASE("address: the start page, the exam and the rules leave the run alone")
         tab.Open(address, /*is_revisit=*/true);
         CHECK(tab.Address() == address);
     }
-    CHECK_FALSE(tab.session.cluster().servers()[1].up());
+    CHECK_FALSE(tab.workspace.saved_run().cluster().servers()[1].up());
 }
 
 TEST_CASE("address: it neither finishes a lesson nor counts as an attempt") {
     Tab tab;
     tab.Open("#" + kLessonId + "&page=end");
     tab.Settle();
-    REQUIRE(tab.session.narration().state == State::kEnded);
+    REQUIRE(tab.workspace.saved_run().narration().state == State::kEnded);
     CHECK(tab.ui.progress.attempts.empty());
     for (const char* const page : {"&page=2", "&page=end"}) tab.Open("#" + kLessonId + page);
     CHECK(tab.ui.progress.completed_ids.empty());
     tab.Do(views::NarratorRequest{views::NarratorRequest::Kind::kBack});
-    while (tab.session.narration().state != State::kEnded) tab.Do(views::NarratorRequest{});
+    while (tab.workspace.saved_run().narration().state != State::kEnded)
+        tab.Do(views::NarratorRequest{});
     CHECK(tab.ui.progress.completed_ids.contains(kLessonId));
     CHECK(tab.ui.progress.TallyOf(kLessonId).right_count == 0);
 }
@@ -129,14 +133,14 @@ TEST_CASE("address: it stops at an assignment's first open question, until any t
     other.ui.progress = progress;
     SUBCASE("the same lesson gets the answer") {
         other.Open(link + "&page=3");
-        CHECK(other.session.narration().page == 3);
+        CHECK(other.workspace.saved_run().narration().page == 3);
         REQUIRE(other.Answers().size() == 1);
         CHECK(other.Answers()[0].choice_index == 1);
     }
     SUBCASE("a changed lesson does not") {
         const std::string changed = raft::ReplaceAll(kAssignment, "cluster 3", "cluster 5");
         other.Open(session::FormatLink({.embedded_script = changed, .page = 3}));
-        CHECK(other.session.narration().page == 2);
+        CHECK(other.workspace.saved_run().narration().page == 2);
         CHECK(other.Answers().empty());
     }
 }
@@ -144,13 +148,13 @@ TEST_CASE("address: it stops at an assignment's first open question, until any t
 TEST_CASE("address: the answer to a question that it has skipped is not called the student's") {
     Tab tab;
     tab.Open("#" + kLessonId + "&page=11");
-    const auto choices = tab.session.narration().judged_answer.choices;
+    const auto choices = tab.workspace.saved_run().narration().judged_answer.choices;
     REQUIRE_FALSE(choices.empty());
     CHECK(std::ranges::none_of(choices, &raft::course::Narration::Choice::was_chosen));
     CHECK(tab.ui.progress.place.lesson_id.empty());
     tab.Open("#lesson-07-log-repair&page=4");
     tab.Do(views::GiveAnswer{2});
-    CHECK(tab.session.narration().judged_answer.choices.at(2).was_chosen);
+    CHECK(tab.workspace.saved_run().narration().judged_answer.choices.at(2).was_chosen);
 }
 
 TEST_CASE("address: an answer on the page that it names moves the student's place") {
@@ -166,22 +170,22 @@ TEST_CASE("address: it stops at the first of the questions to a played server") 
                             "be S3\nrun 80ms\nput x 2 to S1\nrun 80ms\ndone\nsay \"The end.\"\n"});
     Tab tab;
     tab.Open(link);
-    REQUIRE(tab.session.narration().played_server);
+    REQUIRE(tab.workspace.saved_run().narration().played_server);
     tab.Open(link + "&page=2");
-    CHECK(tab.session.narration().page == 1);
+    CHECK(tab.workspace.saved_run().narration().page == 1);
 }
 
 TEST_CASE("address: a lesson from a file survives a revisit, and an Undo too many in its task") {
     Tab tab;
     tab.Open("#figure-8");
     const std::string_view text = *session::FindScenario(kLessonId);
-    tab.session.Open(session::OpenScriptText("homework.raft", text));
-    tab.session.GoToPage(12);
-    REQUIRE(tab.session.lesson().narrator().waits_for_action());
+    tab.workspace.Open(session::OpenScriptText("homework.raft", text));
+    tab.workspace.run().GoToPage(12);
+    REQUIRE(tab.workspace.saved_run().lesson().narrator().waits_for_action());
     tab.Open(tab.Address(), /*is_revisit=*/true);
     for (const char* const command : {"crash S1", "undo", "undo"})
         tab.Do(views::RunCommandText{command});
-    CHECK(tab.session.narration().page == 12);
+    CHECK(tab.workspace.saved_run().narration().page == 12);
 }
 
 TEST_CASE("address: in a package, a built-in lesson is an assignment too") {
@@ -190,7 +194,7 @@ TEST_CASE("address: in a package, a built-in lesson is an assignment too") {
     tab.package = &player.value();
     for (const char* const link : {"#1&page=end", "#1&at=9s&page=9"}) {
         tab.Open(link);
-        CHECK(tab.session.narration().state == State::kQuestion);
+        CHECK(tab.workspace.saved_run().narration().state == State::kQuestion);
         CHECK(tab.Answers().empty());
     }
 }

@@ -21,17 +21,17 @@ static void Click(InputDriver& driver, const std::string& text) {
 }
 
 TEST_CASE("authoring: the menu leads to a question, whose link keeps it after it was answered") {
-    session::Session session = PlayedToEnd("cluster 3\ngiven S1 term 2 log [1 2]\n");
+    session::Workspace workspace = PlayedToEnd("cluster 3\ngiven S1 term 2 log [1 2]\n");
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     for (const char* text : {"Menu", "Addacaption", "Question"}) Click(driver, text);
     driver.Type("Which log is possible?");
     for (const char* text : {"Onechoiceperserver", "Right", "Addhere"}) Click(driver, text);
-    CHECK(session.narration().prompt.english() == "Which log is possible?");
-    CHECK(session.narration().choices.size() == 3);
+    CHECK(workspace.run().narration().prompt.english() == "Which log is possible?");
+    CHECK(workspace.run().narration().choices.size() == 3);
     Click(driver, "Rules");
     CHECK(FindFrameText("Hidden,because").has_value());
-    session.GoToPage(SIZE_MAX);
+    workspace.run().GoToPage(SIZE_MAX);
     ui.toast_text.clear();  // It names the menu too.
     for (const char* text : {"Share", "Copylink"}) Click(driver, text);
     CHECK(ui.toast_text == views::kNoSiteAddress.english());
@@ -47,22 +47,22 @@ TEST_CASE("authoring: the menu leads to a question, whose link keeps it after it
 }
 
 TEST_CASE("authoring: a caption that is edited keeps the marks after its text") {
-    session::Session session(ScriptOf("cluster 3\nsay \"Safe?\" question about commit\n"));
-    session.Narrate();
+    session::Workspace workspace(ScriptOf("cluster 3\nsay \"Safe?\" question about commit\n"));
+    workspace.Narrate();
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     for (const char* text : {"Menu", "Addacaption", "Editthisstep", "Safe?"}) Click(driver, text);
     driver.Type("Guess.");
     Click(driver, "Replace");
-    CHECK(session.narration().text.english().find("Guess.") != std::string::npos);
-    CHECK(session.narration().asks_about_commit);
+    CHECK(workspace.run().narration().text.english().find("Guess.") != std::string::npos);
+    CHECK(workspace.run().narration().asks_about_commit);
 }
 
 TEST_CASE("authoring: Edit opens a slide's question, and keeps only unchanged translations") {
-    session::Session session(session::LoadBuiltin("lecture-1").value());
-    session.GoToPage(23);
+    session::Workspace workspace(session::LoadBuiltin("lecture-1").value());
+    workspace.run().GoToPage(23);
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     driver.DrawFrame();
     ui.in_present_mode = ui.shows_title_slide = false;
     for (const char* text : {"Menu", "Addacaption"}) Click(driver, text);
@@ -71,19 +71,20 @@ TEST_CASE("authoring: Edit opens a slide's question, and keeps only unchanged tr
     CHECK(FindFrameText("Deletethisstep") == delete_button);
     driver.Type("How many?");  // The field has the focus, with its text selected.
     Click(driver, "Replace");
-    session.FinishWork();  // On a slow machine, the lecture is still loading.
-    const raft::course::Narration page = session.narration();
+    workspace.FinishWork();  // On a slow machine, the lecture is still loading.
+    const raft::course::Narration page = workspace.run().narration();
     CHECK((page.page == 23 && page.choices.size() == 5));
     CHECK(page.prompt.In(kChinese) == "How many?");
     CHECK(HasChinese(page.slide.title.In(kChinese)));
-    CHECK(session.script().source_text.find("usual mistakes are to wait") != std::string::npos);
+    CHECK(workspace.run().script().source_text.find("usual mistakes are to wait") !=
+          std::string::npos);
 }
 
 TEST_CASE("authoring: a slide without a caption gets another point and a speaker note") {
-    session::Session session(ScriptOf("cluster 3\nslide \"Plan\"\npoint \"Votes\"\n"));
-    session.Narrate();
+    session::Workspace workspace(ScriptOf("cluster 3\nslide \"Plan\"\npoint \"Votes\"\n"));
+    workspace.Narrate();
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     driver.DrawFrame();
     ui.in_present_mode = ui.shows_title_slide = false;
     for (const char* text : {"Menu", "Addacaption", "Editthisstep"}) Click(driver, text);
@@ -96,14 +97,14 @@ TEST_CASE("authoring: a slide without a caption gets another point and a speaker
     type_below_label("Points(optional", 1.9F, "Logs");
     type_below_label("Speakernotes", 0.9F, "Be brief.");
     Click(driver, "Replace");
-    CHECK(session.script().source_text.ends_with(
+    CHECK(workspace.run().script().source_text.ends_with(
         "slide \"Plan\"\npoint \"Votes\"\npoint \"Logs\"\nspeaker-note \"Be brief.\"\nsay \"\"\n"));
 }
 
 TEST_CASE("authoring: the dialog is in the half of the window that does not show the logs") {
-    session::Session session = PlayedToEnd("cluster 3\n");
+    session::Workspace workspace = PlayedToEnd("cluster 3\n");
     views::UiState ui{.dialogs = {views::Dialog::kAuthoring}};
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     for (const bool logs_are_main_view : {false, true}) {
         ui.stage_view = logs_are_main_view ? views::ViewById("logs") : views::ViewById("ring");
         for (int i = 0; i < 3; ++i) driver.DrawFrame();
@@ -114,33 +115,35 @@ TEST_CASE("authoring: the dialog is in the half of the window that does not show
 }
 
 TEST_CASE("authoring: the mouse adds a run to a lecture, moves it, deletes it and undoes that") {
-    session::Session session = PlayedToEnd("cluster 3 simple\nrun 400ms\ncrash S1\nrun 400ms\n");
+    session::Workspace workspace =
+        PlayedToEnd("cluster 3 simple\nrun 400ms\ncrash S1\nrun 400ms\n");
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     for (const char* text : {"Menu", "Addtoalecture", "Addtothelecture"}) Click(driver, text);
-    const std::size_t count = session.narration().page_count;
-    CHECK(session.narration().slide.title.english() == "Demonstration");
-    CHECK(session.narration().page == count - 1);
-    CHECK(session.script().title.english().ends_with("(copy)"));
+    const std::size_t count = workspace.run().narration().page_count;
+    CHECK(workspace.run().narration().slide.title.english() == "Demonstration");
+    CHECK(workspace.run().narration().page == count - 1);
+    CHECK(workspace.run().script().title.english().ends_with("(copy)"));
     Click(driver, "Earlier");
-    CHECK(session.narration().slide.title.english() == "Demonstration");
-    CHECK(session.narration().page < count - 1);
+    CHECK(workspace.run().narration().slide.title.english() == "Demonstration");
+    CHECK(workspace.run().narration().page < count - 1);
     Click(driver, "Delete");
-    CHECK(session.narration().page_count == count - 2);
+    CHECK(workspace.run().narration().page_count == count - 2);
     Click(driver, "Undo");
-    CHECK(session.narration().page_count == count);
+    CHECK(workspace.run().narration().page_count == count);
     for (int i = 0; i < 2; ++i) Click(driver, "Undo");
-    CHECK((session.narration().page_count == 0 && ui.dialogs.empty() && !ui.in_present_mode));
+    CHECK(
+        (workspace.run().narration().page_count == 0 && ui.dialogs.empty() && !ui.in_present_mode));
 }
 
 TEST_CASE("scenarios: typing searches at once, and an exact title opens that scenario") {
-    session::Session session = PlayedToEnd("cluster 3\n");
+    session::Workspace workspace = PlayedToEnd("cluster 3\n");
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     Click(driver, "Scenarios");
     driver.Type("A split vote\n");
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
-    CHECK(session.script().path_or_id == "split-vote");
+    CHECK(workspace.run().script().path_or_id == "split-vote");
 }
 
 }  // namespace app::authoring_screen_test

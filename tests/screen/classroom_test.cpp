@@ -19,14 +19,14 @@ namespace app::classroom_test {
 namespace {
 
 struct Classroom {
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui{.theme = render::ThemeKind::kProjector};
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
 
     // With `page` 0, the narration is not started.
     Classroom(const char* scenario, std::size_t page)
-        : session(session::LoadScript(scenario).value()) {
-        if (page > 0) session.GoToPage(page);
+        : workspace(session::LoadScript(scenario).value()) {
+        if (page > 0) workspace.run().GoToPage(page);
         Wait(3);
     }
     void OpenWhatIf() {
@@ -65,8 +65,8 @@ TEST_CASE("classroom: Page Down on the start page starts the course") {
     room.ui.Open(views::Page::kStart);
     room.Press(ImGuiKey_PageDown);
     CHECK(room.ui.page == views::Page::kSession);
-    CHECK(room.session.narration().lesson_number == "0");
-    CHECK(room.session.narration().page == 1);
+    CHECK(room.workspace.saved_run().narration().lesson_number == "0");
+    CHECK(room.workspace.saved_run().narration().page == 1);
 }
 
 TEST_CASE("classroom: a remote's blank-screen key stops time, and the next key only ends it") {
@@ -76,8 +76,8 @@ TEST_CASE("classroom: a remote's blank-screen key stops time, and the next key o
         CHECK(ReadFrameText().words.empty());
         room.Press(ImGuiKey_PageDown);
         CHECK_FALSE(room.ui.is_screen_blank);
-        CHECK(room.session.narration().page == 1);
-        CHECK_FALSE(room.session.playing());
+        CHECK(room.workspace.saved_run().narration().page == 1);
+        CHECK_FALSE(room.workspace.saved_run().playing());
         room.OpenWhatIf();
         room.Press(key);
         CHECK(room.ui.is_screen_blank);
@@ -85,11 +85,11 @@ TEST_CASE("classroom: a remote's blank-screen key stops time, and the next key o
         CHECK(Reads("Original run"));
     }
     Classroom room("first-election", 0);
-    room.session.document().PlayThrough();
+    room.workspace.saved_run().document().PlayThrough();
     room.Press(ImGuiKey_B);
-    const raft::sim::Micros before = room.session.cluster().now();
+    const raft::sim::Micros before = room.workspace.saved_run().cluster().now();
     room.Wait(5);
-    CHECK(room.session.cluster().now() == before);
+    CHECK(room.workspace.saved_run().cluster().now() == before);
 }
 
 TEST_CASE("classroom: a file path appears in the toast, never in the caption") {
@@ -101,11 +101,12 @@ TEST_CASE("classroom: a file path appears in the toast, never in the caption") {
     const auto check = [&] {
         room.Wait(2);
         CHECK(Reads("zq.raft"));
-        CHECK(session::CaptionOf(room.session, room.ui).find("zq.raft") == std::string::npos);
+        CHECK(session::CaptionOf(room.workspace.saved_run(), room.ui).find("zq.raft") ==
+              std::string::npos);
     };
-    room.session.Apply(views::OpenScenario{path});  // It does not exist yet.
+    room.workspace.Apply(views::OpenScenario{path});  // It does not exist yet.
     check();
-    room.session.document().SaveAs(path);
+    room.workspace.saved_run().document().SaveAs(path);
     check();
 }
 
@@ -117,7 +118,7 @@ TEST_CASE("classroom: a large text leaves room for all five logs and their terms
 TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
     const auto height = [](const std::string& head, render::ThemeKind theme) {
         Classroom room("leader-crash", 1);
-        room.session.Open(
+        room.workspace.Open(
             session::OpenScriptText("a.raft", head + "cluster 3\nsay \"Zoe waits.\"\n"));
         room.ui.theme = theme;
         room.Wait(3);
@@ -156,13 +157,13 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
     for (const char* id : {"lesson-04-log-replication", "first-election"}) {
         for (std::size_t page = 0; page < 12; ++page) {
             Classroom room(id, page);
-            room.session.document().Play();
+            room.workspace.saved_run().document().Play();
             room.OpenWhatIf();
-            const std::string before = session::SessionText(room.session);
+            const std::string before = session::SessionText(room.workspace.saved_run());
             for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_1, ImGuiKey_C, ImGuiKey_PageDown})
                 room.Press(key);
             CHECK(Reads("crashes?"));
-            CHECK(session::SessionText(room.session) == before);
+            CHECK(session::SessionText(room.workspace.saved_run()) == before);
             room.Press(ImGuiKey_Escape);
             CHECK_FALSE(Reads("Original run"));
         }
@@ -171,37 +172,37 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
 
 TEST_CASE("classroom: closing the what-if page keeps its run, as a branch and for the page") {
     Classroom room("first-election", 0);
-    room.session.document().SkipTo(400 * raft::sim::kMillisecond);
-    const raft::sim::Position before = room.session.history().position();
+    room.workspace.saved_run().document().SkipTo(400 * raft::sim::kMillisecond);
+    const raft::sim::Position before = room.workspace.saved_run().history().position();
     room.OpenWhatIf();
     for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_C, ImGuiKey_Space, ImGuiKey_Escape})
         room.Press(key);
     CHECK(Reads("kept as the branch what-if"));
-    CHECK(room.session.history().position() == before);
-    CHECK(room.session.cluster().servers()[1].up());
+    CHECK(room.workspace.saved_run().history().position() == before);
+    CHECK(room.workspace.saved_run().cluster().servers()[1].up());
     room.OpenWhatIf();
     CHECK(Reads("What if S2 crashes?"));
     // Undoing on the page starts another run, and leaves the kept one alone.
     for (const ImGuiKey key : {ImGuiKey_LeftArrow, ImGuiKey_3, ImGuiKey_C, ImGuiKey_Escape})
         room.Press(key);
-    room.session.Apply(views::RunCommandText{"switch what-if"});
-    CHECK_FALSE(room.session.cluster().servers()[1].up());
-    CHECK(room.session.cluster().now() > before.at);
-    room.session.Apply(views::RunCommandText{"switch what-if-2"});
-    CHECK(room.session.cluster().servers()[1].up());
-    CHECK_FALSE(room.session.cluster().servers()[2].up());
+    room.workspace.Apply(views::RunCommandText{"switch what-if"});
+    CHECK_FALSE(room.workspace.saved_run().cluster().servers()[1].up());
+    CHECK(room.workspace.saved_run().cluster().now() > before.at);
+    room.workspace.Apply(views::RunCommandText{"switch what-if-2"});
+    CHECK(room.workspace.saved_run().cluster().servers()[1].up());
+    CHECK_FALSE(room.workspace.saved_run().cluster().servers()[2].up());
 }
 
 TEST_CASE("classroom: Ctrl+Z returns from a lesson to the sandbox run") {
     Classroom room("first-election", 1);
     for (const char* line : {"cluster 3 simple", "crash S2"})
-        room.session.Apply(views::RunCommandText{line});
-    room.session.Apply(views::OpenScenario{"lesson-01-leader-election"});
+        room.workspace.Apply(views::RunCommandText{line});
+    room.workspace.Apply(views::OpenScenario{"lesson-01-leader-election"});
     room.Wait(3);
     CHECK(Reads("Your previous run is kept"));
     room.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Z);
     room.Wait(3);
-    CHECK(room.session.undo_text().english() == "S2 was made to crash.");
+    CHECK(room.workspace.undo_text().english() == "S2 was made to crash.");
 }
 
 TEST_CASE("classroom: the what-if page works in a window of any size") {
@@ -209,17 +210,17 @@ TEST_CASE("classroom: the what-if page works in a window of any size") {
          {render::Vec2{1, 1}, {1, 720}, {1280, 1}, {20, 20}, {90, 60}, {200, 120}}) {
         for (const bool acts_before : {false, true}) {
             INFO(size.x, "x", size.y);
-            session::Session session(session::LoadScript("first-election").value());
-            session.document().SkipTo(400 * raft::sim::kMillisecond);
+            session::Workspace workspace(session::LoadScript("first-election").value());
+            workspace.saved_run().document().SkipTo(400 * raft::sim::kMillisecond);
             views::UiState ui{.page = acts_before ? views::Page::kSession : views::Page::kWhatIf};
-            InputDriver driver{session, ui, size};
+            InputDriver driver{workspace, ui, size};
             for (const ImGuiKey key : {ImGuiKey_C, ImGuiKey_Space, ImGuiKey_C, ImGuiKey_P}) {
                 driver.Press(key);
                 for (int i = 0; i < 4; ++i) driver.DrawFrame(raft::sim::kSecond / 5);
             }
             ui.Open(views::Page::kWhatIf);
             for (int i = 0; i < 3; ++i) driver.DrawFrame();
-            CHECK(session.visible_session().comparison().runs()->diverged() != acts_before);
+            CHECK(workspace.comparison().runs()->diverged() != acts_before);
         }
     }
 }
@@ -227,12 +228,12 @@ TEST_CASE("classroom: the what-if page works in a window of any size") {
 TEST_CASE("classroom: after an action without effect, both what-if runs are the same") {
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        session::Session session{session::LoadScript(scenario.id).value()};
-        session.document().FinishScript();
-        raft::sim::WhatIfRun two(session.history());
+        session::Workspace workspace{session::LoadScript(scenario.id).value()};
+        workspace.saved_run().document().FinishScript();
+        raft::sim::WhatIfRun two(workspace.saved_run().history());
         two.original_history().SeekToTime(0);
         REQUIRE(two.Do(raft::sim::Say{raft::LocalizedText("Nothing.")}).ok());
-        two.RunUntil(session.history().now());
+        two.RunUntil(workspace.saved_run().history().now());
         CHECK(two.alternative_cluster().delivered_count() ==
               two.original_history().cluster().delivered_count());
         for (const auto& server :
@@ -246,10 +247,10 @@ TEST_CASE("classroom: a what-if run is saved if the window closes on its page") 
     room.OpenWhatIf();
     for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_C}) room.Press(key);
     const TempDir folder;
-    session::SessionFile(folder.last()).Flush(room.session);
-    session::Session again(ScriptOf(folder.Read("last.raft")));
+    session::SessionFile(folder.last()).Flush(room.workspace);
+    session::Workspace again(ScriptOf(folder.Read("last.raft")));
     again.Apply(views::RunCommandText{"switch what-if"});
-    CHECK_FALSE(again.cluster().servers()[1].up());
+    CHECK_FALSE(again.saved_run().cluster().servers()[1].up());
 }
 
 }  // namespace app::classroom_test

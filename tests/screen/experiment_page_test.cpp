@@ -16,12 +16,12 @@ namespace app::experiment_page_test {
 namespace {
 
 struct ExperimentFixture {
-    session::Session session{session::LoadScript("split-vote").value()};
+    session::Workspace workspace{session::LoadScript("split-vote").value()};
     views::UiState ui{};
     InputDriver driver;
 
-    explicit ExperimentFixture(render::Vec2 size = {1280, 720}) : driver(session, ui, size) {
-        session.Narrate();
+    explicit ExperimentFixture(render::Vec2 size = {1280, 720}) : driver(workspace, ui, size) {
+        workspace.Narrate();
     }
     void Settle() {
         for (int i = 0; i < 3 || (ui.page == views::Page::kExperiments && ui.needs_another_frame);
@@ -35,8 +35,8 @@ struct ExperimentFixture {
         Settle();
     }
     void ReadUpToLink() {
-        for (int i = 0; i < 20 && !session.narration().lesson_link; ++i)
-            session.Apply(views::NarratorRequest{});
+        for (int i = 0; i < 20 && !workspace.run().narration().lesson_link; ++i)
+            workspace.Apply(views::NarratorRequest{});
         Settle();
     }
     // Returns the start of the last occurrence of `text`, which must be given without spaces.
@@ -56,7 +56,7 @@ struct ExperimentFixture {
 TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhile") {
     ExperimentFixture fixture;
     fixture.ReadUpToLink();
-    const std::size_t page = fixture.session.narration().page;
+    const std::size_t page = fixture.workspace.run().narration().page;
     fixture.Click(ExperimentFixture::PlaceOf("Measurehowoften"));
     CHECK(fixture.ui.page == views::Page::kExperiments);
     CHECK(fixture.ui.experiment_arguments.starts_with("split-votes"));
@@ -64,7 +64,7 @@ TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhil
     fixture.driver.Press(ImGuiKey_Escape);
     fixture.Settle();
     CHECK(fixture.ui.page == views::Page::kSession);
-    CHECK(fixture.session.narration().page == page);
+    CHECK(fixture.workspace.run().narration().page == page);
 }
 
 TEST_CASE("experiment page: every experiment link in a scenario parses") {
@@ -110,9 +110,9 @@ TEST_CASE("experiment page: a click on a point opens that run, whose end leads b
     fixture.Click({85, 350});
     REQUIRE(fixture.ui.page == views::Page::kSession);
     fixture.ReadUpToLink();
-    CHECK(fixture.session.narration().text.english().ends_with("50 ms."));
-    CHECK(fixture.session.cluster().now() -
-              fixture.session.cluster().requests().back().created_at ==
+    CHECK(fixture.workspace.run().narration().text.english().ends_with("50 ms."));
+    CHECK(fixture.workspace.run().cluster().now() -
+              fixture.workspace.run().cluster().requests().back().created_at ==
           50'000);
     fixture.Click(ExperimentFixture::PlaceOf("Backtotheexperiment"));
     CHECK(fixture.ui.page == views::Page::kExperiments);

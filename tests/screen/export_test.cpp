@@ -35,7 +35,7 @@ struct ExportFixture {
         std::filesystem::current_path(folder.path());
         // Beyond the script, so that the export cannot be drawn from that alone.
         for (const char* const line : {"crash S3", "run 7ms"})
-            session.Apply(views::RunCommandText{line});
+            workspace.Apply(views::RunCommandText{line});
         Settle();
         Open();
     }
@@ -65,7 +65,8 @@ struct ExportFixture {
         Click("Save");
         while (ui.clip_progress) driver.DrawFrame();
         Settle();
-        REQUIRE_MESSAGE(folder.Names() == Lines{file}, session.document().notice().text.english());
+        REQUIRE_MESSAGE(folder.Names() == Lines{file},
+                        workspace.run().document().notice().text.english());
         std::string saved = folder.Read(file).value();
         std::filesystem::remove(file);
         Click("Savescript");
@@ -81,9 +82,9 @@ struct ExportFixture {
 
     const std::filesystem::path previous_folder = std::filesystem::current_path();
     const exports::TemporaryFolder folder;
-    session::Session session = PlayedToEnd(kPartition);
+    session::Workspace workspace = PlayedToEnd(kPartition);
     views::UiState ui;
-    InputDriver driver{session, ui, {1600, 900}};
+    InputDriver driver{workspace, ui, {1600, 900}};
     std::string command;
 };
 
@@ -93,7 +94,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces the default fig
     Click("SVG");
     CHECK(FindFrameText("![ARaftcluster"));
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
-    CHECK(Has(svg, raft::sim::TimeText(session.cluster().now())));
+    CHECK(Has(svg, raft::sim::TimeText(workspace.run().cluster().now())));
     CHECK(Has(svg, ">Bob<"));
     CHECK_FALSE(Has(svg, "nextIndex"));
 }
@@ -117,7 +118,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces each choice for
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: milestones and bookmarks become panels, in order") {
-    const raft::sim::Position position = session.history().position();
+    const raft::sim::Position position = workspace.run().history().position();
     for (const char* const choice : {"SVG", "Themomentonscreen", "Bookmark:cutoff", "waselected"})
         Click(choice);
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
@@ -126,7 +127,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: milestones and bookmarks become panels
     CHECK(Has(svg, ">only here<"));
     CHECK(Has(svg, "S1 is also a leader"));
     CHECK(Has(svg, ">(c) " + raft::sim::TimeText(position.at) + "<"));
-    CHECK(session.history().position() == position);
+    CHECK(workspace.run().history().position() == position);
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces titles and servers") {
@@ -155,11 +156,11 @@ TEST_CASE_FIXTURE(ExportFixture, "export: only the marks and views that apply ar
 }
 
 TEST_CASE("export: a rejection is a moment, and the dialog warns of what a figure lacks") {
-    session::Session session = PlayedToEnd(
+    session::Workspace workspace = PlayedToEnd(
         "cluster 2\ngiven S1 term 2 log [1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 2:x=1]\n"
         "timeout S1\nrun 100ms\n");
     views::UiState ui{.figure_width_mm = 88.9F};
-    InputDriver driver{session, ui, {1600, 900}};
+    InputDriver driver{workspace, ui, {1600, 900}};
     driver.DrawFrame();
     ui.requested_dialog = views::Dialog::kExport;
     for (int i = 0; i < 4; ++i) driver.DrawFrame();
@@ -213,25 +214,26 @@ TEST_CASE_FIXTURE(ExportFixture, "export: choices are remembered, and no file is
 TEST_CASE("export: a figure shows the state on screen, on the pages of every built-in script") {
     const views::UiState ui;
     for (const session::Scenario& scenario : session::Scenarios()) {
-        session::Session session(session::LoadBuiltin(scenario.id).value());
-        (void)session.GoToPage(5);
+        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
+        (void)workspace.run().GoToPage(5);
         const views::ExportRequest request{
             .options = {.figure = {{.times = {{.kind = views::TimeSpec::Kind::kBookmark}}}}},
-            .moments = {{session.history().position(), "here"}}};
-        auto replay = exports::SessionFor(session, ui, request);
+            .moments = {{workspace.run().history().position(), "here"}}};
+        auto replay = exports::WorkspaceFor(workspace.run(), ui, request);
         REQUIRE_MESSAGE(replay.ok(), scenario.id, ": ",
                         replay.ok() ? "" : replay.error().english());
         const session::TimeSpec here = session::ParseTimeSpec("bookmark:here").value();
-        REQUIRE_MESSAGE(session::GoToTime(replay.value(), here).ok(), scenario.id);
-        CHECK_MESSAGE((StateOf(replay.value().cluster()) == StateOf(session.cluster())),
-                      scenario.id);
+        REQUIRE_MESSAGE(session::GoToTime(replay.value().run(), here).ok(), scenario.id);
+        CHECK_MESSAGE(
+            (StateOf(replay.value().run().cluster()) == StateOf(workspace.run().cluster())),
+            scenario.id);
     }
 }
 
 TEST_CASE("screenshot: its notice stays off the cluster and the caption") {
-    session::Session session = PlayedToEnd(kPartition);
+    session::Workspace workspace = PlayedToEnd(kPartition);
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     driver.DrawFrame();
     ui.toast_text = "Saved as a.png";
     driver.DrawFrame();
@@ -239,9 +241,9 @@ TEST_CASE("screenshot: its notice stays off the cluster and the caption") {
 }
 
 TEST_CASE("screenshot: the captured frame has no menu and no toast") {
-    session::Session session = PlayedToEnd(kPartition);
+    session::Workspace workspace = PlayedToEnd(kPartition);
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     driver.DrawFrame();
     ui.Open(views::Dialog::kShareMenu);
     ui.recording_state = views::Recording::kOn;

@@ -17,8 +17,8 @@ using raft::sim::kMillisecond;
 using views::UiState;
 using views::ViewKind;
 
-void Do(session::Session& session, const char* command) {
-    session.Apply(views::RunCommandText{command});
+void Do(session::Workspace& workspace, const char* command) {
+    workspace.Apply(views::RunCommandText{command});
 }
 
 void AddViews(std::vector<GalleryPage>& pages) {
@@ -42,12 +42,12 @@ void AddViews(std::vector<GalleryPage>& pages) {
         const ViewKind view = one.view;
         const auto select = [](UiState& ui) { ui.selected_target = {TargetKind::kServer, 0, 0}; };
         pages.push_back({std::string("dock-") + one.name, one.scenario, one.at,
-                         [=](session::Session&, UiState& ui) {
+                         [=](session::Workspace&, UiState& ui) {
                              select(ui);
                              ui.dock_view = view;
                          }});
         pages.push_back({std::string("stage-") + one.name, one.scenario, one.at,
-                         [=](session::Session&, UiState& ui) {
+                         [=](session::Workspace&, UiState& ui) {
                              select(ui);
                              ui.dock_view = views::ViewById("ring");
                              ui.stage_view = view;
@@ -60,40 +60,40 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         pages.push_back({name, scenario, 0, open});
     };
     const auto dialog = [](views::Dialog kind) {
-        return [kind](session::Session&, UiState& ui) { ui.Open(kind); };
+        return [kind](session::Workspace&, UiState& ui) { ui.Open(kind); };
     };
     add("start", "first-election",
-        [](session::Session&, UiState& ui) { ui.Open(views::Page::kStart); });
+        [](session::Workspace&, UiState& ui) { ui.Open(views::Page::kStart); });
     add("palette", "first-election", dialog(views::Dialog::kPalette));
     add("actions", "first-election", dialog(views::Dialog::kMainMenu));
     add("open", "first-election", dialog(views::Dialog::kOpen));
     add("share", "first-election", dialog(views::Dialog::kShareMenu));
     add("settings", "first-election", dialog(views::Dialog::kSettings));
     const auto request = [](views::Dialog kind) {
-        return [kind](session::Session&, UiState& ui) { ui.requested_dialog = kind; };
+        return [kind](session::Workspace&, UiState& ui) { ui.requested_dialog = kind; };
     };
     add("add-to-lecture", "leader-crash", request(views::Dialog::kAddToLecture));
     add("authoring", "leader-crash", request(views::Dialog::kAuthoring));
     add("package", "leader-crash", request(views::Dialog::kPackage));
     add("help", "first-election", dialog(views::Dialog::kHelp));
     add("scenarios", "first-election", dialog(views::Dialog::kScenarios));
-    add("branches", "leader-crash", [](session::Session& session, UiState& ui) {
-        Do(session, "bookmark \"the crash\"");
-        Do(session, "goto start");
-        Do(session, "crash S2");
+    add("branches", "leader-crash", [](session::Workspace& workspace, UiState& ui) {
+        Do(workspace, "bookmark \"the crash\"");
+        Do(workspace, "goto start");
+        Do(workspace, "crash S2");
         ui.Open(views::Dialog::kBranches);
     });
     add("save", "leader-crash", dialog(views::Dialog::kSave));
     add("figure", "leader-crash", dialog(views::Dialog::kExport));
     add("bookmark", "leader-crash", dialog(views::Dialog::kBookmark));
-    add("compare", "leader-crash", [](session::Session& session, UiState& ui) {
-        Do(session, "goto 100ms");
-        Do(session, "crash S2");
-        Do(session, "run 300ms");
+    add("compare", "leader-crash", [](session::Workspace& workspace, UiState& ui) {
+        Do(workspace, "goto 100ms");
+        Do(workspace, "crash S2");
+        Do(workspace, "run 300ms");
         views::ApplyToUiState(ui, views::CompareBranches{.right_branch = "main"});
     });
     const auto evidence = [](raft::Property property) {
-        return [=](session::Session&, UiState& ui) {
+        return [=](session::Workspace&, UiState& ui) {
             ui.evidence_property = property;
             ui.Open(views::Dialog::kEvidence);
         };
@@ -102,26 +102,26 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("evidence-violated", "bug-count-old-terms", evidence(raft::Property::kStateMachineSafety));
     add("evidence-clash", "bug-read-own-state", evidence(raft::Property::kLinearizability));
     add("evidence-stale", "stale-read", evidence(raft::Property::kLinearizability));
-    add("edit", "leader-crash", [](session::Session& session, UiState& ui) {
-        Do(session, "pause S2");
+    add("edit", "leader-crash", [](session::Workspace& workspace, UiState& ui) {
+        Do(workspace, "pause S2");
         ui.selected_target = {TargetKind::kServer, 1, 0};
         ApplyToUiState(ui, views::EditDisk{1});
     });
     add("editor", "first-election",
-        [](session::Session&, UiState& ui) { ui.Open(views::Page::kStateEditor); });
-    add("editor-unreachable", "first-election", [](session::Session& session, UiState& ui) {
+        [](session::Workspace&, UiState& ui) { ui.Open(views::Page::kStateEditor); });
+    add("editor-unreachable", "first-election", [](session::Workspace& workspace, UiState& ui) {
         for (const char* line : {"cluster 3", "given S1 term 3 log [1 2]",
                                  "given S2 term 3 log [1 2]", "given S3 term 3 log [1 3]"})
-            Do(session, line);
+            Do(workspace, line);
         ApplyToUiState(ui, views::ReconstructCluster{});
     });
     // The editor opens with the state of a drawing.
-    add("editor-impossible", "first-election", [](session::Session& session, UiState& ui) {
+    add("editor-impossible", "first-election", [](session::Workspace& workspace, UiState& ui) {
         for (const char* line :
              {"cluster 3", "given S1 term 3 first 10 log [1:add 3:mov] role leader draw-only",
               "given S2 term 3 first 10 log [1:add _ 3] commit 10",
               "given S3 term 3 first 10 log [1:add 3 2]"})
-            Do(session, line);
+            Do(workspace, line);
         ui.Open(views::Page::kStateEditor);
     });
 }
@@ -129,7 +129,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
 void AddRevision(std::vector<GalleryPage>& pages) {
     static const raft::course::MockExam kExam = raft::course::MakeMockExam(1);
     const auto add_exam = [&](const char* name, std::size_t page, bool submitted) {
-        pages.push_back({name, "first-election", 0, [=](session::Session&, UiState& ui) {
+        pages.push_back({name, "first-election", 0, [=](session::Workspace&, UiState& ui) {
                              ui.Open(views::Page::kMockExam);
                              ui.mock_exam = kExam;
                              for (auto& selection : ui.mock_exam.selected_choices)
@@ -141,16 +141,17 @@ void AddRevision(std::vector<GalleryPage>& pages) {
     add_exam("revision-question", 0, false);
     add_exam("revision-explanation", 4, true);
     add_exam("revision-score", kExam.questions.size(), true);
-    pages.push_back({"revision-note", "first-election", 0, [](session::Session& session, UiState&) {
-                         for (const char* command : {"isolate S5", "put x 1", "run 100ms",
-                                                     "get x from S5 mode local", "run 100ms"})
-                             Do(session, command);
-                     }});
+    pages.push_back(
+        {"revision-note", "first-election", 0, [](session::Workspace& workspace, UiState&) {
+             for (const char* command :
+                  {"isolate S5", "put x 1", "run 100ms", "get x from S5 mode local", "run 100ms"})
+                 Do(workspace, command);
+         }});
 }
 
 void AddMenus(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, Target target, render::Vec2 at) {
-        pages.push_back({name, "leader-crash", 0, [=](session::Session&, UiState& ui) {
+        pages.push_back({name, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {
                              ui.menu_target = target;
                              ui.menu_position = at;
                          }});
@@ -161,7 +162,7 @@ void AddMenus(std::vector<GalleryPage>& pages) {
     add("menu-ring", {TargetKind::kRing, 0, 0}, {500, 300});
     for (const auto& one : {std::pair{"menu-partition", views::MenuPage::kPartition},
                             std::pair{"menu-members", views::MenuPage::kMembers}}) {
-        pages.push_back({one.first, "leader-crash", 0, [=](session::Session&, UiState& ui) {
+        pages.push_back({one.first, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {
                              ui.view_state.Of<views::ClusterMenuRequest>().page = one.second;
                              ui.menu_target = {TargetKind::kRing, 0, 0};
                              ui.menu_position = {300, 100};
@@ -170,7 +171,7 @@ void AddMenus(std::vector<GalleryPage>& pages) {
     for (const auto& one : {std::pair{"options", views::MenuPage::kClusterOptions},
                             std::pair{"options-clients", views::MenuPage::kClientOptions},
                             std::pair{"options-protocol", views::MenuPage::kProtocolOptions}}) {
-        pages.push_back({one.first, "leader-crash", 0, [=](session::Session&, UiState& ui) {
+        pages.push_back({one.first, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {
                              ui.view_state.Of<views::ClusterMenuRequest>().options_tab = one.second;
                              ui.Open(views::Dialog::kOptions);
                          }});
@@ -181,62 +182,63 @@ void AddStage(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, const char* scenario, raft::sim::Micros at, auto open) {
         pages.push_back({name, scenario, at, open});
     };
-    const auto nothing = [](session::Session&, UiState&) {};
-    add("main", "figure-8", 0, [](session::Session&, UiState& ui) {
+    const auto nothing = [](session::Workspace&, UiState&) {};
+    add("main", "figure-8", 0, [](session::Workspace&, UiState& ui) {
         ui.selected_target = {TargetKind::kServer, 0, 0};
     });
     add("lesson", "lesson-13-deposed-leader", 1,
-        [](session::Session& session, UiState&) { session.GoToPage(2); });
-    add("course-missed", "lesson-01-leader-election", 1, [](session::Session& session, UiState&) {
-        session.GoToPage(1);
-        for (int i = 0; i < 50 && session.narration().choices.empty(); ++i)
-            session.Apply(views::NarratorRequest{});
-        session.Apply(views::GiveAnswer{0});
-        for (int i = 0; i < 50 && session.lesson().side_run() != nullptr; ++i)
-            session.Apply(views::NarratorRequest{});
-    });
-    add("rules", "leader-crash", 0, [](session::Session&, UiState& ui) {
+        [](session::Workspace& workspace, UiState&) { workspace.run().GoToPage(2); });
+    add("course-missed", "lesson-01-leader-election", 1,
+        [](session::Workspace& workspace, UiState&) {
+            workspace.run().GoToPage(1);
+            for (int i = 0; i < 50 && workspace.saved_run().narration().choices.empty(); ++i)
+                workspace.Apply(views::NarratorRequest{});
+            workspace.Apply(views::GiveAnswer{0});
+            for (int i = 0; i < 50 && workspace.origin() != nullptr; ++i)
+                workspace.Apply(views::NarratorRequest{});
+        });
+    add("rules", "leader-crash", 0, [](session::Workspace&, UiState& ui) {
         ui.changed_rules.Set(raft::Bug::kLongerLogWins, true);
         ui.Open(views::Page::kRules);
     });
     add("broken-rule", "bug-count-old-terms", 0, nothing);
-    add("unsaved", "bug-count-old-terms", 0, [](session::Session& session, UiState&) {
-        session.SetSaveError(Bilingual("cannot write /home/me/last.raft: No space left on device",
-                                       "无法写入 /home/me/last.raft：No space left on device"));
+    add("unsaved", "bug-count-old-terms", 0, [](session::Workspace& workspace, UiState&) {
+        workspace.SetSaveError(Bilingual("cannot write /home/me/last.raft: No space left on device",
+                                         "无法写入 /home/me/last.raft：No space left on device"));
     });
     add("partition", "minority-partition", 0, nothing);
-    add("disruption", "first-election", 0, [](session::Session& session, UiState&) {
+    add("disruption", "first-election", 0, [](session::Workspace& workspace, UiState&) {
         for (const char* line :
              {"cluster 5 simple", "timeout S1", "run 200ms", "remove S3", "run until S3 candidate"})
-            Do(session, line);
+            Do(workspace, line);
     });
-    add("fork", "first-election", 0, [](session::Session& session, UiState&) {
+    add("fork", "first-election", 0, [](session::Workspace& workspace, UiState&) {
         for (const char* line : {"cluster 5 simple", "timeout S1", "run 2s", "goto 600ms",
                                  "crash S1", "run 20ms", "put x 1"})
-            Do(session, line);
+            Do(workspace, line);
     });
     add("joint", "joint-consensus", 0, nothing);
     add("election", "first-election", 216 * kMillisecond, nothing);
-    add("why", "split-vote", 0, [](session::Session& session, UiState& ui) {
-        const auto* event = session.document().recent_events().last_major_event();
+    add("why", "split-vote", 0, [](session::Workspace& workspace, UiState& ui) {
+        const auto* event = workspace.saved_run().document().recent_events().last_major_event();
         if (event != nullptr) ui.why_event_id = event->id;
         ui.selected_target = {TargetKind::kServer, 1, 0};
     });
     add("present", "leader-crash", 0,
-        [](session::Session&, UiState& ui) { ui.in_present_mode = true; });
+        [](session::Workspace&, UiState& ui) { ui.in_present_mode = true; });
     add("tools", "leader-crash", 0,
-        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kToolsMenu); });
+        [](session::Workspace&, UiState& ui) { ui.Open(views::Dialog::kToolsMenu); });
     add("class-names", "leader-crash", 0,
-        [](session::Session&, UiState& ui) { ui.uses_classroom_names = true; });
+        [](session::Workspace&, UiState& ui) { ui.uses_classroom_names = true; });
     add("branch-list", "leader-crash", 0,
-        [](session::Session&, UiState& ui) { ui.Open(views::Dialog::kBranches); });
+        [](session::Workspace&, UiState& ui) { ui.Open(views::Dialog::kBranches); });
     for (const char* servers : {"cluster 9", "cluster 15", "cluster 51"}) {
         pages.push_back({std::string("many-") + (servers + 8), "first-election", 0,
-                         [=](session::Session& session, UiState&) {
-                             Do(session, servers);
-                             Do(session, "run 400ms");
-                             Do(session, "load 100/s");
-                             Do(session, "run 300ms");
+                         [=](session::Workspace& workspace, UiState&) {
+                             Do(workspace, servers);
+                             Do(workspace, "run 400ms");
+                             Do(workspace, "load 100/s");
+                             Do(workspace, "run 300ms");
                          }});
     }
 }

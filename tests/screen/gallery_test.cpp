@@ -44,18 +44,18 @@ std::string NameOf(const Look& look) {
 void Draw(exports::OffscreenRenderer& screen, const GalleryPage& page, const Look& look) {
     auto script = session::LoadScript(page.scenario);
     REQUIRE(script.ok());
-    session::Session session(std::move(script.value()));
+    session::Workspace workspace(std::move(script.value()));
     if (page.at > 0) {
-        session.document().SkipTo(page.at);
+        workspace.saved_run().document().SkipTo(page.at);
     } else {
-        session.document().FinishScript();
+        workspace.saved_run().document().FinishScript();
     }
     views::UiState ui;
     ui.theme = look.theme;
     ui.language = look.language;
-    page.open(session, ui);
+    page.open(workspace, ui);
     constexpr int kFrames = 5;
-    for (int i = 0; i < kFrames; ++i) screen.Frame(session, ui);
+    for (int i = 0; i < kFrames; ++i) screen.Frame(workspace, ui);
 }
 
 // Checks the pages whose names start with `prefix`.
@@ -123,11 +123,11 @@ TEST_CASE("gallery: the cluster's text never overlaps, in any scenario and with 
     for (const Look& look : looks) {
         exports::OffscreenRenderer screen(look.size);
         for (const auto& [name, script] : scripts) {
-            session::Session session(script);
-            session.document().FinishScript();
+            session::Workspace workspace(script);
+            workspace.saved_run().document().FinishScript();
             views::UiState ui{
                 .theme = look.theme, .language = look.language, .reduced_motion = true};
-            for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+            for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
             const std::string where = name + " " + NameOf(look);
             CheckRingLabels(ui, where);
             FrameText picture = ReadFrameText();
@@ -146,18 +146,18 @@ TEST_CASE("window: it obeys name and hide, and shows a note at its bookmark only
     const auto script = raft::sim::ParseScript(
         "cluster 3\nname S1 \"Alpha\"\nhide S3\ntimeout S1\nrun 50ms\nnote S2 \"lagging\"\n"
         "bookmark \"here\"\nrun 50ms\n");
-    session::Session session({.script = std::get<raft::sim::Script>(script)});
-    session.document().FinishScript();
+    session::Workspace workspace({.script = std::get<raft::sim::Script>(script)});
+    workspace.saved_run().document().FinishScript();
     views::UiState ui;
-    for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+    for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
     CHECK(FindFrameText("AlphaLeader"));
     CHECK(FindFrameText("S2Follower"));
     CHECK_FALSE(FindFrameText("S3Follower"));
     CHECK_FALSE(FindFrameText("lagging"));
-    REQUIRE(session::GoToTime(session,
+    REQUIRE(session::GoToTime(workspace.saved_run(),
                               {.kind = session::TimeSpec::Kind::kBookmark, .bookmark_name = "here"})
                 .ok());
-    for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+    for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
     CHECK(ui.layout.main_view.Contains(FindFrameText("lagging").value()));
 }
 
@@ -253,11 +253,12 @@ TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone"
             if (lesson.lesson_number.empty()) continue;
             auto script = session::LoadScript(lesson.id);
             REQUIRE(script.ok());
-            session::Session session(std::move(script.value()));
+            session::Workspace workspace(std::move(script.value()));
             for (std::size_t page = 1;
-                 session.narration().state != raft::course::Narration::State::kEnded; ++page) {
-                session.GoToPage(page);
-                for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+                 workspace.saved_run().narration().state != raft::course::Narration::State::kEnded;
+                 ++page) {
+                workspace.run().GoToPage(page);
+                for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
                 const FrameText picture = ReadFrameText();
                 CHECK(picture.words.size() > 3);
                 const std::string where =
@@ -280,10 +281,10 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         auto script = session::LoadScript(scenario.id);
         REQUIRE(script.ok());
-        session::Session session(std::move(script.value()));
+        session::Workspace workspace(std::move(script.value()));
         for (const bool end : {false, true}) {
-            end ? session.document().FinishScript()
-                : session.document().SkipTo(200 * raft::sim::kMillisecond);
+            end ? workspace.saved_run().document().FinishScript()
+                : workspace.saved_run().document().SkipTo(200 * raft::sim::kMillisecond);
             for (int view = 0; view <= static_cast<int>(views::ViewById("server")); ++view) {
                 views::UiState ui;
                 ui.stage_view = static_cast<views::ViewKind>(view);
@@ -294,7 +295,7 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
                     ImGui::GetIO().AddMousePosEvent(
                         static_cast<float>(kSize.width * (picture % 5 + 1)) / 8,
                         static_cast<float>(kSize.height * (picture % 7 + 1)) / 8);
-                    screen.Frame(session, ui);
+                    screen.Frame(workspace, ui);
                 }
                 CHECK(ReadFrameText().words.size() > 3);
             }

@@ -28,13 +28,13 @@ constexpr const char* kLed = "cluster 5 simple\ntimeout S1\nrun 100ms\n";
 
 // A paused sandbox.
 struct Sandbox {
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui{.reduced_motion = true};
     InputDriver driver;
 
     explicit Sandbox(const std::string& script = kLed, Vec2 size = kSizes[0])
-        : session(PlayedToEnd(script)), driver(session, ui, size) {
-        session.document().Pause();
+        : workspace(PlayedToEnd(script)), driver(workspace, ui, size) {
+        workspace.saved_run().document().Pause();
         Settle();
     }
     // Takes long enough that the next click does not complete a double click.
@@ -42,9 +42,9 @@ struct Sandbox {
         for (int i = 0; i < 3; ++i) driver.DrawFrame(raft::sim::kSecond / 4);
     }
     void Type(const std::string& line) {
-        session.Apply(views::RunCommandText{line});
-        session.FinishWork();
-        REQUIRE(session.document().notice().tone != raft::sim::Tone::kBad);
+        workspace.Apply(views::RunCommandText{line});
+        workspace.FinishWork();
+        REQUIRE(workspace.saved_run().document().notice().tone != raft::sim::Tone::kBad);
         Settle();
     }
     void Click(Vec2 at, int count = 1) {
@@ -92,9 +92,9 @@ struct Sandbox {
         driver.PressWith(ImGuiKey_LeftCtrl, key);
         Settle();
     }
-    [[nodiscard]] std::string State() const { return StateOf(session.cluster()); }
+    [[nodiscard]] std::string State() const { return StateOf(workspace.saved_run().cluster()); }
     [[nodiscard]] bool IsUp(std::size_t slot) const {
-        return session.cluster().servers()[slot].up();
+        return workspace.saved_run().cluster().servers()[slot].up();
     }
 };
 
@@ -133,9 +133,9 @@ void RandomGesture(Sandbox& box, raft::Rng& rng) {
     if (kind == 2) box.Click(any_server(), click_count);
     if (kind > 2) box.Click(point_in(box.ui.layout.action_bar));
     // One row is part of the gesture, unless it only leads to another page.
-    const auto position = box.session.history().position();
+    const auto position = box.workspace.saved_run().history().position();
     for (int i = 0; i < 3 && box.ui.menu_popup_opened; ++i) {
-        if (box.session.history().position() == position)
+        if (box.workspace.saved_run().history().position() == position)
             box.Click(point_in(MenuBox()), click_count);
     }
     if (box.ui.menu_popup_opened || !box.ui.dialogs.empty()) box.Press(ImGuiKey_Escape);
@@ -151,19 +151,20 @@ TEST_CASE(
         raft::Rng rng(seed);
         for (int i = 0; i < 35; ++i) {
             const std::string before = box.State();
-            const auto position = box.session.history().position();
+            const auto position = box.workspace.saved_run().history().position();
             RandomGesture(box, rng);
-            const auto action_count = box.session.history().position().action_count;
-            if (box.session.history().position() == position) continue;
-            INFO("seed ", seed, ", gesture ", i, ": ", box.session.document().last_command());
+            const auto action_count = box.workspace.saved_run().history().position().action_count;
+            if (box.workspace.saved_run().history().position() == position) continue;
+            INFO("seed ", seed, ", gesture ", i, ": ",
+                 box.workspace.saved_run().document().last_command());
             gestures_of_several_commands += action_count > position.action_count + 1 ? 1 : 0;
             const std::string after = box.State();
             box.Ctrl(ImGuiKey_Z);
             REQUIRE(box.State() == before);
-            REQUIRE(box.session.history().position() == position);
+            REQUIRE(box.workspace.saved_run().history().position() == position);
             box.Ctrl(ImGuiKey_Y);
             REQUIRE(box.State() == after);
-            box.session.Apply(views::RunCommandText{"run 15ms"});
+            box.workspace.Apply(views::RunCommandText{"run 15ms"});
             box.Settle();
         }
     }
@@ -172,7 +173,9 @@ TEST_CASE(
 
 TEST_CASE("gestures: a row with two commands is one step, also when Redo must execute it again") {
     Sandbox box;
-    const auto is_on = [&] { return box.session.cluster().options().node.check_quorum; };
+    const auto is_on = [&] {
+        return box.workspace.saved_run().cluster().options().node.check_quorum;
+    };
     box.Button("Options");
     box.Click(Sandbox::Find(OptionsBox(), "Clients"));
     box.Row("Readmode:lease");
@@ -183,7 +186,8 @@ TEST_CASE("gestures: a row with two commands is one step, also when Redo must ex
         CHECK_FALSE(is_on());
         box.Press(ImGuiKey_RightArrow);
         box.Ctrl(ImGuiKey_Y);
-        CHECK(box.session.cluster().options().default_read_mode == raft::sim::DefaultRead::kLease);
+        CHECK(box.workspace.saved_run().cluster().options().default_read_mode ==
+              raft::sim::DefaultRead::kLease);
     }
 }
 
@@ -195,14 +199,14 @@ TEST_CASE("gestures: a longer election timeout from Options delays the failover"
         const Vec2 knob{OptionsBox().center().x, Sandbox::Find(OptionsBox(), slider).y};
         box.Drag(knob, knob + Vec2{distance, 0});
     }
-    CHECK(box.session.document().last_command() == "set election-timeout 1s..2s");
+    CHECK(box.workspace.saved_run().document().last_command() == "set election-timeout 1s..2s");
     box.Press(ImGuiKey_Escape);
     box.Type("run 100ms");
     box.Button("Crash");
     box.Type("run 900ms");
-    CHECK_FALSE(box.session.cluster().leader());
+    CHECK_FALSE(box.workspace.saved_run().cluster().leader());
     box.Type("run 4s");
-    CHECK(box.session.cluster().leader());
+    CHECK(box.workspace.saved_run().cluster().leader());
 }
 
 TEST_CASE("gestures: on the what-if page, Options changes only the second run") {
@@ -212,11 +216,11 @@ TEST_CASE("gestures: on the what-if page, Options changes only the second run") 
     box.Row("Limitedbandwidth");
     box.Press(ImGuiKey_Escape);
     CHECK(box.ui.page == views::Page::kWhatIf);
-    CHECK(box.session.cluster().options().bandwidth == 0);
+    CHECK(box.workspace.saved_run().cluster().options().bandwidth == 0);
     box.Press(ImGuiKey_Escape);
     box.Type("switch what-if");
     box.Type("goto end");
-    CHECK(box.session.cluster().options().bandwidth != 0);
+    CHECK(box.workspace.saved_run().cluster().options().bandwidth != 0);
 }
 
 TEST_CASE("gestures: Menu > Open file opens a script from the sandbox") {
@@ -231,9 +235,9 @@ TEST_CASE("gestures: Menu > Open file opens a script from the sandbox") {
         if (FindFrameText(label)) box.Row(label);
     }
     files::current_path(before);
-    box.session.FinishWork();
+    box.workspace.FinishWork();
     files::remove_all(folder);
-    CHECK(box.session.cluster().servers().size() == 7);
+    CHECK(box.workspace.saved_run().cluster().servers().size() == 7);
     CHECK(box.ui.dialogs.empty());
 }
 
@@ -261,9 +265,9 @@ TEST_CASE("gestures: Undo after Back keeps the clock, and the undone action does
 TEST_CASE("gestures: a double click acts once, except on Propose") {
     Sandbox box;
     box.Button("Propose", 2);
-    CHECK(box.session.cluster().requests().size() == 2);
+    CHECK(box.workspace.saved_run().cluster().requests().size() == 2);
     box.Member("Add", 2);
-    CHECK(box.session.cluster().servers().size() == 6);
+    CHECK(box.workspace.saved_run().cluster().servers().size() == 6);
     box.Button("Crash", 2);
     CHECK((!box.IsUp(0) && box.IsUp(1)));
     box.Button("Crash");
@@ -288,13 +292,13 @@ TEST_CASE("gestures: changes that cannot start yet wait in order, and can be can
             if (std::string(window->Name).find("###waiting-changes") != std::string::npos)
                 box.Click({BoxOf(*window).max.x - 10, row.y + 26 * box.ui.scale}, 2);
         }
-        CHECK(box.session.cluster().waiting_changes().size() == 2);
+        CHECK(box.workspace.saved_run().cluster().waiting_changes().size() == 2);
         box.Type("set prevote on");
         box.Type("run 2s");
         box.Type("expect members S1 {S1 S2 S4 S5 S6}");
         CHECK_FALSE(FindFrameText("Waitingto"));
-        raft::sim::History& history = box.session.history();
-        CHECK(StateOf(PlayedToEnd(Joined(ScriptTo(history, history.cursor()))).cluster()) ==
+        raft::sim::History& history = box.workspace.saved_run().history();
+        CHECK(StateOf(PlayedToEnd(Joined(ScriptTo(history, history.cursor()))).run().cluster()) ==
               box.State());
     }
 }
@@ -315,14 +319,15 @@ TEST_CASE("gestures: the partition presets keep their promise in every phase of 
             for (const bool in_majority : {false, true}) {
                 INFO(change, ", ", delay, ", ", in_majority);
                 Sandbox box(std::string(kLed) + "set prevote on\n" + change + "\nrun " + delay);
-                if (!box.session.cluster().leader()) continue;
+                if (!box.workspace.saved_run().cluster().leader()) continue;
                 box.Press(ImGuiKey_X);
                 box.Row(in_majority ? "Leaderinthemajority" : "Leaderintheminority");
-                REQUIRE(box.session.document().last_command().starts_with("partition"));
+                REQUIRE(
+                    box.workspace.saved_run().document().last_command().starts_with("partition"));
                 box.Type("put x 1 to S1");
                 box.Type("run 1s");
                 // The side with the majority commits more.
-                const auto& cluster = box.session.cluster();
+                const auto& cluster = box.workspace.saved_run().cluster();
                 const auto commit_index = [](const auto& one) { return one.node().commit_index(); };
                 const auto best = std::ranges::max_element(cluster.servers(), {}, commit_index);
                 CHECK(cluster.network().IsCut(raft::NodeId{1}, best->id()) != in_majority);
@@ -344,7 +349,7 @@ TEST_CASE("gestures: a client's request can be dropped, delayed, held and cut of
         const Vec2 rim = Lerp(center, card, ring.node_radius / Distance(center, card));
         box.RightClick(Lerp(rim, card, 0.5F));
         box.Click(Sandbox::Find(MenuBox(), row));
-        CHECK(box.session.document().last_command() == command);
+        CHECK(box.workspace.saved_run().document().last_command() == command);
     }
 }
 
@@ -354,8 +359,8 @@ TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a s
         box.RightClick(LastRingLayout(box.ui).node_centers[slot]);
         if (!FindFrameText(row)) box.Row("Rarefaults");
         box.Row(row);
-        CHECK_MESSAGE(box.session.document().last_command().starts_with(command),
-                      box.session.document().last_command());
+        CHECK_MESSAGE(box.workspace.saved_run().document().last_command().starts_with(command),
+                      box.workspace.saved_run().document().last_command());
     };
     choose(1, "Hangthedisk", "disk S2 hung");
     choose(1, "Letdiskwrites", "disk S2 ok");
@@ -373,8 +378,8 @@ TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a s
     choose(2, "Deletethesnapshot", "disk S3 no-snapshot");
     choose(2, "Restart", "restart S3");
     CHECK_FALSE(box.IsUp(2));
-    raft::sim::History& history = box.session.history();
-    CHECK(StateOf(PlayedToEnd(Joined(ScriptTo(history, history.cursor()))).cluster()) ==
+    raft::sim::History& history = box.workspace.saved_run().history();
+    CHECK(StateOf(PlayedToEnd(Joined(ScriptTo(history, history.cursor()))).run().cluster()) ==
           box.State());
 }
 

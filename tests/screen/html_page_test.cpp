@@ -25,13 +25,13 @@ bool Has(const std::string& text, const std::string& part) {
 
 // A user who has only the HTML.
 struct Reader {
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui{.reduced_motion = true, .today = 20'000};
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
 
-    explicit Reader(session::LoadedScript script) : session(std::move(script)) {
+    explicit Reader(session::LoadedScript script) : workspace(std::move(script)) {
         page().is_enabled = true;
-        session.Narrate();
+        workspace.Narrate();
         Settle();
     }
     explicit Reader(const std::string& id) : Reader(session::LoadScript(id).value()) {}
@@ -73,10 +73,10 @@ struct Reader {
         Settle();
     }
     void SkipTo(const std::string& question) {
-        for (int i = 0; !Has(session.narration().prompt.english(), question); ++i) {
+        for (int i = 0; !Has(workspace.saved_run().narration().prompt.english(), question); ++i) {
             REQUIRE(i < 200);
-            session.Apply(views::NarratorRequest{});
-            session.FinishWork();
+            workspace.Apply(views::NarratorRequest{});
+            workspace.FinishWork();
         }
         Settle();
         Settle();
@@ -141,7 +141,7 @@ say "S3 is already running."
         CHECK_FALSE(Has(reader.content(), "Incorrect"));
         CHECK_FALSE(Has(reader.content(), "the correct answer"));
         reader.Press("Try again");
-        CHECK(reader.session.narration().asks_for_step);
+        CHECK(reader.workspace.saved_run().narration().asks_for_step);
     }
     SUBCASE("chosen") {
         reader.Press("Let S1");
@@ -154,7 +154,7 @@ say "S3 is already running."
     }
     reader.Settle();
     CHECK(Has(reader.content(), "S1 leads."));
-    CHECK(reader.session.lesson().narrator().answers().empty());
+    CHECK(reader.workspace.saved_run().lesson().narrator().answers().empty());
 }
 
 TEST_CASE("HTML: after a wrong answer, the page names what was missed and offers no second try") {
@@ -186,17 +186,17 @@ crash S2
 done
 )");
     const auto run = [&](const char* command) {
-        reader.session.Apply(views::RunCommandText{command});
+        reader.workspace.Apply(views::RunCommandText{command});
         reader.Settle();
     };
     CHECK_FALSE(Has(reader.content(), ">Undo"));
     for (const char* const command : {"isolate S3", "run 5ms", "put x 1", "run 200ms"})
         run(command);
     reader.Press("Undo");
-    CHECK(reader.session.cluster().network().has_cuts());
-    CHECK_FALSE(reader.session.playing());
+    CHECK(reader.workspace.saved_run().cluster().network().has_cuts());
+    CHECK_FALSE(reader.workspace.saved_run().playing());
     run("crash S2");
-    CHECK(reader.session.narration().state == State::kTask);
+    CHECK(reader.workspace.saved_run().narration().state == State::kTask);
 }
 
 TEST_CASE("HTML: the scrubber is a slider that tells the milestones, and steps to its marks") {
@@ -264,7 +264,7 @@ TEST_CASE("HTML: a button performs a task, and a lesson's text is not drawn as w
     reader.SkipTo("Replace S2 with another leader");
     for (const DrawnWord& word : ReadFrameText().words) CHECK(word.text != "Replace");
     reader.Press("S5: Force an election timeout");
-    for (int i = 0; i < 100 && reader.session.narration().state == State::kTask; ++i)
+    for (int i = 0; i < 100 && reader.workspace.saved_run().narration().state == State::kTask; ++i)
         reader.driver.DrawFrame(raft::sim::kSecond / 2);
     reader.Settle();
     CHECK(Has(reader.Heard(), "Task complete."));
@@ -273,7 +273,8 @@ TEST_CASE("HTML: a button performs a task, and a lesson's text is not drawn as w
 TEST_CASE("HTML: the sandbox has buttons for its bar, and announces events and each error") {
     Reader reader = Sandbox("cluster 3\n");
     reader.Press("Command, such as", "run until leader");
-    const std::string leader = raft::PrintServer(reader.session.cluster().leader().value());
+    const std::string leader =
+        raft::PrintServer(reader.workspace.saved_run().cluster().leader().value());
     reader.page().announcements.clear();
     reader.Press("Crash " + leader);
     CHECK(Has(reader.TextView(), leader + "|Crashed|"));
@@ -290,10 +291,11 @@ TEST_CASE("HTML: the sandbox has the options and the membership changes") {
     Reader reader = Sandbox("cluster 3\n");
     reader.Press("Options: Cluster");
     reader.Press("Maximum timeout: 150ms..2s");
-    CHECK(reader.session.cluster().options().node.election_timeout_max == 2 * raft::kSecond);
+    CHECK(reader.workspace.saved_run().cluster().options().node.election_timeout_max ==
+          2 * raft::kSecond);
     reader.Press("Members…");
     reader.Press("Add S4");
-    CHECK(reader.session.cluster().waiting_changes().size() == 1);
+    CHECK(reader.workspace.saved_run().cluster().waiting_changes().size() == 1);
 }
 
 TEST_CASE("HTML: the text form has the faults of disks, clients' links and bandwidth") {
@@ -327,7 +329,7 @@ TEST_CASE("HTML: a task announces the events that complete it, but not those bef
     CHECK_FALSE(Has(heard, "required votes"));
     CHECK_FALSE(Has(reader.TextView(), "torn write"));  // A lesson offers only the plain crash.
     reader.Press("S5: Force");
-    for (int i = 0; i < 200 && reader.session.narration().state == State::kTask; ++i)
+    for (int i = 0; i < 200 && reader.workspace.saved_run().narration().state == State::kTask; ++i)
         reader.driver.DrawFrame(raft::sim::kSecond / 10);
     reader.Settle();
     CHECK(Has(reader.Heard(), "S5 became leader"));

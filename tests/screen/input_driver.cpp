@@ -28,8 +28,8 @@ ImGuiKey ModOf(ImGuiKey modifier) {
 
 }  // namespace
 
-InputDriver::InputDriver(session::Session& session, views::UiState& ui, render::Vec2 size)
-    : session_(session),
+InputDriver::InputDriver(session::Workspace& workspace, views::UiState& ui, render::Vec2 size)
+    : workspace_(workspace),
       ui_(ui),
       screen_(size.x, size.y),
       order_([this](float seconds) { Frame(0, seconds); }) {
@@ -37,12 +37,12 @@ InputDriver::InputDriver(session::Session& session, views::UiState& ui, render::
 }
 
 void InputDriver::Frame(raft::sim::Micros real, float seconds) {
-    if (session_.quit_requested()) return;
+    if (workspace_.quit_requested()) return;
     ImGuiIO& io = ImGui::GetIO();
     ui_.scale = views::SuggestedScale({io.DisplaySize.x, io.DisplaySize.y}) * ui_.user_ui_scale;
     io.DeltaTime = std::max({seconds, static_cast<float>(real) / 1e6F, 1e-5F});
     ImGui::NewFrame();
-    session::RunFrame(session_, ui_, {}, platform_, real);
+    session::RunFrame(workspace_, ui_, {}, platform_, real);
     ImGui::Render();
     NullBackend::AcknowledgeTextures();
 }

@@ -8,7 +8,7 @@
 
 #include "app/export/figure_files.h"
 #include "app/session/main_loop.h"
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "imgui.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/geometry.h"
@@ -20,7 +20,7 @@ namespace views = render::views;
 
 class InputDriver {
   public:
-    InputDriver(session::Session& session, views::UiState& ui, render::Vec2 size = {1280, 720});
+    InputDriver(session::Workspace& workspace, views::UiState& ui, render::Vec2 size = {1280, 720});
 
     // Draws the next frame, `real` microseconds of wall-clock time after the previous one.
     void DrawFrame(raft::sim::Micros real = raft::sim::kSecond / 60);
@@ -41,7 +41,7 @@ class InputDriver {
   private:
     void Frame(raft::sim::Micros real, float seconds);
 
-    session::Session& session_;
+    session::Workspace& workspace_;
     views::UiState& ui_;
     session::Platform platform_ = exports::DesktopPlatform();
     NullBackend screen_;

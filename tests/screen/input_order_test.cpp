@@ -19,13 +19,13 @@ namespace {
 
 // The default scenario at its end, where S3 leads, and S1 is selected.
 struct InputFixture {
-    session::Session session{session::LoadScript(session::kDefaultScenario).value()};
+    session::Workspace workspace{session::LoadScript(session::kDefaultScenario).value()};
     views::UiState ui{};
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     std::size_t before = 0;
 
     InputFixture() {
-        session.document().FinishScript();
+        workspace.run().document().FinishScript();
         driver.Type("1");
         Settle();
         before = Kept().size();
@@ -38,7 +38,7 @@ struct InputFixture {
     // Returns the commands in the session's script, one per line.
     std::string Kept() const {
         std::string lines;
-        std::istringstream text(session::SessionText(session));
+        std::istringstream text(session::SessionText(workspace.run()));
         for (std::string line; std::getline(text, line);) {
             if (!line.empty() && line[0] != '#') lines += line + "\n";
         }
@@ -102,13 +102,13 @@ TEST_CASE("input order: text typed after a click goes to the clicked field") {
     fixture.driver.Click(FindFrameText("Search:").value());
     fixture.driver.Type("figure-8-committed\n");
     fixture.Settle();
-    CHECK(fixture.session.script().path_or_id == "figure-8-committed");
+    CHECK(fixture.workspace.run().script().path_or_id == "figure-8-committed");
 }
 
 TEST_CASE("input order: a held key repeats at a low frame rate, and stops on release") {
     InputFixture fixture;
     constexpr raft::sim::Micros kSlow = 200 * raft::sim::kMillisecond;
-    const auto steps = [&] { return fixture.session.history().position().step_count; };
+    const auto steps = [&] { return fixture.workspace.run().history().position().step_count; };
     const auto first = steps();
     fixture.driver.Key(ImGuiKey_RightArrow, true);
     for (int i = 0; i < 3; ++i) fixture.driver.DrawFrame(kSlow);
@@ -122,7 +122,7 @@ TEST_CASE("input order: a held key repeats at a low frame rate, and stops on rel
     fixture.driver.DrawFrame(kSlow);
     fixture.driver.DrawFrame(kSlow);
     CHECK(steps() == after);
-    for (int i = 0; i < kRepeats; ++i) fixture.session.Apply(views::StepBack{});
+    for (int i = 0; i < kRepeats; ++i) fixture.workspace.Apply(views::StepBack{});
     CHECK(steps() == before);
 }
 

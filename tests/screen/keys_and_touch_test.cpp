@@ -41,27 +41,27 @@ constexpr render::Vec2 kLaptop{1280, 720};
 // A student who has only one input device: a laptop's keyboard or a phone's screen.
 struct Student {
     const Device device;
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui{.reduced_motion = true};
     InputDriver driver;
 
     Student(Device input, const std::string& id)
         : device(input),
-          session(session::LoadScript(id).value()),
-          driver(session, ui, input == Device::kKeys ? kLaptop : kPhone) {
-        session.Narrate();
+          workspace(session::LoadScript(id).value()),
+          driver(workspace, ui, input == Device::kKeys ? kLaptop : kPhone) {
+        workspace.Narrate();
         Look();
     }
-    [[nodiscard]] Narration now() { return session.visible_session().narration(); }
-    [[nodiscard]] const sim::Cluster& cluster() { return session.visible_session().cluster(); }
+    [[nodiscard]] Narration now() { return workspace.run().narration(); }
+    [[nodiscard]] const sim::Cluster& cluster() { return workspace.run().cluster(); }
     void Look() {
         for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
     }
     void SkipTo(State state) {
         for (int i = 0; now().state != state; ++i) {
             REQUIRE(i < 200);
-            session.Apply(views::NarratorRequest{});
-            session.FinishWork();
+            workspace.Apply(views::NarratorRequest{});
+            workspace.FinishWork();
         }
         Look();
     }
@@ -152,8 +152,8 @@ struct Student {
         (void)copy.Do(command);
         for (int i = 0; now().state == State::kTask && cluster().now() < copy.now(); ++i) {
             REQUIRE(i < 20'000);
-            if (!session.visible_session().playing()) Use("###tell-clock");
-            session.Advance(raft::kSecond / 20);
+            if (!workspace.run().playing()) Use("###tell-clock");
+            workspace.Advance(raft::kSecond / 20);
         }
         Look();
     }
@@ -202,7 +202,7 @@ struct Student {
             if (IsAction(command) && KindOf(command) != sim::CommandKind::kTime) Act(command);
         }
         for (int i = 0; i < 2'000 && now().state == State::kTask; ++i)
-            session.Advance(raft::kSecond / 20);
+            workspace.Advance(raft::kSecond / 20);
         Look();
         REQUIRE(now().state == State::kTaskDone);
     }
@@ -211,9 +211,9 @@ struct Student {
     void Answer() {
         const Narration asked = now();
         if (asked.played_server) return Use("###choice-1");
-        const sim::Script& script = session.visible_session().script().script;
+        const sim::Script& script = workspace.run().script().script;
         std::vector<const sim::Choice*> choices;
-        for (std::size_t i = session.visible_session().lesson().narrator().page_end_line();
+        for (std::size_t i = workspace.run().lesson().narrator().page_end_line();
              !script.lines[--i].command.Is<sim::Question>();) {
             if (const auto* choice = script.lines[i].command.As<sim::Choice>())
                 choices.insert(choices.begin(), choice);
@@ -232,7 +232,7 @@ struct Student {
         }
         if (asked.is_multi_select || asked.allows_multiple_selection) GoOn();
         if (!asked.answer_chooses_rule && !asked.asks_for_step)
-            REQUIRE(session.lesson().narrator().answers().back().is_correct);
+            REQUIRE(workspace.saved_run().lesson().narrator().answers().back().is_correct);
     }
 
     void Finish() {
@@ -242,7 +242,7 @@ struct Student {
             INFO("page ", page.page, ": ", page.prompt.english());
             if (page.state == State::kAnimating) {
                 for (int i = 0; i < 100 && now().state == State::kAnimating; ++i)
-                    session.Advance(raft::kSecond / 2);
+                    workspace.Advance(raft::kSecond / 2);
                 Look();
             } else if (page.state == State::kTask) {
                 DoTask();
@@ -294,8 +294,8 @@ TEST_CASE("touch: on a phone, a lesson's entries keep their commands") {
     Student student(Device::kTouch, "lesson-16-snapshots");
     for (int i = 0; !student.now().text.english().starts_with("Three more writes"); ++i) {
         REQUIRE(i < 50);
-        student.session.Apply(views::NarratorRequest{});
-        student.session.FinishWork();
+        student.workspace.Apply(views::NarratorRequest{});
+        student.workspace.FinishWork();
     }
     student.Look();
     CHECK(Student::Sees("x=2"));  // Overwritten since, so only the logs show it.
@@ -352,10 +352,10 @@ TEST_CASE("keyboard: the timeout slider changes the elections of the cluster bes
     for (int i = 0; i < 2; ++i) student.Press(ImGuiKey_RightArrow);
     for (const raft::Micros seconds : {1, 2, 5}) {
         student.Press(ImGuiKey_RightArrow);
-        CHECK(student.session.cluster().options().node.election_timeout_min ==
+        CHECK(student.workspace.saved_run().cluster().options().node.election_timeout_min ==
               seconds * raft::kSecond);
-        CHECK_FALSE(student.session.cluster().leader());
-        for (int i = 0; i < 80; ++i) student.session.Advance(raft::kSecond / 10);
+        CHECK_FALSE(student.workspace.saved_run().cluster().leader());
+        for (int i = 0; i < 80; ++i) student.workspace.Advance(raft::kSecond / 10);
         CHECK(student.now().state == State::kTaskDone);
         student.Look();
     }
@@ -367,7 +367,7 @@ TEST_CASE("keyboard: a digit answers a question only with single-key shortcuts")
     for (const bool is_on : {false, true}) {
         student.ui.uses_single_key_shortcuts = is_on;
         for (const ImGuiKey key : {ImGuiKey_1, ImGuiKey_2, ImGuiKey_3}) student.Press(key);
-        CHECK(student.session.lesson().narrator().answers().empty() == !is_on);
+        CHECK(student.workspace.saved_run().lesson().narrator().answers().empty() == !is_on);
     }
 }
 
@@ -404,13 +404,14 @@ TEST_CASE("glossary: a term opens its definition and its lesson, and the way bac
         student.SkipTo(State::kTask);
         student.Use("###tell-hint");
         const Narration before = student.now();
-        const std::size_t answers = student.session.lesson().narrator().answers().size();
+        const std::size_t answers =
+            student.workspace.saved_run().lesson().narrator().answers().size();
         student.Use("###term-committed");
         CHECK(Student::Sees("Every later leader has them."));
         CHECK(Student::Sees("Lesson 4"));
         CHECK(student.now().page == before.page);
         student.Use("###term-lesson");
-        student.session.FinishWork();
+        student.workspace.FinishWork();
         student.Look();
         CHECK(student.now().lesson_number == "4");
         CHECK(student.ui.progress.place.lesson_id == "lesson-11-no-op-entry");
@@ -418,7 +419,7 @@ TEST_CASE("glossary: a term opens its definition and its lesson, and the way bac
         CHECK(student.now().lesson_number == "11");
         CHECK(student.now().page == before.page);
         CHECK(student.now().hints == before.hints);
-        CHECK(student.session.lesson().narrator().answers().size() == answers);
+        CHECK(student.workspace.saved_run().lesson().narrator().answers().size() == answers);
         CHECK_FALSE(student.ui.lesson_detour.has_value());
     }
 }
@@ -444,7 +445,7 @@ TEST_CASE("glossary: the tap or key that closes a definition does not turn the p
 
 TEST_CASE("glossary: the caption and the rules of the sandbox have terms too") {
     Student student(Device::kKeys, "lesson-01-leader-election");
-    REQUIRE(student.session.Do(sim::MakeCluster{.use_simple_options = true}).ok());
+    REQUIRE(student.workspace.Do(sim::MakeCluster{.use_simple_options = true}).ok());
     student.Look();
     student.ui.dock_view = views::ViewById("rules");
     student.Look();

@@ -97,22 +97,23 @@ bool IsName(const std::string& word) {
     return digit || word.size() < 3 || word.find_first_not_of(word.front()) == std::string::npos;
 }
 
-session::Session AtEnd(const std::string& scenario) {
+session::Workspace AtEnd(const std::string& scenario) {
     auto loaded = session::LoadScript(scenario);
     REQUIRE(loaded.ok());
-    session::Session session(std::move(loaded.value()));
-    session.document().FinishScript();
-    return session;
+    session::Workspace workspace(std::move(loaded.value()));
+    workspace.run().document().FinishScript();
+    return workspace;
 }
 
 // Returns all text below the top bar, with each view on the stage in turn and S1 selected.
-std::string VisibleText(exports::OffscreenRenderer& screen, session::Session& session, UiState ui) {
+std::string VisibleText(exports::OffscreenRenderer& screen, session::Workspace& workspace,
+                        UiState ui) {
     constexpr float kTopBar = 48;
     std::string all;
     ui.selected_target = {TargetKind::kServer, 0, 0};
     for (int view = 0; view < static_cast<int>(views::ViewById("events")); ++view) {
         ui.stage_view = static_cast<ViewKind>(view);
-        for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+        for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
         for (const DrawnWord& word : ReadFrameText().words) {
             if (word.box.min.y > kTopBar) all += word.text + "\n";
         }
@@ -126,11 +127,11 @@ TEST_CASE("language: in Chinese no English word is left, and in English no Chine
     exports::OffscreenRenderer screen({1440, 900});
     std::set<std::string> left;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
-        session::Session session = AtEnd(scenario.id);
+        session::Workspace workspace = AtEnd(scenario.id);
         UiState ui;
-        CHECK(VisibleText(screen, session, ui).find("任期") == std::string::npos);
+        CHECK(VisibleText(screen, workspace, ui).find("任期") == std::string::npos);
         ui.language = kChinese;
-        const std::string chinese = VisibleText(screen, session, ui);
+        const std::string chinese = VisibleText(screen, workspace, ui);
         CAPTURE(scenario.id);
         CHECK(chinese.find(scenario.use_student_names ? "学期" : "任期") != std::string::npos);
         for (const std::string& word : LatinWords(chinese)) {
@@ -145,16 +146,16 @@ TEST_CASE("language: class names replace all server names and role terms") {
     const std::set<std::string> gone = {"S1",       "S3",       "leader",   "Leader",
                                         "follower", "Follower", "followers"};
     for (const char* scenario : {"first-election", "leader-crash", "joint-consensus"}) {
-        session::Session session = AtEnd(scenario);
+        session::Workspace workspace = AtEnd(scenario);
         UiState ui;
         ui.uses_classroom_names = true;
         // The timeline and the inspector show commands, with their usual server names.
         ui.in_present_mode = true;
-        for (const std::string& word : LatinWords(VisibleText(screen, session, ui))) {
+        for (const std::string& word : LatinWords(VisibleText(screen, workspace, ui))) {
             if (gone.contains(word)) FAIL_CHECK(std::string(scenario) << ": " << word);
         }
         ui.language = kChinese;
-        const std::string chinese = VisibleText(screen, session, ui);
+        const std::string chinese = VisibleText(screen, workspace, ui);
         for (const std::string word : {"领导者", "任期", "跟随者", "集群"}) {
             if (chinese.find(word) != std::string::npos)
                 FAIL_CHECK(std::string(scenario) << ": " << word);

@@ -24,20 +24,20 @@ using Stop = render::KeyboardFocus::Stop;
 
 struct Reader {
     exports::OffscreenRenderer& screen;
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui{.reduced_motion = true};
 
     Reader(exports::OffscreenRenderer& renderer, const std::string& id, float zoom)
-        : screen(renderer), session(session::LoadScript(id).value()) {
+        : screen(renderer), workspace(session::LoadScript(id).value()) {
         ui.user_ui_scale = zoom;
     }
     void Look() {
-        for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+        for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
     }
     void GoToQuestion() {
-        for (std::size_t page = 1; session.narration().choices.empty(); ++page) {
+        for (std::size_t page = 1; workspace.saved_run().narration().choices.empty(); ++page) {
             REQUIRE(page < 50);
-            session.GoToPage(page);
+            workspace.run().GoToPage(page);
         }
         Look();
     }
@@ -112,8 +112,9 @@ void CheckLessons(exports::PixelSize size, float zoom, raft::Language language) 
         if (lesson.lesson_number.empty()) continue;
         Reader reader(screen, lesson.id, zoom);
         reader.ui.language = language;
-        for (std::size_t page = 1; reader.session.narration().state != State::kEnded; ++page) {
-            reader.session.GoToPage(page);
+        for (std::size_t page = 1; reader.workspace.saved_run().narration().state != State::kEnded;
+             ++page) {
+            reader.workspace.run().GoToPage(page);
             CheckPage(reader, lesson.id + "-" + std::to_string(page) + "-" +
                                   std::to_string(static_cast<int>(zoom * 100)));
         }
@@ -143,12 +144,12 @@ TEST_CASE("large text: the up and down keys and Tab scroll it, and a new page st
     exports::OffscreenRenderer screen({1280, 720});
     Reader reader(screen, "lesson-07-log-repair", 3);
     reader.GoToQuestion();
-    const std::size_t page = reader.session.narration().page;
+    const std::size_t page = reader.workspace.saved_run().narration().page;
     REQUIRE(TextWindow().ScrollMax.y > 0);
     for (const ImGuiKey key : {ImGuiKey_DownArrow, ImGuiKey_UpArrow}) {
         for (int i = 0; i < 12; ++i) reader.Press(key);
         CHECK(TextWindow().Scroll.y == (key == ImGuiKey_UpArrow ? 0 : TextWindow().ScrollMax.y));
-        CHECK(reader.session.narration().page == page);
+        CHECK(reader.workspace.saved_run().narration().page == page);
         reader.SavePicture(std::string("scrolled-") + ImGui::GetKeyName(key));
     }
     const ImGuiID back = ImHashStr("###tell-back", 0, TextWindow().ID);
@@ -156,7 +157,7 @@ TEST_CASE("large text: the up and down keys and Tab scroll it, and a new page st
         reader.Press(ImGuiKey_Tab);
     CHECK(TextWindow().Scroll.y > 0);
     reader.Press(ImGuiKey_Enter);
-    CHECK(reader.session.narration().page < page);
+    CHECK(reader.workspace.saved_run().narration().page < page);
     CHECK(TextWindow().Scroll.y == 0);
 }
 
@@ -176,7 +177,7 @@ TEST_CASE("large text: the sandbox and a scenario keep room for the cluster") {
             CAPTURE(id);
             CAPTURE(zoom);
             Reader reader(screen, id, static_cast<float>(zoom));
-            if (id != "first-election") reader.session.Narrate();
+            if (id != "first-election") reader.workspace.Narrate();
             reader.Look();
             reader.SavePicture(id + "-" + std::to_string(zoom));
             CHECK(views::LastRingLayout(reader.ui).node_radius >= 14);

@@ -35,18 +35,18 @@ session::LoadedScript LessonOf(const std::string& text) {
 }
 
 struct Student {
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui;
     InputDriver driver;
 
     explicit Student(const std::string& id, render::Vec2 size = {1280, 720})
         : Student(session::LoadScript(id).value(), size) {}
     explicit Student(session::LoadedScript script, render::Vec2 size = {1280, 720})
-        : session(std::move(script)), driver(session, ui, size) {
-        session.Narrate();
+        : workspace(std::move(script)), driver(workspace, ui, size) {
+        workspace.Narrate();
         Wait(0);
     }
-    [[nodiscard]] raft::course::Narration now() { return session.visible_session().narration(); }
+    [[nodiscard]] raft::course::Narration now() { return workspace.run().narration(); }
     void Wait(int tenths) {
         for (int i = 0; i < tenths; ++i) driver.DrawFrame(raft::kSecond / 10);
         driver.DrawFrame(0);
@@ -62,7 +62,7 @@ struct Student {
         };
         for (int i = 0; !is_reached(); ++i) {
             REQUIRE(i < 200);
-            session.Apply(views::NarratorRequest{});
+            workspace.Apply(views::NarratorRequest{});
             driver.DrawFrame(0);
         }
         Wait(0);
@@ -95,12 +95,12 @@ struct Student {
 TEST_CASE("learning: the screen counts the restarts of a lesson") {
     Student student("lesson-06-consistency-check");
     for (std::size_t restart_count = 0; restart_count < 2; ++restart_count) {
-        while (student.session.lesson().narrator().answers().empty())
-            student.session.Apply(views::NarratorRequest{});
+        while (student.workspace.saved_run().lesson().narrator().answers().empty())
+            student.workspace.Apply(views::NarratorRequest{});
         student.Wait(0);
-        CHECK(student.session.lesson().homework().restart_count == restart_count);
-        student.session.Apply(views::Restart{});
-        student.session.FinishWork();
+        CHECK(student.workspace.saved_run().lesson().homework().restart_count == restart_count);
+        student.workspace.Apply(views::Restart{});
+        student.workspace.FinishWork();
     }
 }
 
@@ -157,15 +157,15 @@ TEST_CASE("learning: after a stray click the answer is offered, and the question
                                      mistake + "\nsay \"It has the votes.\"\n"),
                             size);
             CHECK_FALSE(Student::Sees("Show answer"));
-            student.session.lesson().AnswerByClick({raft::course::TargetKind::kServer, 1, 0});
+            student.workspace.AnswerByClick({raft::course::TargetKind::kServer, 1, 0});
             student.Wait(1);
             CHECK(Student::Sees(question));
-            student.session.Apply(views::NarratorRequest{});
+            student.workspace.Apply(views::NarratorRequest{});
             student.Wait(1);
             REQUIRE(student.now().state == State::kQuestion);
             student.Click("Showanswer");
             CHECK(Student::Sees(question + "Answer: S1 It has the votes."));
-            const auto& answers = student.session.lesson().narrator().answers();
+            const auto& answers = student.workspace.saved_run().lesson().narrator().answers();
             REQUIRE(answers.size() == 1);
             CHECK_FALSE(answers.front().is_correct);
         }
@@ -199,7 +199,7 @@ TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     CHECK(Student::Sees("Start the course"));
     student.ui.Open(views::Page::kSession);
     while (student.now().state != State::kEnded) {
-        student.session.Apply(views::NarratorRequest{});
+        student.workspace.Apply(views::NarratorRequest{});
         student.Wait(0);
     }
     student.ui.Open(views::Page::kStart);
@@ -215,15 +215,15 @@ TEST_CASE("learning: the start page's cluster has menus, which act on it and not
     student.Wait(0);
     student.Click("S1");
     const auto& demo = student.ui.view_state.Of<std::shared_ptr<session::DemoCluster>>();
-    CHECK(demo->session().cluster().server(raft::NodeId{1}).up());
+    CHECK(demo->workspace().run().cluster().server(raft::NodeId{1}).up());
     student.driver.Press(ImGuiKey_Escape);
     student.Wait(0);
     CHECK(student.ui.page == views::Page::kStart);
     CHECK_FALSE(Student::Sees("Isolate"));
     student.Click("S1");
     student.Click("Crash");
-    CHECK_FALSE(demo->session().cluster().server(raft::NodeId{1}).up());
-    CHECK(student.session.cluster().server(raft::NodeId{1}).up());
+    CHECK_FALSE(demo->workspace().run().cluster().server(raft::NodeId{1}).up());
+    CHECK(student.workspace.saved_run().cluster().server(raft::NodeId{1}).up());
 }
 
 TEST_CASE("learning: terms, fields and checks are drawn only once a lesson has introduced them") {
@@ -248,11 +248,10 @@ TEST_CASE("learning: terms, fields and checks are drawn only once a lesson has i
 TEST_CASE("learning: a scene keeps its lesson's choice of fields") {
     Student student("lesson-02-split-votes");
     student.ReadUpTo("S4 will hear from S2 first");
-    student.session.Apply(views::GiveAnswer{0});
+    student.workspace.Apply(views::GiveAnswer{0});
     student.ReadUpTo("S1 needs S4's vote");
     CHECK(Student::Sees("voteGranted=false"));
-    CHECK(views::FigureSettingsOf(student.session.visible_session().script().script, {})
-              .has_explicit_fields);
+    CHECK(views::FigureSettingsOf(student.workspace.run().script().script, {}).has_explicit_fields);
 }
 
 TEST_CASE("learning: a question hides what would give away its answer") {
@@ -296,7 +295,7 @@ TEST_CASE("learning: wrong results, warning signs and runs that are not Raft are
     Student student("lesson-07-log-repair");
     student.ReadUpTo("S1 has sent d = 6");
     CHECK_FALSE(Student::Sees("not correct Raft"));
-    student.session.Apply(views::GiveAnswer{0});
+    student.workspace.Apply(views::GiveAnswer{0});
     student.ReadUpTo("S2 is elected without d");
     CHECK(Student::Sees("not correct Raft"));
 }
@@ -350,7 +349,7 @@ TEST_CASE("learning: on a phone, the things that a text mentions are visible") {
 TEST_CASE("learning: a task says what is missing, after a while") {
     Student student("lesson-10-figure-8");
     student.ReadUpTo("Crash S1 and get");
-    student.session.Apply(views::RunCommandText{"crash S1"});
+    student.workspace.Apply(views::RunCommandText{"crash S1"});
     student.Wait(10);
     CHECK(student.now().unmet_goal_text.empty());
     student.Wait(50);
@@ -364,10 +363,10 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
         CAPTURE(lesson.id);
         Student student(lesson.id);
         for (; student.now().state != State::kEnded;
-             student.session.Apply(views::NarratorRequest{})) {
+             student.workspace.Apply(views::NarratorRequest{})) {
             if (student.now().state != State::kTask) continue;
-            const raft::sim::EventId before = student.session.cluster().last_event();
-            student.session.Apply(views::NarratorRequest{Navigation::kShowSolution});
+            const raft::sim::EventId before = student.workspace.saved_run().cluster().last_event();
+            student.workspace.Apply(views::NarratorRequest{Navigation::kShowSolution});
             REQUIRE(student.now().solution_step.has_value());
             while (const auto shown = student.now().solution_step) {
                 student.driver.DrawFrame(raft::kSecond * 3 / 2);
@@ -376,10 +375,10 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
                     CHECK_MESSAGE(!Student::Sees("Type a command"), Print(shown->command));
             }
             CHECK(student.now().state == State::kTask);
-            CHECK(student.session.cluster().last_event() == before);
+            CHECK(student.workspace.saved_run().cluster().last_event() == before);
             CHECK(Student::Sees("Now it is your turn."));
         }
-        CHECK_FALSE(student.session.document().script_problem().has_value());
+        CHECK_FALSE(student.workspace.saved_run().document().script_problem().has_value());
     }
 }
 

@@ -50,9 +50,9 @@ say "Done."
 )";
 
 struct Talk {
-    explicit Talk(render::Vec2 size = {1280, 720}) : driver(Narrated(session), ui, size) {}
+    explicit Talk(render::Vec2 size = {1280, 720}) : driver(Narrated(workspace), ui, size) {}
 
-    static session::Session& Narrated(session::Session& opened) {
+    static session::Workspace& Narrated(session::Workspace& opened) {
         opened.Narrate();
         return opened;
     }
@@ -61,7 +61,7 @@ struct Talk {
     void Wait() {
         do {
             driver.DrawFrame(300 * kMillisecond);
-        } while (session.visible_session().playing());
+        } while (workspace.run().playing());
         driver.DrawFrame();
     }
     void Press(ImGuiKey key) {
@@ -74,15 +74,16 @@ struct Talk {
     }
     // The number of the slide on screen; 0 for the title slide.
     [[nodiscard]] std::size_t number() const {
-        return ui.shows_title_slide ? 0 : session.narration().page;
+        return ui.shows_title_slide ? 0 : workspace.saved_run().narration().page;
     }
     [[nodiscard]] std::vector<views::HitArea> HitAreas(TargetKind kind) {
-        std::vector<views::HitArea> areas = exports::PresentedPicture(session, ui)->hit_areas;
+        std::vector<views::HitArea> areas =
+            exports::PresentedPicture(workspace.saved_run(), ui)->hit_areas;
         std::erase_if(areas, [&](const views::HitArea& one) { return one.target.kind != kind; });
         return areas;
     }
 
-    session::Session session{ScriptOf(kScript)};
+    session::Workspace workspace{ScriptOf(kScript)};
     views::UiState ui{};
     InputDriver driver;
 };
@@ -105,8 +106,8 @@ void CheckWindowShowsExport(const std::string& id, Language language) {
     const session::LoadedScript script = session::LoadBuiltin(id).value();
     const auto deck = exports::DrawDeck({{script}}, {.language = language});
     const std::vector<exports::Figure> pages = exports::DrawDeckPages(deck.value(), false);
-    session::Session session(script);
-    session.Narrate();
+    session::Workspace workspace(script);
+    workspace.Narrate();
     views::UiState ui{.language = language};
     exports::HeadlessImgui printer({1280, 720}, false);
     exports::OffscreenRenderer window({1280, 720});
@@ -120,9 +121,9 @@ void CheckWindowShowsExport(const std::string& id, Language language) {
             });
         }
         const Lines printed = PlacedWords();
-        if (number > 0) session.GoToPage(number);
+        if (number > 0) workspace.run().GoToPage(number);
         if (number > 0) ui.shows_title_slide = false;
-        for (int i = 0; i < 2; ++i) window.Frame(session, ui, 0.1F);
+        for (int i = 0; i < 2; ++i) window.Frame(workspace, ui, 0.1F);
         CHECK(printed.size() > 1);
         CHECK(Joined(PlacedWords()) == Joined(printed));
     }
@@ -211,9 +212,9 @@ TEST_CASE("lecture: F5 starts it again after it was read to its end outside Pres
     talk.Press(ImGuiKey_End);
     talk.Press(ImGuiKey_F);
     talk.Press(ImGuiKey_PageDown);
-    REQUIRE(talk.session.narration().page_count == 0);
+    REQUIRE(talk.workspace.saved_run().narration().page_count == 0);
     talk.Press(ImGuiKey_F5);
-    CHECK((talk.ui.in_present_mode && talk.session.narration().page == 1));
+    CHECK((talk.ui.in_present_mode && talk.workspace.saved_run().narration().page == 1));
 }
 
 TEST_CASE("lecture: choices have a letter and a line each, and the next press marks the answer") {
@@ -221,7 +222,8 @@ TEST_CASE("lecture: choices have a letter and a line each, and the next press ma
     talk.GoTo("3");
     const auto marked = [&] {
         Lines texts;
-        for (const auto& choice : views::SlideContentOf(talk.session.narration(), {}).choices) {
+        for (const auto& choice :
+             views::SlideContentOf(talk.workspace.saved_run().narration(), {}).choices) {
             if (choice.is_marked) texts.push_back(choice.text);
         }
         return texts;
@@ -275,7 +277,7 @@ TEST_CASE("lecture: on the way to a slide, messages move and servers stay") {
     talk.driver.Press(ImGuiKey_PageDown);
     for (int frame = 0; frame < 2; ++frame) {
         talk.driver.DrawFrame(50 * kMillisecond);
-        REQUIRE(talk.session.playing());
+        REQUIRE(talk.workspace.saved_run().playing());
         CHECK(talk.HitAreas(TargetKind::kServer).at(1).from == server);
         const render::Vec2 moved = talk.HitAreas(TargetKind::kMessage).at(0).from;
         CHECK(Distance(std::exchange(message, moved), moved) > 1);
@@ -284,35 +286,36 @@ TEST_CASE("lecture: on the way to a slide, messages move and servers stay") {
 
 TEST_CASE("lecture: every press changes the slide within a quarter of a second") {
     for (const char* const id : {"lecture-1", "lecture-2"}) {
-        session::Session session(session::LoadBuiltin(id).value());
+        session::Workspace workspace(session::LoadBuiltin(id).value());
         views::UiState ui;
-        InputDriver driver(Talk::Narrated(session), ui, {1280, 720});
+        InputDriver driver(Talk::Narrated(workspace), ui, {1280, 720});
         const auto picture = [&] {
-            const auto drawing = exports::PresentedPicture(session, ui)->drawing;
+            const auto drawing = exports::PresentedPicture(workspace.saved_run(), ui)->drawing;
             return exports::SvgOf({std::const_pointer_cast<render::DisplayList>(drawing)});
         };
-        while (session.narration().page < session.narration().page_count) {
-            INFO(std::string(id), " after slide ", session.narration().page);
-            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
-            if (!session.playing()) continue;
-            REQUIRE(session.narration().slide.bullet_points.empty());
+        while (workspace.saved_run().narration().page <
+               workspace.saved_run().narration().page_count) {
+            INFO(std::string(id), " after slide ", workspace.saved_run().narration().page);
+            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+            if (!workspace.saved_run().playing()) continue;
+            REQUIRE(workspace.saved_run().narration().slide.bullet_points.empty());
             const std::string start = picture();
-            for (int i = 0; i < 5; ++i) session.Advance(50 * kMillisecond);
-            if (!session.playing()) continue;
+            for (int i = 0; i < 5; ++i) workspace.Advance(50 * kMillisecond);
+            if (!workspace.saved_run().playing()) continue;
             CHECK((picture() != start));
-            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
         }
     }
 }
 
 TEST_CASE(
     "lecture: a what-if has a title in words, and shows neither the setup nor overprinted text") {
-    session::Session session(session::LoadBuiltin("lecture-1").value());
+    session::Workspace workspace(session::LoadBuiltin("lecture-1").value());
     views::UiState ui;
-    InputDriver driver(Talk::Narrated(session), ui, {1280, 720});
+    InputDriver driver(Talk::Narrated(workspace), ui, {1280, 720});
     driver.Type("31\n");
     driver.DrawFrame();
-    session.Apply(ScriptOf("put x 24 to S1").script.lines.back().command);
+    workspace.Apply(ScriptOf("put x 24 to S1").script.lines.back().command);
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
     CHECK(Shows("Whatifaclientsendsx=24toS1?"));
     CHECK((Shows("putx24") && !Shows("putx23") && Shows("numberinentry")));
@@ -322,8 +325,8 @@ TEST_CASE(
 }
 
 TEST_CASE("lecture: a new candidate has its own vote before that is durable") {
-    const session::Session session = PlayedToEnd("cluster 3\ntimeout S1\n");
-    const raft::Node& candidate = session.cluster().servers()[0].node();
+    const session::Workspace workspace = PlayedToEnd("cluster 3\ntimeout S1\n");
+    const raft::Node& candidate = workspace.saved_run().cluster().servers()[0].node();
     REQUIRE(candidate.candidate_votes()->ResponseOf(candidate.id()) == raft::VoteResponse::kNone);
     CHECK(views::AnswerOf(candidate, candidate.id()) == raft::VoteResponse::kYes);
 }
@@ -332,18 +335,18 @@ TEST_CASE("lecture: a side run keeps the servers in place, and a slide's number 
     Talk talk;
     talk.GoTo("2");
     const render::Vec2 server = talk.HitAreas(TargetKind::kServer).at(1).from;
-    talk.session.Apply(ScriptOf("crash S3").script.lines.back().command);
+    talk.workspace.Apply(ScriptOf("crash S3").script.lines.back().command);
     talk.Wait();
-    REQUIRE(talk.session.visible_session().narration().has_left_page());
+    REQUIRE(talk.workspace.run().narration().has_left_page());
     CHECK(Shows("Crashed"));
     CHECK(talk.HitAreas(TargetKind::kServer).at(1).from == server);
     talk.GoTo("12");
     CHECK(Shows("noslide12"));
     talk.GoTo("4");
-    CHECK((talk.number() == 4 && talk.session.cluster().servers()[2].up()));
+    CHECK((talk.number() == 4 && talk.workspace.saved_run().cluster().servers()[2].up()));
     // A slide of logs gains the cluster, in which the messages can be seen.
     CHECK(talk.HitAreas(TargetKind::kLink).empty());
-    talk.session.Apply(ScriptOf("crash S3").script.lines.back().command);
+    talk.workspace.Apply(ScriptOf("crash S3").script.lines.back().command);
     talk.Wait();
     CHECK(talk.HitAreas(TargetKind::kServer).size() == 6);
 }
@@ -352,12 +355,12 @@ TEST_CASE("lecture: logs that outgrow the slide in a side run are still shown") 
     Talk talk;
     talk.GoTo("4");
     for (int i = 0; i < 60; ++i) {
-        talk.session.Apply(ScriptOf("put x 1 to S1 no-session\n").script.lines.back().command);
-        talk.session.Apply(ScriptOf("run 30ms").script.lines.back().command);
+        talk.workspace.Apply(ScriptOf("put x 1 to S1 no-session\n").script.lines.back().command);
+        talk.workspace.Apply(ScriptOf("run 30ms").script.lines.back().command);
     }
-    talk.session.FinishWork();
+    talk.workspace.FinishWork();
     talk.Wait();
-    REQUIRE(exports::PresentedPicture(talk.session, talk.ui) == nullptr);
+    REQUIRE(exports::PresentedPicture(talk.workspace.saved_run(), talk.ui) == nullptr);
     CHECK(Shows("61"));
 }
 
@@ -379,9 +382,10 @@ TEST_CASE("lecture: random keys and clicks in windows of any size leave it prese
                               : talk.driver.Press(kKeys[rng.Below(std::size(kKeys))]);
             talk.driver.DrawFrame(100 * kMillisecond);
         }
-        talk.session.Apply(views::GoToSlide{4});
+        talk.workspace.Apply(views::GoToSlide{4});
         talk.Wait();
-        CHECK((talk.number() == 4 && talk.session.cluster().leader() == views::NodeAt(0)));
+        CHECK((talk.number() == 4 &&
+               talk.workspace.saved_run().cluster().leader() == views::NodeAt(0)));
     }
 }
 
@@ -428,15 +432,15 @@ TEST_CASE("lecture: a clicker closes a menu, and ends the mark under a resting p
 }
 
 TEST_CASE("lecture: a side run shows the servers that its slide hides") {
-    session::Session session(ScriptOf(
+    session::Workspace workspace(ScriptOf(
         "cluster 3\nhide S3\nslide \"A\"\nshow logs\nsay \"a\"\nslide \"B\"\nsay \"b\"\n"));
     views::UiState ui;
-    InputDriver driver(Talk::Narrated(session), ui, {1280, 720});
+    InputDriver driver(Talk::Narrated(workspace), ui, {1280, 720});
     driver.Type("1\n");
     driver.DrawFrame();
     REQUIRE(Shows("S2"));
     CHECK_FALSE(Shows("S3"));
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
     driver.DrawFrame();
     driver.DrawFrame();
     CHECK(Shows("S3"));

@@ -40,9 +40,9 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     const bool start = file == "start";
     auto script = session::LoadScript(start ? session::kDefaultScenario : file);
     if (!script.ok()) return 2;
-    session::Session session(std::move(script.value()));
+    session::Workspace workspace(std::move(script.value()));
     // The window does not say that it has resumed a session, and its caption has another height.
-    session.document().MarkNoticeOutdated();
+    workspace.run().document().MarkNoticeOutdated();
     views::UiState ui;
     if (start) ui.Open(views::Page::kStart);
     if (const auto tab = views::FindViewById(panel)) ui.dock_view = *tab;
@@ -54,14 +54,14 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
         ui.menu_target = {raft::course::TargetKind::kServer, server - 1, 0};
     } else if (!why.empty()) {
         for (const raft::sim::EventLine& line :
-             session.document().recent_events().Lines(false, raft::sim::Translator())) {
+             workspace.run().document().recent_events().Lines(false, raft::sim::Translator())) {
             if (line.sentence.find(why) == std::string::npos) continue;
             ui.why_event_id = line.event.id;
             ui.selected_target = {raft::course::TargetKind::kEvent, line.event.id, 0};
         }
     }
     exports::OffscreenRenderer screen(size);
-    for (int i = 0; i < 5; ++i) screen.Frame(session, ui);
+    for (int i = 0; i < 5; ++i) screen.Frame(workspace, ui);
     const render::Rect area = PanelOf(
         panel, ui.layout, {static_cast<float>(size.width), static_cast<float>(size.height)});
     bool found = false;

@@ -51,9 +51,9 @@ TEST_CASE(
         for (const std::string& script : Scripts(5)) {
             CAPTURE(size.y);
             CAPTURE(script);
-            session::Session session = PlayedToEnd(script);
+            session::Workspace workspace = PlayedToEnd(script);
             views::UiState ui{.in_present_mode = true};
-            InputDriver driver(session, ui, size);
+            InputDriver driver(workspace, ui, size);
             for (int i = 0; i < 3; ++i) driver.DrawFrame();
             float tallest = 0;
             for (const DrawnWord& word : TextOfLogs(ui).words) {
@@ -80,9 +80,9 @@ TEST_CASE("logs: at 1280x720, five servers have ten readable columns, and eight 
         const int column_count = is_presented ? 8 : 10;
         std::string script = "cluster 5 simple\ntimeout S1\nrun 100ms\n";
         for (int index = 2; index <= column_count; ++index) script += "put x 1\nrun 100ms\n";
-        session::Session session = PlayedToEnd(script);
+        session::Workspace workspace = PlayedToEnd(script);
         views::UiState ui{.reduced_motion = true, .in_present_mode = is_presented};
-        InputDriver driver(session, ui, {1280, 720});
+        InputDriver driver(workspace, ui, {1280, 720});
         for (int i = 0; i < 3; ++i) driver.DrawFrame();
         std::string text;
         for (const DrawnWord& word : TextOfLogs(ui).words) text += word.text;
@@ -97,10 +97,10 @@ TEST_CASE("logs: at 1280x720, five servers have ten readable columns, and eight 
 TEST_CASE("logs: no text overlaps or is cut off, for 3 to 9 servers and on a phone") {
     for (int servers = 3; servers <= 9; ++servers) {
         for (const std::string& script : Scripts(servers)) {
-            session::Session session = PlayedToEnd(script);
+            session::Workspace workspace = PlayedToEnd(script);
             for (const render::Vec2 size : {render::Vec2{1280, 720}, {390, 844}}) {
                 views::UiState ui{.reduced_motion = true, .dock_view = views::ViewById("logs")};
-                InputDriver driver(session, ui, size);
+                InputDriver driver(workspace, ui, size);
                 for (int variant = 0; variant < 4; ++variant) {
                     ui.language = static_cast<raft::Language>(variant % 2);
                     ui.in_present_mode = variant >= 2;

@@ -12,10 +12,10 @@
 namespace app::mock_exam_test {
 
 TEST_CASE("mock exam: it is scored after the last question, and leads to the weak topics") {
-    session::Session session{session::LoadScript("first-election").value()};
+    session::Workspace workspace{session::LoadScript("first-election").value()};
     views::UiState ui;
     ui.Open(views::Page::kMockExam);
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     const auto press = [&](ImGuiKey key) {
         driver.Press(key);
         driver.DrawFrame();
@@ -58,7 +58,7 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     press(ImGuiKey_Tab);
     press(ImGuiKey_Tab);
     press(ImGuiKey_Enter);
-    CHECK(session.script().lesson_number ==
+    CHECK(workspace.run().script().lesson_number ==
           RowOf(*raft::course::FindExercise(topic)).lesson_number);
     CHECK(ui.page == views::Page::kSession);
     CHECK(exam.is_submitted);  // The student can come back to the other explanations.

@@ -15,13 +15,13 @@ namespace app::model_checker_dialog_test {
 namespace {
 
 struct ModelCheckerFixture {
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui{};
-    InputDriver driver{session, ui, {1280, 720}};
+    InputDriver driver{workspace, ui, {1280, 720}};
 
     explicit ModelCheckerFixture(const std::string& scenario)
-        : session(session::LoadScript(scenario).value()) {
-        session.Narrate();
+        : workspace(session::LoadScript(scenario).value()) {
+        workspace.Narrate();
     }
     void Settle() {
         for (int i = 0; i < 4 || (ui.IsOpen(views::Dialog::kModelChecker) &&
@@ -43,21 +43,21 @@ struct ModelCheckerFixture {
 
 TEST_CASE("model checker: a link leads to the shortest run, and its last page leads back") {
     ModelCheckerFixture fixture("bug-vote-for-all");
-    session::Session& session = fixture.session;
-    for (int i = 0; i < 30 && !session.narration().lesson_link; ++i)
-        session.Apply(views::NarratorRequest{});
-    const std::size_t page = session.narration().page;
+    session::Workspace& workspace = fixture.workspace;
+    for (int i = 0; i < 30 && !workspace.saved_run().narration().lesson_link; ++i)
+        workspace.Apply(views::NarratorRequest{});
+    const std::size_t page = workspace.saved_run().narration().page;
     fixture.Click("shortest");
     fixture.Click("Yes,in6steps");
     fixture.Click("Replaytherun");
     std::string told;
-    for (int i = 0; i < 40 && session.visible_session().narration().is_scene; ++i) {
-        told += session.visible_session().narration().text.english();
-        session.Apply(views::NarratorRequest{});
+    for (int i = 0; i < 40 && workspace.run().narration().is_scene; ++i) {
+        told += workspace.run().narration().text.english();
+        workspace.Apply(views::NarratorRequest{});
     }
     CHECK(told.find("In correct Raft:") != told.npos);
     CHECK(told.find("Election Safety was violated") != told.npos);
-    CHECK(session.visible_session().narration().page == page);
+    CHECK(workspace.run().narration().page == page);
 }
 
 TEST_CASE("model checker: a clicked goal is searched from here, and replayed in a branch") {
@@ -65,14 +65,14 @@ TEST_CASE("model checker: a clicked goal is searched from here, and replayed in 
     fixture.ui.Open(views::Dialog::kModelChecker);
     fixture.Click("S5iselected");
     fixture.Click("Applyinanewbranch");
-    const raft::sim::History& history = fixture.session.visible_session().history();
+    const raft::sim::History& history = fixture.workspace.run().history();
     CHECK(history.cluster().leader() == raft::NodeId{5});
     CHECK(history.Find("found") == history.branch());
 }
 
 TEST_CASE("model checker: an answer names what the search leaves out") {
     ModelCheckerFixture fixture("first-election");
-    fixture.session.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
+    fixture.workspace.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
     fixture.ui.Open(views::Dialog::kModelChecker);
     fixture.Click("S5iselected");
     fixture.Click("omitsthecommandsscheduledwith");
@@ -83,16 +83,16 @@ TEST_CASE("model checker: every explore link in a scenario is a valid query at i
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         if (scenario.script_text.find("types \"explore ") == std::string_view::npos) continue;
         CAPTURE(scenario.id);
-        session::Session session(session::LoadScript(scenario.id).value());
+        session::Workspace workspace(session::LoadScript(scenario.id).value());
         std::string line;
         for (std::size_t page = 1; !line.starts_with("explore "); ++page) {
             REQUIRE(page < 60);
-            session.GoToPage(page);
-            if (const auto link = session.narration().lesson_link)
+            workspace.run().GoToPage(page);
+            if (const auto link = workspace.saved_run().narration().lesson_link)
                 line = link->As<raft::sim::LessonLink>()->command_line;
         }
-        const raft::verify::ModelCheckJob inquiry(
-            raft::verify::QueryOfText(line.substr(line.find(' ')), session.cluster()));
+        const raft::verify::ModelCheckJob inquiry(raft::verify::QueryOfText(
+            line.substr(line.find(' ')), workspace.saved_run().cluster()));
         CHECK(inquiry.answer() == raft::verify::ModelCheckJob::Answer::kSearching);
         links += 1;
     }

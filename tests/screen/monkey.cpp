@@ -262,7 +262,7 @@ class Trial {
   public:
     // If `reads` is set, the narration pauses at each text, as in the window.
     Trial(Report& report, bool reads) : report_(report), reads_(reads) {
-        if (reads) session_.Narrate();
+        if (reads) workspace_.Narrate();
         // Treat ImGui's recoverable errors as failures.
         ImGui::GetIO().ConfigErrorRecoveryEnableAssert = false;
         ImGui::GetCurrentContext()->ErrorCallbackUserData = this;
@@ -281,7 +281,7 @@ class Trial {
     }
     void DrawFrames(int count, Micros each = raft::sim::kSecond / 60) {
         for (int i = 0; i < count; ++i) driver_.DrawFrame(each);
-        if (session_.quit_requested()) OpenAgain();
+        if (workspace_.quit_requested()) OpenAgain();
     }
     void OpenAgain();
     void GoOnAfterClosing();
@@ -292,9 +292,9 @@ class Trial {
 
     Report& report_;
     bool reads_;
-    session::Session session_{session::LoadScript(session::kDefaultScenario).value()};
+    session::Workspace workspace_{session::LoadScript(session::kDefaultScenario).value()};
     views::UiState ui_{};
-    InputDriver driver_{session_, ui_};
+    InputDriver driver_{workspace_, ui_};
 };
 
 void Trial::Do(const Input& input) {
@@ -303,7 +303,7 @@ void Trial::Do(const Input& input) {
     const render::Vec2 to{size.x * input.position[2], size.y * input.position[3]};
     switch (input.kind) {
         case Kind::kOpen:
-            session_.Apply(views::OpenScenario{input.text});
+            workspace_.Apply(views::OpenScenario{input.text});
             break;
         case Kind::kSize:
             // From the smallest window to a large screen.
@@ -339,11 +339,11 @@ void Trial::Do(const Input& input) {
             Rest();
             break;
         case Kind::kTell:
-            session_.Apply(
+            workspace_.Apply(
                 views::NarratorRequest{static_cast<views::NarratorRequest::Kind>(input.number)});
             break;
         case Kind::kDo:
-            session_.Apply(views::RunCommandText{input.text});
+            workspace_.Apply(views::RunCommandText{input.text});
             break;
         case Kind::kGoOn:
             GoOnAfterClosing();
@@ -358,25 +358,27 @@ void Trial::Do(const Input& input) {
 // As at the next start of the program.
 void Trial::OpenAgain() {
     if (reads_) {
-        auto kept = session::OpenScriptText("last.raft", session::SessionText(session_));
+        auto kept =
+            session::OpenScriptText("last.raft", session::SessionText(workspace_.saved_run()));
         if (std::holds_alternative<Error>(kept)) Fail(std::get<Error>(kept).message.english());
-        session_ = session::Session(session::LoadScript(session::kDefaultScenario).value());
-        session_.Open(std::move(kept));
-        return session_.Narrate();
+        workspace_ = session::Workspace(session::LoadScript(session::kDefaultScenario).value());
+        workspace_.Open(std::move(kept));
+        return workspace_.Narrate();
     }
-    auto kept = session::LoadScriptText("last.raft", session::SessionText(session_));
+    auto kept = session::LoadScriptText("last.raft", session::SessionText(workspace_.saved_run()));
     if (!kept.ok()) Fail("the session cannot be opened again: " + kept.error().english());
-    session_ = session::Session(std::move(kept.value()));
-    if (session_.document().script_problem())
+    workspace_ = session::Workspace(std::move(kept.value()));
+    if (workspace_.saved_run().document().script_problem())
         Fail("the session cannot be played again: " +
-             session_.document().script_problem()->message.english());
+             workspace_.saved_run().document().script_problem()->message.english());
 }
 
 namespace {
 
-std::string AnswersOf(const session::Session& session) {
+std::string AnswersOf(const session::Workspace& workspace) {
     std::string all;
-    for (const raft::course::AnswerRecord& one : session.lesson().homework().answers) {
+    for (const raft::course::AnswerRecord& one :
+         workspace.saved_run().lesson().homework().answers) {
         all += std::to_string(one.script_line_index) + "." +
                std::to_string(one.subject_message_id) + (one.is_correct ? " right " : " wrong ") +
                (one.choice_index ? std::to_string(*one.choice_index) : "-") + "; ";
@@ -389,21 +391,23 @@ std::string AnswersOf(const session::Session& session) {
 void Trial::GoOnAfterClosing() {
     using State = raft::course::Narration::State;
     DrawFrames(6);  // Let pending input take effect first.
-    if (!session_.document().worth_saving() || session_.busy_session() != nullptr) return;
-    const raft::course::Narration told = session_.narration();
-    const std::string answers = AnswersOf(session_);
+    if (!workspace_.saved_run().document().worth_saving() || workspace_.pending_jobs() != nullptr)
+        return;
+    const raft::course::Narration told = workspace_.saved_run().narration();
+    const std::string answers = AnswersOf(workspace_);
     // A scene, an animation or a verdict resumes at the preceding text. A demonstration in which
     // the user has acted resumes in the sandbox.
-    const bool reads = RecordsAnswers(told.kind) || session_.lesson().homework().page > 0;
-    const bool same = reads && &session_.visible_session() == &session_ &&
-                      told.state != State::kAnimating && told.state != State::kInactive &&
-                      told.feedback.empty();
+    const bool reads =
+        RecordsAnswers(told.kind) || workspace_.saved_run().lesson().homework().page > 0;
+    const bool same = reads && workspace_.origin() == nullptr && told.state != State::kAnimating &&
+                      told.state != State::kInactive && told.feedback.empty();
     OpenAgain();
-    while (session_.busy_session() != nullptr) DrawFrames(1);
-    if (session_.load_failure()) Fail("damaged: " + session_.load_failure()->error.english());
-    const std::string now = AnswersOf(session_);
+    while (workspace_.pending_jobs() != nullptr) DrawFrames(1);
+    if (workspace_.load_failure())
+        Fail("damaged: " + workspace_.load_failure()->script.error.english());
+    const std::string now = AnswersOf(workspace_);
     if (now != answers) Fail("answers were " + answers + "and are " + now);
-    const raft::course::Narration again = session_.narration();
+    const raft::course::Narration again = workspace_.saved_run().narration();
     if (same && (again.page != told.page || again.state != told.state)) {
         Fail("text " + std::to_string(told.page) + ", state " +
              std::to_string(static_cast<int>(told.state)) + " became " +
@@ -419,18 +423,18 @@ void Trial::ReadToEnd() {
         DrawFrames(6);
     }
     // In a side run, which a scene can have too, Continue steps the cluster and never ends.
-    if (session_.visible_session().narration().in_side_run)
-        session_.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
+    if (workspace_.run().narration().in_side_run)
+        workspace_.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
     constexpr int kTextsMost = 400;
-    for (int i = 0; session_.narration().page_count > 0; ++i) {
-        const State state = session_.narration().state;
+    for (int i = 0; workspace_.saved_run().narration().page_count > 0; ++i) {
+        const State state = workspace_.saved_run().narration().state;
         if (state == State::kEnded || state == State::kInactive) break;
         if (i == kTextsMost) Fail("the lesson has no end");
-        session_.Apply(views::NarratorRequest{});
+        workspace_.Apply(views::NarratorRequest{});
         DrawFrames(1, raft::sim::kSecond / 2);
     }
-    if (session_.document().script_problem())
-        Fail(session_.document().script_problem()->message.english());
+    if (workspace_.saved_run().document().script_problem())
+        Fail(workspace_.saved_run().document().script_problem()->message.english());
 }
 
 std::string Trial::InTheWay() const {
@@ -441,8 +445,8 @@ std::string Trial::InTheWay() const {
         {ui_.is_screen_blank, "the blank screen"},
         {ui_.pointer_zoom > 1, "the zoom"},
         {ui_.menu_target.kind != raft::course::TargetKind::kNone, "a menu"},
-        {session_.load_failure().has_value(), "the offer for a damaged file"},
-        {session_.busy_session() != nullptr, "a session that is being opened"},
+        {workspace_.load_failure().has_value(), "the offer for a damaged file"},
+        {workspace_.pending_jobs() != nullptr, "a session that is being opened"},
         {ImGui::GetIO().WantTextInput, "a text field"}};
     std::string names;
     for (const auto& [there, name] : all) {
@@ -460,8 +464,8 @@ void Trial::Rest() {
     }
     if (const std::string left = InTheWay(); !left.empty()) Fail("Escape leaves there " + left);
     // The search can open a lesson, which refuses commands outside its tasks.
-    if (HasLessonLayout(session_.narration().kind)) {
-        session_.Apply(views::OpenScenario{std::string(session::kDefaultScenario)});
+    if (HasLessonLayout(workspace_.saved_run().narration().kind)) {
+        workspace_.Apply(views::OpenScenario{std::string(session::kDefaultScenario)});
         DrawFrames(6);
     }
     driver_.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
@@ -471,7 +475,7 @@ void Trial::Rest() {
     constexpr int kPictures = 20;
     DrawFrames(kPictures);
     const double each = static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC / kPictures;
-    if (session::SessionText(session_).find("put monkey 1") == std::string::npos) {
+    if (session::SessionText(workspace_.saved_run()).find("put monkey 1") == std::string::npos) {
         Fail("a command after Restart is not kept");
     }
     if (each > 0.1) Fail("a picture takes " + std::to_string(each) + " s");

@@ -18,9 +18,9 @@ namespace {
 using State = raft::course::Narration::State;
 
 // The key of the first choice that is right, or wrong.
-char KeyOf(const session::Session& session, bool right) {
+char KeyOf(const session::Workspace& workspace, bool right) {
     char key = '1';
-    for (const auto& line : session.script().script.lines) {
+    for (const auto& line : workspace.saved_run().script().script.lines) {
         const auto* const choice = line.command.As<raft::sim::Choice>();
         if (choice == nullptr) continue;
         if (right == (choice->verdict == raft::sim::Choice::Verdict::kRight)) return key;
@@ -32,30 +32,30 @@ char KeyOf(const session::Session& session, bool right) {
 }  // namespace
 
 TEST_CASE("practice: the first answer counts, once, and the next exercise follows from it") {
-    session::Session session{session::LoadScript("practice:is-it-done:3:2").value()};
-    session.Narrate();
+    session::Workspace workspace{session::LoadScript("practice:is-it-done:3:2").value()};
+    workspace.Narrate();
     views::UiState ui;
     for (const std::uint64_t hash : {1U, 2U})
         ui.progress.Record("practice:is-it-done", hash, {.is_correct = true});
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     const auto go_on_until = [&](State state) {
-        for (int i = 0; i < 40 && session.visible_session().narration().state != state; ++i) {
+        for (int i = 0; i < 40 && workspace.run().narration().state != state; ++i) {
             driver.Press(ImGuiKey_Space);
             driver.DrawFrame();
         }
-        REQUIRE(session.visible_session().narration().state == state);
+        REQUIRE(workspace.run().narration().state == state);
     };
-    REQUIRE(session.narration().state == State::kQuestion);
+    REQUIRE(workspace.saved_run().narration().state == State::kQuestion);
 
-    driver.Type(std::string(1, KeyOf(session, false)));
+    driver.Type(std::string(1, KeyOf(workspace, false)));
     driver.DrawFrame();
     go_on_until(State::kEnded);
-    for (int i = 0; session.narration().state != State::kQuestion; ++i) {
+    for (int i = 0; workspace.saved_run().narration().state != State::kQuestion; ++i) {
         REQUIRE(i < 10);
-        session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBack});
+        workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBack});
     }
     driver.DrawFrame();
-    driver.Type(std::string(1, KeyOf(session, true)));
+    driver.Type(std::string(1, KeyOf(workspace, true)));
     driver.DrawFrame();
     go_on_until(State::kEnded);
     CHECK(ui.progress.TallyOf("practice:is-it-done").attempt_count == 3);
@@ -64,8 +64,9 @@ TEST_CASE("practice: the first answer counts, once, and the next exercise follow
     const auto next = raft::course::NextExercise({"+is-it-done", "+is-it-done", "-is-it-done"});
     driver.Press(ImGuiKey_Space);
     driver.DrawFrame();
-    CHECK(session.script().path_or_id.starts_with("practice:" + std::string(RowOf(next).id) + ":"));
-    CHECK(session.script().path_or_id.ends_with(":1"));
+    CHECK(workspace.saved_run().script().path_or_id.starts_with(
+        "practice:" + std::string(RowOf(next).id) + ":"));
+    CHECK(workspace.saved_run().script().path_or_id.ends_with(":1"));
 }
 
 }  // namespace app::practice_test

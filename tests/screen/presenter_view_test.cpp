@@ -44,7 +44,7 @@ session::SoftwareRenderer Reader(std::string& text) {
 // A lecture in the presenter view of 1280x720, with a projector of 1920x1080.
 struct TwoScreens {
     TwoScreens() {
-        session.Narrate();
+        workspace.Narrate();
         Draw();
         Press(ImGuiKey_V);
     }
@@ -83,12 +83,12 @@ struct TwoScreens {
     render::Vec2 main_window_size{1280, 720};
     std::string lecturer_text{};
     std::string class_text{};
-    session::Session session{session::LoadScriptText("talk.raft", kTalk).value()};
+    session::Workspace workspace{session::LoadScriptText("talk.raft", kTalk).value()};
     views::UiState ui{};
     session::SessionFile file{""};
     session::SettingsFile settings{""};
     session::Gui gui{1, Reader(lecturer_text)};
-    session::MainLoop loop{[this] { return BeginFrame(); }, gui, session, ui, file, settings,
+    session::MainLoop loop{[this] { return BeginFrame(); }, gui, workspace, ui, file, settings,
                            exports::DesktopPlatform()};
     session::Projector projector{Reader(class_text)};
 };
@@ -144,7 +144,7 @@ TEST_CASE("presenter view: the class sees the lecturer's action, but not the men
     CHECK(screens.LecturerSees("Crash"));
     CHECK(screens.class_text == as_written);
     screens.Click("Crash");
-    CHECK_FALSE(screens.session.visible_session().cluster().servers()[1].up());
+    CHECK_FALSE(screens.workspace.run().cluster().servers()[1].up());
     CHECK(screens.class_text != as_written);
     CHECK(screens.LecturerSees("Whisper"));
     screens.Press(ImGuiKey_Escape);
@@ -153,7 +153,7 @@ TEST_CASE("presenter view: the class sees the lecturer's action, but not the men
 
 TEST_CASE("presenter view: a run without slides is projected without its buttons") {
     TwoScreens screens;
-    screens.session.Apply(views::OpenScenario{"first-election"});
+    screens.workspace.Apply(views::OpenScenario{"first-election"});
     screens.Draw();
     CHECK(screens.ClassSees("Follower"));
     CHECK(screens.LecturerSees("Exit"));
@@ -187,10 +187,10 @@ TEST_CASE("presenter view: the link with which the projector goes on alone opens
     screens.Press(ImGuiKey_End);
     screens.ui.theme = render::ThemeKind::kDark;
     const session::Link link =
-        session::ParseLink(session::LinkToSlide(screens.session, screens.ui)).value();
+        session::ParseLink(session::LinkToSlide(screens.workspace.saved_run(), screens.ui)).value();
     CHECK(link.theme == render::ThemeKind::kDark);
-    const auto opened = session::LinkNavigator::At(link, session::ScriptOf(link).value());
-    CHECK(opened.value().narration().slide.title.english() == "Charlie");
+    const auto opened = session::WorkspaceAt(link, session::ScriptOf(link).value());
+    CHECK(opened.value().saved_run().narration().slide.title.english() == "Charlie");
 }
 
 }  // namespace app::presenter_view_test

@@ -17,12 +17,12 @@ using raft::Bug;
 using State = raft::course::Narration::State;
 
 struct RulesFixture {
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui{};
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
 
-    explicit RulesFixture(session::LoadedScript script) : session(std::move(script)) {
-        session.Narrate();
+    explicit RulesFixture(session::LoadedScript script) : workspace(std::move(script)) {
+        workspace.Narrate();
         Settle();
     }
     RulesFixture() : RulesFixture(session::LoadScriptText("test", "cluster 3\n").value()) {
@@ -58,18 +58,18 @@ TEST_CASE("rules page: a changed rule gets a verdict, whose run plays and leads 
     CHECK(FindFrameText("IncorrectRaft:"));
 
     fixture.Click("Playthisrun");
-    session::Session& scene = fixture.session.visible_session();
-    REQUIRE(&scene != &fixture.session);
+    session::Run& scene = fixture.workspace.run();
+    REQUIRE(fixture.workspace.origin() != nullptr);
     for (int i = 0; i < 2000 && scene.cluster().violations().empty(); ++i) {
         if (scene.narration().state == State::kWaiting)
-            fixture.session.Apply(views::NarratorRequest{});
-        fixture.session.Advance(100'000);
+            fixture.workspace.Apply(views::NarratorRequest{});
+        fixture.workspace.Advance(100'000);
     }
     CHECK_FALSE(scene.cluster().violations().empty());
     fixture.driver.Press(ImGuiKey_Escape);
     fixture.Settle();
     CHECK(FindFrameText("Unsafe:LeaderCompleteness"));
-    CHECK(fixture.session.cluster().options().node.bugs.empty());
+    CHECK(fixture.workspace.saved_run().cluster().options().node.bugs.empty());
 
     // The alternatives to one rule exclude each other.
     fixture.Click("Leavethisruleout");
@@ -82,29 +82,30 @@ TEST_CASE("rules page: the rules go to the sandbox, with five servers if a quoru
     RulesFixture fixture;
     fixture.LetLongerLogWin();
     fixture.Click("Useinsandbox");
-    CHECK(fixture.session.cluster().options().node.bugs.List() == std::vector{Bug::kLongerLogWins});
-    CHECK(fixture.session.cluster().servers().size() == 3);
+    CHECK(fixture.workspace.saved_run().cluster().options().node.bugs.List() ==
+          std::vector{Bug::kLongerLogWins});
+    CHECK(fixture.workspace.saved_run().cluster().servers().size() == 3);
 
     fixture.ui.changed_rules.Set(Bug::kElectionQuorum2, true);
     fixture.ui.Open(views::Page::kRules);
     fixture.Settle();
     fixture.Click("Useinsandbox");
-    CHECK(fixture.session.cluster().options().node.bugs == fixture.ui.changed_rules);
-    CHECK(fixture.session.cluster().servers().size() == 5);
+    CHECK(fixture.workspace.saved_run().cluster().options().node.bugs == fixture.ui.changed_rules);
+    CHECK(fixture.workspace.saved_run().cluster().servers().size() == 5);
 }
 
 TEST_CASE("rules page: the lesson your-raft ends on it, with the rules of the student's answers") {
     RulesFixture fixture(session::LoadScript("your-raft").value());
-    session::Session& session = fixture.session;
-    for (int i = 0; i < 5000 && session.narration().state != State::kEnded; ++i) {
-        const State state = session.narration().state;
-        if (state == State::kQuestion) session.Apply(views::GiveAnswer{0});
-        if (state == State::kWaiting) session.Apply(views::NarratorRequest{});
-        session.Advance(100'000);
+    session::Workspace& workspace = fixture.workspace;
+    for (int i = 0; i < 5000 && workspace.saved_run().narration().state != State::kEnded; ++i) {
+        const State state = workspace.saved_run().narration().state;
+        if (state == State::kQuestion) workspace.Apply(views::GiveAnswer{0});
+        if (state == State::kWaiting) workspace.Apply(views::NarratorRequest{});
+        workspace.Advance(100'000);
     }
     fixture.Settle();
     fixture.Click("TestyourRaft");
-    CHECK(fixture.ui.changed_rules == session.narration().chosen_bugs);
+    CHECK(fixture.ui.changed_rules == workspace.saved_run().narration().chosen_bugs);
     CHECK(FindFrameText("Unsafe:"));
     CHECK(FindFrameText("Thisrunneedsonly"));
 }

@@ -17,20 +17,20 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
     exports::OffscreenRenderer screen({1280, 720});
     const auto area = [](const render::Rect& rect) { return rect.width() * rect.height(); };
     for (const std::string servers : {"3", "5", "7", "9"}) {
-        session::Session session{session::LoadScript("first-election").value()};
+        session::Workspace workspace{session::LoadScript("first-election").value()};
         for (const std::string& line :
              {"cluster " + servers, std::string("run until leader"), std::string("put x 1"),
               std::string("run 200ms"), std::string("isolate S2"), std::string("put x 2"),
               std::string("run 5ms")}) {
-            session.Apply(views::RunCommandText{line});
+            workspace.Apply(views::RunCommandText{line});
         }
         for (unsigned look = 0; look < 12; ++look) {
             views::UiState ui{.theme = render::kThemeKinds[look % 3],
                               .language = look / 3 % 2 == 0 ? raft::Language::kEnglish : kChinese,
                               .in_present_mode = look >= 6};
             INFO(servers, " servers, look ", look);
-            for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
-            REQUIRE(session.cluster().servers().size() == std::stoul(servers));
+            for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
+            REQUIRE(workspace.run().cluster().servers().size() == std::stoul(servers));
             REQUIRE(Shows(ui, views::ViewById("logs")));
             const views::ScreenLayout& layout = ui.layout;
             CHECK(area(layout.main_view) +
@@ -47,12 +47,12 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
 }
 
 TEST_CASE("sandbox: a notice says once that the run has left what its profile covers") {
-    session::Session session{ScriptOf("cluster 3\nlike etcd\n")};
+    session::Workspace workspace{ScriptOf("cluster 3\nlike etcd\n")};
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     const auto toast_after = [&](const std::string& line) {
         ui.toast_text.clear();
-        session.Apply(views::RunCommandText{line});
+        workspace.Apply(views::RunCommandText{line});
         driver.DrawFrame();
         return ui.toast_text;
     };
@@ -63,23 +63,23 @@ TEST_CASE("sandbox: a notice says once that the run has left what its profile co
 }
 
 TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
-    session::Session session =
+    session::Workspace workspace =
         PlayedToEnd("cluster 3 simple\ntimeout S1\ntimeout S2\ntimeout S3\nrun 50ms\n");
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
     REQUIRE(FindFrameText("hadasplitvote"));
     const auto link = FindFrameText("Lesson2:");
     REQUIRE(link);
     driver.Click(*link + render::Vec2{2, 4});
     driver.DrawFrame();
-    CHECK(session.script().path_or_id == "lesson-02-split-votes");
+    CHECK(workspace.run().script().path_or_id == "lesson-02-split-votes");
 }
 
 TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a milestone goes there") {
-    session::Session session{ScriptOf("seed 2\ncluster 5 simple\n")};
+    session::Workspace workspace{ScriptOf("seed 2\ncluster 5 simple\n")};
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     const auto text_in = [&](const render::Rect& area) {
         driver.DrawFrame();
         std::string all;
@@ -88,12 +88,12 @@ TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a miles
         }
         return all;
     };
-    session.document().Play();
-    while (!session.cluster().leader()) session.Advance(raft::sim::kSecond / 10);
-    session.Apply(views::RunCommandText{"put x 1 to leader"});
+    workspace.run().document().Play();
+    while (!workspace.run().cluster().leader()) workspace.Advance(raft::sim::kSecond / 10);
+    workspace.Apply(views::RunCommandText{"put x 1 to leader"});
     std::string earlier_text;
     for (int half_seconds = 0; half_seconds < 30; ++half_seconds) {
-        PlayFor(session, raft::sim::kSecond / 2);
+        PlayFor(workspace, raft::sim::kSecond / 2);
         const render::Rect& dock = ui.layout.tabbed_panel;
         // The list scrolls below the tabs.
         const std::string text = text_in({dock.min + render::Vec2{0, 40}, dock.max});
@@ -108,19 +108,23 @@ TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a miles
     REQUIRE(line);
     driver.Click(*line + render::Vec2{2, 4});
     driver.DrawFrame();
-    CHECK_FALSE(session.playing());
-    REQUIRE(session.cluster().leader());
-    CHECK(session.cluster().server(*session.cluster().leader()).node().commit_index() == 0);
+    CHECK_FALSE(workspace.run().playing());
+    REQUIRE(workspace.run().cluster().leader());
+    CHECK(workspace.run()
+              .cluster()
+              .server(*workspace.run().cluster().leader())
+              .node()
+              .commit_index() == 0);
 }
 
 TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
-    session::Session session{session::LoadScript("split-vote").value()};
+    session::Workspace workspace{session::LoadScript("split-vote").value()};
     views::UiState ui;
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
     REQUIRE(ui.dock_view == views::ViewById("terms"));
-    session.Apply(views::OpenScenario{"lesson-04-log-replication"});
+    workspace.Apply(views::OpenScenario{"lesson-04-log-replication"});
     driver.DrawFrame();
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
     driver.DrawFrame();
     CHECK(ui.dock_view == views::ViewById("logs"));
     // A later choice by the user is kept.
@@ -132,11 +136,11 @@ TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
 TEST_CASE("sandbox: a script that stops early says so, and safety is not said to hold") {
     exports::OffscreenRenderer screen({1280, 720});
     for (const std::string text : {"", "say \"Look.\"\n", "say \"Look.\"\npause-here\n"}) {
-        session::Session session{
+        session::Workspace workspace{
             ScriptOf("cluster 3\nrun 20ms\n" + text + "expect leader S3\nrun 1s\n")};
         views::UiState ui;
         const auto shows = [&](std::string wanted) {
-            for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+            for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
             std::string all;
             for (const DrawnWord& word : ReadFrameText().words) all += word.text;
             std::erase(wanted, ' ');
@@ -145,15 +149,15 @@ TEST_CASE("sandbox: a script that stops early says so, and safety is not said to
         CHECK(shows("Safety holds"));
         // The window narrates a script that pauses.
         if (text.ends_with("pause-here\n")) {
-            session.GoToPage(SIZE_MAX);
+            workspace.run().GoToPage(SIZE_MAX);
         } else {
-            session.document().FinishScript();
+            workspace.run().document().FinishScript();
         }
         CHECK(shows("The script stopped early: line"));
-        session.Apply(views::RunCommandText{"run 1s"});
+        workspace.Apply(views::RunCommandText{"run 1s"});
         CHECK(shows("Script stopped early"));
         CHECK_FALSE(shows("Safety holds"));
-        session.Apply(views::RunCommandText{"cluster 5"});
+        workspace.Apply(views::RunCommandText{"cluster 5"});
         CHECK(shows("Safety holds"));
     }
 }

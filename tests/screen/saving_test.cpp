@@ -23,8 +23,8 @@ using views::Page;
 struct Window {
     explicit Window(const std::string& source = "") {
         std::filesystem::current_path(folder.At(""));
-        session.Narrate();
-        if (!source.empty()) session.Apply(views::OpenScenario{source});
+        workspace.Narrate();
+        if (!source.empty()) workspace.Apply(views::OpenScenario{source});
         Settle();
     }
     ~Window() { std::filesystem::current_path(previous_folder); }
@@ -32,7 +32,7 @@ struct Window {
     Window& operator=(const Window&) = delete;
 
     void Settle() {
-        session.FinishWork();
+        workspace.FinishWork();
         for (int i = 0; i < 4; ++i) driver.DrawFrame(0);
     }
     void Click(const std::string& text) {
@@ -44,7 +44,7 @@ struct Window {
         Settle();
     }
     void Do(const std::string& line) {
-        session.Apply(views::RunCommandText{line});
+        workspace.Apply(views::RunCommandText{line});
         Settle();
     }
     void Press(ImGuiKey key) {
@@ -70,7 +70,7 @@ struct Window {
     bool Quit() {
         driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Q);
         Settle();
-        return session.quit_requested();
+        return workspace.quit_requested();
     }
     [[nodiscard]] bool asks() const { return ui.top_dialog() == Dialog::kConfirmation; }
     [[nodiscard]] bool FileHas(const std::string& name, const std::string& text) const {
@@ -79,9 +79,9 @@ struct Window {
 
     std::filesystem::path previous_folder = std::filesystem::current_path();
     TempDir folder;
-    session::Session session{ScriptOf("cluster 3\npause-here\n")};
+    session::Workspace workspace{ScriptOf("cluster 3\npause-here\n")};
     views::UiState ui{.reduced_motion = true};
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
 };
 
 }  // namespace
@@ -98,10 +98,10 @@ TEST_CASE("saving: a run replaces its own file without a question, and no other"
         window.Do("cluster 7");
     }
     SUBCASE("a restart") {
-        window.session.Apply(views::Restart{});
+        window.workspace.Apply(views::Restart{});
     }
     SUBCASE("another script") {
-        window.session.Apply(views::OpenScenario{"figure-8"});
+        window.workspace.Apply(views::OpenScenario{"figure-8"});
     }
     window.Settle();
     const std::string first = window.folder.Read("demo.raft");
@@ -125,7 +125,7 @@ TEST_CASE("saving: a run replaces its own file without a question, and no other"
 
     // The first run has lost the file.
     window.Do("undo");
-    REQUIRE_FALSE(window.session.cluster().servers()[0].up());
+    REQUIRE_FALSE(window.workspace.run().cluster().servers()[0].up());
     window.Save();
     CHECK(window.asks());
     CHECK(window.folder.Read("demo.raft") == second);
@@ -143,7 +143,7 @@ TEST_CASE("saving: a file that another program has changed is not replaced witho
 TEST_CASE("saving: edited steps go to the file that was opened") {
     Window window;
     window.folder.Write("talk.raft", "cluster 3\nsay \"One\"\n");
-    window.session.Apply(views::OpenScenario{"talk.raft"});
+    window.workspace.Apply(views::OpenScenario{"talk.raft"});
     window.AddCaption("Two");
     window.Save();
     REQUIRE(window.asks());
@@ -197,14 +197,14 @@ TEST_CASE("quitting: it asks first if something would be lost") {
         window.Do("redo");
     }
     SUBCASE("autosave fails") {
-        window.session.SetSaveError(raft::LocalizedText("no space"));
+        window.workspace.SetSaveError(raft::LocalizedText("no space"));
     }
     REQUIRE_FALSE(window.Quit());
     window.Press(ImGuiKey_Escape);
     CHECK_FALSE(window.asks());
     REQUIRE_FALSE(window.Quit());
     window.Click("Quit");
-    CHECK(window.session.quit_requested());
+    CHECK(window.workspace.quit_requested());
 }
 
 TEST_CASE("quitting: it asks while a clip is being exported, and not afterwards") {
@@ -213,7 +213,7 @@ TEST_CASE("quitting: it asks while a clip is being exported, and not afterwards"
     for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "Save"})
         window.Click(label);
     REQUIRE(window.ui.clip_progress.has_value());
-    session::RequestQuit(window.session, window.ui);  // As the window's close button does.
+    session::RequestQuit(window.workspace, window.ui);  // As the window's close button does.
     CHECK(window.asks());
     while (window.ui.clip_progress) window.driver.DrawFrame(0);
     CHECK_FALSE(window.asks());
@@ -233,8 +233,8 @@ TEST_CASE("quitting: the question about an edit leads to saving it") {
 TEST_CASE("saving: a failure shows on every screen") {
     const auto check = [](Window& window) {
         for (const bool fails : {false, true}) {
-            window.session.SetSaveError(fails ? raft::LocalizedText("no space")
-                                              : raft::LocalizedText());
+            window.workspace.SetSaveError(fails ? raft::LocalizedText("no space")
+                                                : raft::LocalizedText());
             auto& html = window.ui.view_state.Of<views::HtmlPage>();
             html.is_enabled = false;
             window.Settle();

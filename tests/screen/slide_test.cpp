@@ -19,18 +19,18 @@ namespace views = render::views;
 
 namespace {
 
-std::vector<DrawnWord> WordsOf(session::Session& session, std::vector<const char*> call) {
+std::vector<DrawnWord> WordsOf(session::Workspace& workspace, std::vector<const char*> call) {
     call.insert(call.begin(), {"x", "--size", "1280x720", "-o"});
     cli::CommandLine args("render", {call.begin(), call.end()});
     cli::RenderOptions options;
     REQUIRE_FALSE(cli::ParseRenderOptions(args, options).has_value());
-    views::UiState ui = exports::UiStateFor(options, session.script());
+    views::UiState ui = exports::UiStateFor(options, workspace.run().script());
     ui.scale = ui.user_ui_scale;
     const NullBackend screen(1280, 720);
     const render::UiFonts fonts = session::LoadFonts(1);
     for (int i = 0; i < 3; ++i) {
         ImGui::NewFrame();
-        session::RunFrame(session, ui, fonts, {}, 0);
+        session::RunFrame(workspace, ui, fonts, {}, 0);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
     }
@@ -60,30 +60,31 @@ std::string WordOfWindowIn(std::string text) {
 
 TEST_CASE("render: no view contains interactive-only text, at the start or in mid-run") {
     for (const raft::sim::Micros at : {0, 600'000}) {
-        session::Session session{session::LoadScript("leader-crash").value()};
-        session.document().SkipTo(at);
-        CHECK(WordOfWindowIn(TextOf(WordsOf(session, {"a.png"}))) != "");
+        session::Workspace workspace{session::LoadScript("leader-crash").value()};
+        workspace.run().document().SkipTo(at);
+        CHECK(WordOfWindowIn(TextOf(WordsOf(workspace, {"a.png"}))) != "");
         for (const views::ViewSpec& row : views::kViewSpecs) {
             CAPTURE(row.id);
-            CHECK(WordOfWindowIn(
-                      TextOf(WordsOf(session, {"a.png", "--alone", "--main-view", row.id}))) == "");
-            CHECK(WordOfWindowIn(TextOf(WordsOf(session, {"a.gif", "--view", row.id}))) == "");
+            CHECK(WordOfWindowIn(TextOf(
+                      WordsOf(workspace, {"a.png", "--alone", "--main-view", row.id}))) == "");
+            CHECK(WordOfWindowIn(TextOf(WordsOf(workspace, {"a.gif", "--view", row.id}))) == "");
             views::UiState ui;
             ui.selected_target = {raft::course::TargetKind::kServer, 1, 0};
             const auto figure = exports::DrawFigure(
-                session, ui, exports::FigureOptions{.views = {*views::FindViewById(row.id)}});
+                workspace.run(), ui,
+                exports::FigureOptions{.views = {*views::FindViewById(row.id)}});
             CHECK(WordOfWindowIn(exports::SvgOf(figure.value())) == "");
         }
     }
-    session::Session lesson{session::LoadScript("lesson-04-log-replication").value()};
-    lesson.GoToPage(2);
+    session::Workspace lesson{session::LoadScript("lesson-04-log-replication").value()};
+    lesson.run().GoToPage(2);
     CHECK(WordOfWindowIn(TextOf(WordsOf(lesson, {"a.gif"}))) == "");
 }
 
 TEST_CASE("render: the letters of a video's title and caption are a thirtieth of its height") {
-    session::Session session{session::LoadScript("leader-crash").value()};
+    session::Workspace workspace{session::LoadScript("leader-crash").value()};
     int large = 0;
-    for (const DrawnWord& word : WordsOf(session, {"a.mp4", "--title", "Takeover"})) {
+    for (const DrawnWord& word : WordsOf(workspace, {"a.mp4", "--title", "Takeover"})) {
         if ((word.text.starts_with("Takeover") || word.text.starts_with("five")) &&
             word.box.height() >= 720.0F / 30)
             large += 1;

@@ -108,21 +108,21 @@ struct Picture {
 class Reader {
   public:
     Reader(const std::string& id, render::Vec2 size)
-        : session_(session::LoadScript(id).value()), driver_(session_, ui_, size) {
-        session_.Narrate();
+        : workspace_(session::LoadScript(id).value()), driver_(workspace_, ui_, size) {
+        workspace_.Narrate();
     }
 
     void ReadAll() {
         for (int turn = 0; turn < 300; ++turn) {
             PlayToPage();
-            const Narration narration = session_.narration();
+            const Narration narration = workspace_.saved_run().narration();
             if (narration.state == Narration::State::kInactive) return;
             const bool shows_cluster = narration.slide.bullet_points.empty() &&
                                        !views::IsSlideDiagram(narration.slide.view_id);
-            if (shows_cluster && session_.lesson().side_run() == nullptr) CheckPage(narration);
+            if (shows_cluster && workspace_.origin() == nullptr) CheckPage(narration);
             if (narration.state == Narration::State::kEnded) return;
-            session_.Apply(views::NarratorRequest{});
-            session_.FinishWork();
+            workspace_.Apply(views::NarratorRequest{});
+            workspace_.FinishWork();
         }
         FAIL("the script does not end");
     }
@@ -142,12 +142,11 @@ class Reader {
             changes_seats = changes_seats || !std::ranges::is_sorted(old_seats) ||
                             !std::ranges::is_sorted(ring.seats);
             is_clockwise = is_clockwise && (changes_seats || IsClockwise(ring));
-            is_moving =
-                ring.node_centers != last_centers_ ||
-                session_.visible_session().narration().state == Narration::State::kAnimating;
+            is_moving = ring.node_centers != last_centers_ ||
+                        workspace_.run().narration().state == Narration::State::kAnimating;
             last_centers_ = ring.node_centers;
         }
-        CAPTURE(session_.narration().page);
+        CAPTURE(workspace_.saved_run().narration().page);
         CHECK_FALSE(has_overlap);
         CHECK((is_clockwise && IsClockwise(views::LastRingLayout(ui_))));
     }
@@ -161,7 +160,8 @@ class Reader {
         // A slide's logs are drawn offscreen.
         if (ShowsLogs(narration) && !ui_.in_present_mode)
             CHECK_FALSE(WordsIn(frame, "###log-rows").empty());
-        Picture now{session_.history().restart_count(), session_.history().position(), narration,
+        Picture now{workspace_.saved_run().history().restart_count(),
+                    workspace_.saved_run().history().position(), narration,
                     views::LastRingLayout(ui_)};
         // A slide's cluster is laid out offscreen.
         if (const auto parts = narration.visible_parts.value_or(std::vector{ScreenPart::kRing});
@@ -205,7 +205,7 @@ class Reader {
         CHECK(servers_stay);
     }
 
-    session::Session session_;
+    session::Workspace workspace_;
     views::UiState ui_{};
     InputDriver driver_;
     std::vector<render::Vec2> last_centers_{};
@@ -277,27 +277,30 @@ std::vector<std::string> OverlapsOf(views::UiState& ui) {
 
 TEST_CASE("stable picture: on a phone, a core lesson hides nothing, at rest or on its way") {
     const auto read = [](const std::string& id, raft::Language language) {
-        session::Session session(session::LoadScript(id).value());
+        session::Workspace workspace(session::LoadScript(id).value());
         views::UiState ui{.language = language, .reduced_motion = true};
-        InputDriver driver(session, ui, {390, 664});
+        InputDriver driver(workspace, ui, {390, 664});
         const auto draw = [&] {
             for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
         };
-        for (std::size_t page = 1; page == 1 || page <= session.narration().page_count; ++page) {
+        for (std::size_t page = 1;
+             page == 1 || page <= workspace.saved_run().narration().page_count; ++page) {
             const auto report = [&](const std::vector<std::string>& faults,
                                     const std::string& when) {
                 for (const auto& fault : faults) FAIL_CHECK(id, when, page, ": ", fault);
             };
-            session.GoToPage(page);
+            workspace.run().GoToPage(page);
             draw();
-            report(OmissionsOf(session.cluster(), ShowsLogs(session.narration())), ", page ");
+            report(OmissionsOf(workspace.saved_run().cluster(),
+                               ShowsLogs(workspace.saved_run().narration())),
+                   ", page ");
             report(OverlapsOf(ui), ", page ");
-            const Narration narration = session.narration();
+            const Narration narration = workspace.saved_run().narration();
             REQUIRE(narration.visible_parts);
             if (std::ranges::count(*narration.visible_parts, ScreenPart::kRing) > 0 &&
                 !narration.played_server && !ShowsRing(ui))
                 report({"the cluster is missing"}, ", page ");
-            session.Apply(views::ScrubPage{0.5F});
+            workspace.Apply(views::ScrubPage{0.5F});
             draw();
             report(OverlapsOf(ui), ", halfway to page ");
         }
@@ -317,14 +320,14 @@ TEST_CASE("stable picture: rows and servers keep their places, and a new example
 }
 
 TEST_CASE("stable picture: on a phone, the heading of a side does not slide through the ring") {
-    session::Session session(session::LoadScript("lesson-03-terms").value());
+    session::Workspace workspace(session::LoadScript("lesson-03-terms").value());
     views::UiState ui;
-    InputDriver driver(session, ui, {390, 664});
+    InputDriver driver(workspace, ui, {390, 664});
     for (std::size_t page = 1; page <= 8; ++page) {
         CAPTURE(page);
-        session.GoToPage(page);
+        workspace.run().GoToPage(page);
         for (int i = 0; i < 5; ++i) driver.DrawFrame(100 * kMillisecond);
-        session.Apply(views::NarratorRequest{});
+        workspace.Apply(views::NarratorRequest{});
         bool has_overlap = false;
         for (int i = 0; i < 100; ++i) {
             driver.DrawFrame(30 * kMillisecond);
@@ -336,12 +339,12 @@ TEST_CASE("stable picture: on a phone, the heading of a side does not slide thro
 
 TEST_CASE("stable picture: a lesson's cluster keeps its size when the logs appear") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, render::Vec2{390, 664}}) {
-        session::Session session(ScriptOf(
+        session::Workspace workspace(ScriptOf(
             "# lesson: 1\ncluster 3\nshow ring\nsay \"One.\"\nshow ring logs\nsay \"Two.\"\n"));
         views::UiState ui{.reduced_motion = true};
-        InputDriver driver(session, ui, size);
+        InputDriver driver(workspace, ui, size);
         const auto area_on = [&](std::size_t page) {
-            session.GoToPage(page);
+            workspace.run().GoToPage(page);
             for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
             return views::LastRingLayout(ui).area;
         };
@@ -357,14 +360,14 @@ TEST_CASE("stable picture: the return from a wrong answer's scene is a jump back
         "cluster 3\nask \"Well?\"\nchoice \"Yes\" right\nchoice \"No\" wrong shows \"later\"\n"
         "scene \"later\"\ncrash S1\nsay \"S1 is down.\"\n");
     script.kind = raft::course::RunKind::kOtherLesson;
-    session::Session session(std::move(script));
-    session.GoToPage(1);
-    session.Apply(views::GiveAnswer{1});
-    REQUIRE(session.lesson().side_run() != nullptr);
-    CHECK(session.visible_session().narration().example.Label().empty());
-    session.Apply(views::NarratorRequest{});
-    REQUIRE(session.lesson().side_run() == nullptr);
-    CHECK(session.narration().example.Label().english() == "Back in time");
+    session::Workspace workspace(std::move(script));
+    workspace.run().GoToPage(1);
+    workspace.Apply(views::GiveAnswer{1});
+    REQUIRE(workspace.origin() != nullptr);
+    CHECK(workspace.run().narration().example.Label().empty());
+    workspace.Apply(views::NarratorRequest{});
+    REQUIRE(workspace.origin() == nullptr);
+    CHECK(workspace.saved_run().narration().example.Label().english() == "Back in time");
 }
 
 }  // namespace app::stable_picture_test

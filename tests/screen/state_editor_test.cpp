@@ -20,18 +20,18 @@ namespace {
 std::string clipboard;
 
 struct EditorFixture {
-    session::Session session;
+    session::Workspace workspace;
     views::UiState ui{.link_base_url = "https://example.org/"};
-    InputDriver driver{session, ui};
+    InputDriver driver{workspace, ui};
 
     explicit EditorFixture(const std::string& script = "cluster 3\n")
-        : session(session::LoadScriptText("test", script).value()) {
+        : workspace(session::LoadScriptText("test", script).value()) {
         ImGuiPlatformIO& platform = ImGui::GetPlatformIO();
         platform.Platform_GetClipboardTextFn = [](ImGuiContext*) { return clipboard.c_str(); };
         platform.Platform_SetClipboardTextFn = [](ImGuiContext*, const char* text) {
             clipboard = text;
         };
-        session.Narrate();
+        workspace.Narrate();
         Settle();
     }
     void Settle() {
@@ -66,7 +66,7 @@ struct EditorFixture {
         Settle();
     }
     [[nodiscard]] std::string LogOf(std::size_t slot) const {
-        return raft::sim::LogCellText(session.cluster().servers().at(slot).node().log());
+        return raft::sim::LogCellText(workspace.run().cluster().servers().at(slot).node().log());
     }
 };
 
@@ -79,10 +79,10 @@ TEST_CASE("state editor: rows are typed one after another, and run by keyboard")
     CHECK(FindFrameText("breaksnoneoftherules"));
     fixture.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Enter);
     CHECK(fixture.ui.page == views::Page::kSession);
-    REQUIRE(fixture.session.cluster().servers().size() == 7);
+    REQUIRE(fixture.workspace.run().cluster().servers().size() == 7);
     CHECK(fixture.LogOf(3) == "1 1 4 4");
     CHECK(fixture.LogOf(5) == "1 2 2");
-    CHECK(fixture.session.playing());
+    CHECK(fixture.workspace.run().playing());
 }
 
 TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
@@ -97,14 +97,14 @@ TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
     CHECK(fixture.ui.page == views::Page::kStateEditor);
     const std::size_t begin = clipboard.find('#');
     REQUIRE(begin != std::string::npos);
-    session::OpenLink(fixture.session, fixture.ui, clipboard);
+    session::OpenLink(fixture.workspace, fixture.ui, clipboard);
     fixture.Settle();
     CHECK(FindFrameText("P2Candidate"));
     CHECK(FindFrameText("P5Follower"));
     fixture.Click("Members");
     CHECK(FindFrameText("AddP6"));
-    fixture.session.document().SkipTo(100 * raft::kMillisecond);
-    CHECK(fixture.session.cluster().leader() == raft::NodeId{2});
+    fixture.workspace.run().document().SkipTo(100 * raft::kMillisecond);
+    CHECK(fixture.workspace.run().cluster().leader() == raft::NodeId{2});
 }
 
 TEST_CASE("state editor: bad input is explained, and survives Escape") {
@@ -142,8 +142,8 @@ TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked
                                        .hidden_parts = {raft::sim::ScreenPart::kCommit},
                                        .width_mm = 88.9};
     const auto figure = exports::DrawRequestedFigure(
-        fixture.session, fixture.ui,
-        {{.figure = options}, {{fixture.session.history().position(), "now"}}});
+        fixture.workspace.run(), fixture.ui,
+        {{.figure = options}, {{fixture.workspace.run().history().position(), "now"}}});
     const std::string svg = exports::SvgOf(figure.value());
     for (const char* const text : {">(b)<", ">mov<", ">10<", ">12<"})
         CHECK_MESSAGE(svg.find(text) != std::string::npos, std::string(text));
@@ -153,10 +153,10 @@ TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked
     CHECK(clipboard.find("#story=") != std::string::npos);
     fixture.Click("Show");
     fixture.Press(ImGuiKey_Space);
-    fixture.session.Apply(views::Play{});
+    fixture.workspace.Apply(views::Play{});
     fixture.driver.DrawFrame();
-    CHECK_FALSE(fixture.session.playing());
-    CHECK(fixture.session.cluster().now() == 0);
+    CHECK_FALSE(fixture.workspace.run().playing());
+    CHECK(fixture.workspace.run().cluster().now() == 0);
     CHECK(FindFrameText("Drawingonly"));
     // No view may rely on a well-formed log.
     fixture.ui.selected_target = {raft::course::TargetKind::kServer, 1, 0};
@@ -207,9 +207,10 @@ TEST_CASE("state editor: a script that ends in reconstruct opens it, and the his
     fixture.Settle();
     CHECK(FindFrameText("Thegoal"));
     CHECK(FindFrameText("P1"));
-    fixture.session.document().FinishScript();
-    CHECK(fixture.session.cluster().highest_term() == 4);
-    CHECK(fixture.session.cluster().servers()[2].node().log().last() == raft::EntryId{3, 1});
+    fixture.workspace.run().document().FinishScript();
+    CHECK(fixture.workspace.run().cluster().highest_term() == 4);
+    CHECK(fixture.workspace.run().cluster().servers()[2].node().log().last() ==
+          raft::EntryId{3, 1});
 }
 
 TEST_CASE("state editor: the answer key lists the winners, can be copied, and plays a run") {
@@ -228,8 +229,8 @@ TEST_CASE("state editor: the answer key lists the winners, can be copied, and pl
               .ends_with("given S3 log [1:noop] draw-only\nreconstruct\n"));
     fixture.Click("Playthisrun");
     CHECK(fixture.ui.page == views::Page::kSession);
-    fixture.session.document().FinishScript();
-    CHECK(fixture.session.cluster().servers()[0].node().log().last().term == 3);
+    fixture.workspace.run().document().FinishScript();
+    CHECK(fixture.workspace.run().cluster().servers()[0].node().log().last().term == 3);
 }
 
 TEST_CASE("state editor: two rows that need a third server get it with one click") {
@@ -259,14 +260,15 @@ TEST_CASE("state editor: a table runs as Figure 2 unless optimized, and Home ret
         fixture.Paste("index 10 11 12 13\nleader 3 3 5 6\n(a) 3\n(b) 3 3 4\n");
         if (optimized) fixture.Click("Optimizations");
         fixture.Click("Run");
-        const raft::NodeOptions options = fixture.session.cluster().options().node;
+        const raft::NodeOptions options = fixture.workspace.run().cluster().options().node;
         CHECK(options.append_noop == optimized);
         CHECK((options.backoff == raft::Backoff::kFast) == optimized);
-        fixture.session.document().SkipTo(raft::kSecond);
+        fixture.workspace.run().document().SkipTo(raft::kSecond);
         CHECK(fixture.LogOf(1) == fixture.LogOf(0));
         fixture.Press(ImGuiKey_Home);
-        CHECK(fixture.session.cluster().servers()[1].node().log().last_index() == 10);
-        const raft::Leader* const leader = fixture.session.cluster().servers()[0].node().leading();
+        CHECK(fixture.workspace.run().cluster().servers()[1].node().log().last_index() == 10);
+        const raft::Leader* const leader =
+            fixture.workspace.run().cluster().servers()[0].node().leading();
         REQUIRE(leader != nullptr);
         CHECK(leader->progress.front().next_index == 13);
     }
@@ -300,7 +302,7 @@ TEST_CASE("state editor: it edits only what was changed on the disks, or says wh
     fixture.Press(ImGuiKey_Enter);
     CHECK(fixture.ui.page == views::Page::kSession);
     CHECK(fixture.LogOf(2) == "1:x=1 7");
-    CHECK_FALSE(fixture.session.cluster().servers()[0].paused());
+    CHECK_FALSE(fixture.workspace.run().cluster().servers()[0].paused());
 }
 
 }  // namespace app::state_editor_test

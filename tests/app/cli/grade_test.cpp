@@ -23,17 +23,17 @@ const std::string kQuestion =
     "ask \"Who leads?\"\nchoice \"S1\" wrong says \"No.\"\nchoice \"S2\" right\nsay \"That was "
     "all.\"\n";
 
-session::Session LessonOf(const std::string& text) {
+session::Workspace LessonOf(const std::string& text) {
     auto loaded = session::LoadScriptText("x.raft", text);
     REQUIRE(loaded.ok());
-    session::Session session(std::move(loaded.value()));
-    session.Narrate();
-    return session;
+    session::Workspace workspace(std::move(loaded.value()));
+    workspace.Narrate();
+    return workspace;
 }
 
 // Returns the submission of a student who has only started the lesson.
 std::string WorkOf(const std::string& name, const std::string& text = kHead + kQuestion) {
-    return session::SessionText(LessonOf(text), name, "2026-12-23T08:18:29Z");
+    return session::SessionText(LessonOf(text).run(), name, "2026-12-23T08:18:29Z");
 }
 
 Result<cli::ClassGrades> TryToGrade(const std::vector<std::string>& files,
@@ -262,9 +262,9 @@ TEST_CASE("grade: only a submitted file has a timestamp") {
     const TempDir folder;
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder.At(""));
-    const session::Session session = LessonOf(kHead + kQuestion);
-    CHECK_FALSE(Has(session::SessionText(session), "# handed-in"));
-    const auto path = session::WriteSubmission(session, "Anna");
+    const session::Workspace workspace = LessonOf(kHead + kQuestion);
+    CHECK_FALSE(Has(session::SessionText(workspace.run()), "# handed-in"));
+    const auto path = session::WriteSubmission(workspace.run(), "Anna");
     REQUIRE(path.ok());
     const std::vector<raft::course::GradedSubmission> all = Grade({path.value()});
     std::filesystem::current_path(before);

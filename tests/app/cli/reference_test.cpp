@@ -318,12 +318,12 @@ TEST_CASE("reference: every field of the state is described, and every kind of e
     std::set<std::string> fields;
     std::map<std::string, EventExample> examples;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
-        session::Session session = PlayedToEnd(scenario.script_text);
-        Json state = session::StateJson(session.history());
+        session::Workspace workspace = PlayedToEnd(scenario.script_text);
+        Json state = session::StateJson(workspace.run().history());
         state["messages"] = Json::array();  // Their fields are generated below.
         CollectFields(state, fields);
-        for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
-            const auto* const event = session.document().Find(id);
+        for (raft::sim::EventId id = 1; id <= workspace.run().cluster().last_event(); ++id) {
+            const auto* const event = workspace.run().document().Find(id);
             if (event == nullptr) continue;
             Json json = session::EventJson(*event);
             for (const char* common : {"id", "cause", "at_us"}) json.erase(common);

@@ -31,13 +31,13 @@ using views::ViewKind;
 // Returns the SVG, or the error message.
 std::string TriedAs(const std::string& script, const exports::FigureOptions& options,
                     raft::Language language = raft::Language::kEnglish) {
-    session::Session session(ScriptOf(script));
-    session.document().FinishScript();
+    session::Workspace workspace(ScriptOf(script));
+    workspace.run().document().FinishScript();
     views::UiState ui;
     ui.language = language;
     ui.lists_events = true;
     ui.selected_target = {raft::course::TargetKind::kServer, 0, 0};
-    const auto figure = exports::DrawFigure(session, ui, options);
+    const auto figure = exports::DrawFigure(workspace.run(), ui, options);
     return figure.ok() ? exports::SvgOf(figure.value()) : figure.error().english();
 }
 
@@ -49,9 +49,9 @@ std::string DrawnAs(const std::string& script, const exports::FigureOptions& opt
 }
 
 exports::Figure FigureOf(const std::string& script, const exports::FigureOptions& options) {
-    session::Session session = PlayedToEnd(script);
+    session::Workspace workspace = PlayedToEnd(script);
     views::UiState ui;
-    return exports::DrawFigure(session, ui, options).value();
+    return exports::DrawFigure(workspace.run(), ui, options).value();
 }
 
 std::string WarningsOf(const exports::Figure& figure) {
@@ -455,12 +455,13 @@ TEST_CASE("figure: bookmarks of several clusters, two leaders, and the dark them
     CHECK(Has(svg, "(a) A Raft cluster of 3 servers"));
     CHECK(Has(svg, " is also a leader, in term 1."));
     CHECK(Has(TriedAs(two, {.times = {At("election:1")}}), "several clusters"));
-    session::Session session = PlayedToEnd(kRun);
+    session::Workspace workspace = PlayedToEnd(kRun);
     views::UiState ui;
     ui.theme = render::ThemeKind::kDark;
-    const auto dark = exports::DrawFigure(session, ui, exports::FigureOptions()).value().drawing;
+    const auto dark =
+        exports::DrawFigure(workspace.run(), ui, exports::FigureOptions()).value().drawing;
     CHECK(dark->bounding_boxes().front() == dark->area());
-    CHECK_FALSE(exports::DrawFigure(session, ui,
+    CHECK_FALSE(exports::DrawFigure(workspace.run(), ui,
                                     exports::FigureOptions{.views = {views::ViewById("server")}})
                     .ok());
 }
@@ -477,10 +478,10 @@ TEST_CASE("figure: an annotation appears at its own moment, in the chosen langua
         CHECK(Has(end, ">leads<"));
         CHECK_FALSE(Has(end, ">asks<"));
     }
-    session::Session session = PlayedToEnd("run 1ms\nnote log S1 9 \"x\"\nrender \"a.svg\"\n");
+    session::Workspace workspace = PlayedToEnd("run 1ms\nnote log S1 9 \"x\"\nrender \"a.svg\"\n");
     views::UiState ui;
     const auto warnings =
-        exports::DrawFigure(session, ui, exports::FigureOptions()).value().warnings;
+        exports::DrawFigure(workspace.run(), ui, exports::FigureOptions()).value().warnings;
     REQUIRE(warnings.size() == 1);
     CHECK(warnings[0].english().starts_with("line 2 annotates something"));
 }
@@ -497,11 +498,11 @@ TEST_CASE("figure: the annotations of a page appear on no other page or later st
     };
     std::uint32_t page = 0;
     for (const std::string expected : {"asks", "", "leads", "follows"}) {
-        session::Session session(ScriptOf(script));
-        session.GoToPage(++page);
+        session::Workspace workspace(ScriptOf(script));
+        workspace.run().GoToPage(++page);
         views::UiState ui;
-        CHECK(notes_in(exports::SvgOf(exports::DrawFigure(session, ui, Of("ring")).value())) ==
-              expected);
+        CHECK(notes_in(exports::SvgOf(
+                  exports::DrawFigure(workspace.run(), ui, Of("ring")).value())) == expected);
     }
     CHECK(notes_in(DrawnAs(script + "expect S1 leader\n", Of("ring"))) == "follows");
     CHECK(notes_in(DrawnAs(script + "crash S2\n", Of("ring"))).empty());

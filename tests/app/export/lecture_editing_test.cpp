@@ -136,35 +136,37 @@ TEST_CASE("lecture editing: a random run keeps its events anywhere, and no other
             SlidesOf(DeckOf(session::FindScenario("lecture-" + std::to_string(index + 1)).value()));
         for (std::uint64_t seed = 1; seed <= SeedsFromEnvironment().value_or(3); ++seed) {
             raft::sim::CommandGenerator drawn(2 * seed + index);
-            session::Session session(ScriptOf("pause-here\n"));
+            session::Workspace workspace(ScriptOf("pause-here\n"));
             const auto type = [&](const std::string& line) {
-                session.Apply(session::views::RunCommandText{line});
-                session.FinishWork();
+                workspace.Apply(session::views::RunCommandText{line});
+                workspace.FinishWork();
             };
             for (const std::string& line : drawn.SetUp()) type(line);
-            for (std::int64_t i = drawn.In(10, 30); i > 0; --i) type(drawn.Next(session.history()));
-            session.history().Go(session::EndOfRun(session.history()));
-            const Lines events = EventsSoFar(session.history());
+            for (std::int64_t i = drawn.In(10, 30); i > 0; --i)
+                type(drawn.Next(workspace.run().history()));
+            workspace.run().history().Go(session::EndOfRun(workspace.run().history()));
+            const Lines events = EventsSoFar(workspace.run().history());
 
-            REQUIRE(session::AddToLecture(session, {index, "Mine"}).ok());
-            const std::size_t count = session.narration().page_count - original.size();
+            REQUIRE(session::AddToLecture(workspace, {index, "Mine"}).ok());
+            const std::size_t count = workspace.run().narration().page_count - original.size();
             const auto place = static_cast<std::size_t>(drawn.In(1, std::ssize(original)));
-            REQUIRE(session::EditLecture(session, {Kind::kMove, original.size() + 1, place}).ok());
-            const std::size_t first = session.narration().page;
+            REQUIRE(
+                session::EditLecture(workspace, {Kind::kMove, original.size() + 1, place}).ok());
+            const std::size_t first = workspace.run().narration().page;
             CAPTURE(seed);
             CAPTURE(first);
-            CHECK((first <= place && session.narration().slide.title.english() == "Mine"));
-            Lines slides = SlidesOf(DeckOf(session.script().source_text));
+            CHECK((first <= place && workspace.run().narration().slide.title.english() == "Mine"));
+            Lines slides = SlidesOf(DeckOf(workspace.run().script().source_text));
             const auto begin = slides.begin() + static_cast<std::ptrdiff_t>(first - 1);
             slides.erase(begin, begin + static_cast<std::ptrdiff_t>(count));
             CHECK((slides == original));
-            session.GoToPage(first + count - 1);
-            CHECK(EventsSoFar(session.history()) == events);
+            workspace.run().GoToPage(first + count - 1);
+            CHECK(EventsSoFar(workspace.run().history()) == events);
 
-            REQUIRE(session::EditLecture(session, {Kind::kDelete, first}).ok());
-            CHECK(session.narration().page_count == original.size());
-            session.Apply(raft::sim::Command(raft::sim::Undo{}));
-            CHECK(session.narration().page == first + count - 1);
+            REQUIRE(session::EditLecture(workspace, {Kind::kDelete, first}).ok());
+            CHECK(workspace.run().narration().page_count == original.size());
+            workspace.Apply(raft::sim::Command(raft::sim::Undo{}));
+            CHECK(workspace.run().narration().page == first + count - 1);
         }
     }
 }
@@ -175,12 +177,12 @@ TEST_CASE("lecture editing: an example that inherits its seed keeps it, and an a
         "cluster 5\nrun 400ms\nslide \"B\"\nask \"b\"\nchoice \"1\" right\n"
         "choice \"2\" wrong\nslide \"C\"\nsay \"answer\"\nsay \"more\"\n";
     const Lines slides = SlidesOf(DeckOf(first + second));
-    session::Session session(ScriptOf(first + second));
-    REQUIRE(session::EditLecture(session, {session::views::EditLecture::Kind::kMove, 2, 1}).ok());
-    CHECK((SlidesOf(DeckOf(session.script().source_text)) ==
+    session::Workspace workspace(ScriptOf(first + second));
+    REQUIRE(session::EditLecture(workspace, {session::views::EditLecture::Kind::kMove, 2, 1}).ok());
+    CHECK((SlidesOf(DeckOf(workspace.run().script().source_text)) ==
            Lines{slides[1], slides[2], slides[3], slides[0]}));
-    REQUIRE(session::EditStep(session, {session::views::EditStep::Kind::kDelete}).ok());
-    const std::string& text = session.script().source_text;
+    REQUIRE(session::EditStep(workspace, {session::views::EditStep::Kind::kDelete}).ok());
+    const std::string& text = workspace.run().script().source_text;
     CHECK((!Has(text, "ask") && !Has(text, "answer") && Has(text, "more")));
 }
 
@@ -224,9 +226,9 @@ TEST_CASE("lecture editing: cluster resets every display setting, except those a
 TEST_CASE("lecture editing: commands and untitled steps use the names of their own cluster") {
     const std::string named = "cluster 3\nname S1 \"P\"\nsay \"a\"\ncluster 3\n";
     CHECK_FALSE(session::LoadScriptText("a", named + "crash P\n").ok());
-    CHECK(raft::sim::WithOwnNames("S1", PlayedToEnd(named).cluster()) == "S1");
-    const session::Session shared = PlayedToEnd("name S1 \"P\"\ncluster 3\ncluster 3\ncrash P\n");
-    CHECK(raft::sim::WithOwnNames("S1", shared.cluster()) == "P");
+    CHECK(raft::sim::WithOwnNames("S1", PlayedToEnd(named).run().cluster()) == "S1");
+    const session::Workspace shared = PlayedToEnd("name S1 \"P\"\ncluster 3\ncluster 3\ncrash P\n");
+    CHECK(raft::sim::WithOwnNames("S1", shared.run().cluster()) == "P");
     const exports::Deck deck = DeckOf(named + "say \"b\"\n");
     CHECK(Has(exports::SvgOf(deck.slides.at(0).figure), ">P<"));
     CHECK(Has(exports::SvgOf(deck.slides.at(1).figure), ">S1<"));

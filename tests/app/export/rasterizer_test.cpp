@@ -147,21 +147,21 @@ TEST_CASE("rasterizer: while an election plays, each partial redraw equals a com
     constexpr exports::PixelSize kSize{801, 451};
     constexpr int kFrames = 30;
     exports::OffscreenRenderer screen(kSize);
-    session::Session session{session::LoadScript("leader-crash").value()};
-    session.document().SetSpeed(raft::sim::SpeedFrom(0.1));
-    session.document().PlayThrough();
+    session::Workspace workspace{session::LoadScript("leader-crash").value()};
+    workspace.run().document().SetSpeed(raft::sim::SpeedFrom(0.1));
+    workspace.run().document().PlayThrough();
     render::views::UiState ui;
     int redrawn = 0;
     for (int i = 0; i < kFrames; ++i) {
-        session.Advance(100 * raft::sim::kMillisecond);
-        screen.Frame(session, ui);
+        workspace.Advance(100 * raft::sim::kMillisecond);
+        screen.Frame(workspace, ui);
         exports::Rasterizer complete(kSize);
         complete.Draw(*ImGui::GetDrawData());
         const bool same = screen.Rasterize().pixels == complete.image().pixels;
         REQUIRE(same);
         redrawn += AreaOf(screen.damaged_rects());
     }
-    CHECK(session.cluster().leader().has_value());
+    CHECK(workspace.run().cluster().leader().has_value());
     CHECK(redrawn < kFrames * kSize.width * kSize.height * 3 / 4);
 }
 
@@ -183,14 +183,14 @@ TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equa
     });
     ImGui::GetIO().DisplaySize = {960, 540};
     ImGui::GetIO().DisplayFramebufferScale = {1.25F, 1.25F};
-    session::Session session{session::LoadScript("first-election").value()};
+    session::Workspace workspace{session::LoadScript("first-election").value()};
     render::views::UiState ui;
     ui.Open(views::Page::kStart);
     for (int i = 0; i < kFrames; ++i) {
         // Adds many glyphs to the atlas.
         if (i == kFrames / 2) ui.language = kChinese;
         gui.NewFrame();
-        session::RunFrame(session, ui, gui.fonts(), {}, 200 * raft::sim::kMillisecond);
+        session::RunFrame(workspace, ui, gui.fonts(), {}, 200 * raft::sim::kMillisecond);
         ImGui::Render();
         gui.Draw(kSize.width, kSize.height);
     }

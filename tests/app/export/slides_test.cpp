@@ -447,18 +447,18 @@ TEST_CASE("slides: an image does not depend on those that were encoded before it
 
 TEST_CASE("slides: the export dialog saves a scenario's steps, or the bookmarks of a run") {
     const exports::TemporaryFolder folder;
-    const auto save = [&](session::Session& session, const std::string& name) {
+    const auto save = [&](session::Workspace& workspace, const std::string& name) {
         for (const std::string& path : {folder.PathOf(name + ".pdf"), folder.PathOf(name)}) {
             const views::ExportRequest request{.options = {.output_path = path},
                                                .is_slide_deck = true};
-            CHECK(exports::DesktopPlatform().save_figure(session, {}, request).ok());
+            CHECK(exports::DesktopPlatform().save_figure(workspace.run(), {}, request).ok());
         }
         CHECK(folder.Read(name + ".pdf").value().starts_with("%PDF"));
         return folder.Read(name + "/marp.md").value();
     };
-    session::Session scenario(session::LoadBuiltin("split-vote").value());
+    session::Workspace scenario(session::LoadBuiltin("split-vote").value());
     CHECK(Has(save(scenario, "scenario"), "slide-04.svg"));
-    session::Session sandbox = PlayedToEnd("cluster 3\nrun 1s\n");
+    session::Workspace sandbox = PlayedToEnd("cluster 3\nrun 1s\n");
     for (const char* line : {"bookmark \"before\"", "crash S1", "run 1s", "bookmark \"after\""})
         REQUIRE(sandbox.Do(ScriptOf(line).script.lines.back().command).ok());
     const std::string markdown = save(sandbox, "sandbox");

@@ -35,16 +35,16 @@ struct Shot {
 std::vector<Shot> Play(const session::LoadedScript& script, const VideoOptions& video,
                        const std::function<void(const std::string&, const Cluster&)>& check = {},
                        raft::Language language = raft::Language::kEnglish) {
-    session::Session session(script);
-    auto timeline = exports::VideoTimeline::Start(session, video);
+    session::Workspace workspace(script);
+    auto timeline = exports::VideoTimeline::Start(workspace, video);
     REQUIRE(timeline.ok());
     render::views::UiState ui;
     ui.language = language;
     ui.slide.emplace();
     std::vector<Shot> shots;
     while (const std::size_t frames = timeline.value().Next(ui)) {
-        shots.push_back({timeline.value().Caption(ui), session.cluster().now(), frames});
-        if (check) check(shots.back().caption, session.cluster());
+        shots.push_back({timeline.value().Caption(ui), workspace.run().cluster().now(), frames});
+        if (check) check(shots.back().caption, workspace.run().cluster());
         REQUIRE(shots.size() < 20'000);
     }
     return shots;
@@ -208,11 +208,11 @@ TEST_CASE("video: every lesson and scenario plays to its end, narrated and at au
         CAPTURE(scenario.id);
         const auto script = session::LoadScript(scenario.id).value();
         CHECK_FALSE(Play(script, {.narrated = true, .fps = 1}).empty());
-        session::Session finished(script);
-        finished.document().FinishScript();
-        if (!scenario.lesson_number.empty() || finished.cluster().now() == 0) continue;
+        session::Workspace finished(script);
+        finished.run().document().FinishScript();
+        if (!scenario.lesson_number.empty() || finished.run().cluster().now() == 0) continue;
         CHECK(Play(script, {.target_duration = 5 * kSecond, .fps = 2}).back().at ==
-              finished.cluster().now());
+              finished.run().cluster().now());
     }
 }
 
@@ -228,18 +228,18 @@ TEST_CASE("video: WebVTT cues are timed by frames, escaped, and never blank") {
 TEST_CASE("video: a new cluster and a jump back in time are marked, with or without pages") {
     for (const bool narrated : {true, false}) {
         CAPTURE(narrated);
-        session::Session session(
+        session::Workspace workspace(
             ScriptOf("cluster 3\nrun 10ms\nbookmark \"a\"\nrun 90ms\nsay \"One.\"\n"
                      "goto \"a\"\ncrash S1\nsay \"Two.\"\nrun 100ms\nsay \"Three.\"\n"
                      "cluster 3\nsay \"Four.\"\nrun 100ms\nsay \"Five.\"\n"));
         VideoOptions video{.narrated = narrated};
         if (!narrated) video.speed = raft::sim::SpeedFrom(0.02);
-        auto timeline = exports::VideoTimeline::Start(session, video);
+        auto timeline = exports::VideoTimeline::Start(workspace, video);
         REQUIRE(timeline.ok());
         render::views::UiState ui;
         Lines labels;
         while (timeline.value().Next(ui) > 0) {
-            const std::string label = session.narration().example.Label().english();
+            const std::string label = workspace.run().narration().example.Label().english();
             if (labels.empty() || labels.back() != label) labels.push_back(label);
         }
         CHECK(labels == Lines{"Example 1", "Back in time · Example 1", "Example 1",

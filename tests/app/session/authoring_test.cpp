@@ -20,96 +20,99 @@ using Kind = views::EditStep::Kind;
 constexpr const char* kQuestion =
     "ask \"Which?\" all\nchoice \"S1\" right\nchoice \"S2\" right\nchoice \"S3\" wrong\n";
 
-void Edit(session::Session& session, const std::string& lines, Kind kind = Kind::kAdd) {
+void Edit(session::Workspace& workspace, const std::string& lines, Kind kind = Kind::kAdd) {
     views::EditStep edit{kind};
     const session::LoadedScript parsed = ScriptOf(lines);
     for (const auto& line : parsed.script.lines) edit.commands.push_back(line.command);
-    REQUIRE(session::EditStep(session, edit).ok());
-    session.FinishWork();
+    REQUIRE(session::EditStep(workspace, edit).ok());
+    workspace.FinishWork();
 }
 
-void Type(session::Session& session, const char* line) {
-    session.Apply(views::RunCommandText{line});
-    session.FinishWork();
+void Type(session::Workspace& workspace, const char* line) {
+    workspace.Apply(views::RunCommandText{line});
+    workspace.FinishWork();
 }
 
-bool Has(const session::Session& session, const std::string& lines) {
-    return session::AuthoredScriptText(session, "", false).value().find(lines) != std::string::npos;
+bool Has(const session::Workspace& workspace, const std::string& lines) {
+    return session::AuthoredScriptText(workspace.run(), "", false).value().find(lines) !=
+           std::string::npos;
 }
 
 }  // namespace
 
 TEST_CASE("authoring: steps added between actions are all kept, and the cluster stays the same") {
-    session::Session session = PlayedToEnd("cluster 3\nname S1 \"P1\"\nrun until leader\n");
-    Edit(session, "say \"Elected.\"\n");
-    CHECK(session.narration().text.english() == "Elected.");
-    Edit(session, "note S1 \"here\"\n");
-    Edit(session, kQuestion);
-    CHECK(session.narration().is_open_question);
-    CHECK(session.cluster().now() == PlayedToEnd("cluster 3\nrun until leader\n").cluster().now());
-    Type(session, "crash S2");
-    Type(session, "run 50ms");
-    Edit(session, "say \"Crashed.\"\n");
-    CHECK(session.narration().page == 2);
-    CHECK_FALSE(session.cluster().servers()[1].up());
-    CHECK(Has(session, std::string("note S1 \"here\"\nsay \"Elected.\"\n") + kQuestion));
-    CHECK(Has(session, "name S1 \"P1\"\n"));
+    session::Workspace workspace = PlayedToEnd("cluster 3\nname S1 \"P1\"\nrun until leader\n");
+    Edit(workspace, "say \"Elected.\"\n");
+    CHECK(workspace.run().narration().text.english() == "Elected.");
+    Edit(workspace, "note S1 \"here\"\n");
+    Edit(workspace, kQuestion);
+    CHECK(workspace.run().narration().is_open_question);
+    CHECK(workspace.run().cluster().now() ==
+          PlayedToEnd("cluster 3\nrun until leader\n").run().cluster().now());
+    Type(workspace, "crash S2");
+    Type(workspace, "run 50ms");
+    Edit(workspace, "say \"Crashed.\"\n");
+    CHECK(workspace.run().narration().page == 2);
+    CHECK_FALSE(workspace.run().cluster().servers()[1].up());
+    CHECK(Has(workspace, std::string("note S1 \"here\"\nsay \"Elected.\"\n") + kQuestion));
+    CHECK(Has(workspace, "name S1 \"P1\"\n"));
 }
 
 TEST_CASE("authoring: a caption in the past keeps the later actions") {
-    session::Session session = PlayedToEnd("cluster 3\n");
-    for (const char* line : {"run 1s", "crash S2", "run 1s", "goto 500ms"}) Type(session, line);
-    Edit(session, "say \"Before.\"\n");
-    CHECK(session.cluster().now() == 500 * raft::sim::kMillisecond);
-    CHECK(Has(session, "say \"Before.\"\nrun 500ms\ncrash S2\n"));
+    session::Workspace workspace = PlayedToEnd("cluster 3\n");
+    for (const char* line : {"run 1s", "crash S2", "run 1s", "goto 500ms"}) Type(workspace, line);
+    Edit(workspace, "say \"Before.\"\n");
+    CHECK(workspace.run().cluster().now() == 500 * raft::sim::kMillisecond);
+    CHECK(Has(workspace, "say \"Before.\"\nrun 500ms\ncrash S2\n"));
 }
 
 TEST_CASE("authoring: a step is replaced or deleted, and comments and checks remain") {
-    session::Session session(
+    session::Workspace workspace(
         ScriptOf("cluster 3\n# why\nsay \"A\"\nexpect no leader\nsay \"B\"\n"));
-    session.GoToPage(2);
-    Edit(session, "slide \"T\"\nsay \"C\"\n", Kind::kReplace);
-    CHECK(Has(session, "# why\nsay \"A\"\nexpect no leader\nslide \"T\"\nsay \"C\"\n"));
-    Edit(session, "", Kind::kDelete);
-    CHECK(session.narration().page_count == 1);
-    Type(session, "undo");
-    CHECK(session.narration().text.english() == "C");
+    workspace.run().GoToPage(2);
+    Edit(workspace, "slide \"T\"\nsay \"C\"\n", Kind::kReplace);
+    CHECK(Has(workspace, "# why\nsay \"A\"\nexpect no leader\nslide \"T\"\nsay \"C\"\n"));
+    Edit(workspace, "", Kind::kDelete);
+    CHECK(workspace.run().narration().page_count == 1);
+    Type(workspace, "undo");
+    CHECK(workspace.run().narration().text.english() == "C");
 }
 
 TEST_CASE("authoring: a question survives as a lesson, in a link and in the autosave") {
-    session::Session session = PlayedToEnd("cluster 3\ngiven S1 term 2 log [1 2]\n");
-    Edit(session, kQuestion);
-    session::Session lesson(ScriptOf(session::AuthoredScriptText(session, "Logs", true).value()));
+    session::Workspace workspace = PlayedToEnd("cluster 3\ngiven S1 term 2 log [1 2]\n");
+    Edit(workspace, kQuestion);
+    session::Workspace lesson(
+        ScriptOf(session::AuthoredScriptText(workspace.run(), "Logs", true).value()));
     lesson.Narrate();
-    CHECK(lesson.lesson().InLesson());
-    CHECK(lesson.script().title.english() == "Logs");
-    CHECK(lesson.narration().choices.size() == 3);
+    CHECK(lesson.run().lesson().InLesson());
+    CHECK(lesson.run().script().title.english() == "Logs");
+    CHECK(lesson.run().narration().choices.size() == 3);
 
-    const session::Link link = session::LinkNavigator::LinkToCurrentState(session).value();
-    const auto linked = session::LinkNavigator::At(link, session::ScriptOf(link).value());
-    CHECK(linked.value().narration().is_multi_select);
+    const session::Link link = session::LinkToCurrentState(workspace.run()).value();
+    const auto linked = session::WorkspaceAt(link, session::ScriptOf(link).value());
+    CHECK(linked.value().run().narration().is_multi_select);
 
-    CHECK(session.document().worth_saving());
-    session::LoadedScript resumed = ScriptOf(session::SessionText(session));
+    CHECK(workspace.run().document().worth_saving());
+    session::LoadedScript resumed = ScriptOf(session::SessionText(workspace.run()));
     session::RestoreProgress(resumed);
-    CHECK(resumed.source_text == session.script().source_text);
+    CHECK(resumed.source_text == workspace.run().script().source_text);
 }
 
 TEST_CASE("authoring: a drawing takes a caption, a note and a question") {
-    session::Session session = PlayedToEnd("cluster 3\ngiven S1 term 2 log [2 1] draw-only\n");
-    REQUIRE(session.cluster().is_draw_only());
+    session::Workspace workspace = PlayedToEnd("cluster 3\ngiven S1 term 2 log [2 1] draw-only\n");
+    REQUIRE(workspace.run().cluster().is_draw_only());
     for (const char* lines : {"say \"Logs.\"\n", "note log S1 2 \"here\"\n", kQuestion})
-        Edit(session, lines);
-    CHECK(session.document().script_error().english() == "");
-    CHECK(session.narration().choices.size() == 3);
+        Edit(workspace, lines);
+    CHECK(workspace.run().document().script_error().english() == "");
+    CHECK(workspace.run().narration().choices.size() == 3);
 }
 
 TEST_CASE("authoring: a bookmark is saved even if nothing else has changed") {
-    session::Session session = PlayedToEnd("cluster 3\nrun 100ms\n");
-    Edit(session, "say \"A caption.\"\n");
-    Type(session, "bookmark \"here\"");
-    CHECK(Has(session, "say \"A caption.\""));
-    CHECK(Has(session, "bookmark \"here\""));
+    session::Workspace workspace = PlayedToEnd("cluster 3\nrun 100ms\n");
+    Edit(workspace, "say \"A caption.\"\n");
+    Type(workspace, "bookmark \"here\"");
+    CHECK(Has(workspace, "say \"A caption.\""));
+    CHECK(Has(workspace, "bookmark \"here\""));
 }
 
 }  // namespace app::authoring_test

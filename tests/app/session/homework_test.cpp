@@ -51,35 +51,35 @@ done
 say "That was all."
 )";
 
-session::Session Told(const std::string& text = kLesson) {
+session::Workspace Told(const std::string& text = kLesson) {
     auto loaded = session::LoadScriptText("hw.raft", text);
     REQUIRE(loaded.ok());
-    session::Session session(std::move(loaded.value()));
-    session.Narrate();
-    return session;
+    session::Workspace workspace(std::move(loaded.value()));
+    workspace.Narrate();
+    return workspace;
 }
 
-void ReadOn(session::Session& session, State until) {
-    for (int i = 0; session.narration().state != until; ++i) {
+void ReadOn(session::Workspace& workspace, State until) {
+    for (int i = 0; workspace.saved_run().narration().state != until; ++i) {
         REQUIRE(i < 100);
-        session.Apply(NarratorRequest{});
+        workspace.Apply(NarratorRequest{});
     }
 }
 
 // Plays the lesson with this answer, and does the task with the commands in `way`. If there are
 // none, the program shows the solution.
-session::Session Read(std::size_t answer, const std::vector<std::string>& way) {
-    session::Session session = Told();
-    ReadOn(session, State::kQuestion);
-    session.Apply(views::GiveAnswer{answer});
-    ReadOn(session, State::kTask);
+session::Workspace Read(std::size_t answer, const std::vector<std::string>& way) {
+    session::Workspace workspace = Told();
+    ReadOn(workspace, State::kQuestion);
+    workspace.Apply(views::GiveAnswer{answer});
+    ReadOn(workspace, State::kTask);
     for (const std::string& command : way) {
-        if (session.narration().state != State::kTask) break;
-        session.Apply(views::RunCommandText{command});
-        PlayFor(session, 5 * kSecond);
+        if (workspace.saved_run().narration().state != State::kTask) break;
+        workspace.Apply(views::RunCommandText{command});
+        PlayFor(workspace, 5 * kSecond);
     }
-    ReadOn(session, State::kEnded);
-    return session;
+    ReadOn(workspace, State::kEnded);
+    return workspace;
 }
 
 const std::vector<std::string> kWay{"timeout S1"};
@@ -106,61 +106,64 @@ std::string NotesOn(const raft::course::GradedSubmission& graded) {
 TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
     const TempDir folder;
     session::SessionFile file(folder.last());
-    auto begun = session::StartSession({.new_session = true}, file);
+    auto begun = session::StartWorkspace({.new_session = true}, file);
     REQUIRE(begun.ok());
-    session::Session& session = begun.value();
-    session.Narrate();
-    session.ReplaceWith(Told());
-    ReadOn(session, State::kQuestion);
-    session.Apply(views::GiveAnswer{0});
-    ReadOn(session, State::kTask);
-    session.Apply(views::RunCommandText{"pause S3"});
-    PlayFor(session, kSecond / 10);
-    file.Flush(session);
+    session::Workspace& workspace = begun.value();
+    workspace.Narrate();
+    workspace.Open(Told().run().script());
+    ReadOn(workspace, State::kQuestion);
+    workspace.Apply(views::GiveAnswer{0});
+    ReadOn(workspace, State::kTask);
+    workspace.Apply(views::RunCommandText{"pause S3"});
+    PlayFor(workspace, kSecond / 10);
+    file.Flush(workspace);
 
     session::SessionFile again(folder.last());
-    auto opened = session::StartSession({}, again);
+    auto opened = session::StartWorkspace({}, again);
     REQUIRE(opened.ok());
     opened.value().Narrate();
-    CHECK(opened.value().narration().prompt.english() == "Make S1 the leader again.");
-    CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
-    REQUIRE(opened.value().lesson().narrator().answers().size() == 1);
-    CHECK(opened.value().lesson().narrator().answers()[0].choice_index == 0);
-    CHECK(opened.value().lesson().homework().session_id == session.lesson().homework().session_id);
+    CHECK(opened.value().saved_run().narration().prompt.english() == "Make S1 the leader again.");
+    CHECK(StateOf(opened.value().saved_run().cluster()) ==
+          StateOf(workspace.saved_run().cluster()));
+    REQUIRE(opened.value().saved_run().lesson().narrator().answers().size() == 1);
+    CHECK(opened.value().saved_run().lesson().narrator().answers()[0].choice_index == 0);
+    CHECK(opened.value().saved_run().lesson().homework().session_id ==
+          workspace.saved_run().lesson().homework().session_id);
     opened.value().Apply(views::RunCommandText{"timeout S1"});
     PlayFor(opened.value(), 5 * kSecond);
-    CHECK(opened.value().narration().state == State::kTaskDone);
+    CHECK(opened.value().saved_run().narration().state == State::kTaskDone);
     again.Flush(opened.value());
     CHECK_FALSE(std::filesystem::exists(folder.At("previous-1.raft")));
 
     opened.value().Apply(views::Restart{});
-    CHECK(opened.value().lesson().narrator().answers().empty());
-    CHECK(opened.value().lesson().homework().session_id != session.lesson().homework().session_id);
+    CHECK(opened.value().saved_run().lesson().narrator().answers().empty());
+    CHECK(opened.value().saved_run().lesson().homework().session_id !=
+          workspace.saved_run().lesson().homework().session_id);
 }
 
 TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the answers") {
     const TempDir folder;
-    session::Session session = Told();
-    ReadOn(session, State::kQuestion);
-    session.Apply(views::GiveAnswer{1});
-    session.Apply(NarratorRequest{NarratorRequest::Kind::kBeginSideRun});
-    session.Apply(views::RunCommandText{"crash S3"});
-    folder.Write("last.raft", session::SessionText(session));
+    session::Workspace workspace = Told();
+    ReadOn(workspace, State::kQuestion);
+    workspace.Apply(views::GiveAnswer{1});
+    workspace.Apply(NarratorRequest{NarratorRequest::Kind::kBeginSideRun});
+    workspace.Apply(views::RunCommandText{"crash S3"});
+    folder.Write("last.raft", session::SessionText(workspace.saved_run()));
     session::SessionFile file(folder.last());
-    auto opened = session::StartSession({}, file);
+    auto opened = session::StartWorkspace({}, file);
     REQUIRE(opened.ok());
     opened.value().Narrate();
-    CHECK(StateOf(opened.value().cluster()) == StateOf(session.visible_session().cluster()));
-    CHECK(opened.value().lesson().homework().answers.size() == 1);
+    CHECK(StateOf(opened.value().saved_run().cluster()) == StateOf(workspace.run().cluster()));
+    CHECK(opened.value().saved_run().lesson().homework().answers.size() == 1);
 }
 
 TEST_CASE("homework: first answers and own actions count, and shown solutions are marked") {
     const TempDir folder;
-    folder.Write("a.raft", session::SessionText(Read(1, kWay), "张伟"));
-    folder.Write("b.raft",
-                 session::SessionText(Read(0, {"pause S3", "timeout S1", "resume S3"}), "=B"));
-    folder.Write("c.raft", session::SessionText(Read(1, {}), "Li, Na"));
-    folder.Write("d.raft", session::SessionText(Told(), "D"));
+    folder.Write("a.raft", session::SessionText(Read(1, kWay).run(), "张伟"));
+    folder.Write("b.raft", session::SessionText(
+                               Read(0, {"pause S3", "timeout S1", "resume S3"}).run(), "=B"));
+    folder.Write("c.raft", session::SessionText(Read(1, {}).run(), "Li, Na"));
+    folder.Write("d.raft", session::SessionText(Told().run(), "D"));
     const std::vector<raft::course::GradedSubmission> all = Grade({folder.At("")});
     REQUIRE(all.size() == 4);
     const auto marks = [&](std::size_t i) {
@@ -207,51 +210,52 @@ TEST_CASE("homework: the score counts the first answer to each item of the lesso
 
 TEST_CASE("homework: a task that its actions do not complete earns nothing") {
     const cli::ClassGrades grades = GradeClass({});
-    const session::Session session = Read(1, kWay);
-    raft::course::Homework homework = session.lesson().homework();
+    const session::Workspace workspace = Read(1, kWay);
+    raft::course::Homework homework = workspace.saved_run().lesson().homework();
     homework.answers.at(1).commands.clear();
     raft::course::GradedSubmission graded;
-    GradeHomework(session.script().script, grades.lesson_items, grades.choices, homework, graded);
+    GradeHomework(workspace.saved_run().script().script, grades.lesson_items, grades.choices,
+                  homework, graded);
     CHECK(graded.score == 0.5);
 }
 
 TEST_CASE("homework: every way of starting over is counted, and resuming is not") {
     const TempDir folder;
     views::UiState ui;
-    session::Session session = Told();
+    session::Workspace workspace = Told();
     const auto restarts = [&] {
-        session.FinishWork();
-        session::NoteRestarts(session, ui);
-        return session.lesson().homework().restart_count;
+        workspace.FinishWork();
+        session::NoteRestarts(workspace.run(), ui);
+        return workspace.saved_run().lesson().homework().restart_count;
     };
     const auto answer = [&] {
-        ReadOn(session, State::kQuestion);
-        session.Apply(views::GiveAnswer{1});
+        ReadOn(workspace, State::kQuestion);
+        workspace.Apply(views::GiveAnswer{1});
         return restarts();
     };
     const auto open = [&](const std::string& text) {
-        session.Open(session::OpenScriptText("saved.raft", text));
+        workspace.Open(session::OpenScriptText("saved.raft", text));
         return restarts();
     };
-    const std::string unanswered = session::SessionText(session);
+    const std::string unanswered = session::SessionText(workspace.saved_run());
     CHECK(answer() == 0);
-    CHECK(open(session::SessionText(session)) == 0);
+    CHECK(open(session::SessionText(workspace.saved_run())) == 0);
     CHECK(open(unanswered) == 1);  // An earlier file of the same session.
     CHECK(answer() == 1);
-    session.Apply(views::Restart{});
+    workspace.Apply(views::Restart{});
     CHECK(restarts() == 1);
     CHECK(answer() == 2);
-    session.Apply(raft::sim::Command(raft::sim::Undo{}));  // Back to the previous attempt.
+    workspace.Apply(raft::sim::Command(raft::sim::Undo{}));  // Back to the previous attempt.
     CHECK(restarts() == 3);
 
     // The program is started again, and the lesson is opened without its autosave.
     const std::string settings = session::SettingsText(std::exchange(ui, {}));
     CHECK(session::ApplySettings(settings, ui).empty());
-    session = Told();
+    workspace = Told();
     CHECK(answer() == 4);
     ui = {};  // The student continues on another computer.
-    CHECK(open(session::SessionText(session)) == 4);
-    folder.Write("a.raft", session::SessionText(session, "A"));
+    CHECK(open(session::SessionText(workspace.saved_run())) == 4);
+    folder.Write("a.raft", session::SessionText(workspace.saved_run(), "A"));
     CHECK(NotesOn(Grade({folder.At("a.raft")}).at(0)) == "started over (restarts: 4)\n");
 }
 
@@ -259,24 +263,24 @@ TEST_CASE("homework: resubmitting overwrites the student's own file and no other
     const TempDir folder;
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder.At(""));
-    session::Session session = Told();
-    const auto hand_in = [](const session::Session& own, const std::string& name) {
-        const auto path = session::WriteSubmission(own, name);
+    session::Workspace workspace = Told();
+    const auto hand_in = [](const session::Workspace& own, const std::string& name) {
+        const auto path = session::WriteSubmission(own.saved_run(), name);
         return path.ok() ? std::filesystem::path(path.value()).filename().string() : "";
     };
-    CHECK(hand_in(session, "Zhang Wei") == "hw-Zhang Wei.raft");
-    ReadOn(session, State::kEnded);
-    CHECK(hand_in(session, "Zhang Wei") == "hw-Zhang Wei.raft");
+    CHECK(hand_in(workspace, "Zhang Wei") == "hw-Zhang Wei.raft");
+    ReadOn(workspace, State::kEnded);
+    CHECK(hand_in(workspace, "Zhang Wei") == "hw-Zhang Wei.raft");
     CHECK(hand_in(Told(), "Zhang Wei") == "hw-Zhang Wei-2.raft");
-    CHECK(hand_in(session, "../张/伟") == "hw--张-伟.raft");
-    CHECK_FALSE(session::WriteSubmission(SessionWithHistory(), "A").ok());
+    CHECK(hand_in(workspace, "../张/伟") == "hw--张-伟.raft");
+    CHECK_FALSE(session::WriteSubmission(SessionWithHistory().run(), "A").ok());
     CHECK(Grade({"."}).size() == 3);
     std::filesystem::current_path(before);
 }
 
 TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
     const TempDir folder;
-    const std::string good = session::SessionText(Read(0, {"pause S3", "timeout S1"}), "A");
+    const std::string good = session::SessionText(Read(0, {"pause S3", "timeout S1"}).run(), "A");
     const auto changed = [&](const std::string& from, const std::string& to) {
         std::string text = good;
         REQUIRE(text.find(from) != std::string::npos);
@@ -287,7 +291,7 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
         mailed.insert(at, "\r");
     }
     folder.Write("good.raft", mailed);
-    folder.Write("copy.raft", session::SessionText(Told(), "B"));
+    folder.Write("copy.raft", session::SessionText(Told().run(), "B"));
     folder.Write("copy-2.raft", folder.Read("copy.raft"));
     folder.Write("answer.raft", changed(" wrong 0 ", " right 1 "));
     folder.Write("way.raft", changed("# did: timeout S1", "# did: timeout S2"));
@@ -296,7 +300,7 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
     folder.Write("foreign.raft", "crash S1\n");
     folder.Write("lesson.raft", kLesson);
     folder.Write("other.raft",
-                 session::SessionText(Told(std::string(kLesson) + "say \"More.\"\n"), "C"));
+                 session::SessionText(Told(std::string(kLesson) + "say \"More.\"\n").run(), "C"));
     const auto check = [&](const char* name, const char* says) {
         INFO(name);
         const auto all = Grade({folder.At("good.raft"), folder.At("copy.raft"), folder.At(name)});
@@ -319,7 +323,8 @@ TEST_CASE("homework: identical unusual timings are flagged, identical obvious so
     const TempDir folder;
     const auto done = [](const char* moment) {
         return session::SessionText(Read(0, {"pause S3", std::string("run ") + moment, "resume S3",
-                                             std::string("run ") + moment, "timeout S1"}),
+                                             std::string("run ") + moment, "timeout S1"})
+                                        .run(),
                                     "A");
     };
     const auto notes = [&](const std::string& one, const std::string& other) {
@@ -329,24 +334,27 @@ TEST_CASE("homework: identical unusual timings are flagged, identical obvious so
     };
     CHECK(notes(done("1.237ms"), done("1.237ms")).find("same times") != std::string::npos);
     CHECK(notes(done("1.237ms"), done("1.238ms")).empty());
-    CHECK(notes(session::SessionText(Read(1, kWay), "A"), session::SessionText(Read(1, kWay), "B"))
+    CHECK(notes(session::SessionText(Read(1, kWay).run(), "A"),
+                session::SessionText(Read(1, kWay).run(), "B"))
               .empty());
 }
 
 TEST_CASE("homework: an edited lesson is reloaded in place, unless the student has answered") {
-    session::Session session = Told();
-    session.Apply(NarratorRequest{});
-    ReadOn(session, State::kQuestion);
+    session::Workspace workspace = Told();
+    workspace.Apply(NarratorRequest{});
+    ReadOn(workspace, State::kQuestion);
     std::string text = kLesson;
     text.replace(text.find("Who leads"), 9, "Who is it");
-    CHECK(session.ReloadScript(ScriptOf(text)));
-    CHECK(session.narration().prompt.english() == "S1 will be back soon. Who is it then?");
-    session.Apply(views::GiveAnswer{0});
-    CHECK_FALSE(session.ReloadScript(ScriptOf(kLesson)));
-    CHECK(session.lesson().narrator().answers().size() == 1);
-    session.Apply(views::Restart{});
-    CHECK(session.narration().prompt.english() == "S1 will be back soon. Who leads then?");
-    CHECK(session.lesson().narrator().answers().empty());
+    CHECK(workspace.ReloadScript(ScriptOf(text)));
+    CHECK(workspace.saved_run().narration().prompt.english() ==
+          "S1 will be back soon. Who is it then?");
+    workspace.Apply(views::GiveAnswer{0});
+    CHECK_FALSE(workspace.ReloadScript(ScriptOf(kLesson)));
+    CHECK(workspace.saved_run().lesson().narrator().answers().size() == 1);
+    workspace.Apply(views::Restart{});
+    CHECK(workspace.saved_run().narration().prompt.english() ==
+          "S1 will be back soon. Who leads then?");
+    CHECK(workspace.saved_run().lesson().narrator().answers().empty());
 }
 
 TEST_CASE("homework: a changed file is reported once, after it has stopped changing") {
@@ -372,30 +380,30 @@ TEST_CASE("homework: a changed file is reported once, after it has stopped chang
 }
 
 TEST_CASE("homework: a built-in lesson whose text has changed starts from its first page") {
-    session::Session before(
+    session::Workspace before(
         session::LoadScriptText("lesson-06-consistency-check", kLesson).value());
     before.Narrate();
     ReadOn(before, State::kQuestion);
     before.Apply(views::GiveAnswer{1});
     ReadOn(before, State::kTask);
 
-    session::Session after = Told();
-    after.Open(session::OpenScriptText("last.raft", session::SessionText(before)));
+    session::Workspace after = Told();
+    after.Open(session::OpenScriptText("last.raft", session::SessionText(before.saved_run())));
     after.FinishWork();
-    CHECK(after.script().path_or_id == "lesson-06-consistency-check");
-    CHECK(after.script().homework.lesson_text ==
+    CHECK(after.saved_run().script().path_or_id == "lesson-06-consistency-check");
+    CHECK(after.saved_run().script().homework.lesson_text ==
           session::LoadBuiltin("lesson-06-consistency-check").value().homework.lesson_text);
-    CHECK(after.narration().page <= 1);
-    CHECK(after.lesson().narrator().answers().empty());
+    CHECK(after.saved_run().narration().page <= 1);
+    CHECK(after.saved_run().lesson().narrator().answers().empty());
 }
 
 TEST_CASE("homework: answers to generated questions are graded") {
     const std::string lesson =
         "# lesson: X\nseed 7\ncluster 3\nbe S2\ntimeout S1\nrun until leader S1\ndone\n"
         "say \"That was all.\"\n";
-    session::Session session = Told(lesson);
-    ReadOn(session, State::kEnded);
-    const std::string text = session::SessionText(session);
+    session::Workspace workspace = Told(lesson);
+    ReadOn(workspace, State::kEnded);
+    const std::string text = session::SessionText(workspace.saved_run());
     const TempDir folder;
     folder.Write("a.raft", text);
     const cli::ClassGrades grades = GradeClass({folder.At("a.raft")}, lesson);

@@ -11,24 +11,24 @@ namespace views = render::views;
 namespace {
 
 // main: S1 crashes after 300 ms; what-if: at 300 ms S2 is paused instead.
-session::Session Branched() {
-    session::Session session(ScriptOf("run until leader\nrun 100ms\n"));
-    session.document().FinishScript();
+session::Workspace Branched() {
+    session::Workspace workspace(ScriptOf("run until leader\nrun 100ms\n"));
+    workspace.run().document().FinishScript();
     for (const char* line :
          {"goto end", "put x 1", "run 100ms", "bookmark \"before\"", "crash S1", "run 600ms",
           "goto \"before\"", "branch what-if", "pause S2", "run 200ms"}) {
-        session.Apply(views::RunCommandText{line});
-        CHECK_MESSAGE(session.document().notice().tone != raft::sim::Tone::kBad,
-                      session.document().notice().text.english());
+        workspace.Apply(views::RunCommandText{line});
+        CHECK_MESSAGE(workspace.run().document().notice().tone != raft::sim::Tone::kBad,
+                      workspace.run().document().notice().text.english());
     }
-    return session;
+    return workspace;
 }
 
 }  // namespace
 
 TEST_CASE("json history: why and compare in JSON") {
-    session::Session session = Branched();
-    raft::sim::History& history = session.history();
+    session::Workspace workspace = Branched();
+    raft::sim::History& history = workspace.run().history();
     const auto main = history.Find("main");
     REQUIRE(main);
     const Json compare = session::CompareJson(history, *main, history.branch());

@@ -82,8 +82,8 @@ TEST_CASE("lectures: every slide has a written note, in both languages") {
             has_note = false;
             ++slide_count;
         }
-        session::Session session(lecture);
-        CHECK(slide_count == session.GoToPage(SIZE_MAX));
+        session::Workspace workspace(lecture);
+        CHECK(slide_count == workspace.run().GoToPage(SIZE_MAX));
     }
 }
 

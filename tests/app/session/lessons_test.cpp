@@ -40,38 +40,38 @@ std::vector<raft::course::Scenario> Lessons() {
     return lessons;
 }
 
-session::Session Told(const std::string& id) {
+session::Workspace Told(const std::string& id) {
     auto loaded = session::LoadScript(id);
     REQUIRE(loaded.ok());
-    session::Session session(std::move(loaded.value()));
-    session.Narrate();
-    return session;
+    session::Workspace workspace(std::move(loaded.value()));
+    workspace.Narrate();
+    return workspace;
 }
 
 // Advances until the animation ends, which must take at most three seconds.
-void Settle(session::Session& session) {
+void Settle(session::Workspace& workspace) {
     Micros waited = 0;
-    while (session.visible_session().narration().state == State::kAnimating) {
-        session.Advance(kFrame);
+    while (workspace.run().narration().state == State::kAnimating) {
+        workspace.Advance(kFrame);
         waited += kFrame;
         REQUIRE(waited < 3 * kSecond + 3 * kFrame);
     }
-    const auto& problem = session.visible_session().document().script_problem();
+    const auto& problem = workspace.run().document().script_problem();
     const std::string sentence = problem ? problem->message.english() : "";
     CHECK_MESSAGE(sentence.empty(), sentence);
 }
 
-void Want(session::Session& session, Navigation wish) {
-    session.Apply(NarratorRequest{wish});
-    Settle(session);
+void Want(session::Workspace& workspace, Navigation wish) {
+    workspace.Apply(NarratorRequest{wish});
+    Settle(workspace);
 }
 
 // Presses "next" until the lesson ends.
-void GoOnToEnd(session::Session& session) {
-    for (int presses = 0; session.narration().state != State::kEnded; ++presses) {
+void GoOnToEnd(session::Workspace& workspace) {
+    for (int presses = 0; workspace.saved_run().narration().state != State::kEnded; ++presses) {
         REQUIRE(presses < 300);
-        Want(session, Navigation::kNext);
-        CHECK(session.narration().judged_answer.verdict !=
+        Want(workspace, Navigation::kNext);
+        CHECK(workspace.saved_run().narration().judged_answer.verdict !=
               raft::course::Narration::Verdict::kRight);  // Nobody has answered.
     }
 }
@@ -82,24 +82,24 @@ struct Answer {
     raft::sim::Choice choice{};
 };
 
-void Give(session::Session& session, const Answer& answer) {
+void Give(session::Workspace& workspace, const Answer& answer) {
     if (!answer.choice.text.empty()) {
-        session.Apply(views::GiveAnswer{answer.number});
-        if (session.narration().state == State::kQuestion && session.narration().is_multi_select)
-            session.Apply(NarratorRequest{Navigation::kNext});
-        return Settle(session);
+        workspace.Apply(views::GiveAnswer{answer.number});
+        if (workspace.saved_run().narration().state == State::kQuestion &&
+            workspace.saved_run().narration().is_multi_select)
+            workspace.Apply(NarratorRequest{Navigation::kNext});
+        return Settle(workspace);
     }
     for (const raft::NodeId server : answer.choice.targets.servers) {
-        session.lesson().AnswerByClick(
-            {raft::course::TargetKind::kServer, raft::Number(server) - 1, 0});
+        workspace.AnswerByClick({raft::course::TargetKind::kServer, raft::Number(server) - 1, 0});
     }
     for (const auto& entry : answer.choice.targets.entries) {
-        session.lesson().AnswerByClick(
+        workspace.AnswerByClick(
             {raft::course::TargetKind::kEntry, raft::Number(entry.server) - 1, entry.index});
     }
-    if (session.narration().allows_multiple_selection)
-        session.Apply(NarratorRequest{Navigation::kNext});
-    Settle(session);
+    if (workspace.saved_run().narration().allows_multiple_selection)
+        workspace.Apply(NarratorRequest{Navigation::kNext});
+    Settle(workspace);
 }
 
 // The choices of each question, in order.
@@ -137,32 +137,34 @@ TEST_CASE("lessons: each can be played to the end with one key, and back again")
     REQUIRE(Lessons().size() >= 14);
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
-        session::Session session = Told(lesson.id);
-        const std::string beginning = StateOf(session.cluster());
-        GoOnToEnd(session);
+        session::Workspace workspace = Told(lesson.id);
+        const std::string beginning = StateOf(workspace.saved_run().cluster());
+        GoOnToEnd(workspace);
         CHECK_FALSE(lesson.takeaway.english().empty());
         CHECK_FALSE(lesson.takeaway.In(Language{1}) == lesson.takeaway.english());
-        for (int presses = 0; session.narration().can_go_back; ++presses) {
+        for (int presses = 0; workspace.saved_run().narration().can_go_back; ++presses) {
             REQUIRE(presses < 300);
-            Want(session, Navigation::kBack);
+            Want(workspace, Navigation::kBack);
         }
-        CHECK(StateOf(session.cluster()) == beginning);
-        GoOnToEnd(session);
+        CHECK(StateOf(workspace.saved_run().cluster()) == beginning);
+        GoOnToEnd(workspace);
     }
 }
 
 TEST_CASE("lessons: a skipped question reveals its own answer, on its own cluster") {
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
-        session::Session session = Told(lesson.id);
+        session::Workspace workspace = Told(lesson.id);
         std::size_t cluster = 0;  // That of the latest question.
-        while (session.narration().state != State::kEnded) {
-            const Narration asked = session.narration();
-            if (asked.state == State::kQuestion) cluster = session.history().restart_count();
-            Want(session, Navigation::kNext);
-            const Narration::JudgedAnswer judged = session.narration().judged_answer;
+        while (workspace.saved_run().narration().state != State::kEnded) {
+            const Narration asked = workspace.saved_run().narration();
+            if (asked.state == State::kQuestion)
+                cluster = workspace.saved_run().history().restart_count();
+            Want(workspace, Navigation::kNext);
+            const Narration::JudgedAnswer judged = workspace.saved_run().narration().judged_answer;
             CAPTURE(asked.prompt.english());
-            if (!judged.correct_answer.empty()) CHECK(session.history().restart_count() == cluster);
+            if (!judged.correct_answer.empty())
+                CHECK(workspace.saved_run().history().restart_count() == cluster);
             if (asked.state == State::kQuestion && asked.voting_closed &&
                 !asked.answer_chooses_rule)
                 CHECK_FALSE(judged.correct_answer.empty());
@@ -173,13 +175,13 @@ TEST_CASE("lessons: a skipped question reveals its own answer, on its own cluste
 TEST_CASE("lessons: each wrong answer is refuted by its own run, and then the answer is shown") {
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
-        session::Session session = Told(lesson.id);
-        const auto questions = QuestionsOf(session.script().script);
-        for (std::size_t asked = 0; session.narration().state != State::kEnded;) {
-            const Narration narration = session.narration();
+        session::Workspace workspace = Told(lesson.id);
+        const auto questions = QuestionsOf(workspace.saved_run().script().script);
+        for (std::size_t asked = 0; workspace.saved_run().narration().state != State::kEnded;) {
+            const Narration narration = workspace.saved_run().narration();
             const bool own = narration.state == State::kQuestion && !narration.played_server;
             if (!own || asked == questions.size()) {
-                Want(session, Navigation::kNext);
+                Want(workspace, Navigation::kNext);
                 continue;
             }
             const std::string question = narration.prompt.english();
@@ -189,32 +191,32 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and then the an
             for (const Answer& answer : questions[asked]) {
                 if (answer.choice.scene_name.empty()) continue;
                 scenes.insert(answer.choice.scene_name);
-                Give(session, answer);
-                REQUIRE(&session.visible_session() != &session);
-                CHECK(session.visible_session().narration().judged_answer.correct_answer.empty());
+                Give(workspace, answer);
+                REQUIRE(workspace.origin() != nullptr);
+                CHECK(workspace.run().narration().judged_answer.correct_answer.empty());
                 std::string left;
-                while (&session.visible_session() != &session) {
-                    left = StateOf(session.visible_session().cluster());
-                    Want(session, Navigation::kNext);
+                while (workspace.origin() != nullptr) {
+                    left = StateOf(workspace.run().cluster());
+                    Want(workspace, Navigation::kNext);
                 }
                 runs.insert(left);
                 if (narration.asks_for_step) {
-                    REQUIRE(session.narration().state == State::kQuestion);
+                    REQUIRE(workspace.saved_run().narration().state == State::kQuestion);
                     continue;
                 }
-                CHECK(session.narration().state == State::kWaiting);
-                CHECK_FALSE(session.narration().judged_answer.correct_answer.empty());
-                Want(session, Navigation::kNext);
-                CHECK(session.narration().prompt.english() != question);
+                CHECK(workspace.saved_run().narration().state == State::kWaiting);
+                CHECK_FALSE(workspace.saved_run().narration().judged_answer.correct_answer.empty());
+                Want(workspace, Navigation::kNext);
+                CHECK(workspace.saved_run().narration().prompt.english() != question);
                 // Back reopens the question, so that the other answers can be tried.
-                Want(session, Navigation::kBack);
-                REQUIRE(session.narration().prompt.english() == question);
+                Want(workspace, Navigation::kBack);
+                REQUIRE(workspace.saved_run().narration().prompt.english() == question);
             }
             CHECK(runs.size() == scenes.size());
             asked += 1;
-            while (session.narration().prompt.english() == question &&
-                   session.narration().state != State::kEnded) {
-                Want(session, Navigation::kNext);
+            while (workspace.saved_run().narration().prompt.english() == question &&
+                   workspace.saved_run().narration().state != State::kEnded) {
+                Want(workspace, Navigation::kNext);
             }
         }
     }
@@ -224,11 +226,12 @@ TEST_CASE("lessons: each core lesson has a task, which says more than that it is
     for (const raft::course::Scenario& lesson : Lessons()) {
         if (!lesson.is_core) continue;
         CAPTURE(lesson.id);
-        const session::Session session = Told(lesson.id);
-        CHECK(std::ranges::any_of(session.script().script.lines, [](const auto& line) {
-            const auto* const done = line.command.template As<raft::sim::EndOfTask>();
-            return done != nullptr && !done->feedback.empty();
-        }));
+        const session::Workspace workspace = Told(lesson.id);
+        CHECK(
+            std::ranges::any_of(workspace.saved_run().script().script.lines, [](const auto& line) {
+                const auto* const done = line.command.template As<raft::sim::EndOfTask>();
+                return done != nullptr && !done->feedback.empty();
+            }));
     }
 }
 
@@ -236,11 +239,11 @@ TEST_CASE("lessons: each states a puzzle first, and a core lesson lets the stude
     for (const raft::course::Scenario& lesson : Lessons()) {
         if (!lesson.InCourse()) continue;
         CAPTURE(lesson.id);
-        const session::Session session = Told(lesson.id);
-        const Narration first = session.narration();
+        const session::Workspace workspace = Told(lesson.id);
+        const Narration first = workspace.saved_run().narration();
         CHECK(raft::HasSubstring(first.text.english() + first.prompt.english(), "?"));
         bool has_step = false;
-        for (const auto& line : session.script().script.lines) {
+        for (const auto& line : workspace.saved_run().script().script.lines) {
             const auto* const question = line.command.As<raft::sim::Question>();
             has_step = has_step || (question != nullptr && question->is_step);
             // Below the verdict "Correct.", a bare "No." would seem to contradict it.
@@ -255,70 +258,72 @@ TEST_CASE("lessons: each states a puzzle first, and a core lesson lets the stude
 }
 
 TEST_CASE("lessons: a task that was solved and left by Back is not passed over unsolved") {
-    session::Session session(
+    session::Workspace workspace(
         ScriptOf("# lesson: X\ncluster 3\nsay \"Go.\"\nrun 1ms\ntask \"Crash S1.\" until S1 "
                  "crashed\ncrash S1\ndone\n"
                  "say \"S1 is down.\"\n"));
-    session.GoToPage(2);
-    session.Apply(views::RunCommandText{"crash S1"});
+    workspace.run().GoToPage(2);
+    workspace.Apply(views::RunCommandText{"crash S1"});
     for (const Navigation wish : {Navigation::kBack, Navigation::kNext, Navigation::kNext})
-        Want(session, wish);
-    REQUIRE(session.narration().page == 3);
-    CHECK_FALSE(session.cluster().servers()[0].up());
+        Want(workspace, wish);
+    REQUIRE(workspace.saved_run().narration().page == 3);
+    CHECK_FALSE(workspace.saved_run().cluster().servers()[0].up());
 }
 
 TEST_CASE("lessons: an answer of several entries is graded after all are clicked") {
-    session::Session session = Told("lesson-06-consistency-check");
-    while (!session.narration().prompt.english().starts_with("Which entries will S2 delete?")) {
-        REQUIRE(session.narration().state != State::kEnded);
-        Want(session, Navigation::kNext);
+    session::Workspace workspace = Told("lesson-06-consistency-check");
+    while (!workspace.saved_run().narration().prompt.english().starts_with(
+        "Which entries will S2 delete?")) {
+        REQUIRE(workspace.saved_run().narration().state != State::kEnded);
+        Want(workspace, Navigation::kNext);
     }
-    session.lesson().AnswerByClick({raft::course::TargetKind::kEntry, 1, 2});
-    session.lesson().AnswerByClick({raft::course::TargetKind::kEntry, 1, 3});
-    Want(session, Navigation::kNext);
-    CHECK(session.narration().text.english().starts_with("Two entries conflict"));
+    workspace.AnswerByClick({raft::course::TargetKind::kEntry, 1, 2});
+    workspace.AnswerByClick({raft::course::TargetKind::kEntry, 1, 3});
+    Want(workspace, Navigation::kNext);
+    CHECK(workspace.saved_run().narration().text.english().starts_with("Two entries conflict"));
 }
 
 TEST_CASE("lessons: each task accepts its other solutions, and refuses its near misses") {
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
-        session::Session session = Told(lesson.id);
+        session::Workspace workspace = Told(lesson.id);
         for (const std::vector<Attempt>& attempts : AttemptsIn(lesson.script_text)) {
-            while (session.narration().state != State::kTask) {
-                REQUIRE(session.narration().state != State::kEnded);
-                Want(session, Navigation::kNext);
+            while (workspace.saved_run().narration().state != State::kTask) {
+                REQUIRE(workspace.saved_run().narration().state != State::kEnded);
+                Want(workspace, Navigation::kNext);
             }
             CHECK(std::ranges::any_of(attempts, &Attempt::solves_task));
             for (const Attempt& attempt : attempts) {
                 CAPTURE(attempt.commands);
                 for (const std::string_view command : raft::SplitAt(attempt.commands, ';')) {
-                    if (session.narration().state != State::kTask) break;
-                    session.Apply(views::RunCommandText{std::string(command)});
-                    session.FinishWork();
+                    if (workspace.saved_run().narration().state != State::kTask) break;
+                    workspace.Apply(views::RunCommandText{std::string(command)});
+                    workspace.FinishWork();
                 }
                 for (int frame = 0; attempt.solves_task && frame < 1800 &&
-                                    session.narration().state == State::kTask;
+                                    workspace.saved_run().narration().state == State::kTask;
                      ++frame) {
-                    session.Advance(kFrame);
+                    workspace.Advance(kFrame);
                 }
-                CHECK((session.narration().state == State::kTaskDone) == attempt.solves_task);
+                CHECK((workspace.saved_run().narration().state == State::kTaskDone) ==
+                      attempt.solves_task);
                 // The lesson must also be able to go on from there.
                 if (attempt.solves_task) {
-                    Want(session, Navigation::kNext);
-                    Want(session, Navigation::kBack);
+                    Want(workspace, Navigation::kNext);
+                    Want(workspace, Navigation::kBack);
                 }
-                Want(session, Navigation::kRetry);
-                REQUIRE(session.narration().state == State::kTask);
+                Want(workspace, Navigation::kRetry);
+                REQUIRE(workspace.saved_run().narration().state == State::kTask);
             }
-            Want(session, Navigation::kNext);
+            Want(workspace, Navigation::kNext);
         }
-        GoOnToEnd(session);
+        GoOnToEnd(workspace);
     }
 }
 
 TEST_CASE("lessons: feedback beside the revealed answer does not ask for it") {
     for (const raft::course::Scenario& lesson : Lessons()) {
-        for (const auto& answers : QuestionsOf(Told(lesson.id).script().script)) {
+        for (const auto& answers : QuestionsOf(Told(lesson.id).run().script().script)) {
             for (const Answer& answer : answers) {
                 const std::string feedback = answer.choice.feedback.english();
                 CHECK_MESSAGE(!feedback.ends_with('?'), lesson.id, ": ", feedback);
@@ -330,9 +335,10 @@ TEST_CASE("lessons: feedback beside the revealed answer does not ask for it") {
 namespace {
 
 // Returns a random command that a student could give during a task.
-std::string RandomAction(const session::Session& session, raft::Rng& random) {
+std::string RandomAction(const session::Workspace& workspace, raft::Rng& random) {
     const auto any = [&](std::int64_t last) { return random.In(0, last); };
-    const auto servers = static_cast<std::int64_t>(session.cluster().servers().size());
+    const auto servers =
+        static_cast<std::int64_t>(workspace.saved_run().cluster().servers().size());
     const std::string server = "S" + std::to_string(1 + any(servers - 1));
     const std::string actions[] = {"crash " + server,
                                    "restart " + server,
@@ -346,14 +352,15 @@ std::string RandomAction(const session::Session& session, raft::Rng& random) {
 }
 
 // Returns the author's solution of the task, with random commands inserted and some omitted.
-std::vector<std::string> RandomSolution(const session::Session& session, raft::Rng& random) {
+std::vector<std::string> RandomSolution(const session::Workspace& workspace, raft::Rng& random) {
     std::vector<std::string> way;
-    const auto& lines = session.script().script.lines;
-    for (std::size_t i = session.lesson().narrator().page_end_line(); i < lines.size(); ++i) {
+    const auto& lines = workspace.saved_run().script().script.lines;
+    for (std::size_t i = workspace.saved_run().lesson().narrator().page_end_line();
+         i < lines.size(); ++i) {
         const raft::sim::Command& command = lines[i].command;
         const bool lesson = KindOf(command) == raft::sim::CommandKind::kLesson;
         if (command.Is<raft::sim::EndOfTask>()) break;
-        if (random.In(0, 2) == 0) way.push_back(RandomAction(session, random));
+        if (random.In(0, 2) == 0) way.push_back(RandomAction(workspace, random));
         if (lesson || random.In(0, 5) == 0) continue;
         if (KindOf(command) != raft::sim::CommandKind::kQuestion) {
             way.push_back(raft::sim::Print(command));
@@ -390,39 +397,42 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
         CAPTURE(lesson.id);
         raft::Rng random(7);
         for (std::uint64_t time = 0; time < std::max<std::uint64_t>(Scaled(3), 1); ++time) {
-            session::Session session = Told(lesson.id);
+            session::Workspace workspace = Told(lesson.id);
             bool own = false;  // Whether this run includes a random solution.
             std::size_t cluster = 0;
-            while (session.narration().state != State::kEnded) {
+            while (workspace.saved_run().narration().state != State::kEnded) {
                 constexpr int kTriesMost = 8;
                 std::string way;
-                const std::size_t task = session.narration().page;
-                for (int i = 0; i < kTriesMost && session.narration().state == State::kTask; ++i) {
-                    if (i > 0) Want(session, Navigation::kRetry);
+                const std::size_t task = workspace.saved_run().narration().page;
+                for (int i = 0;
+                     i < kTriesMost && workspace.saved_run().narration().state == State::kTask;
+                     ++i) {
+                    if (i > 0) Want(workspace, Navigation::kRetry);
                     way.clear();
-                    for (const std::string& text : RandomSolution(session, random)) {
-                        if (session.narration().state != State::kTask) break;
+                    for (const std::string& text : RandomSolution(workspace, random)) {
+                        if (workspace.saved_run().narration().state != State::kTask) break;
                         way += text + "; ";
-                        session.Apply(views::RunCommandText{text});
-                        session.FinishWork();
+                        workspace.Apply(views::RunCommandText{text});
+                        workspace.FinishWork();
                     }
                 }
-                if (!way.empty() && session.narration().state == State::kTaskDone) {
+                if (!way.empty() && workspace.saved_run().narration().state == State::kTaskDone) {
                     own = true;
                     ways += 1;
-                    cluster = session.history().restart_count();
+                    cluster = workspace.saved_run().history().restart_count();
                 }
                 CAPTURE(way);
                 CAPTURE(task);
-                Want(session, Navigation::kNext);
-                own = own && cluster == session.history().restart_count();
-                const std::string said = session.narration().text.english();
-                if (!own || session.narration().state == State::kTask) continue;
+                Want(workspace, Navigation::kNext);
+                own = own && cluster == workspace.saved_run().history().restart_count();
+                const std::string said = workspace.saved_run().narration().text.english();
+                if (!own || workspace.saved_run().narration().state == State::kTask) continue;
                 CAPTURE(said);
-                for (const auto& claim : ClaimsOf(session.script().script,
-                                                  session.lesson().narrator().page_end_line())) {
+                for (const auto& claim :
+                     ClaimsOf(workspace.saved_run().script().script,
+                              workspace.saved_run().lesson().narrator().page_end_line())) {
                     CAPTURE(raft::sim::Print(claim));
-                    CHECK(session.history().Do(claim).ok());
+                    CHECK(workspace.saved_run().history().Do(claim).ok());
                 }
             }
         }
@@ -431,19 +441,20 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
 }
 
 TEST_CASE("lessons: first answers and shown solutions are recorded") {
-    session::Session session = Told("lesson-01-leader-election");
+    session::Workspace workspace = Told("lesson-01-leader-election");
     const auto go_on_to = [&](State state) {
-        while (session.narration().state != state) Want(session, Navigation::kNext);
+        while (workspace.saved_run().narration().state != state) Want(workspace, Navigation::kNext);
     };
     go_on_to(State::kQuestion);
-    session.lesson().AnswerByClick({raft::course::TargetKind::kServer, 2, 0});
-    Settle(session);
+    workspace.AnswerByClick({raft::course::TargetKind::kServer, 2, 0});
+    Settle(workspace);
     go_on_to(State::kQuestion);
-    const std::string question = session.narration().prompt.english();
-    session.Apply(views::GiveAnswer{0});
-    Settle(session);
-    while (session.lesson().narrator().answers().size() < 3) Want(session, Navigation::kNext);
-    const auto& answered = session.lesson().narrator().answers();
+    const std::string question = workspace.saved_run().narration().prompt.english();
+    workspace.Apply(views::GiveAnswer{0});
+    Settle(workspace);
+    while (workspace.saved_run().lesson().narrator().answers().size() < 3)
+        Want(workspace, Navigation::kNext);
+    const auto& answered = workspace.saved_run().lesson().narrator().answers();
     CHECK(answered[0].is_correct);
     CHECK(answered[1].prompt.english() == question);
     CHECK(answered[1].choice_index == 0);
@@ -451,59 +462,64 @@ TEST_CASE("lessons: first answers and shown solutions are recorded") {
     CHECK_FALSE(answered[2].choice_index.has_value());
     CHECK_FALSE(answered[2].is_correct);
     go_on_to(State::kTask);
-    session.Apply(views::RunCommandText{"timeout S5"});
-    PlayFor(session, 5 * kSecond);
-    CHECK(session.narration().state == State::kTaskDone);
+    workspace.Apply(views::RunCommandText{"timeout S5"});
+    PlayFor(workspace, 5 * kSecond);
+    CHECK(workspace.saved_run().narration().state == State::kTaskDone);
     CHECK(answered.back().is_correct);
-    CHECK(session.narration().text.english().ends_with("leads to an election."));
+    CHECK(workspace.saved_run().narration().text.english().ends_with("leads to an election."));
 }
 
 TEST_CASE("lessons: a skipped task earns nothing, even if it is solved afterwards") {
-    session::Session session = Told("lesson-08-election-restriction");
-    while (session.narration().state != State::kTask) Want(session, Navigation::kNext);
-    Want(session, Navigation::kNext);
-    Want(session, Navigation::kBack);
+    session::Workspace workspace = Told("lesson-08-election-restriction");
+    while (workspace.saved_run().narration().state != State::kTask)
+        Want(workspace, Navigation::kNext);
+    Want(workspace, Navigation::kNext);
+    Want(workspace, Navigation::kBack);
     for (const char* command : {"restart S2", "timeout S1"})
-        session.Apply(views::RunCommandText{command});
-    PlayFor(session, 10 * kSecond);
-    REQUIRE(session.narration().state == State::kTaskDone);
-    const auto& answers = session.lesson().narrator().answers();
+        workspace.Apply(views::RunCommandText{command});
+    PlayFor(workspace, 10 * kSecond);
+    REQUIRE(workspace.saved_run().narration().state == State::kTaskDone);
+    const auto& answers = workspace.saved_run().lesson().narrator().answers();
     CHECK(raft::course::LessonScore(answers, answers) == 0);
 }
 
 TEST_CASE("lessons: a task restarts if its opportunity has passed") {
-    session::Session session = Told("lesson-18-leases");
-    while (session.narration().state != State::kTask) Want(session, Navigation::kNext);
-    const std::string task = session.narration().prompt.english();
-    const std::string before = StateOf(session.cluster());
-    session.Apply(views::Play{});
-    PlayFor(session, 60 * kSecond);
-    CHECK(session.narration().task_failed);
-    CHECK(session.narration().feedback.english().ends_with("violated linearizability yet."));
-    CHECK(StateOf(session.cluster()) != before);  // The failed attempt stays on screen.
-    Want(session, Navigation::kNext);
-    CHECK(session.narration().state == State::kTask);
-    CHECK(session.narration().prompt.english() == task);
-    CHECK(StateOf(session.cluster()) == before);
+    session::Workspace workspace = Told("lesson-18-leases");
+    while (workspace.saved_run().narration().state != State::kTask)
+        Want(workspace, Navigation::kNext);
+    const std::string task = workspace.saved_run().narration().prompt.english();
+    const std::string before = StateOf(workspace.saved_run().cluster());
+    workspace.Apply(views::Play{});
+    PlayFor(workspace, 60 * kSecond);
+    CHECK(workspace.saved_run().narration().task_failed);
+    CHECK(workspace.saved_run().narration().feedback.english().ends_with(
+        "violated linearizability yet."));
+    CHECK(StateOf(workspace.saved_run().cluster()) !=
+          before);  // The failed attempt stays on screen.
+    Want(workspace, Navigation::kNext);
+    CHECK(workspace.saved_run().narration().state == State::kTask);
+    CHECK(workspace.saved_run().narration().prompt.english() == task);
+    CHECK(StateOf(workspace.saved_run().cluster()) == before);
 }
 
 TEST_CASE("lessons: each of a task's offered settings solves it, or is explained") {
     std::size_t offers = 0;
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
-        session::Session session = Told(lesson.id);
-        while (session.narration().state != State::kEnded) {
-            const Narration task = session.narration();
+        session::Workspace workspace = Told(lesson.id);
+        while (workspace.saved_run().narration().state != State::kEnded) {
+            const Narration task = workspace.saved_run().narration();
             std::size_t ended = 0;
             const bool can_choose = task.state == State::kTask && !task.choices.empty();
             for (std::size_t i = 0; can_choose && i < task.choices.size(); ++i) {
                 REQUIRE(task.choices[i].option_command);
-                session.Apply(raft::sim::Command(*task.choices[i].option_command));
-                for (int frame = 0; frame < 1800 && session.narration().state == State::kTask;
+                workspace.Apply(raft::sim::Command(*task.choices[i].option_command));
+                for (int frame = 0;
+                     frame < 1800 && workspace.saved_run().narration().state == State::kTask;
                      ++frame) {
-                    session.Advance(kFrame);
+                    workspace.Advance(kFrame);
                 }
-                const Narration result = session.narration();
+                const Narration result = workspace.saved_run().narration();
                 ended += result.state == State::kTaskDone ? 1 : 0;
                 // The text that explains a wrong setting is the author's.
                 const std::string reason =
@@ -512,65 +528,65 @@ TEST_CASE("lessons: each of a task's offered settings solves it, or is explained
                     CHECK_MESSAGE(
                         lesson.script_text.find("says \"" + reason + '"') != std::string_view::npos,
                         reason);
-                Want(session, Navigation::kRetry);
-                REQUIRE(session.narration().state == State::kTask);
+                Want(workspace, Navigation::kRetry);
+                REQUIRE(workspace.saved_run().narration().state == State::kTask);
             }
             CHECK((ended > 0) == can_choose);
             offers += can_choose ? task.choices.size() : 0;
-            Want(session, Navigation::kNext);
+            Want(workspace, Navigation::kNext);
         }
     }
     CHECK(offers >= 6);
 }
 
 TEST_CASE("lessons: returning from a side run restores the same text") {
-    session::Session session = Told("lesson-01-leader-election");
-    session.GoToPage(3);
-    const std::string before = StateOf(session.visible_session().cluster());
-    const std::string text = session.visible_session().narration().text.english();
-    Want(session, Navigation::kBeginSideRun);
-    CHECK(session.visible_session().narration().state == State::kInactive);
-    session.Apply(views::RunCommandText{"crash S1"});
-    PlayFor(session, kSecond);
-    CHECK(StateOf(session.visible_session().cluster()) != before);
-    Want(session, Navigation::kReturn);
-    CHECK(StateOf(session.visible_session().cluster()) == before);
-    CHECK(session.visible_session().narration().text.english() == text);
-    GoOnToEnd(session);
+    session::Workspace workspace = Told("lesson-01-leader-election");
+    workspace.run().GoToPage(3);
+    const std::string before = StateOf(workspace.run().cluster());
+    const std::string text = workspace.run().narration().text.english();
+    Want(workspace, Navigation::kBeginSideRun);
+    CHECK(workspace.run().narration().state == State::kInactive);
+    workspace.Apply(views::RunCommandText{"crash S1"});
+    PlayFor(workspace, kSecond);
+    CHECK(StateOf(workspace.run().cluster()) != before);
+    Want(workspace, Navigation::kReturn);
+    CHECK(StateOf(workspace.run().cluster()) == before);
+    CHECK(workspace.run().narration().text.english() == text);
+    GoOnToEnd(workspace);
 }
 
 TEST_CASE("lessons: the sandbox can be opened in the middle of a lesson") {
-    session::Session session = Told("lesson-01-leader-election");
-    session.Apply(raft::sim::Command(raft::sim::MakeCluster{.use_simple_options = true}));
-    CHECK(session.narration().kind == raft::course::RunKind::kSandbox);
+    session::Workspace workspace = Told("lesson-01-leader-election");
+    workspace.Apply(raft::sim::Command(raft::sim::MakeCluster{.use_simple_options = true}));
+    CHECK(workspace.saved_run().narration().kind == raft::course::RunKind::kSandbox);
 }
 
 TEST_CASE("lessons: a text waits for the reader") {
-    session::Session session = Told("first-election");
-    const std::string text = session.narration().text.english();
-    PlayFor(session, 20 * kSecond);
-    CHECK(session.narration().text.english() == text);
+    session::Workspace workspace = Told("first-election");
+    const std::string text = workspace.saved_run().narration().text.english();
+    PlayFor(workspace, 20 * kSecond);
+    CHECK(workspace.saved_run().narration().text.english() == text);
 }
 
 TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer") {
-    session::Session session = Told("lesson-01-leader-election");
-    session.GoToPage(2);
-    REQUIRE(session.narration().state == State::kQuestion);
-    session.Apply(NarratorRequest{Navigation::kNext});
-    CHECK(session.narration().voting_closed);
-    CHECK(session.narration().page == 2);
-    Want(session, Navigation::kNext);
-    CHECK(session.narration().page == 3);
+    session::Workspace workspace = Told("lesson-01-leader-election");
+    workspace.run().GoToPage(2);
+    REQUIRE(workspace.saved_run().narration().state == State::kQuestion);
+    workspace.Apply(NarratorRequest{Navigation::kNext});
+    CHECK(workspace.saved_run().narration().voting_closed);
+    CHECK(workspace.saved_run().narration().page == 2);
+    Want(workspace, Navigation::kNext);
+    CHECK(workspace.saved_run().narration().page == 3);
 }
 
 TEST_CASE("lessons: playing a server, the student is asked once about each timer outcome") {
-    session::Session session = Told("lesson-09-leader-completeness");
+    session::Workspace workspace = Told("lesson-09-leader-completeness");
     // The pages on which each question appears.
     std::map<std::string, std::set<std::size_t>> asked;
-    while (session.narration().state != State::kEnded) {
-        const Narration narration = session.narration();
+    while (workspace.saved_run().narration().state != State::kEnded) {
+        const Narration narration = workspace.saved_run().narration();
         if (narration.played_server) asked[narration.prompt.english()].insert(narration.page);
-        Want(session, Navigation::kNext);
+        Want(workspace, Navigation::kNext);
     }
     CHECK(asked["How do you reply, and why?"].size() == 6);
     CHECK(asked["What happens to your election timer?"].size() == 2);
@@ -589,9 +605,9 @@ TEST_CASE("lessons: the next lesson follows the core path, and the others follow
 
 TEST_CASE("lessons: exercises play like lessons, and lead to another exercise") {
     for (const char* name : {"practice:who-can-win:5", "practice:old-leader-commits:2:3"}) {
-        session::Session session = Told(name);
-        GoOnToEnd(session);
-        CHECK(session.narration().next_lesson_id == raft::course::kPracticePrefix);
+        session::Workspace workspace = Told(name);
+        GoOnToEnd(workspace);
+        CHECK(workspace.saved_run().narration().next_lesson_id == raft::course::kPracticePrefix);
     }
     CHECK(session::LoadScript("practice:who-can-win").ok());
     for (const char* name :

@@ -58,62 +58,60 @@ std::string OrdinaryAct(TestRng& rng) {
     }
 }
 
-void Type(session::Session& session, const std::string& text) {
-    session.Apply(views::RunCommandText{text});
+void Type(session::Workspace& workspace, const std::string& text) {
+    workspace.Apply(views::RunCommandText{text});
 }
 
 // What else a person does on the way: time, texts, the past.
-void GoSomewhere(session::Session& session, TestRng& rng) {
+void GoSomewhere(session::Workspace& workspace, TestRng& rng) {
     using views::NarratorRequest;
-    const raft::course::Narration told = session.visible_session().narration();
+    const raft::course::Narration told = workspace.run().narration();
     const bool tells = told.in_side_run || told.state != State::kInactive;
     switch (rng.In(tells ? 0 : 2, 9)) {
         case 0:
-            return session.Apply(NarratorRequest{told.in_side_run ? NarratorRequest::Kind::kReturn
-                                                                  : NarratorRequest::Kind::kNext});
+            return workspace.Apply(NarratorRequest{
+                told.in_side_run ? NarratorRequest::Kind::kReturn : NarratorRequest::Kind::kNext});
         case 1:
-            return session.Apply(NarratorRequest{told.in_side_run ? NarratorRequest::Kind::kReturn
-                                                 : rng.In(0, 1) == 0
-                                                     ? NarratorRequest::Kind::kBack
-                                                     : NarratorRequest::Kind::kBeginSideRun});
+            return workspace.Apply(NarratorRequest{told.in_side_run ? NarratorRequest::Kind::kReturn
+                                                   : rng.In(0, 1) == 0
+                                                       ? NarratorRequest::Kind::kBack
+                                                       : NarratorRequest::Kind::kBeginSideRun});
         case 2:
-            return session.Apply(views::StepEvents{rng.In(1, 9)});
+            return workspace.Apply(views::StepEvents{rng.In(1, 9)});
         case 3:
-            return Type(session, "back " + std::to_string(rng.In(1, 9)));
+            return Type(workspace, "back " + std::to_string(rng.In(1, 9)));
         case 4:
-            return Type(session, rng.In(0, 1) == 0 ? "undo" : "step stage");
+            return Type(workspace, rng.In(0, 1) == 0 ? "undo" : "step stage");
         case 5:
-            return session.Apply(views::GoToTime{rng.In(0, 999) * kMillisecond});
+            return workspace.Apply(views::GoToTime{rng.In(0, 999) * kMillisecond});
         default:
-            return PlayFor(session, rng.In(1, 300) * kMillisecond);
+            return PlayFor(workspace, rng.In(1, 300) * kMillisecond);
     }
 }
 
 // Through the text of the link, as somebody else would open it.
-session::Session Opened(const std::string& text) {
+session::Workspace Opened(const std::string& text) {
     const auto link = session::ParseLink(text);
     REQUIRE_MESSAGE(link.ok(), link.error().english());
     CHECK(session::FormatLink(link.value()) == text);
     auto script = ScriptOf(link.value());
     REQUIRE_MESSAGE(script.ok(), script.error().english());
-    auto there = session::LinkNavigator::At(link.value(), std::move(script.value()));
+    auto there = session::WorkspaceAt(link.value(), std::move(script.value()));
     REQUIRE_MESSAGE(there.ok(), there.error().english());
-    CHECK_FALSE(there.value().visible_session().playing());
+    CHECK_FALSE(there.value().run().playing());
     return std::move(there.value());
 }
 
 // That it leads to this cluster, and to the text that waits.
-std::string CheckLinkHere(session::Session& outermost) {
-    session::Session& session = outermost.reproducible_session();
-    const auto link = session::LinkNavigator::LinkToCurrentState(session);
+std::string CheckLinkHere(session::Workspace& workspace) {
+    const auto link = session::LinkToCurrentState(workspace.saved_run());
     REQUIRE_MESSAGE(link.ok(), link.error().english());
     std::string text = session::FormatLink(link.value());
     INFO(text);
-    const session::Session opened = Opened(text);
-    const session::Session& there = opened.visible_session();
-    CHECK(StateOf(there.cluster()) == StateOf(session.cluster()));
-    const raft::course::Narration here = session.narration();
-    const raft::course::Narration told = there.narration();
+    const session::Workspace there = Opened(text);
+    CHECK(StateOf(there.saved_run().cluster()) == StateOf(workspace.saved_run().cluster()));
+    const raft::course::Narration here = workspace.saved_run().narration();
+    const raft::course::Narration told = there.saved_run().narration();
     CHECK(told.text.english() == here.text.english());
     CHECK(told.prompt.english() == here.prompt.english());
     CHECK(told.in_side_run == here.in_side_run);
@@ -125,7 +123,7 @@ std::string ToSyntaxError(const std::string& text) {
     if (!link.ok()) return link.error().english();
     auto script = ScriptOf(link.value());
     if (!script.ok()) return script.error().english();
-    const auto there = session::LinkNavigator::At(link.value(), std::move(script.value()));
+    const auto there = session::WorkspaceAt(link.value(), std::move(script.value()));
     return there.ok() ? "" : there.error().english();
 }
 
@@ -134,20 +132,20 @@ session::ClickerStop ClickThrough(const std::string& text) {
     constexpr int kClicksMax = 200;
     INFO(text);
     const session::Link link = session::ParseLink(text).value();
-    session::Session session = Opened(text);
-    const std::size_t document = session.document().id();
-    const session::ClickerStop start = session::CurrentStop(session);
-    CHECK_FALSE(session::ClickBack(session, start));
+    session::Workspace workspace = Opened(text);
+    const std::size_t document = workspace.saved_run().document().id();
+    const session::ClickerStop start = session::CurrentStop(workspace.saved_run());
+    CHECK_FALSE(session::ClickBack(workspace, start));
     int clicks = 0;
-    while (clicks < kClicksMax && session::ClickForward(session, link, start)) clicks += 1;
+    while (clicks < kClicksMax && session::ClickForward(workspace, link, start)) clicks += 1;
     CHECK(clicks < kClicksMax);
-    const session::ClickerStop end = session::CurrentStop(session);
-    CHECK_FALSE(session::ClickForward(session, link, start));
-    CHECK(session::CurrentStop(session).at == end.at);
-    CHECK(session.document().id() == document);
-    for (clicks = 0; clicks < kClicksMax && session::ClickBack(session, start);) clicks += 1;
-    CHECK(session::CurrentStop(session).page == start.page);
-    CHECK(session::CurrentStop(session).at == start.at);
+    const session::ClickerStop end = session::CurrentStop(workspace.saved_run());
+    CHECK_FALSE(session::ClickForward(workspace, link, start));
+    CHECK(session::CurrentStop(workspace.saved_run()).at == end.at);
+    CHECK(workspace.saved_run().document().id() == document);
+    for (clicks = 0; clicks < kClicksMax && session::ClickBack(workspace, start);) clicks += 1;
+    CHECK(session::CurrentStop(workspace.saved_run()).page == start.page);
+    CHECK(session::CurrentStop(workspace.saved_run()).at == start.at);
     return end;
 }
 
@@ -156,9 +154,9 @@ session::ClickerStop ClickThrough(const std::string& text) {
 TEST_CASE("links: a clicker reaches the last page of every scenario, stops there, and returns") {
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        session::Session session(session::LoadBuiltin(scenario.id).value());
-        const std::size_t pages = session.GoToPage(session::kLinkLastPage);
-        const std::size_t summary = !HasClosingPage(session.script().kind) ? 0 : 1;
+        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
+        const std::size_t pages = workspace.run().GoToPage(session::kLinkLastPage);
+        const std::size_t summary = !HasClosingPage(workspace.saved_run().script().kind) ? 0 : 1;
         CHECK(ClickThrough("#" + scenario.id).page == pages + summary);
     }
 }
@@ -180,14 +178,15 @@ TEST_CASE("links: without narration, a clicker stops whether or not the cluster 
 TEST_CASE("links: every text of every scenario opens by its number, with its question waiting") {
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        session::Session session(session::LoadBuiltin(scenario.id).value());
-        session.Narrate();
-        for (std::size_t page = 1; session.narration().state != State::kInactive; ++page) {
-            const std::string text = CheckLinkHere(session);
-            const bool ends = session.narration().state == State::kEnded;
+        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
+        workspace.Narrate();
+        for (std::size_t page = 1; workspace.saved_run().narration().state != State::kInactive;
+             ++page) {
+            const std::string text = CheckLinkHere(workspace);
+            const bool ends = workspace.saved_run().narration().state == State::kEnded;
             CHECK(text == "#" + scenario.id + "&page=" + (ends ? "end" : std::to_string(page)));
             if (ends) break;
-            session.GoToPage(page + 1);
+            workspace.run().GoToPage(page + 1);
         }
     }
 }
@@ -196,14 +195,14 @@ TEST_CASE("links: any moment of a scenario is its name and the time") {
     TestRng rng(1);
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        session::Session session(session::LoadBuiltin(scenario.id).value());
+        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
         // Automatic speed can stop between two events of one instant, which a time cannot name.
-        session.document().SetSpeed(raft::sim::kSpeedDefault);
+        workspace.saved_run().document().SetSpeed(raft::sim::kSpeedDefault);
         for (int i = 0; i < 5; ++i) {
-            PlayFor(session, rng.In(1, 500) * kMillisecond);
-            const std::string text = CheckLinkHere(session);
-            CHECK(text ==
-                  "#" + scenario.id + "&at=" + raft::sim::PrintDuration(session.cluster().now()));
+            PlayFor(workspace, rng.In(1, 500) * kMillisecond);
+            const std::string text = CheckLinkHere(workspace);
+            CHECK(text == "#" + scenario.id + "&at=" +
+                              raft::sim::PrintDuration(workspace.saved_run().cluster().now()));
         }
     }
 }
@@ -212,19 +211,18 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
         TestRng rng(7);
-        session::Session session(session::LoadBuiltin(scenario.id).value());
-        session.Narrate();
+        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
+        workspace.Narrate();
         // The texts of a lesson hold its cluster; whoever tries something has it.
         if (!scenario.lesson_number.empty())
-            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
         for (int actions = 0; actions < 50;) {
-            PlayFor(session, rng.In(1, 400) * kMillisecond);
-            if (rng.In(0, 4) == 0) session.Apply(views::NarratorRequest{});
-            Type(session, OrdinaryAct(rng));
-            actions +=
-                session.visible_session().document().notice().tone == raft::sim::Tone::kBad ? 0 : 1;
+            PlayFor(workspace, rng.In(1, 400) * kMillisecond);
+            if (rng.In(0, 4) == 0) workspace.Apply(views::NarratorRequest{});
+            Type(workspace, OrdinaryAct(rng));
+            actions += workspace.run().document().notice().tone == raft::sim::Tone::kBad ? 0 : 1;
         }
-        const std::string text = CheckLinkHere(session);
+        const std::string text = CheckLinkHere(workspace);
         CHECK(text.size() < 2000);
     }
 }
@@ -236,29 +234,29 @@ TEST_CASE("links: wherever a random session has come to, its link leads to the s
         const raft::course::Scenario& scenario =
             scenarios[static_cast<std::size_t>(rng.In(0, static_cast<int>(scenarios.size()) - 1))];
         INFO(seed, " ", scenario.id);
-        session::Session session(session::LoadBuiltin(scenario.id).value());
-        if (rng.In(0, 3) > 0) session.Narrate();
-        if (rng.In(0, 9) == 0) Type(session, "cluster 5");
+        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
+        if (rng.In(0, 3) > 0) workspace.Narrate();
+        if (rng.In(0, 9) == 0) Type(workspace, "cluster 5");
         for (int i = rng.In(1, 25); i > 0; --i) {
-            GoSomewhere(session, rng);
-            if (rng.In(0, 2) == 0) Type(session, OrdinaryAct(rng));
+            GoSomewhere(workspace, rng);
+            if (rng.In(0, 2) == 0) Type(workspace, OrdinaryAct(rng));
         }
-        CheckLinkHere(session);
+        CheckLinkHere(workspace);
     }
 }
 
 // Found by random sessions: events are numbered on from cluster to cluster, and the number of the
 // one that a violation clashes with was taken for a part of the cluster, so that no link led there.
 TEST_CASE("links: a violation is found again, whatever another cluster went through before") {
-    session::Session session = PlayedToEnd("run 1s\n");
+    session::Workspace workspace = PlayedToEnd("run 1s\n");
     for (const char* act :
          {"cluster 3", "break read-own-state", "timeout S1", "run 50ms", "isolate S1", "timeout S2",
           "run 50ms", "put x 1 to S2", "run 100ms", "get x from S1 as C2", "run 100ms"}) {
-        Type(session, act);
+        Type(workspace, act);
     }
-    REQUIRE(session.cluster().violations().size() == 1);
-    CHECK(session.cluster().violations().front().conflicting_event > 0);
-    CheckLinkHere(session);
+    REQUIRE(workspace.saved_run().cluster().violations().size() == 1);
+    CHECK(workspace.saved_run().cluster().violations().front().conflicting_event > 0);
+    CheckLinkHere(workspace);
 }
 
 TEST_CASE("links: what makes no sense gets a sentence that names it") {
@@ -277,9 +275,9 @@ TEST_CASE("links: what makes no sense gets a sentence that names it") {
 TEST_CASE("links: a link cannot repeat its script's lines without end") {
     const session::LoadedScript script = ScriptOf("say \"" + std::string(10'000, 'a') + "\"\n");
     session::Link link{.actions = std::vector<std::string>(20, "1")};
-    CHECK(session::LinkNavigator::At(link, script).ok());
+    CHECK(session::WorkspaceAt(link, script).ok());
     link.actions.resize(30, "1");
-    const auto refused = session::LinkNavigator::At(link, script);
+    const auto refused = session::WorkspaceAt(link, script);
     REQUIRE_FALSE(refused.ok());
     CHECK(refused.error().english().find("too many lines") != std::string::npos);
 }
@@ -287,9 +285,9 @@ TEST_CASE("links: a link cannot repeat its script's lines without end") {
 TEST_CASE("links: narration keeps only so many earlier clusters") {
     std::string text;
     for (int i = 0; i < 400; ++i) text += "cluster 99\ncrash S1\n";
-    const auto opened = session::LinkNavigator::At({}, ScriptOf(text + "say \"End.\"\n"));
+    const auto opened = session::WorkspaceAt({}, ScriptOf(text + "say \"End.\"\n"));
     REQUIRE(opened.ok());
-    const auto& problem = opened.value().document().script_problem();
+    const auto& problem = opened.value().saved_run().document().script_problem();
     REQUIRE(problem.has_value());
     CHECK(problem->message.english().find("earlier clusters") != std::string::npos);
 }

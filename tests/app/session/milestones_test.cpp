@@ -17,7 +17,7 @@ namespace {
 namespace views = render::views;
 using raft::sim::kSecond;
 using raft::sim::Milestone;
-using session::Session;
+using session::Workspace;
 
 std::string TextOf(std::span<const Milestone> milestones) {
     std::string text;
@@ -25,15 +25,15 @@ std::string TextOf(std::span<const Milestone> milestones) {
     return text;
 }
 
-raft::sim::BranchMilestones MilestonesOf(Session& session) {
+raft::sim::BranchMilestones MilestonesOf(Workspace& workspace) {
     raft::sim::BranchMilestones milestones;
-    milestones.Update(session.history(), session.document().recent_events());
+    milestones.Update(workspace.run().history(), workspace.run().document().recent_events());
     return milestones;
 }
 
 std::string TextAfter(const std::string& script) {
-    Session session = PlayedToEnd(script);
-    return TextOf(MilestonesOf(session).all());
+    Workspace workspace = PlayedToEnd(script);
+    return TextOf(MilestonesOf(workspace).all());
 }
 
 constexpr const char* kElected = "cluster 3 simple\ntimeout S1\nrun until commit 1\nrun 100ms\n";
@@ -89,8 +89,9 @@ TEST_CASE("milestones: a drag across several links is one line") {
 }
 
 TEST_CASE("milestones: neither load nor an isolated server fills the list") {
-    Session session = PlayedToEnd("cluster 5\nrun until leader\nisolate S5\nload 200/s\nrun 5s\n");
-    CHECK(MilestonesOf(session).all().size() < 15);
+    Workspace workspace =
+        PlayedToEnd("cluster 5\nrun until leader\nisolate S5\nload 200/s\nrun 5s\n");
+    CHECK(MilestonesOf(workspace).all().size() < 15);
 }
 
 TEST_CASE("milestones: an entry is stuck only if it lacks a majority, whatever the cause") {
@@ -131,24 +132,24 @@ TEST_CASE("milestones: a commit is reported when it happens, and an overwrite in
 }
 
 TEST_CASE("milestones: they do not depend on how a position was reached") {
-    Session session = PlayedToEnd(kTwoLeaders);
-    raft::sim::BranchMilestones followed = MilestonesOf(session);
+    Workspace workspace = PlayedToEnd(kTwoLeaders);
+    raft::sim::BranchMilestones followed = MilestonesOf(workspace);
     const std::string whole_run = TextOf(followed.all());
     const auto update = [&] {
-        followed.Update(session.history(), session.document().recent_events());
+        followed.Update(workspace.run().history(), workspace.run().document().recent_events());
     };
     for (std::size_t i = followed.all().size(); i-- > 0;) {
-        session.Apply(views::GoToEvent{followed.all()[i].event});
+        workspace.Apply(views::GoToEvent{followed.all()[i].event});
         update();
         CHECK(TextOf(followed.all()) == whole_run);
-        CHECK(TextOf(MilestonesOf(session).all()) == whole_run);
+        CHECK(TextOf(MilestonesOf(workspace).all()) == whole_run);
         CHECK(followed.past().size() > i);
     }
     // An action in the past leaves the old future behind, and so does one after Undo.
     for (const char* const line : {"crash S1", "undo", "crash S2", "run 1s"}) {
-        session.Apply(views::RunCommandText{line});
+        workspace.Apply(views::RunCommandText{line});
         update();
-        CHECK(TextOf(followed.all()) == TextOf(MilestonesOf(session).all()));
+        CHECK(TextOf(followed.all()) == TextOf(MilestonesOf(workspace).all()));
     }
     CHECK(TextOf(followed.all()).find("x=1") == std::string::npos);
 }
@@ -158,9 +159,9 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
         const std::string servers = seed % 3 != 0 ? "5" : seed % 2 == 0 ? "3" : "7";
         const bool has_noop = seed % 5 != 0;
         CAPTURE(seed);
-        Session session{ScriptOf("seed " + std::to_string(seed) + "\ncluster " + servers +
-                                 " simple\nset noop " + (has_noop ? "on\n" : "off\n"))};
-        session.document().Play();
+        Workspace workspace{ScriptOf("seed " + std::to_string(seed) + "\ncluster " + servers +
+                                     " simple\nset noop " + (has_noop ? "on\n" : "off\n"))};
+        workspace.run().document().Play();
         raft::sim::BranchMilestones milestones;
         const auto count = [&](Milestone::Kind kind) {
             return std::ranges::count(milestones.past(), kind, &Milestone::kind);
@@ -170,10 +171,12 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
         // The user looks at the button every two seconds.
         for (; real_time < 300 * kSecond && count(Milestone::Kind::kConfiguration) < 2;
              real_time += 2 * kSecond) {
-            for (int frame = 0; frame < 10; ++frame) session.Advance(kSecond / 5);
-            milestones.Update(session.history(), session.document().recent_events());
-            const auto suggestion = raft::course::Suggest(session.cluster(), milestones.past());
-            if (suggestion) session.Apply(suggestion->command);
+            for (int frame = 0; frame < 10; ++frame) workspace.Advance(kSecond / 5);
+            milestones.Update(workspace.run().history(),
+                              workspace.run().document().recent_events());
+            const auto suggestion =
+                raft::course::Suggest(workspace.run().cluster(), milestones.past());
+            if (suggestion) workspace.Apply(suggestion->command);
             step_count += suggestion ? 1 : 0;
         }
         INFO(TextOf(milestones.past()));
@@ -189,9 +192,9 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
 
 TEST_CASE("suggestions: nothing is offered that would not work") {
     const auto label_after = [](const std::string& script) {
-        Session session = PlayedToEnd(script);
+        Workspace workspace = PlayedToEnd(script);
         const auto suggestion =
-            raft::course::Suggest(session.cluster(), MilestonesOf(session).past());
+            raft::course::Suggest(workspace.run().cluster(), MilestonesOf(workspace).past());
         return suggestion ? suggestion->label.english() : "";
     };
     const std::string written = " simple\ntimeout S1\nrun 100ms\nput x 1 to S1\nrun 100ms\n";

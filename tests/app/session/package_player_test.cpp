@@ -57,34 +57,34 @@ session::PackagePlayer Loaded(const views::Package& package) {
 // Calls `PackagePlayer::Update` after each step, as the main loop does.
 struct Student {
     session::PackagePlayer player;
-    session::Session session{session::LoadBuiltin(session::kDefaultScenario).value()};
+    session::Workspace workspace{session::LoadBuiltin(session::kDefaultScenario).value()};
 
     explicit Student(const views::Package& package, const std::string& progress = "")
         : player(Loaded(package)) {
-        session.Narrate();
+        workspace.Narrate();
         player.RestoreProgress(progress);
     }
     void Settle() {
-        session.FinishWork();
-        player.Update(session);
+        workspace.FinishWork();
+        player.Update(workspace.run());
     }
     void Do(const views::SessionIntent& intent) {
-        session.Apply(intent);
+        workspace.Apply(intent);
         Settle();
     }
     void Open(const std::string& id) {
-        REQUIRE(player.Open(session, id));
+        REQUIRE(player.Open(workspace, id));
         Settle();
     }
     void ReadOn(State until) {
-        for (int i = 0; session.narration().state != until; ++i) {
+        for (int i = 0; workspace.run().narration().state != until; ++i) {
             REQUIRE(i < 500);
             Do(views::NarratorRequest{});
         }
     }
     void Answer(std::size_t choice) {
         ReadOn(State::kQuestion);
-        session.lesson().Answer(choice);
+        workspace.run().lesson().Answer(choice);
         Settle();
     }
     void SolveTask() {
@@ -119,12 +119,12 @@ TEST_CASE("package: a link past a question leaves it open") {
     const std::string id = "lesson-01-leader-election";
     Student student({.scripts = {{.id = id}}, .is_scorm = true});
     views::UiState ui;
-    session::OpenLink(student.session, ui, "#" + id + "&page=end");
+    session::OpenLink(student.workspace, ui, "#" + id + "&page=end");
     student.Settle();
-    REQUIRE(student.session.narration().state == State::kEnded);
+    REQUIRE(student.workspace.run().narration().state == State::kEnded);
     CHECK(student.player.summary().rows[0].attempted_count == 0);
     student.Open(id);
-    CHECK(student.session.narration().page == 1);
+    CHECK(student.workspace.run().narration().page == 1);
 }
 
 TEST_CASE("package: progress resumes at the same page, with the same answers") {
@@ -138,9 +138,9 @@ TEST_CASE("package: progress resumes at the same page, with the same answers") {
         Student second(TwoLessons(is_scorm), first.player.ProgressText());
         CHECK(second.Score() == 33);
         second.Open("x.raft");
-        CHECK(second.session.narration().text.english() == "That was all.");
+        CHECK(second.workspace.run().narration().text.english() == "That was all.");
         CHECK(second.player.ProgressText() == first.player.ProgressText());
-        const auto& answers = second.session.lesson().narrator().answers();
+        const auto& answers = second.workspace.run().lesson().narrator().answers();
         REQUIRE(answers.size() == 2);
         CHECK(answers[0].choice_index == 1);
         // `raftarium grade` replays them.

@@ -17,10 +17,10 @@ namespace {
 
 namespace sim = raft::sim;
 
-void Type(session::Session& session, const Lines& lines) {
+void Type(session::Workspace& workspace, const Lines& lines) {
     for (const std::string& line : lines) {
-        session.Apply(views::RunCommandText{line});
-        session.FinishWork();
+        workspace.Apply(views::RunCommandText{line});
+        workspace.FinishWork();
     }
 }
 
@@ -48,7 +48,7 @@ Lines BranchesAndEvents(sim::History& history) {
 }
 
 void CheckGives(const std::string& script, const Lines& expected) {
-    const Lines actual = BranchesAndEvents(PlayedToEnd(script).history());
+    const Lines actual = BranchesAndEvents(PlayedToEnd(script).run().history());
     const auto [ours, theirs] = std::ranges::mismatch(actual, expected);
     CHECK((ours == actual.end() ? "the end" : *ours) ==
           (theirs == expected.end() ? "the end" : *theirs));
@@ -69,21 +69,21 @@ TEST_CASE("saved script: a random run has the same events on every branch, where
     const std::uint64_t run_count = SeedsFromEnvironment().value_or(40);
     for (std::uint64_t seed = 1; seed <= run_count; ++seed) {
         sim::CommandGenerator drawn(seed);
-        session::Session session(ScriptOf("pause-here\n"));
-        Type(session, drawn.SetUp());
+        session::Workspace workspace(ScriptOf("pause-here\n"));
+        Type(workspace, drawn.SetUp());
         for (std::int64_t i = drawn.In(20, 50); i > 0; --i)
-            Type(session, {drawn.Next(session.history())});
-        if (seed % 3 == 0) Type(session, {"crash S1", "run 20ms", "undo"});
-        session.document().SaveAs(folder.At("run.raft"));
+            Type(workspace, {drawn.Next(workspace.run().history())});
+        if (seed % 3 == 0) Type(workspace, {"crash S1", "run 20ms", "undo"});
+        workspace.run().document().SaveAs(folder.At("run.raft"));
         const std::string saved = folder.Read("run.raft");
         CAPTURE(seed);
         CAPTURE(saved);
-        runs_with_branches += EndsOf(session.history()).size() > 1 ? 1U : 0U;
-        const Lines expected = BranchesAndEvents(session.history());
+        runs_with_branches += EndsOf(workspace.run().history()).size() > 1 ? 1U : 0U;
+        const Lines expected = BranchesAndEvents(workspace.run().history());
         for (const std::string& prefix : prefixes) CheckGives(prefix + saved, expected);
         // Saving it again adds nothing.
-        session::Session opened = PlayedToEnd(saved);
-        opened.document().SaveAs(folder.At("again.raft"));
+        session::Workspace opened = PlayedToEnd(saved);
+        opened.run().document().SaveAs(folder.At("again.raft"));
         CHECK(ScriptOf(folder.Read("again.raft")).script.lines.size() <=
               ScriptOf(saved).script.lines.size());
     }
@@ -92,61 +92,65 @@ TEST_CASE("saved script: a random run has the same events on every branch, where
 
 TEST_CASE("saved script: one that has been played only in part is saved again in full") {
     const TempDir folder;
-    session::Session session = SessionWithHistory();
-    session.document().SaveAs(folder.At("first.raft"));
-    session::Session opened(ScriptOf(folder.Read("first.raft")));
-    opened.document().SkipTo(50 * sim::kMillisecond);
-    opened.document().SaveAs(folder.At("second.raft"));
-    CheckGives(folder.Read("second.raft"), BranchesAndEvents(session.history()));
+    session::Workspace workspace = SessionWithHistory();
+    workspace.run().document().SaveAs(folder.At("first.raft"));
+    session::Workspace opened(ScriptOf(folder.Read("first.raft")));
+    opened.run().document().SkipTo(50 * sim::kMillisecond);
+    opened.run().document().SaveAs(folder.At("second.raft"));
+    CheckGives(folder.Read("second.raft"), BranchesAndEvents(workspace.run().history()));
 }
 
 TEST_CASE("saved script: with questions, it also has every branch and its seed") {
     const std::string script =
         "cluster 3\nask \"Who?\"\nchoice \"S1\" right\nchoice \"S2\" wrong\n";
-    session::Session session = PlayedToEnd(script);
+    session::Workspace workspace = PlayedToEnd(script);
     const auto text = [&] {
-        return session::AuthoredScriptText(session, "", false, session::KeptBranches::kAll).value();
+        return session::AuthoredScriptText(workspace.run(), "", false, session::KeptBranches::kAll)
+            .value();
     };
-    CHECK(StateOf(PlayedToEnd(Lecture("lecture-1") + text() + "run 1s\n").cluster()) ==
-          StateOf(PlayedToEnd(script + "run 1s\n").cluster()));
-    Type(session, {"run 400ms", "crash S1", "run 100ms", "goto 300ms", "crash S2", "run 50ms"});
-    REQUIRE(session.history().branches().size() == 2);
+    CHECK(StateOf(PlayedToEnd(Lecture("lecture-1") + text() + "run 1s\n").run().cluster()) ==
+          StateOf(PlayedToEnd(script + "run 1s\n").run().cluster()));
+    Type(workspace, {"run 400ms", "crash S1", "run 100ms", "goto 300ms", "crash S2", "run 50ms"});
+    REQUIRE(workspace.run().history().branches().size() == 2);
     CHECK(text().find("choice \"S1\" right") != std::string::npos);
-    CHECK(EndsOf(PlayedToEnd(Lecture("lecture-1") + text()).history()) ==
-          EndsOf(session.history()));
+    CHECK(EndsOf(PlayedToEnd(Lecture("lecture-1") + text()).run().history()) ==
+          EndsOf(workspace.run().history()));
 }
 
 TEST_CASE("saved script: it opens complete, and a clicker plays one action after the other") {
     const TempDir folder;
-    session::Session staged = PlayedToEnd("cluster 5 simple\n");
+    session::Workspace staged = PlayedToEnd("cluster 5 simple\n");
     Type(staged, {"run 2s", "crash S5", "run 1s", "goto 1500ms", "put x 1", "isolate S1", "run 3s",
                   "heal", "run 1s"});
-    staged.document().SaveAs(folder.At("run.raft"));
-    session::Session session = PlayedToEnd("cluster 3\n");
-    session.Narrate();
-    session.Open(session::OpenScript(folder.At("run.raft")));
-    session.FinishWork();
-    CHECK((session.history().now() == 0 && !session.playing()));
-    CHECK(BranchesAndEvents(session.history()) == BranchesAndEvents(staged.history()));
+    staged.run().document().SaveAs(folder.At("run.raft"));
+    session::Workspace workspace = PlayedToEnd("cluster 3\n");
+    workspace.Narrate();
+    workspace.Open(session::OpenScript(folder.At("run.raft")));
+    workspace.FinishWork();
+    CHECK((workspace.run().history().now() == 0 && !workspace.run().playing()));
+    CHECK(BranchesAndEvents(workspace.run().history()) ==
+          BranchesAndEvents(staged.run().history()));
     // Each stop is just before an action, or at the end: its time, and the actions so far.
     const auto stop = [&] {
-        return std::pair(session.history().now() / sim::kMillisecond,
-                         session.history().position().action_count);
+        return std::pair(workspace.run().history().now() / sim::kMillisecond,
+                         workspace.run().history().position().action_count);
     };
     const std::vector<decltype(stop())> stops{{1500, 0}, {1500, 1}, {4500, 2}, {5500, 3}};
     for (const auto& expected : stops) {
-        session.Apply(views::StepForward{.key_events_only = true});
-        for (int frame = 0; frame < 200; ++frame) session.Advance(kFrame);
-        CHECK((stop() == expected && !session.playing()));
+        workspace.Apply(views::StepForward{.key_events_only = true});
+        for (int frame = 0; frame < 200; ++frame) workspace.Advance(kFrame);
+        CHECK((stop() == expected && !workspace.run().playing()));
     }
-    session.Apply(views::StepForward{.key_events_only = true});
-    CHECK(session.document().notice().text.english() == "This is the end of the saved run.");
-    for (int i = 0; i < 2; ++i) session.Apply(views::StepBack{.key_events_only = true});
+    workspace.Apply(views::StepForward{.key_events_only = true});
+    CHECK(workspace.run().document().notice().text.english() ==
+          "This is the end of the saved run.");
+    for (int i = 0; i < 2; ++i) workspace.Apply(views::StepBack{.key_events_only = true});
     CHECK(stop() == stops[1]);
     // A second press skips the animation.
-    for (int i = 0; i < 2; ++i) session.Apply(views::StepForward{.key_events_only = true});
+    for (int i = 0; i < 2; ++i) workspace.Apply(views::StepForward{.key_events_only = true});
     CHECK(stop() == stops[2]);
-    CHECK(BranchesAndEvents(session.history()) == BranchesAndEvents(staged.history()));
+    CHECK(BranchesAndEvents(workspace.run().history()) ==
+          BranchesAndEvents(staged.run().history()));
 }
 
 }  // namespace app::saved_script_test

@@ -28,45 +28,45 @@ using raft::sim::kMillisecond;
 TEST_CASE("saved sessions: a new session shifts the previous ones, and 20 are kept") {
     const TempDir folder;
     session::SessionFile file(folder.last());
-    session::Session session = SessionWithHistory();
-    file.Flush(session);
+    session::Workspace workspace = SessionWithHistory();
+    file.Flush(workspace);
     const std::string first = folder.Read("last.raft");
-    session.Apply(views::OpenScenario{"leader-crash"});
-    file.Flush(session);
+    workspace.Apply(views::OpenScenario{"leader-crash"});
+    file.Flush(workspace);
     CHECK(folder.Read("last.raft") == first);  // Nothing has happened in the new one yet.
-    PlayFor(session, 100 * kMillisecond);
-    file.Flush(session);
+    PlayFor(workspace, 100 * kMillisecond);
+    file.Flush(workspace);
     CHECK(folder.Read("previous-1.raft") == first);
-    CHECK(folder.Read("last.raft") == session::SessionText(session));
+    CHECK(folder.Read("last.raft") == session::SessionText(workspace.saved_run()));
     for (std::size_t i = 0; i <= session::kPreviousRunsMax; ++i) {
-        session.Apply(views::RunCommandText{"cluster 3"});
-        session.Apply(views::RunCommandText{"put run " + std::to_string(i) + "th"});
-        file.Flush(session);
+        workspace.Apply(views::RunCommandText{"cluster 3"});
+        workspace.Apply(views::RunCommandText{"put run " + std::to_string(i) + "th"});
+        file.Flush(workspace);
     }
     CHECK(folder.Read("previous-1.raft").find("put run 19th") != std::string::npos);
     CHECK(folder.Read("previous-20.raft").find("put run 0th") != std::string::npos);
     CHECK_FALSE(files::exists(folder.At("previous-21.raft")));
 
     session::SessionFile again(folder.last());
-    auto fresh = session::StartSession({.new_session = true}, again);
+    auto fresh = session::StartWorkspace({.new_session = true}, again);
     REQUIRE(fresh.ok());
-    CHECK(fresh.value().script().path_or_id == session::kDefaultScenario);
+    CHECK(fresh.value().saved_run().script().path_or_id == session::kDefaultScenario);
 }
 
 TEST_CASE("saved sessions: unsaved changes are written when a session is replaced") {
     const TempDir folder;
     session::SessionFile file(folder.last());
-    auto opened = session::StartSession({}, file);
+    auto opened = session::StartWorkspace({}, file);
     REQUIRE(opened.ok());
-    session::Session& session = opened.value();
-    session.Apply(views::RunCommandText{"crash S1"});
-    file.Flush(session);
-    session.Apply(views::RunCommandText{"crash S2"});
-    session.Apply(views::OpenScenario{"leader-crash"});
-    session.Apply(views::RunCommandText{"crash S4"});
-    session.Apply(views::Restart{});
-    session.Apply(views::RunCommandText{"crash S5"});
-    file.Flush(session);
+    session::Workspace& workspace = opened.value();
+    workspace.Apply(views::RunCommandText{"crash S1"});
+    file.Flush(workspace);
+    workspace.Apply(views::RunCommandText{"crash S2"});
+    workspace.Apply(views::OpenScenario{"leader-crash"});
+    workspace.Apply(views::RunCommandText{"crash S4"});
+    workspace.Apply(views::Restart{});
+    workspace.Apply(views::RunCommandText{"crash S5"});
+    file.Flush(workspace);
     CHECK(folder.Read("previous-2.raft").find("crash S2") != std::string::npos);
     CHECK(folder.Read("previous-1.raft").find("crash S4") != std::string::npos);
     CHECK(folder.Read("last.raft").find("crash S5") != std::string::npos);
@@ -88,10 +88,10 @@ TEST_CASE("saved sessions: eviction needs full slots, and prefers sessions witho
         texts.push_back(write("previous-" + std::to_string(number), head));
     }
     const std::string last = write("last", "# acted: yes\n");
-    session::Session session = SessionWithHistory();
+    session::Workspace workspace = SessionWithHistory();
     {
         session::SessionFile file(folder.last());
-        file.Flush(session);
+        file.Flush(workspace);
         CHECK(previous(1) == last);
         CHECK(previous(2) == texts[0]);
         CHECK(previous(3) == texts[1]);
@@ -99,8 +99,8 @@ TEST_CASE("saved sessions: eviction needs full slots, and prefers sessions witho
         CHECK(previous(5) == texts[3]);
     }
     session::SessionFile file(folder.last());
-    session.Apply(views::RunCommandText{"put x 2"});
-    file.Flush(session);
+    workspace.Apply(views::RunCommandText{"put x 2"});
+    file.Flush(workspace);
     CHECK(previous(2) == last);
     CHECK(previous(3) == texts[0]);
     CHECK(previous(4).empty());
@@ -115,20 +115,20 @@ TEST_CASE("saved sessions: a session file cannot make Restart open an arbitrary 
     folder.Write("path.raft", head + folder.At("other.raft") + "\nrun 1ms\n# end\n");
     folder.Write("lesson.raft", head + "leader-crash\nrun 1ms\n# end\n");
     session::SessionFile file(folder.last());
-    auto opened = session::StartSession({.file = folder.At("path.raft")}, file);
+    auto opened = session::StartWorkspace({.file = folder.At("path.raft")}, file);
     REQUIRE(opened.ok());
     opened.value().Apply(views::Restart{});
-    CHECK(opened.value().script().title.english() == "Mine");
-    CHECK(opened.value().cluster().now() == 0);
+    CHECK(opened.value().saved_run().script().title.english() == "Mine");
+    CHECK(opened.value().saved_run().cluster().now() == 0);
     opened.value().Apply(views::OpenScenario{folder.At("lesson.raft")});
     opened.value().Apply(views::Restart{});
-    CHECK(opened.value().script().path_or_id == "leader-crash");
+    CHECK(opened.value().saved_run().script().path_or_id == "leader-crash");
 }
 
 TEST_CASE("saved sessions: a run keeps one file, however often undo and redo switch to it") {
     const TempDir folder;
     session::SessionFile file(folder.last());
-    auto opened = session::StartSession({}, file);
+    auto opened = session::StartWorkspace({}, file);
     for (const char* line : {"cluster 3", "cluster 5"})
         opened.value().Apply(views::RunCommandText{line});
     for (int i = 0; i < 8; ++i) {
@@ -146,9 +146,9 @@ TEST_CASE("saved sessions: part of a run never takes the place of its file") {
                                  middle + "crash S1\n# end\n";
         folder.Write("previous-1.raft", text);
         session::SessionFile file(folder.last());
-        auto opened = session::StartSession({}, file);
+        auto opened = session::StartWorkspace({}, file);
         opened.value().Apply(views::RunCommandText{"undo"});
-        REQUIRE(opened.value().script().saved_session);
+        REQUIRE(opened.value().saved_run().script().saved_session);
         file.Flush(opened.value());
         CHECK(folder.Read("previous-1.raft") == text);
     }
@@ -157,20 +157,20 @@ TEST_CASE("saved sessions: part of a run never takes the place of its file") {
 TEST_CASE("saved sessions: undo reaches a slide's side run after a restart") {
     const TempDir folder;
     session::SessionFile file(folder.last());
-    auto first = session::StartSession({.file = "lecture-1"}, file);
+    auto first = session::StartWorkspace({.file = "lecture-1"}, file);
     first.value().Narrate();
-    for (std::size_t page = 1; !first.value().lesson().DivertsActions(); ++page)
-        first.value().GoToPage(page);
+    for (std::size_t page = 1; !first.value().run().narration().allows_side_run; ++page)
+        first.value().run().GoToPage(page);
     first.value().Apply(views::RunCommandText{"put mine 1"});
     file.Flush(first.value());
-    const std::string state = StateOf(first.value().visible_session().cluster());
+    const std::string state = StateOf(first.value().run().cluster());
     session::SessionFile again(folder.last());
-    auto second = session::StartSession({}, again);
+    auto second = session::StartWorkspace({}, again);
     second.value().Narrate();
     second.value().FinishWork();
     second.value().Apply(views::RunCommandText{"undo"});
     second.value().FinishWork();
-    CHECK(StateOf(second.value().cluster()) == state);
+    CHECK(StateOf(second.value().saved_run().cluster()) == state);
     again.Finish();
 }
 
@@ -198,38 +198,37 @@ class User {
     }
 
     void Type(const std::string& line) {
-        session_->Apply(views::RunCommandText{line});
+        workspace_->Apply(views::RunCommandText{line});
         Wait();
     }
     void Request(views::NarratorRequest::Kind kind) {
-        session_->Apply(views::NarratorRequest{kind});
+        workspace_->Apply(views::NarratorRequest{kind});
         Wait();
     }
     // Makes a run with a value of its own: in a side run, or else in a new cluster.
     void MakeRun() {
         const std::string line = "put k v" + std::to_string(values_.size()) + "v";
-        if (!session_->lesson().DivertsActions() || session_->lesson().side_run() != nullptr)
-            session_->Apply(ScriptOf("cluster 3 simple").script.lines[0].command);
+        if (!workspace_->run().narration().allows_side_run || workspace_->origin() != nullptr)
+            workspace_->Apply(ScriptOf("cluster 3 simple").script.lines[0].command);
         Type(line);
         values_.push_back(line);
     }
     void AnswerOrReadOn() {
-        if (session_->visible_session().narration().state !=
-            raft::course::Narration::State::kQuestion)
+        if (workspace_->run().narration().state != raft::course::Narration::State::kQuestion)
             return Request(views::NarratorRequest::Kind::kNext);
-        session_->Apply(views::GiveAnswer{0});
+        workspace_->Apply(views::GiveAnswer{0});
         Wait();
     }
     void OpenHomework() {
-        session_->Apply(views::OpenScenario{homework_path()});
+        workspace_->Apply(views::OpenScenario{homework_path()});
         Wait();
-        CHECK(session_->lesson().narrator().answers().size() == answer_count_);
+        CHECK(workspace_->saved_run().lesson().narrator().answers().size() == answer_count_);
     }
     void StartAgain(const session::StartOptions& options) {
-        if (session_) file_->Flush(*session_);
+        if (workspace_) file_->Flush(*workspace_);
         file_ = std::make_unique<session::SessionFile>(session::SessionFilePath());
-        session_.emplace(std::move(session::StartSession(options, *file_).value()));
-        session_->Narrate();
+        workspace_.emplace(std::move(session::StartWorkspace(options, *file_).value()));
+        workspace_->Narrate();
         Wait();
     }
     // Checks that each run is in exactly one file, and that no answer has been lost.
@@ -249,21 +248,22 @@ class User {
     [[nodiscard]] std::size_t run_count() const { return values_.size(); }
     [[nodiscard]] std::size_t answer_count() const { return answer_count_; }
     [[nodiscard]] bool can_undo_action() {
-        return session_->visible_session().document().undo_stack().can_undo();
+        return workspace_->run().document().undo_stack().can_undo();
     }
 
   private:
     // Lets the second pass in which the window saves.
     void Wait() {
-        session_->FinishWork();
-        file_->Flush(*session_);
-        answer_count_ = std::max(answer_count_, session_->lesson().narrator().answers().size());
+        workspace_->FinishWork();
+        file_->Flush(*workspace_);
+        answer_count_ =
+            std::max(answer_count_, workspace_->saved_run().lesson().narrator().answers().size());
     }
 
     TempDir folder_{};
     std::string old_state_folder_ = Environment("XDG_STATE_HOME");
     std::unique_ptr<session::SessionFile> file_{};
-    std::optional<session::Session> session_{};
+    std::optional<session::Workspace> workspace_{};
     Lines values_{};
     std::size_t answer_count_ = 0;
 };

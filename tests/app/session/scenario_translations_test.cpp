@@ -97,7 +97,7 @@ TEST_CASE("scenario texts: the checks of typography and names work") {
 }
 
 TEST_CASE("scenario texts: a saved session keeps its title and narration in both languages") {
-    session::Session session(
+    session::Workspace workspace(
         ScriptOf("# title: Waiting\n"
                  "# title-zh: 等待\n"
                  "cluster 3\n"
@@ -105,8 +105,8 @@ TEST_CASE("scenario texts: a saved session keeps its title and narration in both
                  "say \"S1 waits.\" zh \"S1 在等待。\"\n"
                  "pause-here\n"
                  "say \"S2 waits.\" zh \"S2 在等待。\"\n"));
-    session.document().FinishScript();
-    const std::string text = session::SessionText(session);
+    workspace.run().document().FinishScript();
+    const std::string text = session::SessionText(workspace.run());
     const auto holds = [&](const char* line) { return text.find(line) != std::string::npos; };
     CHECK(holds("# title-zh: 等待\n"));
     CHECK(holds("say \"S1 waits.\" zh \"S1 在等待。\"\n"));

@@ -154,15 +154,16 @@ TEST_CASE("scenarios: each meets its expectations, and has no unexpected violati
         INFO(scenario.id);
         const session::LoadedScript loaded = Shipped(scenario);
         const auto& lines = loaded.script.lines;
-        session::Session session(loaded);
-        session.document().FinishScript();
-        const std::string problem = session.document().script_problem()
-                                        ? session.document().script_problem()->message.english()
-                                        : "";
+        session::Workspace workspace(loaded);
+        workspace.saved_run().document().FinishScript();
+        const std::string problem =
+            workspace.saved_run().document().script_problem()
+                ? workspace.saved_run().document().script_problem()->message.english()
+                : "";
         CHECK_MESSAGE(problem.empty(), problem);
         if (std::any_of(lines.begin(), lines.end(), ExpectsViolation)) continue;
-        CHECK(session.cluster().violations().empty());
-        CHECK(session.cluster().stalls().empty());
+        CHECK(workspace.saved_run().cluster().violations().empty());
+        CHECK(workspace.saved_run().cluster().stalls().empty());
     }
 }
 
@@ -210,14 +211,14 @@ TEST_CASE("scenarios: without its bug, a scenario has no violation and fails its
         const int broken = breaks->line_number;
         std::erase_if(loaded.script.lines, BreaksRule);
         tried += 1;
-        session::Session session(loaded);
-        session.document().FinishScript();
+        session::Workspace workspace(loaded);
+        workspace.saved_run().document().FinishScript();
 
-        CHECK(session.cluster().violations().empty());
-        CHECK(session.cluster().stalls().empty());
-        REQUIRE(session.document().script_problem().has_value());
-        INFO(session.document().script_problem()->message.english());
-        CHECK(session.document().script_problem()->line_number > broken);
+        CHECK(workspace.saved_run().cluster().violations().empty());
+        CHECK(workspace.saved_run().cluster().stalls().empty());
+        REQUIRE(workspace.saved_run().document().script_problem().has_value());
+        INFO(workspace.saved_run().document().script_problem()->message.english());
+        CHECK(workspace.saved_run().document().script_problem()->line_number > broken);
     }
     CHECK(tried >= 24);
 }
@@ -311,8 +312,8 @@ TEST_CASE("scenarios: a seed override applies wherever the script sets its seed 
     const auto seed_after = [](std::string_view text) {
         session::LoadedScript loaded = ScriptOf(text);
         session::OverrideSeed(loaded.script, 42);
-        session::Session session(loaded);
-        return session.cluster().seed();
+        session::Workspace workspace(loaded);
+        return workspace.saved_run().cluster().seed();
     };
     CHECK(seed_after("seed 7\ncluster 3\n") == 42);
     CHECK(seed_after("cluster 3\nseed 7\n") == 42);

@@ -40,8 +40,8 @@ std::string SentenceOf(const std::string& source) {
                : damaged->error.english() + " / " + damaged->valid_prefix_text.english();
 }
 
-[[maybe_unused]] std::size_t HashOf(const session::Session& session) {
-    return std::hash<std::string>()(StateOf(session.cluster()));
+[[maybe_unused]] std::size_t HashOf(const session::Workspace& workspace) {
+    return std::hash<std::string>()(StateOf(workspace.run().cluster()));
 }
 
 }  // namespace
@@ -64,33 +64,34 @@ TEST_CASE("session file: two windows never write into one, and a killed one leav
 TEST_CASE("session file: it is written once a second, whole, and opens where one was") {
     const TempDir folder;
     session::SessionFile file(folder.last());
-    session::Session session = SessionWithHistory();
-    CHECK(file.has_unsaved_changes(session));
-    file.SaveIfDue(session, kFrame);
+    session::Workspace workspace = SessionWithHistory();
+    CHECK(file.has_unsaved_changes(workspace));
+    file.SaveIfDue(workspace, kFrame);
     file.Finish();
-    CHECK_FALSE(file.has_unsaved_changes(session));
+    CHECK_FALSE(file.has_unsaved_changes(workspace));
     const std::string first = folder.Read("last.raft");
-    CHECK(first == session::SessionText(session));
+    CHECK(first == session::SessionText(workspace.run()));
 
-    session.Apply(views::RunCommandText{"run 10ms"});
-    file.SaveIfDue(session, session::BackgroundSave::kSaveInterval - 1);
+    workspace.Apply(views::RunCommandText{"run 10ms"});
+    file.SaveIfDue(workspace, session::BackgroundSave::kSaveInterval - 1);
     file.Finish();
     CHECK(folder.Read("last.raft") == first);
-    CHECK(file.has_unsaved_changes(session));
-    file.SaveIfDue(session, 1);
+    CHECK(file.has_unsaved_changes(workspace));
+    file.SaveIfDue(workspace, 1);
     file.Finish();
     CHECK(folder.Read("last.raft") != first);
     CHECK_FALSE(files::exists(folder.At("last.raft.new")));
 
     session::SessionFile again(folder.last());
-    auto opened = session::StartSession({}, again);
+    auto opened = session::StartWorkspace({}, again);
     REQUIRE(opened.ok());
-    CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
-    CHECK(EndsOf(opened.value().history()) == EndsOf(session.history()));
-    CHECK(session::SessionText(opened.value()) == session::SessionText(session));
-    CHECK_FALSE(opened.value().document().playback().playing());
-    CHECK(opened.value().document().notice().text.english() ==
-          "Resumed your last session at " + raft::sim::TimeText(session.cluster().now()) + ".");
+    CHECK(StateOf(opened.value().run().cluster()) == StateOf(workspace.run().cluster()));
+    CHECK(EndsOf(opened.value().run().history()) == EndsOf(workspace.run().history()));
+    CHECK(session::SessionText(opened.value().run()) == session::SessionText(workspace.run()));
+    CHECK_FALSE(opened.value().run().document().playback().playing());
+    CHECK(opened.value().run().document().notice().text.english() ==
+          "Resumed your last session at " + raft::sim::TimeText(workspace.run().cluster().now()) +
+              ".");
     opened.value().Apply(views::RunCommandText{"crash S3"});
     again.Flush(opened.value());
     CHECK(folder.Read("last.raft").find("crash S3") != std::string::npos);
@@ -100,13 +101,13 @@ TEST_CASE("session file: it is written once a second, whole, and opens where one
 TEST_CASE("session file: a session in which nothing happened is not kept") {
     const TempDir folder;
     session::SessionFile file(folder.last());
-    session::Session session(ScriptOf("run 1s\n"));
-    file.Flush(session);
+    session::Workspace workspace(ScriptOf("run 1s\n"));
+    file.Flush(workspace);
     CHECK_FALSE(files::exists(folder.last()));
-    auto opened = session::StartSession({}, file);
+    auto opened = session::StartWorkspace({}, file);
     REQUIRE(opened.ok());
-    CHECK(opened.value().script().path_or_id == session::kDefaultScenario);
-    CHECK(opened.value().document().playback().playing());
+    CHECK(opened.value().run().script().path_or_id == session::kDefaultScenario);
+    CHECK(opened.value().run().document().playback().playing());
 }
 
 #ifndef _WIN32  // Needs fork.
@@ -126,14 +127,15 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
         const pid_t child = fork();
         REQUIRE(child >= 0);
         if (child == 0) {
-            session::Session session = SessionWithHistory();
+            session::Workspace workspace = SessionWithHistory();
             session::SessionFile file(folder.last());
-            session.document().Play();
+            workspace.run().document().Play();
             for (std::size_t i = 0; i < kFrames; ++i) {
-                session.Advance(kFrame);
-                if (i % 40 == 0) session.Apply(views::RunCommandText{"put x 2"});
-                shared->hashes[i] = HashOf(session);  // It may die as soon as the file is written.
-                file.SaveIfDue(session, kFrame);
+                workspace.Advance(kFrame);
+                if (i % 40 == 0) workspace.Apply(views::RunCommandText{"put x 2"});
+                shared->hashes[i] =
+                    HashOf(workspace);  // It may die as soon as the file is written.
+                file.SaveIfDue(workspace, kFrame);
                 file.Finish();
                 shared->frame = i + 1;
                 usleep(200);
@@ -146,7 +148,7 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
         waitpid(child, nullptr, 0);
 
         session::SessionFile file(folder.last());
-        auto opened = session::StartSession({}, file);
+        auto opened = session::StartWorkspace({}, file);
         REQUIRE(opened.ok());
         CHECK_FALSE(opened.value().load_failure().has_value());
         const std::size_t hash = HashOf(opened.value());
@@ -188,8 +190,8 @@ TEST_CASE("session file: what is no script gets one sentence that says what it i
 
 TEST_CASE("session file: a session that ends early is told from one that is wrong") {
     const TempDir folder;
-    session::Session session = SessionWithHistory();
-    const std::string whole = session::SessionText(session);
+    session::Workspace workspace = SessionWithHistory();
+    const std::string whole = session::SessionText(workspace.run());
     for (std::size_t size = whole.find("run"); size + 1 < whole.size(); size += 7) {
         folder.Write("cut.raft", whole.substr(0, size));
         const session::OpenedScript opened = session::OpenScript(folder.At("cut.raft"));
@@ -201,9 +203,9 @@ TEST_CASE("session file: a session that ends early is told from one that is wron
         CHECK_MESSAGE(sentence.find("is truncated") != std::string::npos, sentence);
         if (damaged == nullptr) continue;
         // Its last line, cut off, is never taken for another.
-        session::Session part(damaged->valid_prefix);
-        CHECK_MESSAGE(!part.document().script_problem().has_value(),
-                      part.document().notice().text.english());
+        session::Workspace part(damaged->valid_prefix);
+        CHECK_MESSAGE(!part.run().document().script_problem().has_value(),
+                      part.run().document().notice().text.english());
     }
     std::string wrong = whole;
     wrong.replace(wrong.find("crash S2"), 8, "crash S9");
@@ -213,8 +215,8 @@ TEST_CASE("session file: a session that ends early is told from one that is wron
 
 TEST_CASE("session file: a damaged last session is moved aside, and its good part is offered") {
     const TempDir folder;
-    session::Session session = SessionWithHistory();
-    std::string text = session::SessionText(session);
+    session::Workspace workspace = SessionWithHistory();
+    std::string text = session::SessionText(workspace.run());
     for (const bool refused : {false, true}) {
         INFO(refused);
         std::string spoiled = text;
@@ -222,31 +224,32 @@ TEST_CASE("session file: a damaged last session is moved aside, and its good par
         spoiled.replace(spoiled.find("crash S2"), 8, refused ? "restart S2" : "crash S9");
         folder.Write("last.raft", spoiled);
         session::SessionFile file(folder.last());
-        auto opened = session::StartSession({}, file);
+        auto opened = session::StartWorkspace({}, file);
         REQUIRE(opened.ok());
         const auto& damaged = opened.value().load_failure();
         REQUIRE(damaged.has_value());
         const std::string aside = folder.At(refused ? "damaged-2.raft" : "damaged-1.raft");
-        INFO(damaged->error.english());
-        CHECK(damaged->error.english().ends_with("; the file was moved to " + aside));
-        CHECK(damaged->error.english().find(refused ? "S2" : "no server S9") != std::string::npos);
-        CHECK(damaged->valid_prefix_text.english().find("valid") != std::string::npos);
+        INFO(damaged->script.error.english());
+        CHECK(damaged->script.error.english().ends_with("; the file was moved to " + aside));
+        CHECK(damaged->script.error.english().find(refused ? "S2" : "no server S9") !=
+              std::string::npos);
+        CHECK(damaged->script.valid_prefix_text.english().find("valid") != std::string::npos);
         CHECK_FALSE(files::exists(folder.last()));
         CHECK(files::exists(aside));
 
         opened.value().Apply(views::ResolveDamagedFile{true});
         CHECK_FALSE(opened.value().load_failure().has_value());
-        CHECK(opened.value().cluster().now() == 300 * kMillisecond);
-        CHECK(opened.value().cluster().servers()[1].up());
+        CHECK(opened.value().run().cluster().now() == 300 * kMillisecond);
+        CHECK(opened.value().run().cluster().servers()[1].up());
         file.Flush(opened.value());
         CHECK(files::exists(folder.last()));
     }
     folder.Write("last.raft", "");
     session::SessionFile file(folder.last());
-    auto opened = session::StartSession({}, file);
+    auto opened = session::StartWorkspace({}, file);
     REQUIRE(opened.ok());
     CHECK_FALSE(opened.value().load_failure().has_value());
-    CHECK(opened.value().document().notice().text.english().find("is empty; ") !=
+    CHECK(opened.value().run().document().notice().text.english().find("is empty; ") !=
           std::string::npos);
     CHECK(files::exists(folder.At("damaged-3.raft")));
 }
@@ -255,13 +258,13 @@ TEST_CASE("session file: the good part is left alone when nobody wants it") {
     const TempDir folder;
     folder.Write("x.raft", "crash S1\ncrsh S2\n");
     session::SessionFile file(folder.last());
-    auto opened = session::StartSession({.file = folder.At("x.raft")}, file);
+    auto opened = session::StartWorkspace({.file = folder.At("x.raft")}, file);
     REQUIRE(opened.ok());
     REQUIRE(opened.value().load_failure().has_value());
     opened.value().Apply(views::ResolveDamagedFile{false});
     CHECK_FALSE(opened.value().load_failure().has_value());
-    CHECK(opened.value().script().path_or_id == session::kDefaultScenario);
-    CHECK_FALSE(session::StartSession({.file = folder.At("none.raft")}, file).ok());
+    CHECK(opened.value().run().script().path_or_id == session::kDefaultScenario);
+    CHECK_FALSE(session::StartWorkspace({.file = folder.At("none.raft")}, file).ok());
 }
 
 TEST_CASE("session file: the name proposed for a figure is free in every format") {
@@ -273,34 +276,34 @@ TEST_CASE("session file: the name proposed for a figure is free in every format"
 
 TEST_CASE("session file: saved as a script, a run is there again, and begins at its beginning") {
     const TempDir folder;
-    session::Session session = SessionWithHistory();
-    CHECK(session.document().SuggestedPath().ends_with("-1.raft"));
-    session.document().SaveAs(folder.At("mine"));
-    REQUIRE(session.document().notice().tone == raft::sim::Tone::kGood);
-    CHECK(session.document().SuggestedPath() == folder.At("mine.raft"));
-    session::Session again(ScriptOf(folder.Read("mine.raft")));
-    CHECK_FALSE(again.document().was_resumed());
-    CHECK(again.history().now() == 0);
-    again.document().FinishScript();
-    CHECK_FALSE(again.document().script_problem().has_value());
-    CHECK(StateOf(again.cluster()) == StateOf(session.cluster()));
-    CHECK(EndsOf(again.history()) == EndsOf(session.history()));
-    session.document().SaveAs(folder.At("no/such/folder"));
-    CHECK(session.document().notice().text.english().starts_with("cannot write"));
+    session::Workspace workspace = SessionWithHistory();
+    CHECK(workspace.run().document().SuggestedPath().ends_with("-1.raft"));
+    workspace.run().document().SaveAs(folder.At("mine"));
+    REQUIRE(workspace.run().document().notice().tone == raft::sim::Tone::kGood);
+    CHECK(workspace.run().document().SuggestedPath() == folder.At("mine.raft"));
+    session::Workspace again(ScriptOf(folder.Read("mine.raft")));
+    CHECK_FALSE(again.run().document().was_resumed());
+    CHECK(again.run().history().now() == 0);
+    again.run().document().FinishScript();
+    CHECK_FALSE(again.run().document().script_problem().has_value());
+    CHECK(StateOf(again.run().cluster()) == StateOf(workspace.run().cluster()));
+    CHECK(EndsOf(again.run().history()) == EndsOf(workspace.run().history()));
+    workspace.run().document().SaveAs(folder.At("no/such/folder"));
+    CHECK(workspace.run().document().notice().text.english().starts_with("cannot write"));
 }
 
 TEST_CASE("session file: a script has the whole run, wherever the playhead is") {
     const TempDir folder;
     for (const bool acts : {false, true}) {
-        session::Session session(ScriptOf("run 100ms\ncrash S1\nrun 1s\ncrash S2\nrun 1ms\n"));
-        session.document().SkipTo(500 * kMillisecond);
-        if (acts) session.Apply(views::RunCommandText{"crash S3"});
-        session.Apply(views::GoToTime{10 * kMillisecond});
+        session::Workspace workspace(ScriptOf("run 100ms\ncrash S1\nrun 1s\ncrash S2\nrun 1ms\n"));
+        workspace.run().document().SkipTo(500 * kMillisecond);
+        if (acts) workspace.Apply(views::RunCommandText{"crash S3"});
+        workspace.Apply(views::GoToTime{10 * kMillisecond});
         const std::string name = acts ? "acted.raft" : "watched.raft";
-        session.document().SaveAs(folder.At(name));
-        const session::Session again = PlayedToEnd(folder.Read(name));
-        CHECK_FALSE(again.cluster().servers()[0].up());
-        CHECK_FALSE(again.cluster().servers()[acts ? 2 : 1].up());
+        workspace.run().document().SaveAs(folder.At(name));
+        const session::Workspace again = PlayedToEnd(folder.Read(name));
+        CHECK_FALSE(again.run().cluster().servers()[0].up());
+        CHECK_FALSE(again.run().cluster().servers()[acts ? 2 : 1].up());
     }
 }
 
@@ -309,9 +312,9 @@ TEST_CASE("session file: what was prepared is saved with its bookmarks, its paus
     folder.Write("lecture.raft",
                  "cluster 3\nrun until leader\nbookmark \"elected\"\npause-here\n"
                  "put x 1\nrun 1s\nbookmark \"done\"\npause-here\nput x 2\nrun 1s\n");
-    session::Session session(ScriptOf(folder.Read("lecture.raft")));
-    session.document().SkipTo(session.history().now() + kSecond);
-    session.document().SaveAs(folder.At("again.raft"));
+    session::Workspace workspace(ScriptOf(folder.Read("lecture.raft")));
+    workspace.run().document().SkipTo(workspace.run().history().now() + kSecond);
+    workspace.run().document().SaveAs(folder.At("again.raft"));
     const std::string saved = folder.Read("again.raft");
     CAPTURE(saved);
     const auto count = [&](const std::string& line) {
@@ -325,36 +328,38 @@ TEST_CASE("session file: what was prepared is saved with its bookmarks, its paus
     CHECK(count("pause-here\n") == 2);
     CHECK(count("bookmark \"elected\"\n") == 1);
     CHECK(count("bookmark \"done\"\n") == 1);
-    session::Session one(ScriptOf(saved));
-    one.document().FinishScript();
-    session.document().FinishScript();
-    CHECK(StateOf(one.cluster()) == StateOf(session.cluster()));
+    session::Workspace one(ScriptOf(saved));
+    one.run().document().FinishScript();
+    workspace.run().document().FinishScript();
+    CHECK(StateOf(one.run().cluster()) == StateOf(workspace.run().cluster()));
 }
 
 // Save, export, the video recorder and slides all use `ReplayScriptText`.
 TEST_CASE("session file: the scripts written for a scenario, a link or a fuzz run replay") {
     const auto replayed = [](session::LoadedScript script) {
-        session::Session again(std::move(script));
-        if (!again.script().saved_session) again.document().FinishScript();
-        CHECK(again.document().script_error().english() == "");
-        return StateOf(again.cluster());
+        session::Workspace again(std::move(script));
+        if (!again.run().script().saved_session) again.run().document().FinishScript();
+        CHECK(again.run().document().script_error().english() == "");
+        return StateOf(again.run().cluster());
     };
     for (const auto& scenario : session::Scenarios()) {
         CAPTURE(scenario.id);
-        session::Session session(session::LoadBuiltin(scenario.id).value());
-        session.document().FinishScript();
-        const raft::sim::History& history = session.history();
-        const std::string state = StateOf(session.cluster());
-        CHECK(replayed(ScriptOf(session::SessionText(session))) == state);
+        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
+        workspace.run().document().FinishScript();
+        const raft::sim::History& history = workspace.run().history();
+        const std::string state = StateOf(workspace.run().cluster());
+        CHECK(replayed(ScriptOf(session::SessionText(workspace.run()))) == state);
         CHECK(replayed(ScriptOf(session::ReplayScriptText(history, history.cursor(), "title",
-                                                          session.document().runner()))) == state);
+                                                          workspace.run().document().runner()))) ==
+              state);
     }
     for (const std::string text : {"#leader-crash&after=1&do=10ms", "#figure-8&at=120ms",
                                    "#do=crash+S1;400ms;put+x+1;20ms"}) {
         CAPTURE(text);
         const session::Link link = session::ParseLink(text).value();
-        const auto there = session::LinkNavigator::At(link, session::ScriptOf(link).value());
-        CHECK(replayed(session::ScriptFromLink(text).value()) == StateOf(there.value().cluster()));
+        const auto there = session::WorkspaceAt(link, session::ScriptOf(link).value());
+        CHECK(replayed(session::ScriptFromLink(text).value()) ==
+              StateOf(there.value().run().cluster()));
     }
 }
 

@@ -2,7 +2,7 @@
 //
 // Cancelling must leave the session unchanged. Slices have zero length, so each `Advance` does the
 // minimum of work.
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 
 #include <filesystem>
 #include <fstream>
@@ -21,15 +21,15 @@ namespace {
 // How much happens that nobody simulates it between two pictures.
 constexpr const char* kHeavy = "seed 2\ncluster 5\nload 1000/s\n";
 
-void Type(session::Session& session, const std::string& text) {
-    session.Apply(views::RunCommandText{text});
+void Type(session::Workspace& workspace, const std::string& text) {
+    workspace.Apply(views::RunCommandText{text});
 }
 
 // Returns how many pictures came meanwhile.
-int LookOn(session::Session& session) {
+int LookOn(session::Workspace& workspace) {
     int pictures = 0;
-    while (session.busy_session() != nullptr && pictures < 100'000) {
-        session.Advance(16'000);
+    while (workspace.pending_jobs() != nullptr && pictures < 100'000) {
+        workspace.Advance(16'000);
         pictures += 1;
     }
     return pictures;
@@ -38,110 +38,110 @@ int LookOn(session::Session& session) {
 // What was begun is at work, is ended by Cancel, and leaves no trace; begun again, it comes to its
 // end.
 template <class Begin>
-void CheckWork(session::Session& session, Begin begin) {
-    const std::string before = StateOf(session.cluster());
-    const std::string text = session::SessionText(session);
+void CheckWork(session::Workspace& workspace, Begin begin) {
+    const std::string before = StateOf(workspace.run().cluster());
+    const std::string text = session::SessionText(workspace.run());
     begin();
-    REQUIRE(session.busy_session() != nullptr);
-    session.Advance(16'000);
-    REQUIRE(session.busy_session() != nullptr);
-    session.Apply(views::CancelJob{});
-    CHECK(session.busy_session() == nullptr);
-    CHECK(StateOf(session.cluster()) == before);
-    CHECK(session::SessionText(session) == text);
-    CHECK(session.document().notice().tone == raft::sim::Tone::kPlain);
+    REQUIRE(workspace.pending_jobs() != nullptr);
+    workspace.Advance(16'000);
+    REQUIRE(workspace.pending_jobs() != nullptr);
+    workspace.Apply(views::CancelJob{});
+    CHECK(workspace.pending_jobs() == nullptr);
+    CHECK(StateOf(workspace.run().cluster()) == before);
+    CHECK(session::SessionText(workspace.run()) == text);
+    CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kPlain);
     begin();
-    REQUIRE(session.busy_session() != nullptr);
-    CHECK(LookOn(session) > 1);
-    CHECK(session.document().notice().tone != raft::sim::Tone::kBad);
+    REQUIRE(workspace.pending_jobs() != nullptr);
+    CHECK(LookOn(workspace) > 1);
+    CHECK(workspace.run().document().notice().tone != raft::sim::Tone::kBad);
 }
 
 }  // namespace
 
 TEST_CASE("long work: what is typed meanwhile is done after it, in its order") {
-    session::Session session(session::LoadScriptText("heavy.raft", kHeavy).value());
-    Type(session, "run 20s");
-    REQUIRE(session.busy_session() != nullptr);
-    Type(session, "run 20s");
-    Type(session, "crash S1");
-    LookOn(session);
-    CHECK(session.history().now() == 40 * raft::sim::kSecond);
-    CHECK_FALSE(session.cluster().server(raft::NodeId{1}).up());
+    session::Workspace workspace(session::LoadScriptText("heavy.raft", kHeavy).value());
+    Type(workspace, "run 20s");
+    REQUIRE(workspace.pending_jobs() != nullptr);
+    Type(workspace, "run 20s");
+    Type(workspace, "crash S1");
+    LookOn(workspace);
+    CHECK(workspace.run().history().now() == 40 * raft::sim::kSecond);
+    CHECK_FALSE(workspace.run().cluster().server(raft::NodeId{1}).up());
 }
 
 TEST_CASE(
     "session: a long session is lived again while one looks on, or not at all when cancelled") {
     const auto path = std::filesystem::temp_directory_path() / "raftarium-long-work-test.raft";
     {
-        session::Session long_one(ScriptOf("cluster 7\nload 200/s\n"));
-        long_one.document().SkipTo(120 * raft::sim::kSecond);
-        std::ofstream(path, std::ios::binary) << session::SessionText(long_one);
+        session::Workspace long_one(ScriptOf("cluster 7\nload 200/s\n"));
+        long_one.run().document().SkipTo(120 * raft::sim::kSecond);
+        std::ofstream(path, std::ios::binary) << session::SessionText(long_one.run());
     }
-    session::Session session(ScriptOf("cluster 3\nrun 300ms\n"));
-    session.document().FinishScript();
-    const std::string before = StateOf(session.cluster());
-    const std::size_t session_id = session.document().id();
+    session::Workspace workspace(ScriptOf("cluster 3\nrun 300ms\n"));
+    workspace.run().document().FinishScript();
+    const std::string before = StateOf(workspace.run().cluster());
+    const std::size_t session_id = workspace.run().document().id();
 
-    session.Apply(views::OpenScenario{path.string()});
-    REQUIRE(session.busy_session() != nullptr);
-    REQUIRE(session.busy_session() != nullptr);
-    CHECK(StateOf(session.cluster()) == before);
-    session.Apply(views::CancelJob{});
-    CHECK(session.busy_session() == nullptr);
-    CHECK(StateOf(session.cluster()) == before);
+    workspace.Apply(views::OpenScenario{path.string()});
+    REQUIRE(workspace.pending_jobs() != nullptr);
+    REQUIRE(workspace.pending_jobs() != nullptr);
+    CHECK(StateOf(workspace.run().cluster()) == before);
+    workspace.Apply(views::CancelJob{});
+    CHECK(workspace.pending_jobs() == nullptr);
+    CHECK(StateOf(workspace.run().cluster()) == before);
 
-    session.Apply(views::OpenScenario{path.string()});
+    workspace.Apply(views::OpenScenario{path.string()});
     int pictures = 0;
-    while (session.busy_session() != nullptr && pictures < 100'000) {
-        session.Advance(16'000);
+    while (workspace.pending_jobs() != nullptr && pictures < 100'000) {
+        workspace.Advance(16'000);
         pictures += 1;
     }
     std::filesystem::remove(path);
     CHECK(pictures > 1);
-    CHECK(session.document().id() != session_id);
-    CHECK(session.document().was_resumed());
-    CHECK(session.cluster().now() == 120 * raft::sim::kSecond);
+    CHECK(workspace.run().document().id() != session_id);
+    CHECK(workspace.run().document().was_resumed());
+    CHECK(workspace.run().cluster().now() == 120 * raft::sim::kSecond);
 }
 
 TEST_CASE("session: what is typed and takes long is done while one looks on") {
     for (const std::string line :
          {"run 5s", "goto 5s", "run until S1 commit 3000 within 60s", "step 90000"}) {
         INFO(line);
-        session::Session session(ScriptOf(kHeavy));
-        CheckWork(session, [&] { Type(session, line); });
-        session::Session at_once(ScriptOf(kHeavy));
+        session::Workspace workspace(ScriptOf(kHeavy));
+        CheckWork(workspace, [&] { Type(workspace, line); });
+        session::Workspace at_once(ScriptOf(kHeavy));
         REQUIRE(at_once.Do(std::get<raft::sim::Command>(*raft::sim::ParseLine(line))).ok());
-        CHECK(StateOf(session.cluster()) == StateOf(at_once.cluster()));
-        CHECK(session::SessionText(session) == session::SessionText(at_once));
+        CHECK(StateOf(workspace.run().cluster()) == StateOf(at_once.run().cluster()));
+        CHECK(session::SessionText(workspace.run()) == session::SessionText(at_once.run()));
     }
 }
 
 TEST_CASE("session: waiting in vain for long leaves all as it was, and says why") {
-    session::Session session(ScriptOf(kHeavy));
-    const std::string before = StateOf(session.cluster());
-    Type(session, "run until S1 term 99 within 5s");
-    REQUIRE(session.busy_session() != nullptr);
-    CHECK(LookOn(session) > 1);
-    CHECK(StateOf(session.cluster()) == before);
-    CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
-    CHECK(session.document().recent_events().Lines(true).size() ==
-          session::Session(ScriptOf(kHeavy)).document().recent_events().Lines(true).size());
-    Type(session, "crash S1");
-    CHECK_FALSE(session.cluster().servers()[0].up());
+    session::Workspace workspace(ScriptOf(kHeavy));
+    const std::string before = StateOf(workspace.run().cluster());
+    Type(workspace, "run until S1 term 99 within 5s");
+    REQUIRE(workspace.pending_jobs() != nullptr);
+    CHECK(LookOn(workspace) > 1);
+    CHECK(StateOf(workspace.run().cluster()) == before);
+    CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(workspace.run().document().recent_events().Lines(true).size() ==
+          session::Workspace(ScriptOf(kHeavy)).run().document().recent_events().Lines(true).size());
+    Type(workspace, "crash S1");
+    CHECK_FALSE(workspace.run().cluster().servers()[0].up());
 }
 
 TEST_CASE("session: a link to far away is followed while one looks on") {
-    session::Session session(ScriptOf("cluster 3\nrun 300ms\n"));
+    session::Workspace workspace(ScriptOf("cluster 3\nrun 300ms\n"));
     views::UiState ui;
     const std::string far = "#&do=seed+2;cluster+5;load+1000/s;5s";
-    CheckWork(session, [&] { session::OpenLink(session, ui, far); });
+    CheckWork(workspace, [&] { session::OpenLink(workspace, ui, far); });
     CHECK(ui.toast_text.empty());
-    CHECK(session.cluster().now() == 5 * raft::sim::kSecond);
+    CHECK(workspace.run().cluster().now() == 5 * raft::sim::kSecond);
     const auto link = session::ParseLink(far);
-    const auto there = session::LinkNavigator::At(
-        link.value(), std::move(session::ScriptOf(link.value()).value()));
+    const auto there =
+        session::WorkspaceAt(link.value(), std::move(session::ScriptOf(link.value()).value()));
     REQUIRE(there.ok());
-    CHECK(StateOf(there.value().cluster()) == StateOf(session.cluster()));
+    CHECK(StateOf(there.value().run().cluster()) == StateOf(workspace.run().cluster()));
 }
 
 TEST_CASE("session: a text that comes late is prepared while one looks on") {
@@ -150,21 +150,21 @@ TEST_CASE("session: a text that comes late is prepared while one looks on") {
         INFO(way);
         std::ofstream(path) << kHeavy << way << "say \"At last.\"\n"
                             << way << "say \"Once more.\"\n";
-        session::Session session(ScriptOf("cluster 3\nrun 300ms\n"));
-        session.Narrate();
-        CheckWork(session, [&] { session.Apply(views::OpenScenario{path.string()}); });
-        CHECK(session.narration().text.english() == "At last.");
-        const raft::sim::EventId there = session.cluster().last_event();
+        session::Workspace workspace(ScriptOf("cluster 3\nrun 300ms\n"));
+        workspace.Narrate();
+        CheckWork(workspace, [&] { workspace.Apply(views::OpenScenario{path.string()}); });
+        CHECK(workspace.run().narration().text.english() == "At last.");
+        const raft::sim::EventId there = workspace.run().cluster().last_event();
         if (std::string(way).starts_with("run")) {
-            session.Apply(views::NarratorRequest{});
-            REQUIRE(session.busy_session() != nullptr);
-            session.Apply(views::CancelJob{});
-            CHECK(session.narration().text.english() == "At last.");
-            CHECK(session.cluster().last_event() == there);
-            session.Apply(views::NarratorRequest{});
-            CHECK(LookOn(session) > 1);
-            CHECK(session.narration().text.english() == "Once more.");
-            CHECK(session.cluster().now() == 10 * raft::sim::kSecond);
+            workspace.Apply(views::NarratorRequest{});
+            REQUIRE(workspace.pending_jobs() != nullptr);
+            workspace.Apply(views::CancelJob{});
+            CHECK(workspace.run().narration().text.english() == "At last.");
+            CHECK(workspace.run().cluster().last_event() == there);
+            workspace.Apply(views::NarratorRequest{});
+            CHECK(LookOn(workspace) > 1);
+            CHECK(workspace.run().narration().text.english() == "Once more.");
+            CHECK(workspace.run().cluster().now() == 10 * raft::sim::kSecond);
         }
     }
     std::filesystem::remove(path);
@@ -173,39 +173,40 @@ TEST_CASE("session: a text that comes late is prepared while one looks on") {
 TEST_CASE("session: no text of ours lets anybody wait") {
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        session::Session session(session::LoadBuiltin(scenario.id).value());
-        session.Narrate();
+        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
+        workspace.Narrate();
         using State = raft::course::Narration::State;
-        for (State now = session.narration().state; now != State::kInactive && now != State::kEnded;
-             now = session.narration().state) {
-            REQUIRE(session.busy_session() == nullptr);
-            session.Apply(views::NarratorRequest{});
+        for (State now = workspace.run().narration().state;
+             now != State::kInactive && now != State::kEnded;
+             now = workspace.run().narration().state) {
+            REQUIRE(workspace.pending_jobs() == nullptr);
+            workspace.Apply(views::NarratorRequest{});
         }
     }
 }
 
 TEST_CASE("session: under a heavy load a picture brings only so much, and time waits") {
-    session::Session session(ScriptOf("cluster 9\nload 100000/s\n"));
-    session.document().SetSpeed(raft::sim::kSpeedMax);
-    session.document().Play();
+    session::Workspace workspace(ScriptOf("cluster 9\nload 100000/s\n"));
+    workspace.run().document().SetSpeed(raft::sim::kSpeedMax);
+    workspace.run().document().Play();
     for (int i = 0; i < 5; ++i) {
-        const raft::sim::EventId before = session.cluster().last_event();
-        session.Advance(500'000);
-        CHECK(session.cluster().last_event() > before);
-        CHECK(session.cluster().last_event() < before + 100'000);
+        const raft::sim::EventId before = workspace.run().cluster().last_event();
+        workspace.Advance(500'000);
+        CHECK(workspace.run().cluster().last_event() > before);
+        CHECK(workspace.run().cluster().last_event() < before + 100'000);
     }
 }
 
 TEST_CASE("session: a script that only seeks lets frames be drawn in between") {
     std::string text = "run 10s\n";
     for (int i = 0; i < 400; ++i) text += "goto 9s\ngoto 9.5s\n";
-    session::Session session(ScriptOf(text));
-    while (session.history().now() < 9 * raft::sim::kSecond)
-        session.document().SkipSlice(10 * raft::sim::kSecond);
-    const std::uint64_t jumps = session.history().jump_count();
-    while (session.history().jump_count() == jumps)
-        session.document().SkipSlice(10 * raft::sim::kSecond);
-    CHECK_FALSE(session.document().runner().finished(session.history()));
+    session::Workspace workspace(ScriptOf(text));
+    while (workspace.run().history().now() < 9 * raft::sim::kSecond)
+        workspace.run().document().SkipSlice(10 * raft::sim::kSecond);
+    const std::uint64_t jumps = workspace.run().history().jump_count();
+    while (workspace.run().history().jump_count() == jumps)
+        workspace.run().document().SkipSlice(10 * raft::sim::kSecond);
+    CHECK_FALSE(workspace.run().document().runner().finished(workspace.run().history()));
 }
 
 }  // namespace app::session_jobs_test

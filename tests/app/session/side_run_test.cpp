@@ -19,7 +19,7 @@ namespace {
 using raft::course::Narration;
 using raft::course::Target;
 using raft::course::TargetKind;
-using session::Session;
+using session::Workspace;
 using State = Narration::State;
 using Navigation = views::NarratorRequest::Kind;
 
@@ -27,43 +27,44 @@ using Navigation = views::NarratorRequest::Kind;
 constexpr const char* kCluster =
     "cluster 3\nhold timers\ntimeout S1\nrun until leader\nrun until idle\nheartbeat S1\n";
 
-Session Narrated(session::LoadedScript script) {
-    Session session(std::move(script));
-    session.Narrate();
-    return session;
+Workspace Narrated(session::LoadedScript script) {
+    Workspace workspace(std::move(script));
+    workspace.Narrate();
+    return workspace;
 }
 
-Session LessonOf(const std::string& pages) {
+Workspace LessonOf(const std::string& pages) {
     return Narrated(ScriptOf(std::string("# lesson: 1\n") + kCluster + pages));
 }
 
-void Type(Session& session, const std::string& line) {
-    session.Apply(views::RunCommandText{line});
-    session.FinishWork();
+void Type(Workspace& workspace, const std::string& line) {
+    workspace.Apply(views::RunCommandText{line});
+    workspace.FinishWork();
 }
 
-void Request(Session& session, Navigation kind) {
-    session.Apply(views::NarratorRequest{kind});
-    session.FinishWork();
+void Request(Workspace& workspace, Navigation kind) {
+    workspace.Apply(views::NarratorRequest{kind});
+    workspace.FinishWork();
 }
 
-void FinishAnimation(Session& session) {
-    while (session.narration().state == State::kAnimating) Request(session, Navigation::kNext);
+void FinishAnimation(Workspace& workspace) {
+    while (workspace.saved_run().narration().state == State::kAnimating)
+        Request(workspace, Navigation::kNext);
 }
 
 // Returns all that the page on screen consists of.
-std::string PageOf(Session& outermost) {
-    Session& session = outermost.visible_session();
-    const Narration page = session.narration();
+std::string PageOf(Workspace& workspace) {
+    const Narration page = workspace.run().narration();
     std::string text = std::to_string(page.page) + " " + page.slide.title.english() + "\n" +
                        page.text.english() + page.prompt.english() + page.feedback.english() +
                        page.example.Label().english() + "\n";
-    for (const auto* const annotation : session::AnnotationsHere(session)) text += annotation->text;
-    return text + StateOf(session.cluster());
+    for (const auto* const annotation : session::AnnotationsHere(workspace.run()))
+        text += annotation->text;
+    return text + StateOf(workspace.run().cluster());
 }
 
 // Acts at random, also through the commands that edit the history, and lets time pass.
-void ActAtRandom(Session& session, raft::Rng& random) {
+void ActAtRandom(Workspace& workspace, raft::Rng& random) {
     static const std::vector<std::string> kLines{
         "crash S#",    "restart S#",  "timeout S#",   "isolate S#", "put x 9",
         "get x",       "cut S1 S#",   "heal",         "drop",       "deliver",
@@ -73,15 +74,14 @@ void ActAtRandom(Session& session, raft::Rng& random) {
         std::string line = kLines[random.Below(kLines.size())];
         std::ranges::replace(line, '#', static_cast<char>('1' + random.Below(3)));
         // On a page, these would be the lesson's own step, or lead to another run.
-        const auto command = session.visible_session().jobs().Parse(line);
+        const auto command = workspace.run().jobs().Parse(line);
         if (!command ||
-            session.visible_session().lesson().narrator().IsRequestedAction(
-                *command, session.visible_session().cluster()) ||
-            (line == "undo" && !session.visible_session().document().undo_stack().can_undo()))
+            workspace.run().lesson().narrator().IsRequestedAction(*command,
+                                                                  workspace.run().cluster()) ||
+            (line == "undo" && !workspace.run().document().undo_stack().can_undo()))
             continue;
-        Type(session, line);
-        if (session.visible_session().narration().has_left_page())
-            Request(session, Navigation::kNext);
+        Type(workspace, line);
+        if (workspace.run().narration().has_left_page()) Request(workspace, Navigation::kNext);
     }
 }
 
@@ -95,31 +95,31 @@ enum class Way { kContinue, kAct, kStray, kScrub };
 
 // Drags the scrubber to its start, to its end and back to the middle. `previous` is the position of
 // the previous page. Returns false if the page has no scrubber.
-bool ScrubBothWays(Session& session, const raft::sim::Position& previous) {
-    session::PageScrubber& scrubber = session.lesson().UpdatedScrubber();
+bool ScrubBothWays(Workspace& workspace, const raft::sim::Position& previous) {
+    session::PageScrubber& scrubber = workspace.saved_run().lesson().UpdatedScrubber();
     if (scrubber.StateAt({}).track == nullptr) return false;
-    const session::Revision revision = session.revision();
+    const session::Revision revision = workspace.saved_run().revision();
     const auto seek = [&](int percent) {
-        session.Apply(views::ScrubPage{static_cast<float>(percent) / 100});
+        workspace.Apply(views::ScrubPage{static_cast<float>(percent) / 100});
         return scrubber.history().position();
     };
     std::vector<raft::sim::Position> positions;
     for (int percent = 99; percent >= 0; percent -= 3) positions.push_back(seek(percent));
-    REQUIRE(positions.front() == session.history().position());
+    REQUIRE(positions.front() == workspace.saved_run().history().position());
     REQUIRE(positions.back() == previous);
     REQUIRE(std::is_sorted(positions.rbegin(), positions.rend()));
     for (int percent = 0; percent <= 99; percent += 3, positions.pop_back())
         REQUIRE(seek(percent) == positions.back());
-    session.Apply(views::ScrubPage{1});
+    workspace.Apply(views::ScrubPage{1});
     REQUIRE_FALSE(scrubber.is_rewound());
     seek(50);
-    REQUIRE(session.revision() == revision);
+    REQUIRE(workspace.saved_run().revision() == revision);
     return true;
 }
 
 // Goes through all pages of `id`, and returns them with the answers that were recorded.
 Walk WalkThrough(const std::string& id, Way way) {
-    Session session = Narrated(session::LoadScript(id).value());
+    Workspace workspace = Narrated(session::LoadScript(id).value());
     raft::Rng random(raft::Fnv1a(id));
     Walk walk;
     std::size_t page_number = 0;  // A question takes several turns.
@@ -127,17 +127,17 @@ Walk WalkThrough(const std::string& id, Way way) {
     raft::sim::Position current;
     for (bool is_last = false; !is_last;) {
         REQUIRE(walk.pages.size() < 400);
-        const Narration page = session.narration();
+        const Narration page = workspace.saved_run().narration();
         if (way == Way::kStray && page.allows_side_run) {
-            ActAtRandom(session, random);
-            walk.side_run_count += session.visible_session().narration().has_left_page() ? 1U : 0U;
-            Request(session, Navigation::kReturn);
+            ActAtRandom(workspace, random);
+            walk.side_run_count += workspace.run().narration().has_left_page() ? 1U : 0U;
+            Request(workspace, Navigation::kReturn);
         }
         if (way == Way::kScrub) {
             if (std::exchange(page_number, page.page) != page.page) previous = current;
-            current = session.history().position();
+            current = workspace.saved_run().history().position();
             INFO("page ", page.page);
-            const bool has_scrubber = ScrubBothWays(session, previous);
+            const bool has_scrubber = ScrubBothWays(workspace, previous);
             // Time has passed in the same run.
             const bool shows_tradeoff =
                 page.visible_parts &&
@@ -146,18 +146,18 @@ Walk WalkThrough(const std::string& id, Way way) {
                 CHECK(has_scrubber);
             walk.scrubbed_count += has_scrubber ? 1U : 0U;
         }
-        walk.pages.push_back(PageOf(session));
+        walk.pages.push_back(PageOf(workspace));
         is_last = page.state == State::kEnded || page.state == State::kInactive;
         if (way == Way::kAct && page.requested_action) {
             walk.step_count += 1;
-            session.Apply(page.requested_action->command);
+            workspace.Apply(page.requested_action->command);
         } else {
-            Request(session, Navigation::kNext);
+            Request(workspace, Navigation::kNext);
         }
-        FinishAnimation(session);
+        FinishAnimation(workspace);
     }
-    CHECK_FALSE(session.document().script_problem());
-    for (const auto& answer : session.lesson().narrator().answers())
+    CHECK_FALSE(workspace.saved_run().document().script_problem());
+    for (const auto& answer : workspace.saved_run().lesson().narrator().answers())
         walk.pages.push_back(answer.prompt.english());
     return walk;
 }
@@ -189,24 +189,24 @@ TEST_CASE("act: it must be followed by an action, outside a task") {
 }
 
 TEST_CASE("act: it shares a page with the text before it, is not graded, and emits no event") {
-    Session session =
+    Workspace workspace =
         LessonOf("say \"S1 leads.\"\nact \"Crash S1.\"\ncrash S1\nrun 50ms\nsay \"Gone.\"\n");
-    const Narration page = session.narration();
+    const Narration page = workspace.saved_run().narration();
     CHECK(page.page_count == 2);
     CHECK(page.text.english() == "S1 leads.");
     REQUIRE(page.requested_action);
     CHECK(page.requested_action->prompt.english() == "Crash S1.");
     CHECK(page.requested_action->targets == std::vector<Target>{{TargetKind::kServer, 0, 0}});
-    CHECK(session.cluster().servers()[0].up());
-    Type(session, "crash S1");
-    FinishAnimation(session);
-    CHECK(session.narration().text.english() == "Gone.");
-    CHECK(session.lesson().narrator().answers().empty());
-    CHECK_FALSE(session.document().modified());
-    CHECK(Joined(EventsOf(session)).find("Crash S1.") == std::string::npos);
-    Request(session, Navigation::kBack);
-    CHECK(session.narration().requested_action);
-    CHECK(session.cluster().servers()[0].up());
+    CHECK(workspace.saved_run().cluster().servers()[0].up());
+    Type(workspace, "crash S1");
+    FinishAnimation(workspace);
+    CHECK(workspace.saved_run().narration().text.english() == "Gone.");
+    CHECK(workspace.saved_run().lesson().narrator().answers().empty());
+    CHECK_FALSE(workspace.saved_run().document().modified());
+    CHECK(Joined(EventsOf(workspace)).find("Crash S1.") == std::string::npos);
+    Request(workspace, Navigation::kBack);
+    CHECK(workspace.saved_run().narration().requested_action);
+    CHECK(workspace.saved_run().cluster().servers()[0].up());
 }
 
 TEST_CASE("act: an equivalent command performs the step, and any other begins a side run") {
@@ -229,157 +229,158 @@ TEST_CASE("act: an equivalent command performs the step, and any other begins a 
         const std::string pages =
             std::string("act \"Go.\"\n") + one.requested + "\nrun 50ms\nsay \"Done.\"\n";
         INFO(pages);
-        Session by_continue = LessonOf(pages);
+        Workspace by_continue = LessonOf(pages);
         Request(by_continue, Navigation::kNext);
         FinishAnimation(by_continue);
-        Session session = LessonOf(pages);
-        Type(session, one.other);
-        CHECK(session.visible_session().narration().has_left_page());
-        CHECK_FALSE(session.visible_session().narration().requested_action);
-        Request(session, Navigation::kReturn);
-        Type(session, one.equivalent);
-        FinishAnimation(session);
-        CHECK(PageOf(session) == PageOf(by_continue));
+        Workspace workspace = LessonOf(pages);
+        Type(workspace, one.other);
+        CHECK(workspace.run().narration().has_left_page());
+        CHECK_FALSE(workspace.run().narration().requested_action);
+        Request(workspace, Navigation::kReturn);
+        Type(workspace, one.equivalent);
+        FinishAnimation(workspace);
+        CHECK(PageOf(workspace) == PageOf(by_continue));
     }
 }
 
 // ---- Side runs ----
 
 TEST_CASE("side run: it has running timers and nothing of the page, which returns as written") {
-    Session session = LessonOf("focus S1\nnote S1 \"leader\"\nsay \"S1 leads.\"\n");
-    const std::string page = PageOf(session);
-    REQUIRE_FALSE(session::AnnotationsHere(session).empty());
-    Type(session, "crash S1");
-    CHECK(session.visible_session().playing());
-    session.Apply(views::Pause{});
-    const Narration own = session.visible_session().narration();
+    Workspace workspace = LessonOf("focus S1\nnote S1 \"leader\"\nsay \"S1 leads.\"\n");
+    const std::string page = PageOf(workspace);
+    REQUIRE_FALSE(session::AnnotationsHere(workspace.saved_run()).empty());
+    Type(workspace, "crash S1");
+    CHECK(workspace.run().playing());
+    workspace.Apply(views::Pause{});
+    const Narration own = workspace.run().narration();
     CHECK(own.has_left_page());
     CHECK(own.text.empty());
     CHECK(own.highlighted_targets.empty());
-    CHECK(session::AnnotationsHere(session.visible_session()).empty());
-    Type(session, "run 1s");
-    CHECK(session.visible_session().cluster().leader().has_value());
-    const std::string own_state = StateOf(session.visible_session().cluster());
-    Request(session, Navigation::kReturn);
-    CHECK(PageOf(session) == page);
-    CHECK(session.visible_session().cluster().has_held_timers());
-    CHECK_FALSE(session.visible_session().document().modified());
-    Type(session, "undo");
-    CHECK(StateOf(session.visible_session().cluster()) == own_state);
-    Type(session, "redo");
-    CHECK(PageOf(session) == page);
+    CHECK(session::AnnotationsHere(workspace.run()).empty());
+    Type(workspace, "run 1s");
+    CHECK(workspace.run().cluster().leader().has_value());
+    const std::string own_state = StateOf(workspace.run().cluster());
+    Request(workspace, Navigation::kReturn);
+    CHECK(PageOf(workspace) == page);
+    CHECK(workspace.run().cluster().has_held_timers());
+    CHECK_FALSE(workspace.run().document().modified());
+    Type(workspace, "undo");
+    CHECK(StateOf(workspace.run().cluster()) == own_state);
+    Type(workspace, "redo");
+    CHECK(PageOf(workspace) == page);
 }
 
 TEST_CASE("side run: neither a refused command nor an open question begins one") {
-    Session session = LessonOf(
+    Workspace workspace = LessonOf(
         "say \"One.\"\nrun 1ms\nask \"Who?\"\nchoice S1 right says \"Yes.\"\n"
         "choice S2 half says \"Almost.\"\n");
     const auto is_refused = [&](const std::string& line) {
-        const std::string page = PageOf(session);
-        Type(session, line);
-        return !session.visible_session().narration().has_left_page() && PageOf(session) == page &&
-               session.visible_session().document().notice().tone == raft::sim::Tone::kBad;
+        const std::string page = PageOf(workspace);
+        Type(workspace, line);
+        return !workspace.run().narration().has_left_page() && PageOf(workspace) == page &&
+               workspace.run().document().notice().tone == raft::sim::Tone::kBad;
     };
     CHECK(is_refused("restart S1"));
-    Request(session, Navigation::kNext);
-    FinishAnimation(session);
+    Request(workspace, Navigation::kNext);
+    FinishAnimation(workspace);
     CHECK(is_refused("crash S1"));
-    session.Apply(views::GiveAnswer{1});
+    workspace.Apply(views::GiveAnswer{1});
     CHECK(is_refused("crash S1"));
-    Request(session, Navigation::kNext);
-    session.Apply(views::GiveAnswer{0});
+    Request(workspace, Navigation::kNext);
+    workspace.Apply(views::GiveAnswer{0});
     CHECK_FALSE(is_refused("crash S1"));
-    Request(session, Navigation::kReturn);
-    CHECK(session.visible_session().narration().feedback.english() == "Yes.");
+    Request(workspace, Navigation::kReturn);
+    CHECK(workspace.run().narration().feedback.english() == "Yes.");
 }
 
 TEST_CASE("side run: it can begin between two pages, and after a task") {
-    Session session =
+    Workspace workspace =
         LessonOf("say \"One.\"\nrun 100ms\ntask \"Crash S2.\" until S2 crashed\ncrash S2\ndone\n");
-    const std::string first_page = PageOf(session);
-    Request(session, Navigation::kNext);
-    session.Advance(10 * kFrame);
-    REQUIRE(session.visible_session().narration().state == State::kAnimating);
-    Type(session, "crash S3");
-    CHECK(session.visible_session().narration().has_left_page());
-    Request(session, Navigation::kReturn);
-    CHECK(PageOf(session) == first_page);
-    Request(session, Navigation::kNext);
-    FinishAnimation(session);
-    Type(session, "crash S2");
-    REQUIRE(session.visible_session().narration().state == State::kTaskDone);
-    const std::string solved_page = PageOf(session);
-    Type(session, "restart S2");
-    CHECK(session.visible_session().narration().prompt.empty());
-    Request(session, Navigation::kReturn);
-    CHECK(PageOf(session) == solved_page);
+    const std::string first_page = PageOf(workspace);
+    Request(workspace, Navigation::kNext);
+    workspace.Advance(10 * kFrame);
+    REQUIRE(workspace.run().narration().state == State::kAnimating);
+    Type(workspace, "crash S3");
+    CHECK(workspace.run().narration().has_left_page());
+    Request(workspace, Navigation::kReturn);
+    CHECK(PageOf(workspace) == first_page);
+    Request(workspace, Navigation::kNext);
+    FinishAnimation(workspace);
+    Type(workspace, "crash S2");
+    REQUIRE(workspace.run().narration().state == State::kTaskDone);
+    const std::string solved_page = PageOf(workspace);
+    Type(workspace, "restart S2");
+    CHECK(workspace.run().narration().prompt.empty());
+    Request(workspace, Navigation::kReturn);
+    CHECK(PageOf(workspace) == solved_page);
 }
 
 TEST_CASE("side run: on a slide, forward and back step through it and then return") {
-    Session session = Narrated(ScriptOf(std::string(kCluster) +
-                                        "slide \"Leader\"\nsay \"S1 leads.\"\nslide \"Rules\"\n"
-                                        "point \"A\"\nsay \"No cluster.\"\n"));
-    const std::string slide = PageOf(session);
-    Type(session, "crash S1");
-    CHECK(session.visible_session().narration().slide.title.english() == "What if S1 crashes?");
-    CHECK_FALSE(session.visible_session().playing());
-    CHECK(session.visible_session().lesson().homework().page ==
+    Workspace workspace = Narrated(ScriptOf(std::string(kCluster) +
+                                            "slide \"Leader\"\nsay \"S1 leads.\"\nslide \"Rules\"\n"
+                                            "point \"A\"\nsay \"No cluster.\"\n"));
+    const std::string slide = PageOf(workspace);
+    Type(workspace, "crash S1");
+    CHECK(workspace.run().narration().slide.title.english() == "What if S1 crashes?");
+    CHECK_FALSE(workspace.run().playing());
+    CHECK(workspace.run().lesson().homework().page ==
           1);  // A restart of the program resumes the slides.
     int press_count = 0;
-    for (; !session.visible_session().cluster().leader(); ++press_count) {
+    for (; !workspace.run().cluster().leader(); ++press_count) {
         REQUIRE(press_count < 40);
-        Request(session, Navigation::kNext);
+        Request(workspace, Navigation::kNext);
     }
-    CHECK(session.visible_session().cluster().now() < 2 * raft::kSecond);
-    for (; press_count > 0; --press_count) Request(session, Navigation::kBack);
-    CHECK_FALSE(session.visible_session().cluster().servers()[0].up());
-    Request(session, Navigation::kBack);
-    CHECK(PageOf(session) == slide);
-    session.Apply(views::Play{});
-    CHECK(session.visible_session().narration().has_left_page());
-    CHECK(session.visible_session().playing());
-    Request(session, Navigation::kReturn);
-    Request(session, Navigation::kNext);
-    Type(session, "crash S1");
-    CHECK(session.visible_session().narration().text.english() == "No cluster.");
-    CHECK(session.visible_session().cluster().servers()[0].up());
+    CHECK(workspace.run().cluster().now() < 2 * raft::kSecond);
+    for (; press_count > 0; --press_count) Request(workspace, Navigation::kBack);
+    CHECK_FALSE(workspace.run().cluster().servers()[0].up());
+    Request(workspace, Navigation::kBack);
+    CHECK(PageOf(workspace) == slide);
+    workspace.Apply(views::Play{});
+    CHECK(workspace.run().narration().has_left_page());
+    CHECK(workspace.run().playing());
+    Request(workspace, Navigation::kReturn);
+    Request(workspace, Navigation::kNext);
+    Type(workspace, "crash S1");
+    CHECK(workspace.run().narration().text.english() == "No cluster.");
+    CHECK(workspace.run().cluster().servers()[0].up());
 }
 
 TEST_CASE("side run: its origin is unchanged, and errors and long loads reach the screen") {
-    Session session = LessonOf("say \"S1 leads.\"\n");
-    const std::string page_state = StateOf(session.cluster());
-    Type(session, "crash S1");
-    Type(session, "run 1s");
-    REQUIRE(session.lesson().side_run() != nullptr);
-    CHECK(StateOf(session.cluster()) == page_state);
-    session.Apply(views::OpenScenario{"no-such-scenario"});
-    CHECK(session.visible_session().document().notice().tone == raft::sim::Tone::kBad);
-    session.Open(ScriptOf("# raftarium session\n# title: Long\nrun 200s\n# end\n"));
-    REQUIRE(session.busy_session() != nullptr);
-    for (int i = 0; i < 100'000 && session.busy_session() != nullptr; ++i) session.Advance(kFrame);
-    CHECK(session.visible_session().script().title.english() == "Long");
+    Workspace workspace = LessonOf("say \"S1 leads.\"\n");
+    const std::string page_state = StateOf(workspace.saved_run().cluster());
+    Type(workspace, "crash S1");
+    Type(workspace, "run 1s");
+    REQUIRE(workspace.origin() != nullptr);
+    CHECK(StateOf(workspace.origin()->cluster()) == page_state);
+    workspace.Apply(views::OpenScenario{"no-such-scenario"});
+    CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kBad);
+    workspace.Open(ScriptOf("# raftarium session\n# title: Long\nrun 200s\n# end\n"));
+    REQUIRE(workspace.pending_jobs() != nullptr);
+    for (int i = 0; i < 100'000 && workspace.pending_jobs() != nullptr; ++i)
+        workspace.Advance(kFrame);
+    CHECK(workspace.run().script().title.english() == "Long");
 }
 
 TEST_CASE("side run: the actions before a counterexample can still be undone after it") {
-    Session session(ScriptOf("cluster 3\n"));
-    Type(session, "crash S1");
-    session.Apply(views::WatchRun{{ScriptOf("crash S2").script.lines[0].command}, true});
-    REQUIRE(session.visible_session().narration().kind == raft::course::RunKind::kCounterexample);
-    Request(session, Navigation::kLeave);
-    Type(session, "undo");
-    CHECK(session.cluster().servers()[0].up());
+    Workspace workspace(ScriptOf("cluster 3\n"));
+    Type(workspace, "crash S1");
+    workspace.Apply(views::WatchRun{{ScriptOf("crash S2").script.lines[0].command}, true});
+    REQUIRE(workspace.run().narration().kind == raft::course::RunKind::kCounterexample);
+    Request(workspace, Navigation::kLeave);
+    Type(workspace, "undo");
+    CHECK(workspace.saved_run().cluster().servers()[0].up());
 }
 
 TEST_CASE("side run: a new cluster ends it and its lesson, and undo returns to both") {
-    Session session = LessonOf("say \"S1 leads.\"\n");
-    Type(session, "crash S1");
-    Type(session, "cluster 5");
-    CHECK(session.lesson().side_run() == nullptr);
-    CHECK(session.script().kind == raft::course::RunKind::kSandbox);
-    Type(session, "undo");
-    CHECK(session.narration().text.english() == "S1 leads.");
-    Type(session, "undo");
-    CHECK_FALSE(session.cluster().servers()[0].up());
+    Workspace workspace = LessonOf("say \"S1 leads.\"\n");
+    Type(workspace, "crash S1");
+    Type(workspace, "cluster 5");
+    CHECK(workspace.origin() == nullptr);
+    CHECK(workspace.saved_run().script().kind == raft::course::RunKind::kSandbox);
+    Type(workspace, "undo");
+    CHECK(workspace.saved_run().narration().text.english() == "S1 leads.");
+    Type(workspace, "undo");
+    CHECK_FALSE(workspace.saved_run().cluster().servers()[0].up());
 }
 
 // ---- The whole course ----

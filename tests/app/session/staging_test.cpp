@@ -21,11 +21,11 @@ using Navigation = views::NarratorRequest::Kind;
 constexpr const char* kStaged =
     "cluster 3\nhold timers\ntimeout S1\nrun 100ms\nsay \"One.\"\nrun 1s\nsay \"Two.\"\n";
 
-session::Session Told(const std::string& script) {
-    session::Session session(ScriptOf(script));
-    session.Narrate();
-    REQUIRE(session.cluster().has_held_timers());
-    return session;
+session::Workspace Told(const std::string& script) {
+    session::Workspace workspace(ScriptOf(script));
+    workspace.Narrate();
+    REQUIRE(workspace.saved_run().cluster().has_held_timers());
+    return workspace;
 }
 
 // Checks the timing that the lines set by hand. That of a real system is not staging.
@@ -69,68 +69,69 @@ TEST_CASE("staging: Figure 8 has the paper's five steps, and no partition") {
 }
 
 TEST_CASE("staging: a side run releases the timers, and the lesson keeps them held") {
-    session::Session session = Told(std::string("# lesson: 1\n") + kStaged);
-    session.Apply(views::NarratorRequest{Navigation::kBeginSideRun});
-    CHECK_FALSE(session.visible_session().cluster().has_held_timers());
-    session.Apply(views::NarratorRequest{Navigation::kReturn});
-    CHECK(session.visible_session().cluster().has_held_timers());
+    session::Workspace workspace = Told(std::string("# lesson: 1\n") + kStaged);
+    workspace.Apply(views::NarratorRequest{Navigation::kBeginSideRun});
+    CHECK_FALSE(workspace.run().cluster().has_held_timers());
+    workspace.Apply(views::NarratorRequest{Navigation::kReturn});
+    CHECK(workspace.run().cluster().has_held_timers());
 }
 
 TEST_CASE("staging: an action in a task leaves the timers held") {
-    session::Session session = Told(
+    session::Workspace workspace = Told(
         "# lesson: 1\ncluster 3\nhold timers\ntask \"Elect S2.\" until leader S2\ntimeout S2\n"
         "run until leader\ndone\n");
-    session.Apply(views::RunCommandText{"crash S1"});
-    CHECK_FALSE(session.cluster().servers()[0].up());
-    CHECK(session.cluster().has_held_timers());
+    workspace.Apply(views::RunCommandText{"crash S1"});
+    CHECK_FALSE(workspace.saved_run().cluster().servers()[0].up());
+    CHECK(workspace.saved_run().cluster().has_held_timers());
 }
 
 TEST_CASE("staging: an action in a scenario releases the timers, in the same undo step") {
-    session::Session session = Told(kStaged);
-    session.Apply(views::RunCommandText{"restart S1"});  // Rejected.
-    CHECK(session.cluster().has_held_timers());
-    session.Apply(views::RunCommandText{"crash S1"});
-    CHECK_FALSE(session.cluster().has_held_timers());
-    session.Apply(views::RunCommandText{"undo"});
-    CHECK(session.cluster().servers()[0].up());
-    CHECK(session.cluster().has_held_timers());
-    session.Apply(views::RunCommandText{"redo"});
-    CHECK_FALSE(session.cluster().has_held_timers());
+    session::Workspace workspace = Told(kStaged);
+    workspace.Apply(views::RunCommandText{"restart S1"});  // Rejected.
+    CHECK(workspace.saved_run().cluster().has_held_timers());
+    workspace.Apply(views::RunCommandText{"crash S1"});
+    CHECK_FALSE(workspace.saved_run().cluster().has_held_timers());
+    workspace.Apply(views::RunCommandText{"undo"});
+    CHECK(workspace.saved_run().cluster().servers()[0].up());
+    CHECK(workspace.saved_run().cluster().has_held_timers());
+    workspace.Apply(views::RunCommandText{"redo"});
+    CHECK_FALSE(workspace.saved_run().cluster().has_held_timers());
     // A hold of the user's own stays.
-    session.Apply(views::RunCommandText{"hold election timers"});
-    session.Apply(views::RunCommandText{"restart S1"});
-    CHECK(session.cluster().has_held_timers());
+    workspace.Apply(views::RunCommandText{"hold election timers"});
+    workspace.Apply(views::RunCommandText{"restart S1"});
+    CHECK(workspace.saved_run().cluster().has_held_timers());
 }
 
 TEST_CASE("staging: the end of a scenario releases the timers") {
-    session::Session session = Told(kStaged);
-    for (int i = 0; i < 10 && session.lesson().narrator().active(); ++i) {
-        CHECK(session.cluster().has_held_timers());
-        session.Apply(views::NarratorRequest{Navigation::kNext});
+    session::Workspace workspace = Told(kStaged);
+    for (int i = 0; i < 10 && workspace.saved_run().lesson().narrator().active(); ++i) {
+        CHECK(workspace.saved_run().cluster().has_held_timers());
+        workspace.Apply(views::NarratorRequest{Navigation::kNext});
     }
-    CHECK_FALSE(session.cluster().has_held_timers());
-    CHECK_FALSE(session.document().modified());
+    CHECK_FALSE(workspace.saved_run().cluster().has_held_timers());
+    CHECK_FALSE(workspace.saved_run().document().modified());
 }
 
 TEST_CASE("staging: a what-if election takes a normal time, and both runs have running timers") {
-    session::Session session = PlayedToEnd(kStaged);
-    sim::WhatIfRun runs(session.history());
+    session::Workspace workspace = PlayedToEnd(kStaged);
+    sim::WhatIfRun runs(workspace.saved_run().history());
     REQUIRE(runs.Do(sim::Crash{raft::NodeId{1}}).ok());
     runs.PlayOrPause();
     while (runs.playing()) runs.Advance(0.25F);
-    CHECK(runs.alternative_cluster().now() <= session.cluster().now() + raft::kSecond);
+    CHECK(runs.alternative_cluster().now() <=
+          workspace.saved_run().cluster().now() + raft::kSecond);
     CHECK(runs.alternative_cluster().leader().has_value());
     CHECK_FALSE(runs.original_history().cluster().has_held_timers());
     CHECK(runs.original_history().cluster().highest_term() == 1);
-    CHECK(session.cluster().has_held_timers());
+    CHECK(workspace.saved_run().cluster().has_held_timers());
 }
 
 TEST_CASE("staging: an earlier what-if has running timers, unless the story needs them held") {
     for (const bool needs_held_timers : {false, true}) {
-        session::Session session = PlayedToEnd(
+        session::Workspace workspace = PlayedToEnd(
             std::string(kStaged) + (needs_held_timers ? "crash S1\n" : "put x 1\n") + "run 2s\n");
-        session.history().SeekToTime(200 * raft::kMillisecond);
-        sim::WhatIfRun runs(session.history());
+        workspace.saved_run().history().SeekToTime(200 * raft::kMillisecond);
+        sim::WhatIfRun runs(workspace.saved_run().history());
         // The second time, the first action has been taken back.
         for (int i = 0; i < 2; ++i) {
             REQUIRE(runs.Do(sim::Isolate{raft::NodeId{1}}).ok());

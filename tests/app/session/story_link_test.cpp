@@ -48,19 +48,20 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         REQUIRE(text.ok());
         CHECK(session::ParseLink(text.value()).value().embedded_script ==
               session::FindScenario(id));
-        session::Session session(session::LoadScript(text.value()).value());
-        CHECK(session.script().title == session::LoadScript(id).value().title);
-        session.Narrate();
-        CHECK_FALSE(session.narration().why_not_goal);
-        session.GoToPage(session.narration().page_count);
-        REQUIRE(session.narration().why_not_goal);
+        session::Workspace workspace(session::LoadScript(text.value()).value());
+        CHECK(workspace.run().script().title == session::LoadScript(id).value().title);
+        workspace.Narrate();
+        CHECK_FALSE(workspace.run().narration().why_not_goal);
+        workspace.run().GoToPage(workspace.run().narration().page_count);
+        REQUIRE(workspace.run().narration().why_not_goal);
         std::ptrdiff_t named = 0;
         for (const auto& need :
-             ExplainWhyNot(session.cluster(), *session.narration().why_not_goal).preconditions) {
+             ExplainWhyNot(workspace.run().cluster(), *workspace.run().narration().why_not_goal)
+                 .preconditions) {
             named += std::ranges::count(need.obstacles, reason.second, &raft::sim::Obstacle::kind);
         }
         CHECK(named > 0);
-        CHECK(session::LinkNavigator::LinkToCurrentState(session).value().embedded_script ==
+        CHECK(session::LinkToCurrentState(workspace.run()).value().embedded_script ==
               session::FindScenario(id));
     }
 }
@@ -97,10 +98,10 @@ TEST_CASE("story link: any bytes come back, and a link that was cut or changed i
 }
 
 TEST_CASE("story link: without a window, a link to a moment is the way there") {
-    session::Session session(session::LoadScript("#do=cluster+3;400ms;crash+S2;5ms").value());
-    session.document().FinishScript();
-    CHECK(StateOf(session.cluster()) ==
-          StateOf(PlayedToEnd("cluster 3\nrun 400ms\ncrash S2\nrun 5ms\n").cluster()));
+    session::Workspace workspace(session::LoadScript("#do=cluster+3;400ms;crash+S2;5ms").value());
+    workspace.run().document().FinishScript();
+    CHECK(StateOf(workspace.run().cluster()) ==
+          StateOf(PlayedToEnd("cluster 3\nrun 400ms\ncrash S2\nrun 5ms\n").run().cluster()));
 }
 
 TEST_CASE("story link: a link that is too long for a QR code gives an error") {

@@ -39,16 +39,16 @@ TEST_CASE("systems guide: each row is translated, its link runs, and its profile
             if (row.scenario_id.empty()) continue;
             const auto script = session::LoadScript("#" + row.scenario_id);
             REQUIRE(script.ok());
-            session::Session session(script.value());
-            session.document().FinishScript();
-            CHECK_FALSE(session.document().script_problem().has_value());
+            session::Workspace workspace(script.value());
+            workspace.run().document().FinishScript();
+            CHECK_FALSE(workspace.run().document().script_problem().has_value());
             if (row.scenario_id.starts_with("like:")) {
                 CHECK(script.value().path_or_id == row.scenario_id);
-                CHECK(raft::sim::Profiles()[session.cluster().options().profile_index].Release() ==
-                      row.system);
-                CHECK(session.cluster().violations().empty() !=
+                CHECK(raft::sim::Profiles()[workspace.run().cluster().options().profile_index]
+                          .Release() == row.system);
+                CHECK(workspace.run().cluster().violations().empty() !=
                       (row.scenario_id == "like:seaweedfs-4.18:restart"));
-                for (const auto situation : session.cluster().simulation().situations)
+                for (const auto situation : workspace.run().cluster().simulation().situations)
                     situations_by_release[row.system].insert(situation);
             }
             played += 1;
@@ -95,13 +95,13 @@ TEST_CASE("systems guide: an id without a version means the newest release that 
 }
 
 TEST_CASE("systems guide: a system's preset sets the speed until the user chooses one") {
-    session::Session session(ScriptOf("cluster 3\nlike vault\n"));
-    CHECK(session.speed() == raft::sim::SpeedFrom(2));
-    session.Apply(views::SetSpeed{1});
-    PlayFor(session, raft::kSecond);
-    CHECK(session.cluster().now() == raft::kSecond);
-    session.Apply(views::RunCommandText{"like paper"});
-    CHECK(session.speed() == raft::sim::kSpeedDefault);
+    session::Workspace workspace(ScriptOf("cluster 3\nlike vault\n"));
+    CHECK(workspace.run().speed() == raft::sim::SpeedFrom(2));
+    workspace.Apply(views::SetSpeed{1});
+    PlayFor(workspace, raft::kSecond);
+    CHECK(workspace.run().cluster().now() == raft::kSecond);
+    workspace.Apply(views::RunCommandText{"like paper"});
+    CHECK(workspace.run().speed() == raft::sim::kSpeedDefault);
 }
 
 }  // namespace app::systems_guide_test

@@ -19,9 +19,9 @@ namespace {
 using raft::Language;
 
 template <class Visit>
-void ForEachEvent(session::Session& session, const Visit& visit) {
-    for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
-        if (const auto* const event = session.document().Find(id)) visit(*event);
+void ForEachEvent(session::Workspace& workspace, const Visit& visit) {
+    for (raft::sim::EventId id = 1; id <= workspace.run().cluster().last_event(); ++id) {
+        if (const auto* const event = workspace.run().document().Find(id)) visit(*event);
     }
 }
 
@@ -54,10 +54,11 @@ TEST_CASE("golden: the outcome of every scenario, and one example of every kind 
     std::string outcomes = "# Scenario: events, duration; term/commitIndex/last index per server\n";
     std::map<std::string, std::string> examples;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
-        session::Session session = PlayedToEnd(scenario.script_text);
+        session::Workspace workspace = PlayedToEnd(scenario.script_text);
         // tests/app/session/scenarios_test.cpp checks the outcome of each bug's scenario.
-        if (!scenario.id.starts_with("bug-")) outcomes += Summary(scenario, session.cluster());
-        ForEachEvent(session, [&](const raft::sim::Event& event) {
+        if (!scenario.id.starts_with("bug-"))
+            outcomes += Summary(scenario, workspace.run().cluster());
+        ForEachEvent(workspace, [&](const raft::sim::Event& event) {
             const std::string kind = session::EventJson(event).at("kind");
             if (!examples.contains(kind)) examples[kind] = scenario.id + "\n" + Example(event);
         });
@@ -69,9 +70,9 @@ TEST_CASE("golden: the outcome of every scenario, and one example of every kind 
 }
 
 TEST_CASE("golden: the transcript of Figure 8") {
-    session::Session session = PlayedToEnd(*session::FindScenario("figure-8"));
+    session::Workspace workspace = PlayedToEnd(*session::FindScenario("figure-8"));
     std::string transcript;
-    ForEachEvent(session, [&](const raft::sim::Event& event) {
+    ForEachEvent(workspace, [&](const raft::sim::Event& event) {
         if (!raft::sim::IsMajorEvent(event)) return;
         transcript += raft::sim::TimeText(event.at) + "  " +
                       raft::sim::Describe(event, Language::kEnglish).text + "\n";
@@ -80,11 +81,12 @@ TEST_CASE("golden: the transcript of Figure 8") {
 }
 
 TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an event") {
-    session::Session session =
+    session::Workspace workspace =
         PlayedToEnd("cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
-    const Json all{{"state", session::StateJson(session.history())},
-                   {"branches", session::BranchesJson(session.history())},
-                   {"why", session::WhyJson(session.history(), session.cluster().last_event())}};
+    const Json all{{"state", session::StateJson(workspace.run().history())},
+                   {"branches", session::BranchesJson(workspace.run().history())},
+                   {"why", session::WhyJson(workspace.run().history(),
+                                            workspace.run().cluster().last_event())}};
     CheckGolden("text/state.json", all.dump(1) + "\n");
 }
 

@@ -1,7 +1,7 @@
 // Tests that a session opens the files of a JSON trace like a script.
 #include <fstream>
 
-#include "app/session/session.h"
+#include "app/session/workspace.h"
 #include "tests/app/helpers.h"
 #include "tests/app/session_fixtures.h"
 
@@ -21,17 +21,17 @@ constexpr const char* kSecondServer =
 {"at": 0.9, "server": "elm", "role": "follower"}
 )";
 
-void CheckOpensAtViolation(session::Session& session) {
-    session.FinishWork();
-    REQUIRE(session.cluster().real_names().size() == 2);
-    CHECK(session.cluster().real_names()[1] == "elm");
-    CHECK(session.document().notice().text.english().starts_with(
+void CheckOpensAtViolation(session::Workspace& workspace) {
+    workspace.FinishWork();
+    REQUIRE(workspace.run().cluster().real_names().size() == 2);
+    CHECK(workspace.run().cluster().real_names()[1] == "elm");
+    CHECK(workspace.run().document().notice().text.english().starts_with(
         "Election Safety is violated: elm and ash were both elected in term 1 ("));
-    session.Advance(raft::kSecond);  // It is paused.
-    REQUIRE(session.cluster().violations().size() == 1);
-    CHECK(session.cluster().violations()[0].property == raft::Property::kElectionSafety);
-    CHECK(session.cluster().now() == 400 * raft::kMillisecond);
-    CHECK(session.document().history().branches().front().end_position.at ==
+    workspace.Advance(raft::kSecond);  // It is paused.
+    REQUIRE(workspace.run().cluster().violations().size() == 1);
+    CHECK(workspace.run().cluster().violations()[0].property == raft::Property::kElectionSafety);
+    CHECK(workspace.run().cluster().now() == 400 * raft::kMillisecond);
+    CHECK(workspace.run().document().history().branches().front().end_position.at ==
           900 * raft::kMillisecond);
 }
 
@@ -40,33 +40,34 @@ void CheckOpensAtViolation(session::Session& session) {
 TEST_CASE("trace files: a JSON trace with a bug opens at its violation") {
     const TempDir folder;
     std::ofstream(folder.At("output.txt")) << kFirstServer << kSecondServer;
-    session::Session session = PlayedToEnd("cluster 5\n");
+    session::Workspace workspace = PlayedToEnd("cluster 5\n");
     SUBCASE("as an argument") {
-        session.Open(session::OpenScript(folder.At("output.txt")));
-        session.Narrate();
+        workspace.Open(session::OpenScript(folder.At("output.txt")));
+        workspace.Narrate();
     }
     SUBCASE("dropped") {
-        session.Narrate();
-        session.OpenDropped({folder.At("output.txt")});
+        workspace.Narrate();
+        workspace.OpenDropped({folder.At("output.txt")});
     }
     SUBCASE("dropped as one file per server") {
         std::ofstream(folder.At("ash.jsonl")) << kFirstServer;
         std::ofstream(folder.At("elm.jsonl")) << kSecondServer;
-        session.Narrate();
-        session.OpenDropped({folder.At("elm.jsonl"), folder.At("ash.jsonl")});
+        workspace.Narrate();
+        workspace.OpenDropped({folder.At("elm.jsonl"), folder.At("ash.jsonl")});
     }
-    CheckOpensAtViolation(session);
+    CheckOpensAtViolation(workspace);
 }
 
 TEST_CASE("trace files: dropped files without a trace change nothing") {
     const TempDir folder;
     std::ofstream(folder.At("a.log")) << "a1 became leader at term 2\n";
     std::ofstream(folder.At("b.log")) << "b2 became follower at term 2\n";
-    session::Session session = PlayedToEnd("cluster 5\n");
-    session.OpenDropped({folder.At("a.log"), folder.At("b.log")});
-    session.FinishWork();
-    CHECK(session.cluster().servers().size() == 5);
-    CHECK(session.document().notice().text.english().ends_with("a.log: no line was recognized"));
+    session::Workspace workspace = PlayedToEnd("cluster 5\n");
+    workspace.OpenDropped({folder.At("a.log"), folder.At("b.log")});
+    workspace.FinishWork();
+    CHECK(workspace.run().cluster().servers().size() == 5);
+    CHECK(workspace.run().document().notice().text.english().ends_with(
+        "a.log: no line was recognized"));
 }
 
 TEST_CASE("trace files: a script that quotes a trace in a comment is still a script") {

@@ -11,10 +11,10 @@ namespace {
 
 // Returns the first page of a scenario that consists of a cluster and `lines`.
 raft::course::Narration FirstPage(const std::string& lines) {
-    session::Session session(ScriptOf("cluster 3\n" + lines + "\n"));
-    session.Narrate();
-    session.FinishWork();
-    return session.narration();
+    session::Workspace workspace(ScriptOf("cluster 3\n" + lines + "\n"));
+    workspace.Narrate();
+    workspace.FinishWork();
+    return workspace.run().narration();
 }
 
 }  // namespace

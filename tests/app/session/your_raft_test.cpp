@@ -32,20 +32,20 @@ std::vector<std::vector<Choice>> Questions() {
     return questions;
 }
 
-void GoOn(session::Session& session, const views::SessionIntent& intent) {
-    session.Apply(intent);
-    while (session.narration().state == State::kAnimating) session.Advance(kFrame);
+void GoOn(session::Workspace& workspace, const views::SessionIntent& intent) {
+    workspace.Apply(intent);
+    while (workspace.saved_run().narration().state == State::kAnimating) workspace.Advance(kFrame);
 }
 
 // Plays the lesson to its end with Raft's answers, except for the answer that injects `bug`.
-session::Session AnswerRecord(std::optional<raft::Bug> bug) {
-    session::Session session =
-        session::Session(std::move(session::LoadScript("your-raft").value()));
-    session.Narrate();
+session::Workspace AnswerRecord(std::optional<raft::Bug> bug) {
+    session::Workspace workspace =
+        session::Workspace(std::move(session::LoadScript("your-raft").value()));
+    workspace.Narrate();
     for (const auto& choices : Questions()) {
-        while (session.narration().state == State::kWaiting)
-            GoOn(session, views::NarratorRequest{});
-        REQUIRE(session.narration().state == State::kQuestion);
+        while (workspace.saved_run().narration().state == State::kWaiting)
+            GoOn(workspace, views::NarratorRequest{});
+        REQUIRE(workspace.saved_run().narration().state == State::kQuestion);
         const auto answer = std::find_if(choices.begin(), choices.end(), [&](const Choice& choice) {
             return choice.injected_bug && choice.injected_bug == bug;
         });
@@ -53,21 +53,21 @@ session::Session AnswerRecord(std::optional<raft::Bug> bug) {
                                         [](const Choice& choice) { return !choice.injected_bug; });
         const auto given = answer != choices.end() ? answer : right;
         REQUIRE(given != choices.end());
-        GoOn(session, views::GiveAnswer{static_cast<std::size_t>(given - choices.begin())});
+        GoOn(workspace, views::GiveAnswer{static_cast<std::size_t>(given - choices.begin())});
     }
-    REQUIRE(session.narration().state == State::kEnded);
-    return session;
+    REQUIRE(workspace.saved_run().narration().state == State::kEnded);
+    return workspace;
 }
 
 }  // namespace
 
 TEST_CASE("your raft: Raft's own answers change no rule, and every other answer changes its own") {
-    CHECK(AnswerRecord(std::nullopt).narration().chosen_bugs == raft::BugSet());
+    CHECK(AnswerRecord(std::nullopt).run().narration().chosen_bugs == raft::BugSet());
     for (const auto& choices : Questions()) {
         for (const Choice& choice : choices) {
             if (!choice.injected_bug) continue;
             CAPTURE(choice.text.english());
-            CHECK(AnswerRecord(choice.injected_bug).narration().chosen_bugs.value().List() ==
+            CHECK(AnswerRecord(choice.injected_bug).run().narration().chosen_bugs.value().List() ==
                   std::vector{*choice.injected_bug});
             CHECK(raft::sim::SpecOf(*choice.injected_bug).safety_argument.empty());
         }

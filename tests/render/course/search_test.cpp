@@ -238,8 +238,7 @@ TEST_CASE("search: a page is found by its text and opened, also after a role pla
 
         const std::string link =
             session::ForStudent({.path = id, .script_line = found->script_line}, {}).path;
-        session::Session opened(loaded);
-        opened.Narrate();
+        session::Run opened(loaded);
         opened.GoToPage(std::stoul(link.substr(link.find('=') + 1)));
         CHECK(opened.narration().text == text);
     }

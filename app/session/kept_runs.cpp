@@ -1,0 +1,204 @@
+// The runs that a `Workspace` has closed, and how Undo and Redo return to them.
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <span>
+#include <utility>
+
+#include "app/session/workspace.h"
+#include "raft/base/text.h"
+#include "raft/sim/history/what_if_run.h"
+#include "raft/sim/script/history_commands.h"
+
+namespace app::session {
+
+raft::LocalizedText UndoLabelForOpening(const LoadedScript& script) {
+    return raft::FormatText(_("\"{title}\" was opened."), {{"title", script.title}});
+}
+
+// ---- What the runs hold ----
+
+std::vector<const Document*> Workspace::DocumentsByAge() const {
+    std::vector<const Document*> documents;
+    for (const KeptRun& kept : earlier_runs_) documents.push_back(&kept.run->document());
+    for (const auto& open : open_runs_) {
+        if (!open->lesson().has_origin()) documents.push_back(&open->document());
+    }
+    std::ranges::reverse(documents);
+    return documents;
+}
+
+bool Workspace::HasWork() const {
+    // A run that has not been replayed is from an earlier visit.
+    const auto has_work = [](const KeptRun& kept) {
+        return kept.unsaved_work != Work::kNone && kept.run->jobs().done();
+    };
+    const raft::sim::WhatIfRun* const what_if = comparison_.runs();
+    return std::ranges::any_of(open_runs_,
+                               [](const auto& open) { return open->work() != Work::kNone; }) ||
+           (what_if != nullptr && what_if->has_unkept_run()) ||
+           std::ranges::any_of(earlier_runs_, has_work);
+}
+
+const Document* Workspace::RunWithUnsavedEdit() const {
+    // The versions of an edited script share their file, and only the newest of them counts.
+    std::set<const UserFile*> seen_files;
+    for (const Document* const document : DocumentsByAge()) {
+        const LoadedScript& script = document->script();
+        if (script.user_file && seen_files.insert(script.user_file.get()).second &&
+            script.is_edited_in_app &&
+            script.user_file->saved_version_hash != raft::Fnv1a(script.source_text))
+            return document;
+    }
+    return nullptr;
+}
+
+std::vector<const Document*> Workspace::OwnLectures() const {
+    std::vector<const Document*> lectures;
+    for (const Document* const document : DocumentsByAge()) {
+        const LoadedScript& script = document->script();
+        const auto is_newer_version = [&](const Document* other) {
+            return other->script().path_or_id == script.path_or_id ||
+                   (script.user_file && other->script().user_file == script.user_file);
+        };
+        if (IsOwnLecture(script) && std::ranges::none_of(lectures, is_newer_version))
+            lectures.push_back(document);
+    }
+    return lectures;
+}
+
+// ---- Keeping runs ----
+
+void Workspace::Keep(KeptRun closed) {
+    RetireLaterRuns(closed.undo_label);
+    earlier_runs_.push_back(std::move(closed));
+    TrimEarlierRuns();
+}
+
+void Workspace::RetireLaterRuns(const raft::LocalizedText& step) {
+    for (KeptRun& kept : std::exchange(later_runs_, {})) {
+        kept.undo_label = step;
+        if (kept.unsaved_work != Work::kNone) earlier_runs_.push_back(std::move(kept));
+    }
+    TrimEarlierRuns();
+}
+
+void Workspace::AddOldestRun(LoadedScript saved, Work work) {
+    const Run& next = !earlier_runs_.empty() ? *earlier_runs_.front().run
+                      : opening_             ? *opening_->run
+                                             : *open_runs_.front();
+    KeptRun kept{std::make_unique<Run>(Document({}, nullptr), true), work,
+                 UndoLabelForOpening(next.script())};
+    kept.run->Begin(std::move(saved));
+    earlier_runs_.insert(earlier_runs_.begin(), std::move(kept));
+}
+
+void Workspace::DropOlderCopies() {
+    Run& current = run();
+    const std::uint64_t attempt_id = current.script().homework.session_id;
+    if (attempt_id == 0) return;
+    const raft::course::Narrator& narrator = current.lesson().narrator();
+    const auto has_answer = [&](const AnswerRecord& answer) {
+        return std::ranges::any_of(narrator.answers(),
+                                   [&](const AnswerRecord& own) { return own.IsSameItem(answer); });
+    };
+    std::erase_if(earlier_runs_, [&](const KeptRun& kept) {
+        const raft::course::Narrator& old = kept.run->lesson().narrator();
+        if (kept.run->script().homework.session_id != attempt_id ||
+            !std::ranges::all_of(old.answers(), has_answer) ||
+            old.CurrentNarration().page > current.narration().page ||
+            old.TaskCommandsSoFar(kept.run->history()).size() >
+                narrator.TaskCommandsSoFar(current.history()).size())
+            return false;
+        current.document().Supersede(kept.run->document().id());
+        return true;
+    });
+}
+
+void Workspace::TrimEarlierRuns() {
+    constexpr std::size_t kRunsMax = 50;
+    constexpr std::size_t kBytesMax = std::size_t{256} << 20U;
+    const auto bytes_of = [](const KeptRun& kept) { return kept.run->history().retained_bytes(); };
+    // The newest run always stays.
+    while (earlier_runs_.size() > 1) {
+        const std::span older_runs(earlier_runs_.data(), earlier_runs_.size() - 1);
+        std::size_t bytes = 0;
+        for (const KeptRun& kept : older_runs) bytes += bytes_of(kept);
+        if (bytes <= kBytesMax && earlier_runs_.size() <= kRunsMax) return;
+        const auto run_to_drop =
+            bytes > kBytesMax ? std::ranges::max_element(older_runs, {}, bytes_of)
+                              : std::ranges::min_element(older_runs, {}, &KeptRun::unsaved_work);
+        earlier_runs_.erase(earlier_runs_.begin() + (run_to_drop - older_runs.begin()));
+    }
+}
+
+// ---- Undo and redo ----
+
+// Whether the document's own undo stack has a step, and the lesson allows it on this page.
+static bool CanStepWithin(Run& run, bool redo) {
+    const UndoStack& steps = run.document().undo_stack();
+    return (redo ? steps.can_redo() : steps.can_undo()) &&
+           run.lesson().RejectionReason(raft::sim::Undo{}).empty();
+}
+
+bool Workspace::CanSwapRuns(bool redo) const {
+    const LessonPlayer& lesson = run().lesson();
+    // One Undo too many in a task must not close the lesson that has led to it.
+    if (lesson.has_origin() || (lesson.narrator().waits_for_action() && run().narration().page > 1))
+        return false;
+    return !(redo ? later_runs_ : earlier_runs_).empty() && !CanStepWithin(run(), redo);
+}
+
+raft::LocalizedText Workspace::UndoOrRedoText(bool redo) const {
+    if (CanSwapRuns(redo)) return (redo ? later_runs_ : earlier_runs_).back().undo_label;
+    if (!CanStepWithin(run(), redo)) return {};
+    const UndoStack& steps = run().document().undo_stack();
+    return redo ? steps.redo_text() : steps.undo_text();
+}
+
+bool Workspace::undo_restores_work() const {
+    return CanSwapRuns(false) && earlier_runs_.back().unsaved_work == Work::kOwnRun &&
+           earlier_runs_.back().run->document().modified();
+}
+
+void Workspace::SwapRuns(bool redo) {
+    std::vector<KeptRun>& source = redo ? later_runs_ : earlier_runs_;
+    KeptRun other = std::move(source.back());
+    source.pop_back();
+    LeaveRun();
+    deferred_reload_.reset();
+    other.unsaved_work = run().work();
+    other.run->document().CopySpeedFrom(run().document());
+    other.run->document().Pause();
+    std::swap(open_runs_.back(), other.run);
+    (redo ? earlier_runs_ : later_runs_).push_back(std::move(other));
+    run().jobs().RunInitialSlices();
+}
+
+bool Workspace::can_return_to_sandbox() const {
+    const auto is_sandbox = [](const KeptRun& kept) {
+        return kept.run->document().is_own_sandbox();
+    };
+    return run().script().kind != RunKind::kSandbox &&
+           (std::ranges::any_of(earlier_runs_, is_sandbox) ||
+            std::ranges::any_of(later_runs_, is_sandbox));
+}
+
+bool Workspace::Reopen(const std::function<bool(const Document&)>& is_wanted) {
+    for (std::vector<KeptRun>* const runs : {&later_runs_, &earlier_runs_}) {
+        const auto found = std::find_if(runs->rbegin(), runs->rend(), [&](const KeptRun& kept) {
+            return is_wanted(kept.run->document());
+        });
+        if (found == runs->rend()) continue;
+        std::unique_ptr<Run> wanted = std::move(found->run);
+        runs->erase(std::prev(found.base()));
+        wanted->document().Pause();
+        const raft::LocalizedText step = UndoLabelForOpening(wanted->script());
+        Replace(std::move(wanted), step);
+        return true;
+    }
+    return false;
+}
+
+}  // namespace app::session

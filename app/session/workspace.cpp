@@ -1,0 +1,268 @@
+// The stack of open runs, the jobs between frames, and opening scripts.
+
+#include "app/session/workspace.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "app/session/input_files.h"
+#include "app/session/session_file.h"
+#include "raft/sim/events/describe.h"
+
+namespace app::session {
+
+Workspace::Workspace(LoadedScript script, raft::sim::HistoryLimits limits) {
+    open_runs_.push_back(std::make_unique<Run>(std::move(script), std::move(limits)));
+}
+
+// Defined here so that they are compiled only once.
+Workspace::Workspace(Workspace&& other) noexcept = default;
+Workspace& Workspace::operator=(Workspace&& other) noexcept = default;
+Workspace::~Workspace() = default;
+
+// ---- The stack ----
+
+Run& Workspace::saved_run() const {
+    return **std::find_if(open_runs_.rbegin(), open_runs_.rend(),
+                          [](const auto& open) { return !open->lesson().is_scene(); });
+}
+
+Run& Workspace::script_run() const {
+    return **std::find_if(open_runs_.rbegin(), open_runs_.rend(),
+                          [](const auto& open) { return !open->lesson().has_origin(); });
+}
+
+const Run* Workspace::OpenRunBelow(const Run& above) const {
+    const auto found = std::ranges::find(open_runs_, &above, &std::unique_ptr<Run>::get);
+    return found == open_runs_.begin() ? nullptr : found[-1].get();
+}
+
+void Workspace::LeaveRun() {
+    KeepWhatIfRun();
+    comparison_.Discard();
+    deferred_intents_.clear();
+    if (save_) save_(*this);
+}
+
+bool Workspace::Push(std::unique_ptr<Run> next) {
+    if (next == nullptr) return false;
+    LeaveRun();
+    next->document().CopySpeedFrom(run().document());
+    open_runs_.push_back(std::move(next));
+    return true;
+}
+
+void Workspace::Return() {
+    if (open_runs_.size() == 1) return;
+    if (!run().jobs().done()) run().jobs().Cancel();
+    LeaveRun();
+    std::unique_ptr<Run> closed = std::move(open_runs_.back());
+    open_runs_.pop_back();
+    run().document().OnReturnFrom(closed->document());
+    if (!closed->lesson().has_left_page() &&
+        closed->cluster().last_event() != run().cluster().last_event())
+        run().lesson().narrator().MarkReturn();
+    if (!closed->document().modified()) return;
+    closed->lesson().Detach();
+    // A side run takes only a click, so it must not push out runs that took work.
+    Keep({std::move(closed), Work::kFewClicks, UndoLabelForOpening(script_run().script())});
+}
+
+void Workspace::ReturnToScript() {
+    while (run().lesson().has_origin()) Return();
+}
+
+void Workspace::Replace(std::unique_ptr<Run> next, const raft::LocalizedText& step) {
+    ReturnToScript();
+    LeaveRun();
+    opening_.reset();
+    load_failure_.reset();
+    deferred_reload_.reset();
+    next->lesson().SetNarrates(run().lesson().narrates());
+    next->document().CopySpeedFrom(run().document());
+    std::unique_ptr<Run> closed = std::exchange(open_runs_.back(), std::move(next));
+    const raft::LocalizedText label = step.empty() ? UndoLabelForOpening(run().script()) : step;
+    RetireLaterRuns(label);
+    // A lecture is kept even at its first slide, so that Undo takes an edit back.
+    if (const Work work = closed->work();
+        !step.empty() || work != Work::kNone || closed->document().worth_saving() ||
+        IsOwnLecture(closed->script()) || run().script().is_edited_in_app)
+        Keep({std::move(closed), work, label});
+    DropOlderCopies();
+}
+
+raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command) {
+    // The run object itself becomes the sandbox, because `drive` has a reference to its history.
+    std::unique_ptr<Run> unchanged = run().Copy();
+    RAFT_RETURN_IF_ERROR(run().lesson().Do(command));
+    Replace(std::exchange(open_runs_.back(), std::move(unchanged)), raft::sim::SentenceOf(command));
+    return raft::sim::Status::Ok();
+}
+
+// ---- Time and jobs ----
+
+const JobQueue* Workspace::pending_jobs() const {
+    if (opening_) return &opening_->top().jobs();
+    return run().jobs().done() ? nullptr : &run().jobs();
+}
+
+void Workspace::Advance(raft::sim::Micros elapsed) {
+    if (pending_jobs() != nullptr || !deferred_intents_.empty()) return StepJobs(FrameDeadline());
+    run().Advance(elapsed);
+}
+
+void Workspace::FinishWork() {
+    while (pending_jobs() != nullptr) StepJobs([] { return false; });
+}
+
+void Workspace::StepJobs(const raft::ShouldYield& should_yield) {
+    const auto step = [&](JobQueue& jobs) { jobs.Step({.should_yield = should_yield}); };
+    if (!opening_) {
+        step(run().jobs());
+    } else if (const Result<Done> stepped = StepOpening(step); !stepped.ok()) {
+        run().document().ReportFileError(stepped.error());
+    }
+    while (!deferred_intents_.empty() && pending_jobs() == nullptr) {
+        // The others stay deferred even if this one begins a side run.
+        std::deque<views::SessionIntent> intents = std::exchange(deferred_intents_, {});
+        for (const views::SessionIntent& intent : intents) Apply(intent);
+    }
+}
+
+void Workspace::NarrateLaterScripts() {
+    script_run().lesson().SetNarrates(true);
+}
+
+void Workspace::Narrate() {
+    NarrateLaterScripts();
+    if (opening_ || load_failure_) return;
+    ReturnToScript();
+    LeaveRun();
+    run().Narrate();
+}
+
+bool Workspace::ReturnToPage(std::size_t page) {
+    if (pending_jobs() != nullptr) return false;
+    ReturnToScript();
+    return run().lesson().ReturnToPage(page);
+}
+
+void Workspace::Notify(const raft::sim::Notice& notice) const {
+    run().document().SetNotice({.text = notice.text,
+                                .tone = notice.tone,
+                                .is_user_response = true,
+                                .may_contain_path = true});
+}
+
+// ---- Opening ----
+
+Result<Done> Workspace::Open(Opening opening) {
+    opening_ = std::move(opening);
+    return StepOpening(&JobQueue::RunInitialSlices);
+}
+
+Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) {
+    JobQueue& jobs = opening_->top().jobs();
+    step(jobs);
+    if (!jobs.done()) return Done{};
+    if (opening_->load_side_run && !jobs.failure()) {
+        opening_->side_run = opening_->run->MakeSideRun();
+        std::exchange(opening_->load_side_run, {})(opening_->top());
+        return StepOpening(step);
+    }
+    Opening loaded = *std::exchange(opening_, std::nullopt);
+    if (jobs.failure()) return Error{*jobs.failure()};
+    const Document& document = loaded.run->document();
+    if (const auto& problem = document.script_problem();
+        problem && document.script().saved_session && !loaded.run->is_unchanged_since_link()) {
+        const raft::LocalizedText sentence = raft::FormatText(
+            _("{source}: {sentence}"),
+            {{"source", document.script().path_or_id}, {"sentence", problem->message}});
+        Open(TruncateBeforeLine(document.script(), problem->line_number, sentence));
+        load_failure_->run_id = document.id();
+        return Done{};
+    }
+    Replace(std::move(loaded.run));
+    Push(std::move(loaded.side_run));
+    return Done{};
+}
+
+void Workspace::LoadInBackground(LoadedScript script, std::size_t page) {
+    auto next = std::make_unique<Run>(Document({}, nullptr), script_run().lesson().narrates());
+    if (!script.saved_session) next->document().Play();  // The script may pause playback again.
+    next->Begin(std::move(script));
+    if (page > 1) next->jobs().SeekPage(page);
+    (void)Open({std::move(next)});  // Only the jobs of a link can fail.
+}
+
+void Workspace::Open(OpenedScript opened, std::size_t page) {
+    if (const auto* error = std::get_if<Error>(&opened))
+        return run().document().ReportFileError(error->message);
+    if (auto* damaged = std::get_if<DamagedScript>(&opened)) {
+        run().document().Pause();
+        load_failure_ = {std::move(*damaged)};
+        return;
+    }
+    auto& script = std::get<LoadedScript>(opened);
+    RestoreProgress(script);
+    // A line may still fail when it is executed.
+    LoadInBackground(std::move(script), page);
+}
+
+void Workspace::OpenChosen(const std::string& source, std::size_t page) {
+    const auto builtin_text = FindScenario(source);
+    OpenedScript opened = builtin_text ? OpenScriptText(source, *builtin_text) : OpenScript(source);
+    auto* const script = std::get_if<LoadedScript>(&opened);
+    if (page > 1 && script != nullptr) RestoreAutosavedHomework(*script);
+    Open(std::move(opened), page);
+}
+
+void Workspace::OpenDropped(const std::vector<std::string>& paths) {
+    if (paths.size() == 1 || paths[0].ends_with(".raft"))
+        return Apply(views::OpenScenario{paths[0]});
+    const auto script = ReadAsScript(paths);
+    if (!script.ok()) return run().document().ReportFileError(script.error());
+    Apply(views::OpenScenario{.path = "trace.raft", .script_text = script.value()});
+}
+
+bool Workspace::ReloadScript(LoadedScript script) {
+    const auto& answers = script_run().lesson().narrator().answers();
+    const auto is_given = [](const AnswerRecord& answer) {
+        return answer.is_correct || answer.choice_index.has_value();
+    };
+    if (script_run().document().modified() || run().document().modified() ||
+        std::ranges::any_of(answers, is_given)) {
+        deferred_reload_ = std::move(script);
+        return false;
+    }
+    LoadInBackground(std::move(script), script_run().narration().page);
+    return true;
+}
+
+void Workspace::Restart() {
+    Run& current = script_run();
+    const LoadedScript& script = current.script();
+    if (deferred_reload_) return LoadInBackground(*deferred_reload_, current.narration().page);
+    if (!script.saved_session && !current.document().starts_from_cluster_copy()) {
+        LoadedScript copy = script;
+        copy.homework.session_id = 0;
+        copy.predecessor = {};
+        // Only edited steps survive a restart, so anything else that was saved is another run's.
+        if (!copy.is_edited_in_app) copy.user_file.reset();
+        if (copy.user_file && current.document().modified()) copy.user_file->text_hash = 0;
+        return LoadInBackground(std::move(copy));
+    }
+    // Reopen the original scenario if it is known; otherwise rewind.
+    if (script.saved_session && !script.saved_session->scenario_source.empty())
+        return OpenChosen(script.saved_session->scenario_source);
+    if (const auto rewind = current.jobs().Parse("goto start")) current.jobs().Do(*rewind);
+}
+
+void Workspace::AppendToError(const raft::LocalizedText& suffix) {
+    raft::sim::Notice notice = run().document().notice();
+    raft::LocalizedText& sentence = load_failure_ ? load_failure_->script.error : notice.text;
+    sentence = raft::FormatText(_("{sentence}{more}"), {{"sentence", sentence}, {"more", suffix}});
+    run().document().SetNotice(std::move(notice));
+}
+
+}  // namespace app::session
