@@ -1,4 +1,5 @@
-// Chooses between the open run, a kept one and a new one for a link, and restores the answers.
+// Follows the stack of runs. Chooses between an open run, a kept one and a new one for a link, and
+// restores the answers.
 #include "app/session/address.h"
 
 #include <algorithm>
@@ -45,7 +46,8 @@ Result<LoadedScript> LinkedScript(const Link& link, const LinkContext& context) 
 // it.
 bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& script,
                     const LinkContext& context) {
-    if (link.HasTargetPosition() || link.in_side_run || workspace.pending_jobs() != nullptr)
+    if (link.HasTargetPosition() || link.in_side_run || context.is_on_top ||
+        workspace.pending_jobs() != nullptr)
         return false;
     const auto is_wanted = [&, address =
                                    AddressOfScript(script, context.package)](const Document& run) {
@@ -59,7 +61,9 @@ bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& 
     }
     if (!context.is_revisit || RecordsAnswers(script.kind)) return false;
     if (is_open) return link.page == 0 || workspace.saved_run().document().modified();
-    return link.page == 0 && workspace.Reopen(is_wanted);
+    const std::size_t run_id = link.page == 0 ? workspace.FindRun(is_wanted) : 0;
+    if (run_id != 0) workspace.Apply(views::ReopenRun{run_id});
+    return run_id != 0;
 }
 
 // Gives the lesson `script` the student's latest attempt at it in this window, and the answers that
@@ -91,7 +95,8 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
     auto loaded = LinkedScript(link, context);
     if (!loaded.ok()) return Error{loaded.error()};
     LoadedScript& script = loaded.value();
-    if (!context.is_for_student) return FollowLink(workspace, link, std::move(script));
+    const Placement placement = context.is_on_top ? Placement::kOnTop : Placement::kAlone;
+    if (!context.is_for_student) return FollowLink(workspace, link, std::move(script), placement);
     const bool is_lesson = !script.homework.lesson_text.empty();
     const bool is_packaged =
         context.package != nullptr && context.package->Find(link.scenario_id) != nullptr;
@@ -116,10 +121,30 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
         script.homework.page = 0;
         script.homework.pending_commands.clear();
     }
-    return FollowLink(workspace, link, std::move(script));
+    return FollowLink(workspace, link, std::move(script), placement);
 }
 
 }  // namespace
+
+bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui) {
+    const std::size_t run_id = workspace.run().document().id();
+    if (run_id == ui.run_id) return false;
+    if (workspace.IsOpen(ui.run_id)) {
+        ui.PushOrigin();
+        ui.page = views::Page::kSession;
+        ui.run_id = run_id;
+        return false;
+    }
+    // A tool that is open while its run is replaced still returns to the page below it.
+    const bool has_returned = std::ranges::count(ui.origins, run_id, &views::Origin::run_id) > 0;
+    for (views::Origin& origin : ui.origins) {
+        if (origin.run_id == ui.run_id && !has_returned) origin.run_id = run_id;
+    }
+    std::erase_if(ui.origins,
+                  [&](const views::Origin& origin) { return !workspace.IsOpen(origin.run_id); });
+    ui.run_id = run_id;
+    return has_returned && ui.PopOrigin();
+}
 
 void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
               const LinkContext& context) {
@@ -127,12 +152,15 @@ void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
     const auto link = ParseLink(text);
     const Result<Done> opened =
         link.ok() ? OpenTarget(workspace, ui, link.value(), context) : Error{link.error()};
-    if (opened.ok()) return ApplyLinkAppearance(link.value(), ui);
-    ui.toast_text = opened.error().In(ui.language);
+    if (!opened.ok()) ui.toast_text = opened.error().In(ui.language);
+    if (!opened.ok() || context.is_on_top) return;
+    FollowOpenRuns(workspace, ui);  // The link decides the page, and not an origin.
+    ApplyLinkAppearance(link.value(), ui);
 }
 
 std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
                       const PackagePlayer* package) {
+    if (ui.run_id != workspace.run().document().id()) return "";
     if (ui.page == views::Page::kStart) return "#";
     if (ui.page == views::Page::kMockExam || ui.page == views::Page::kRules)
         return FormatLink({.opened_page = ui.page});

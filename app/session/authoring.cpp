@@ -443,7 +443,7 @@ Result<Done> OpenLecture(Workspace& workspace, const LoadedScript& original,
     if (!edited.ok()) return Error{edited.error()};
     const std::size_t slide = LastPageWithin(edited.value().script, earlier_line_count) + 1;
     workspace.NarrateLaterScripts();
-    workspace.Open(std::move(edited.value()), slide);
+    workspace.Open(std::move(edited.value()), Placement::kInPlace, slide);
     workspace.FinishWork();
     return Done{};
 }
@@ -642,7 +642,7 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     if (script.kept_branches != KeptBranches::kAll) file->text_hash = 0;
     const std::size_t page = LastPageWithin(edited_script.value().script, script.insert_index);
     workspace.NarrateLaterScripts();
-    workspace.Open(std::move(edited_script.value()), page);
+    workspace.Open(std::move(edited_script.value()), Placement::kInPlace, page);
     return script.kept_branches;
 }
 

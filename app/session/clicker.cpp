@@ -93,8 +93,9 @@ bool ClickBack(Workspace& workspace, const ClickerStop& start) {
     workspace.FinishWork();
     const Narration narration = workspace.run().narration();
     if (workspace.run().lesson().is_scene()) {
-        workspace.Apply(
-            views::NarratorRequest{narration.can_go_back ? Navigation::kBack : Navigation::kLeave});
+        workspace.Apply(narration.can_go_back
+                            ? views::SessionIntent(views::NarratorRequest{Navigation::kBack})
+                            : views::Return{});
         return true;
     }
     Run& run = workspace.run();

@@ -177,10 +177,6 @@ class Document {
     [[nodiscard]] bool has_edited_bookmarks() const { return has_edited_bookmarks_; }
     // Whether the user has acted on the cluster since the script began.
     [[nodiscard]] bool modified() const { return modified_; }
-    // Whether this is a sandbox in which the user has acted since the program started.
-    [[nodiscard]] bool is_own_sandbox() const {
-        return script_.kind == RunKind::kSandbox && modified_ && !starts_from_cluster_copy();
-    }
     // Whether this document was resumed from a saved session.
     [[nodiscard]] bool was_resumed() const { return was_resumed_; }
     void SetResumed(bool resumed) { was_resumed_ = resumed; }

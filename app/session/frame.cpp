@@ -97,13 +97,12 @@ void MergeChinese(float size, float line_height, bool bold) {
             size * kChineseLineHeight / line_height, true);
 }
 
-// Says that a lesson was resumed, or how to return to the run that the new session replaced.
-void ShowOpeningToast(Workspace& workspace, views::UiState& ui, bool opened_by_user) {
-    const std::string& source = workspace.saved_run().script().path_or_id;
-    const bool is_lesson = RecordsAnswers(workspace.saved_run().script().kind);
+// Says that a lesson was resumed, or how to return to the run that the new one has replaced.
+void ShowOpeningToast(const Workspace& workspace, views::UiState& ui, bool opened_by_user) {
+    const Document& document = workspace.saved_run().document();
     // The start page has its own message for this.
-    if (is_lesson && workspace.saved_run().document().was_resumed() && !IsCoursePage(ui.page) &&
-        !ui.slide) {
+    if (RecordsAnswers(document.script().kind) && document.was_resumed() &&
+        !IsCoursePage(ui.page)) {
         const std::string key = views::ShortcutLabel(views::SpecOf(views::Action::kRestart), ui);
         ui.toast_text =
             raft::FormatText(
@@ -114,9 +113,9 @@ void ShowOpeningToast(Workspace& workspace, views::UiState& ui, bool opened_by_u
                 .In(ui.language);
     }
     // Moving from one lesson to the next needs no reminder.
-    if (opened_by_user && ui.toast_text.empty() && workspace.undo_restores_work() && !ui.slide &&
-        !ui.in_present_mode && !ui.lesson_detour && !ui.is_touch_input && !source.empty() &&
-        !workspace.saved_run().document().was_resumed()) {
+    if (opened_by_user && ui.toast_text.empty() && workspace.undo_restores_work() &&
+        !ui.in_present_mode && !ui.is_touch_input && !document.script().path_or_id.empty() &&
+        !document.was_resumed()) {
         ui.toast_text =
             raft::FormatText(_("Your previous run is kept. Press {key} to return to it."),
                              {{"key", views::ShortcutLabel(views::Action::kUndo, ui.language)}})
@@ -159,55 +158,66 @@ void AdoptFile(Run& run, const Platform& platform) {
     }
 }
 
-// Syncs `ui` with the session. When the session changes, resets per-session view state. Marks
-// opened scenarios and finished lessons as done. Applies a scenario's pupil names while it is open.
-void FollowSession(Workspace& workspace, views::UiState& ui) {
-    NoteRestarts(workspace.saved_run(), ui);
-    if (ui.preferences_session_id == workspace.script_id()) {
-        NoteProgress(workspace.saved_run(), ui);
-        const raft::course::Narration narration = workspace.saved_run().narration();
-        ui.shows_all_panels = ui.shows_all_panels && narration.in_side_run;
-        // A presentation resumes with the slide as written, whatever was tried among the panels.
-        if (narration.has_left_page() && !narration.slide.title.empty() && !ui.slide &&
-            std::exchange(ui.shows_all_panels, !ui.in_present_mode) && ui.in_present_mode)
-            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
-        return;
-    }
-    // The first session was opened by default, not by the user.
-    const bool opened_by_user = ui.preferences_session_id != 0;
-    ui.preferences_session_id = workspace.script_id();
-    ui.recorded_answer_count = workspace.saved_run().lesson().narrator().answers().size();
-    ui.session_view_state = {};
-    workspace.analyses().ForgetHistory();
-    ui.hand_in_confirmation = {};
-    if (opened_by_user) {
+// Discards what `ui` knows about the previous script. Applies the new one's pupil names.
+void ResetForScript(Workspace& workspace, views::UiState& ui) {
+    const Run& run = workspace.saved_run();
+    // The first script was opened by default, and the selection is then the caller's.
+    if (std::exchange(ui.preferences_session_id, workspace.script_id()) != 0) {
         ui.selected_target = {};
         ui.why_event_id.reset();
     }
-    const std::string& source = workspace.saved_run().script().path_or_id;
-    if (ui.lesson_detour && ui.lesson_detour->lesson_id != source) ui.lesson_detour.reset();
+    ui.recorded_answer_count = run.lesson().narrator().answers().size();
+    ui.session_view_state = {};
+    ui.hand_in_confirmation = {};
     ui.Close(views::Dialog::kDefinition);
-    const bool is_lesson = RecordsAnswers(workspace.saved_run().script().kind);
-    if (opened_by_user && !is_lesson && FindScenario(source) &&
-        ui.progress.completed_ids.insert(source).second)
+    workspace.analyses().ForgetHistory();
+    const bool uses_student_names = run.script().use_student_names;
+    if (uses_student_names ? !ui.uses_classroom_names : ui.classroom_names_from_scenario)
+        ui.uses_classroom_names = ui.classroom_names_from_scenario = uses_student_names;
+}
+
+// Shows a script that has just been opened as it asks to be shown, and marks a scenario as done.
+void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened_by_user) {
+    const LoadedScript& script = workspace.saved_run().script();
+    const bool is_lesson = RecordsAnswers(script.kind);
+    if (opened_by_user && !is_lesson && FindScenario(script.path_or_id) &&
+        ui.progress.completed_ids.insert(script.path_or_id).second)
         ui.progress.Tick();
-    NoteProgress(workspace.saved_run(), ui);
+    const bool is_presented = OpensInPresentMode(script);
+    ui.shows_title_slide = is_presented && !ui.is_screenshot;
+    if (ui.slide) return;
+    if (is_presented && !IsCoursePage(ui.page)) ui.in_present_mode = true;
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
-    const std::string& view_id = workspace.saved_run().script().dock_view_id;
+    const std::string& view_id = script.dock_view_id;
     if (const auto view = views::FindViewById(is_lesson && view_id.empty() ? "logs" : view_id);
-        view && *view != ui.stage_view && !ui.slide) {
+        view && *view != ui.stage_view) {
         ui.dock_view = *view;
     }
-    const bool is_presented = OpensInPresentMode(workspace.saved_run().script());
-    if (is_presented && !IsCoursePage(ui.page) && !ui.slide) ui.in_present_mode = true;
-    ui.shows_title_slide = is_presented && !ui.is_screenshot;
     ShowOpeningToast(workspace, ui, opened_by_user);
-    const bool uses_student_names = workspace.saved_run().script().use_student_names;
-    if (uses_student_names && !ui.uses_classroom_names) {
-        ui.uses_classroom_names = ui.classroom_names_from_scenario = true;
-    } else if (!uses_student_names && ui.classroom_names_from_scenario) {
-        ui.uses_classroom_names = ui.classroom_names_from_scenario = false;
+}
+
+// A presentation resumes with the slide as written, whatever was tried among the panels.
+void FollowSideRun(Workspace& workspace, views::UiState& ui) {
+    const raft::course::Narration narration = workspace.saved_run().narration();
+    ui.shows_all_panels = ui.shows_all_panels && narration.in_side_run;
+    if (!narration.has_left_page() || narration.slide.title.empty() || ui.slide) return;
+    if (!std::exchange(ui.shows_all_panels, !ui.in_present_mode) || !ui.in_present_mode) return;
+    workspace.Apply(views::Return{});
+    FollowOpenRuns(workspace, ui);
+    ui.in_present_mode = true;
+}
+
+// Brings `ui` up to date with the run on screen.
+void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
+    const bool has_returned = FollowOpenRuns(workspace, ui);
+    if (const std::size_t previous_id = ui.preferences_session_id;
+        previous_id != workspace.script_id()) {
+        ResetForScript(workspace, ui);
+        if (!has_returned) IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
     }
+    NoteRestarts(workspace.saved_run(), ui);
+    NoteProgress(workspace, ui);
+    FollowSideRun(workspace, ui);
 }
 
 // Keeps the run of the what-if page, which has been closed, and says where to find it.
@@ -390,7 +400,12 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     state.save_error = workspace.save_error();
     state.undo_text = workspace.undo_text();
     state.redo_text = workspace.redo_text();
-    state.has_saved_sandbox = workspace.can_return_to_sandbox();
+    if (const Run* const origin = workspace.origin()) state.origin_kind = origin->script().kind;
+    state.sandbox_run_id = workspace.FindRun([&](const Document& other) {
+        // A kept run that is not modified is from an earlier visit, or has nothing to return to.
+        return other.script().kind == RunKind::kSandbox && !other.starts_from_cluster_copy() &&
+               (other.modified() || workspace.IsOpen(other.id()));
+    });
     state.analyses = workspace.analyses().jobs();
     state.what_if = workspace.comparison().runs();
     if (const auto& failure = workspace.load_failure()) {
@@ -494,22 +509,13 @@ struct Dispatcher {
     void operator()(const views::SessionIntent& intent) const {
         if (std::holds_alternative<views::Quit>(intent) && !is_confirmed)
             return RequestQuit(workspace, ui);
-        const auto* const request = std::get_if<views::OpenScenario>(&intent);
         if (PassesTitleSlide(intent)) return;
-        if (request == nullptr) return workspace.Apply(intent);
-        const views::OpenScenario open = ForStudent(*request, ui);
-        const PackagePlayer* const package = platform.package_player;
-        if (package != nullptr && package->Open(workspace, open.path)) return;
-        if (open.resume_page > 1 && FindScenario(open.path)) {
-            OpenLink(workspace, ui,
-                     FormatLink({.scenario_id = open.path, .page = open.resume_page}),
-                     {.is_for_student = true});
-        } else if (IsLink(open.path)) {
-            OpenLink(workspace, ui, open.path,
-                     {.is_for_student = package != nullptr, .package = package});
-        } else {
-            workspace.Apply(open);
-        }
+        if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
+            return Open(ForStudent(*request, ui));
+        workspace.Apply(intent);
+        // The run itself is wanted, and not a tool that was open above it.
+        if (std::holds_alternative<views::ReopenRun>(intent) && FollowOpenRuns(workspace, ui))
+            ui.Open(views::Page::kSession);
     }
     void operator()(const views::AnalysisIntent& intent) const {
         workspace.analyses().Apply(intent);
@@ -521,6 +527,24 @@ struct Dispatcher {
     }
     void operator()(const views::AppIntent& intent) const {
         std::visit([this](const auto& one) { Handle(one); }, intent);
+    }
+
+    void Open(const views::OpenScenario& open) const {
+        const PackagePlayer* const package = platform.package_player;
+        const Placement placement = open.is_on_top ? Placement::kOnTop : Placement::kAlone;
+        if (package != nullptr && package->Open(workspace, open.path, placement)) return;
+        if (open.resume_page > 1 && FindScenario(open.path)) {
+            OpenLink(workspace, ui,
+                     FormatLink({.scenario_id = open.path, .page = open.resume_page}),
+                     {.is_for_student = true});
+        } else if (IsLink(open.path)) {
+            OpenLink(workspace, ui, open.path,
+                     {.is_for_student = package != nullptr,
+                      .is_on_top = open.is_on_top,
+                      .package = package});
+        } else {
+            workspace.Apply(open);
+        }
     }
 
     // Shows or hides the title slide, which is not a page of the script. Returns whether that is
@@ -645,7 +669,7 @@ struct Dispatcher {
     void Handle(const views::OpenState& open) const {
         auto script = ScriptOf(Link{.embedded_script = open.script_text});
         if (!script.ok()) return workspace.run().document().ReportError(script.error());
-        workspace.Open(OpenedScript(std::move(script.value())));
+        workspace.Open(std::move(script.value()), Placement::kOnTop);
         workspace.FinishWork();
         if (open.is_story) return;
         workspace.saved_run().document().FinishScript();
@@ -696,7 +720,7 @@ struct Dispatcher {
         ui.Close(views::Dialog::kAuthoring);
         // Later edits are meant for the copy, and not for the built-in lecture.
         if (run.script().kind == RunKind::kLecture && FindScenario(run.script().path_or_id))
-            workspace.Open(OpenScript(run.script().user_file->path),
+            workspace.Open(OpenScript(run.script().user_file->path), Placement::kInPlace,
                            workspace.saved_run().narration().page);
     }
     void Handle(const views::SteerWhatIf& request) const { workspace.comparison().Steer(request); }
@@ -804,7 +828,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
               const Platform& platform, raft::sim::Micros elapsed) {
     // Once time passes, the cluster forgets which fields its `given` commands have omitted.
     const auto& lines = workspace.saved_run().script().script.lines;
-    const bool opens_table = ui.preferences_session_id != workspace.script_id() && !lines.empty() &&
+    const bool opens_table = ui.preferences_session_id < workspace.script_id() && !lines.empty() &&
                              lines.back().command.Is<raft::sim::AskReconstruct>();
     const bool is_covered = ui.page != views::Page::kSession || ui.is_screen_blank;
     Run& visible = workspace.run();
@@ -816,7 +840,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     if (ui.preferences_session_id != workspace.script_id() &&
         IsOwnLecture(workspace.saved_run().script()))
         AdoptFile(workspace.saved_run(), platform);
-    FollowSession(workspace, ui);
+    FollowWorkspace(workspace, ui);
     ShowProfileNotice(workspace.run(), ui);
     CheckTitleSlide(workspace, ui);
     if (opens_table &&

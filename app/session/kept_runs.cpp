@@ -29,6 +29,17 @@ std::vector<const Document*> Workspace::DocumentsByAge() const {
     return documents;
 }
 
+std::size_t Workspace::FindRun(const std::function<bool(const Document&)>& is_wanted) const {
+    std::vector<const Document*> documents = DocumentsByAge();
+    // Undo has just left the later runs, so they are newer than the earlier ones.
+    for (const KeptRun& kept : later_runs_)
+        documents.insert(documents.begin() + static_cast<std::ptrdiff_t>(depth()) + 1,
+                         &kept.run->document());
+    const auto found = std::ranges::find_if(
+        documents, [&](const Document* document) { return is_wanted(*document); });
+    return found != documents.end() ? (*found)->id() : 0;
+}
+
 bool Workspace::HasWork() const {
     // A run that has not been replayed is from an earlier visit.
     const auto has_work = [](const KeptRun& kept) {
@@ -70,9 +81,15 @@ std::vector<const Document*> Workspace::OwnLectures() const {
 
 // ---- Keeping runs ----
 
-void Workspace::Keep(KeptRun closed) {
-    RetireLaterRuns(closed.undo_label);
-    earlier_runs_.push_back(std::move(closed));
+void Workspace::Keep(std::unique_ptr<Run> closed, const raft::LocalizedText& step, bool is_wanted) {
+    const Work work = closed->work();
+    if (closed->lesson().has_origin()) {
+        if (work == Work::kNone) return;
+        closed->lesson().Detach();
+    }
+    if (work == Work::kNone && !is_wanted && !IsOwnLecture(closed->script())) return;
+    RetireLaterRuns(step);
+    earlier_runs_.push_back({std::move(closed), work, step, depth()});
     TrimEarlierRuns();
 }
 
@@ -81,6 +98,8 @@ void Workspace::RetireLaterRuns(const raft::LocalizedText& step) {
         kept.undo_label = step;
         if (kept.unsaved_work != Work::kNone) earlier_runs_.push_back(std::move(kept));
     }
+    // The runs that were replaced in a script that has been closed now belong to its origin.
+    for (KeptRun& kept : earlier_runs_) kept.depth = std::min(kept.depth, depth());
     TrimEarlierRuns();
 }
 
@@ -147,58 +166,61 @@ bool Workspace::CanSwapRuns(bool redo) const {
     // One Undo too many in a task must not close the lesson that has led to it.
     if (lesson.has_origin() || (lesson.narrator().waits_for_action() && run().narration().page > 1))
         return false;
-    return !(redo ? later_runs_ : earlier_runs_).empty() && !CanStepWithin(run(), redo);
+    const bool has_other = redo ? !later_runs_.empty() : !earlier_runs_.empty() || depth() > 0;
+    return has_other && !CanStepWithin(run(), redo);
+}
+
+bool Workspace::UndoReturns() const {
+    return depth() > (earlier_runs_.empty() ? 0 : earlier_runs_.back().depth);
 }
 
 raft::LocalizedText Workspace::UndoOrRedoText(bool redo) const {
-    if (CanSwapRuns(redo)) return (redo ? later_runs_ : earlier_runs_).back().undo_label;
+    if (CanSwapRuns(redo)) {
+        if (!redo && UndoReturns()) return UndoLabelForOpening(run().script());
+        return (redo ? later_runs_ : earlier_runs_).back().undo_label;
+    }
     if (!CanStepWithin(run(), redo)) return {};
     const UndoStack& steps = run().document().undo_stack();
     return redo ? steps.redo_text() : steps.undo_text();
 }
 
 bool Workspace::undo_restores_work() const {
-    return CanSwapRuns(false) && earlier_runs_.back().unsaved_work == Work::kOwnRun &&
+    return CanSwapRuns(false) && !UndoReturns() &&
+           earlier_runs_.back().unsaved_work == Work::kOwnRun &&
            earlier_runs_.back().run->document().modified();
 }
 
 void Workspace::SwapRuns(bool redo) {
+    if (!redo && UndoReturns()) {
+        KeptRun closed{nullptr, run().work(), UndoLabelForOpening(run().script()), depth()};
+        closed.run = Pop();
+        return later_runs_.push_back(std::move(closed));
+    }
     std::vector<KeptRun>& source = redo ? later_runs_ : earlier_runs_;
     KeptRun other = std::move(source.back());
     source.pop_back();
+    other.run->document().Pause();
+    if (other.depth > depth()) return static_cast<void>(Push(std::move(other.run)));
     LeaveRun();
-    deferred_reload_.reset();
     other.unsaved_work = run().work();
     other.run->document().CopySpeedFrom(run().document());
-    other.run->document().Pause();
     std::swap(open_runs_.back(), other.run);
     (redo ? earlier_runs_ : later_runs_).push_back(std::move(other));
     run().jobs().RunInitialSlices();
 }
 
-bool Workspace::can_return_to_sandbox() const {
-    const auto is_sandbox = [](const KeptRun& kept) {
-        return kept.run->document().is_own_sandbox();
-    };
-    return run().script().kind != RunKind::kSandbox &&
-           (std::ranges::any_of(earlier_runs_, is_sandbox) ||
-            std::ranges::any_of(later_runs_, is_sandbox));
-}
-
-bool Workspace::Reopen(const std::function<bool(const Document&)>& is_wanted) {
+void Workspace::Reopen(std::size_t run_id) {
+    while (IsOpen(run_id) && run().document().id() != run_id) Return();
     for (std::vector<KeptRun>* const runs : {&later_runs_, &earlier_runs_}) {
-        const auto found = std::find_if(runs->rbegin(), runs->rend(), [&](const KeptRun& kept) {
-            return is_wanted(kept.run->document());
-        });
-        if (found == runs->rend()) continue;
+        const auto found = std::ranges::find_if(
+            *runs, [&](const KeptRun& kept) { return kept.run->document().id() == run_id; });
+        if (found == runs->end()) continue;
         std::unique_ptr<Run> wanted = std::move(found->run);
-        runs->erase(std::prev(found.base()));
+        runs->erase(found);
         wanted->document().Pause();
         const raft::LocalizedText step = UndoLabelForOpening(wanted->script());
-        Replace(std::move(wanted), step);
-        return true;
+        return Replace(std::move(wanted), Placement::kAlone, step);
     }
-    return false;
 }
 
 }  // namespace app::session

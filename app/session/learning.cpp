@@ -45,7 +45,8 @@ struct NotedPage {
 
 }  // namespace
 
-void NoteProgress(const Run& run, views::UiState& ui) {
+void NoteProgress(const Workspace& workspace, views::UiState& ui) {
+    const Run& run = workspace.saved_run();
     if (!run.jobs().done()) return;
     raft::course::StudentProgress& progress = ui.progress;
     const LoadedScript& script = run.script();
@@ -70,7 +71,9 @@ void NoteProgress(const Run& run, views::UiState& ui) {
     const std::uint64_t time = progress.Tick();
     if (narrator.ended()) progress.completed_ids.insert(id);
     // The course continues where the student left it to look up a term.
-    if (!ui.lesson_detour) progress.place = {time, narrator.ended() ? "" : id, page};
+    const Run* const origin = workspace.script_origin();
+    if (origin == nullptr || !RecordsAnswers(origin->script().kind))
+        progress.place = {time, narrator.ended() ? "" : id, page};
 }
 
 void NoteJump(views::UiState& ui) {
@@ -107,9 +110,11 @@ void NoteRestarts(Run& run, views::UiState& ui) {
 }
 
 views::OpenScenario ForStudent(const views::OpenScenario& request, const views::UiState& ui) {
-    if (request.path.starts_with(kPracticePrefix)) return {FittingExercise(request.path, ui)};
-    if (request.script_line > 0) return {LinkToLine(request.path, request.script_line)};
-    return request;
+    views::OpenScenario resolved = request;
+    if (request.path.starts_with(kPracticePrefix))
+        resolved.path = FittingExercise(request.path, ui);
+    if (request.script_line > 0) resolved.path = LinkToLine(request.path, request.script_line);
+    return resolved;
 }
 
 std::string LinkToLine(const std::string& id, int line) {

@@ -1,7 +1,7 @@
 // Tracks a student's progress across sessions, and chooses exercises and lesson pages from it.
 #pragma once
 
-#include "app/session/run.h"
+#include "app/session/workspace.h"
 #include "render/state/ui_state.h"
 
 namespace app::session {
@@ -10,7 +10,7 @@ namespace app::session {
 [[nodiscard]] std::uint32_t Today();
 
 // Adds to `UiState::progress` the answers given and the pages turned since the last call.
-void NoteProgress(const Run& run, views::UiState& ui);
+void NoteProgress(const Workspace& workspace, views::UiState& ui);
 // Tells `NoteProgress` that an address, and not the student, has just turned the page.
 void NoteJump(views::UiState& ui);
 // Updates the `restart_count` of the open lesson, and the record of attempts in `ui`.

@@ -67,8 +67,6 @@ void LessonPlayer::TurnPage(const views::NarratorRequest& request) {
             case Navigation::kRetry:
                 return narrator_.TryAgain(narrator_context());
             case Navigation::kBeginSideRun:
-            case Navigation::kReturn:
-            case Navigation::kLeave:
                 return;
         }
     });
@@ -251,8 +249,7 @@ void LessonPlayer::Detach() {
 bool LessonPlayer::StepInSideRun(const views::NarratorRequest& request) {
     using Navigation = views::NarratorRequest::Kind;
     if (!has_left_page()) return false;  // A scene without pages.
-    if (request.kind != Navigation::kNext && request.kind != Navigation::kBack)
-        return request.kind != Navigation::kReturn;
+    if (request.kind != Navigation::kNext && request.kind != Navigation::kBack) return true;
     DiscardUndoneFuture();
     if (request.kind == Navigation::kNext) {
         document_.StepForward(/*coarse=*/true, [this] { return document_.StepOne(); });

@@ -480,14 +480,15 @@ static void FollowFromPage(Run& run, const Link& link) {
     });
 }
 
-Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script) {
+Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script,
+                        Placement placement) {
     const auto prepare = [](JobQueue& jobs) {
         // Give up on links that would take unreasonably long.
         jobs.LimitEvents(10'000'000);
         jobs.SetStatus({.description = _("Opening the link")});
     };
     const bool stops_at_page = link.page > 0 || !link.HasTargetPosition();
-    Opening opening{std::make_unique<Run>(Document({}, nullptr), stops_at_page)};
+    Opening opening{std::make_unique<Run>(Document({}, nullptr), stops_at_page), placement};
     Run& run = *opening.run;
     run.Begin(std::move(script));
     prepare(run.jobs());

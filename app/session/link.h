@@ -85,7 +85,8 @@ inline constexpr std::size_t kLinkLengthMax = 8000;
 [[nodiscard]] std::string FormatLink(const Link& link);
 
 // Opens `script`, paused at the link's target; see `Workspace::Open`.
-Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script);
+Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script,
+                        Placement placement = Placement::kAlone);
 // The same in a new workspace, at once. Returns an error if the target is unreachable.
 [[nodiscard]] Result<Workspace> WorkspaceAt(const Link& link, LoadedScript script);
 // Returns a link, without display settings, that reproduces the current cluster state exactly.

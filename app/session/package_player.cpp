@@ -144,14 +144,14 @@ const LoadedScript* PackagePlayer::Find(const std::string& id) const {
     return part != parts_.end() ? &part->script : nullptr;
 }
 
-bool PackagePlayer::Open(Workspace& workspace, const std::string& id) const {
+bool PackagePlayer::Open(Workspace& workspace, const std::string& id, Placement placement) const {
     for (std::size_t i = 0; i < parts_.size(); ++i) {
         if (parts_[i].script.path_or_id != id) continue;
         LoadedScript script = parts_[i].script;
         // A file can lead past questions, which the student must still be able to answer.
         if (script.homework.page > parts_[i].page_count && !summary_.rows[i].is_complete())
             script.homework.page = 0;
-        workspace.Open(std::move(script));
+        workspace.Open(std::move(script), placement);
         return true;
     }
     return false;

@@ -34,7 +34,8 @@ class PackagePlayer {
     // Returns the package's script `id`, with the student's progress, or null.
     [[nodiscard]] const LoadedScript* Find(const std::string& id) const;
     // Opens the package's script `id` where the student left it. Returns false if there is none.
-    bool Open(Workspace& workspace, const std::string& id) const;
+    bool Open(Workspace& workspace, const std::string& id,
+              Placement placement = Placement::kAlone) const;
     // Call once per frame. If `run` is one of the lessons, records its page and its new
     // answers, and gives it the earlier ones.
     void Update(Run& run);

@@ -154,7 +154,14 @@ Revision Run::revision() const {
             .script_failed = document_.script_problem().has_value()};
 }
 
+bool Run::worth_saving() const {
+    return document_.worth_saving() || IsOwnLecture(script()) || narration().page > 1 ||
+           !lesson_.narrator().answers().empty();
+}
+
 Work Run::work() const {
+    // A side run takes only a click, so it must not push out runs that took work.
+    if (lesson_.has_origin()) return document_.modified() ? Work::kFewClicks : Work::kNone;
     const bool has_user_work = document_.modified() || script().is_edited_in_app ||
                                document_.has_edited_bookmarks() ||
                                !lesson_.narrator().answers().empty();

@@ -81,6 +81,8 @@ class Run {
     // ---- Changes ----
 
     [[nodiscard]] Revision revision() const;
+    // Whether there is anything to come back to: work, time that has passed, or a later page.
+    [[nodiscard]] bool worth_saving() const;
     // What the user would lose with this run.
     [[nodiscard]] Work work() const;
     // Whether nothing has changed since `MarkAsLinked`, which is called when a link has opened it.

@@ -259,6 +259,11 @@ OpenedScript OpenScript(const std::string& source) {
                                   {{"source", source}, {"hint", NearestTo(source)}})};
 }
 
+OpenedScript OpenChosenScript(const std::string& source) {
+    const auto builtin_text = FindScenario(source);
+    return builtin_text ? OpenScriptText(source, *builtin_text) : OpenScript(source);
+}
+
 Result<LoadedScript> LoadScript(const std::string& source) {
     OpenedScript opened = OpenScript(source);
     if (auto* loaded = std::get_if<LoadedScript>(&opened)) return std::move(*loaded);

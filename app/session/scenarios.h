@@ -119,6 +119,8 @@ using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
 // Like `LoadScript` and `LoadScriptText`, but these recover the valid prefix of a damaged script.
 [[nodiscard]] OpenedScript OpenScript(const std::string& source);
 [[nodiscard]] OpenedScript OpenScriptText(const std::string& source, std::string_view text);
+// Like `OpenScript`, but a built-in scenario takes precedence over a file of that name.
+[[nodiscard]] OpenedScript OpenChosenScript(const std::string& source);
 
 // Cuts `script` off before `line`, which failed at run time with the error `error`.
 [[nodiscard]] DamagedScript TruncateBeforeLine(LoadedScript script, int line,

@@ -143,9 +143,8 @@ bool SessionFile::has_unsaved_changes(const Workspace& workspace) const {
         return false;
     if (run.is_unchanged_since_link() && saved_revision_.run_id != run.document().id())
         return false;
-    const Revision revision = run.revision();
-    return (run.document().worth_saving() || revision.answer_count > 0) &&
-           revision != saved_revision_;
+    return (run.worth_saving() || saved_revision_.run_id == run.document().id()) &&
+           run.revision() != saved_revision_;
 }
 
 void SessionFile::SaveIfDue(const Workspace& workspace, raft::sim::Micros elapsed) {

@@ -37,6 +37,16 @@ const Run* Workspace::OpenRunBelow(const Run& above) const {
     return found == open_runs_.begin() ? nullptr : found[-1].get();
 }
 
+bool Workspace::IsOpen(std::size_t run_id) const {
+    return std::ranges::any_of(open_runs_,
+                               [&](const auto& open) { return open->document().id() == run_id; });
+}
+
+std::size_t Workspace::depth() const {
+    const auto is_script = [](const auto& open) { return !open->lesson().has_origin(); };
+    return static_cast<std::size_t>(std::ranges::count_if(open_runs_, is_script)) - 1;
+}
+
 void Workspace::LeaveRun() {
     KeepWhatIfRun();
     comparison_.Discard();
@@ -47,47 +57,62 @@ void Workspace::LeaveRun() {
 bool Workspace::Push(std::unique_ptr<Run> next) {
     if (next == nullptr) return false;
     LeaveRun();
+    run().document().Pause();
+    run().lesson().narrator().SetRunning(false);
     next->document().CopySpeedFrom(run().document());
     open_runs_.push_back(std::move(next));
     return true;
 }
 
-void Workspace::Return() {
-    if (open_runs_.size() == 1) return;
+std::unique_ptr<Run> Workspace::Pop() {
     if (!run().jobs().done()) run().jobs().Cancel();
     LeaveRun();
     std::unique_ptr<Run> closed = std::move(open_runs_.back());
     open_runs_.pop_back();
     run().document().OnReturnFrom(closed->document());
-    if (!closed->lesson().has_left_page() &&
+    return closed;
+}
+
+void Workspace::Return() {
+    if (origin() == nullptr) return;
+    std::unique_ptr<Run> closed = Pop();
+    const LessonPlayer& lesson = closed->lesson();
+    if (lesson.is_scene() && !lesson.has_left_page() &&
         closed->cluster().last_event() != run().cluster().last_event())
         run().lesson().narrator().MarkReturn();
-    if (!closed->document().modified()) return;
-    closed->lesson().Detach();
-    // A side run takes only a click, so it must not push out runs that took work.
-    Keep({std::move(closed), Work::kFewClicks, UndoLabelForOpening(script_run().script())});
+    const raft::LocalizedText step = UndoLabelForOpening(script_run().script());
+    if (!lesson.has_origin()) RetireLaterRuns(step);
+    Keep(std::move(closed), step, /*is_wanted=*/false);
 }
 
 void Workspace::ReturnToScript() {
     while (run().lesson().has_origin()) Return();
 }
 
-void Workspace::Replace(std::unique_ptr<Run> next, const raft::LocalizedText& step) {
+void Workspace::Replace(std::unique_ptr<Run> next, Placement placement,
+                        const raft::LocalizedText& step) {
     ReturnToScript();
     LeaveRun();
     opening_.reset();
     load_failure_.reset();
-    deferred_reload_.reset();
-    next->lesson().SetNarrates(run().lesson().narrates());
     next->document().CopySpeedFrom(run().document());
     std::unique_ptr<Run> closed = std::exchange(open_runs_.back(), std::move(next));
     const raft::LocalizedText label = step.empty() ? UndoLabelForOpening(run().script()) : step;
+    std::vector<std::unique_ptr<Run>> below;
+    if (placement == Placement::kAlone) {
+        below.swap(open_runs_);
+        open_runs_.push_back(std::move(below.back()));
+        below.pop_back();
+    }
     RetireLaterRuns(label);
-    // A lecture is kept even at its first slide, so that Undo takes an edit back.
-    if (const Work work = closed->work();
-        !step.empty() || work != Work::kNone || closed->document().worth_saving() ||
-        IsOwnLecture(closed->script()) || run().script().is_edited_in_app)
-        Keep({std::move(closed), work, label});
+    for (std::unique_ptr<Run>& other : below) {
+        const bool is_wanted = other->worth_saving();
+        Keep(std::move(other), label, is_wanted);
+    }
+    // What an edit has replaced is always kept, so that Undo takes the edit back.
+    const bool is_wanted =
+        !step.empty() || closed->worth_saving() || run().script().is_edited_in_app;
+    Keep(std::move(closed), label, is_wanted);
     DropOlderCopies();
 }
 
@@ -95,7 +120,8 @@ raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command) {
     // The run object itself becomes the sandbox, because `drive` has a reference to its history.
     std::unique_ptr<Run> unchanged = run().Copy();
     RAFT_RETURN_IF_ERROR(run().lesson().Do(command));
-    Replace(std::exchange(open_runs_.back(), std::move(unchanged)), raft::sim::SentenceOf(command));
+    Replace(std::exchange(open_runs_.back(), std::move(unchanged)), Placement::kInPlace,
+            raft::sim::SentenceOf(command));
     return raft::sim::Status::Ok();
 }
 
@@ -182,20 +208,27 @@ Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) 
         load_failure_->run_id = document.id();
         return Done{};
     }
-    Replace(std::move(loaded.run));
+    constexpr std::size_t kDepthMax = 8;  // Beyond it, only the script on screen is replaced.
+    loaded.run->lesson().SetNarrates(run().lesson().narrates());
+    if (loaded.placement == Placement::kOnTop && depth() < kDepthMax) {
+        RetireLaterRuns(UndoLabelForOpening(document.script()));
+        Push(std::move(loaded.run));
+    } else {
+        Replace(std::move(loaded.run), loaded.placement);
+    }
     Push(std::move(loaded.side_run));
     return Done{};
 }
 
-void Workspace::LoadInBackground(LoadedScript script, std::size_t page) {
+void Workspace::LoadInBackground(LoadedScript script, Placement placement, std::size_t page) {
     auto next = std::make_unique<Run>(Document({}, nullptr), script_run().lesson().narrates());
     if (!script.saved_session) next->document().Play();  // The script may pause playback again.
     next->Begin(std::move(script));
     if (page > 1) next->jobs().SeekPage(page);
-    (void)Open({std::move(next)});  // Only the jobs of a link can fail.
+    (void)Open(Opening{std::move(next), placement});  // Only the jobs of a link can fail.
 }
 
-void Workspace::Open(OpenedScript opened, std::size_t page) {
+void Workspace::Open(OpenedScript opened, Placement placement, std::size_t page) {
     if (const auto* error = std::get_if<Error>(&opened))
         return run().document().ReportFileError(error->message);
     if (auto* damaged = std::get_if<DamagedScript>(&opened)) {
@@ -206,15 +239,7 @@ void Workspace::Open(OpenedScript opened, std::size_t page) {
     auto& script = std::get<LoadedScript>(opened);
     RestoreProgress(script);
     // A line may still fail when it is executed.
-    LoadInBackground(std::move(script), page);
-}
-
-void Workspace::OpenChosen(const std::string& source, std::size_t page) {
-    const auto builtin_text = FindScenario(source);
-    OpenedScript opened = builtin_text ? OpenScriptText(source, *builtin_text) : OpenScript(source);
-    auto* const script = std::get_if<LoadedScript>(&opened);
-    if (page > 1 && script != nullptr) RestoreAutosavedHomework(*script);
-    Open(std::move(opened), page);
+    LoadInBackground(std::move(script), placement, page);
 }
 
 void Workspace::OpenDropped(const std::vector<std::string>& paths) {
@@ -235,14 +260,18 @@ bool Workspace::ReloadScript(LoadedScript script) {
         deferred_reload_ = std::move(script);
         return false;
     }
-    LoadInBackground(std::move(script), script_run().narration().page);
+    deferred_reload_.reset();
+    LoadInBackground(std::move(script), Placement::kInPlace, script_run().narration().page);
     return true;
 }
 
 void Workspace::Restart() {
     Run& current = script_run();
     const LoadedScript& script = current.script();
-    if (deferred_reload_) return LoadInBackground(*deferred_reload_, current.narration().page);
+    if (deferred_reload_ && deferred_reload_->path_or_id == script.path_or_id) {
+        return LoadInBackground(*std::exchange(deferred_reload_, std::nullopt), Placement::kInPlace,
+                                current.narration().page);
+    }
     if (!script.saved_session && !current.document().starts_from_cluster_copy()) {
         LoadedScript copy = script;
         copy.homework.session_id = 0;
@@ -250,11 +279,11 @@ void Workspace::Restart() {
         // Only edited steps survive a restart, so anything else that was saved is another run's.
         if (!copy.is_edited_in_app) copy.user_file.reset();
         if (copy.user_file && current.document().modified()) copy.user_file->text_hash = 0;
-        return LoadInBackground(std::move(copy));
+        return LoadInBackground(std::move(copy), Placement::kInPlace);
     }
     // Reopen the original scenario if it is known; otherwise rewind.
     if (script.saved_session && !script.saved_session->scenario_source.empty())
-        return OpenChosen(script.saved_session->scenario_source);
+        return Open(OpenChosenScript(script.saved_session->scenario_source), Placement::kInPlace);
     if (const auto rewind = current.jobs().Parse("goto start")) current.jobs().Do(*rewind);
 }
 

@@ -23,9 +23,17 @@ struct LoadFailure {
     std::size_t run_id = 0;  // The run whose replay failed; 0: the file did not parse.
 };
 
+// Where a script goes in the stack of open runs.
+enum class Placement : std::uint8_t {
+    kAlone,    // It replaces all open runs: a file, a link, or a lesson from the start page.
+    kInPlace,  // It replaces the script on screen: a restart, an edit or a new cluster.
+    kOnTop,    // The open runs stay: a search result, a scenario, or the run of a tool.
+};
+
 // A run that is being loaded. It is shown once its jobs are done, unless one fails or is canceled.
 struct Opening {
     std::unique_ptr<Run> run{};
+    Placement placement = Placement::kAlone;
     // If set, a side run is opened on top of `run`, and this queues the jobs that load it.
     std::function<void(Run&)> load_side_run{};
     std::unique_ptr<Run> side_run{};
@@ -54,6 +62,9 @@ class Workspace {
     [[nodiscard]] std::size_t script_id() const { return script_run().document().id(); }
     // The run that `Return` leads to, or null.
     [[nodiscard]] const Run* origin() const { return OpenRunBelow(run()); }
+    // The run from which the script on screen was opened, or null.
+    [[nodiscard]] const Run* script_origin() const { return OpenRunBelow(script_run()); }
+    [[nodiscard]] bool IsOpen(std::size_t run_id) const;
     [[nodiscard]] Analyses& analyses() { return analyses_; }
     [[nodiscard]] Comparison& comparison() { return comparison_; }
 
@@ -62,8 +73,8 @@ class Workspace {
     // Carries out a user intent. One that changes `run()` waits until the jobs of that are done.
     //
     // Undo takes back the last action: in a task by replaying the task without it, and elsewhere
-    // with the document's `UndoStack`. If there is none, it leads to the newest kept run, but never
-    // out of a side run, a scene, or a task that is not the first page.
+    // with the document's `UndoStack`. If there is none, it takes back the opening of the script,
+    // except in a side run, in a scene, and in a task that is not the first page.
     void Apply(const views::SessionIntent& intent);
     // Submits a clicked object as the answer to the current question. Returns false if it is none.
     bool AnswerByClick(const raft::course::Target& target);
@@ -90,12 +101,12 @@ class Workspace {
 
     // ---- Opening ----
 
-    // Loads a run in slices, and then replaces the open ones with it. Returns an error if a job
+    // Loads a run in slices, and then opens it. Returns an error if a job
     // fails at once; a later failure becomes the notice.
     Result<Done> Open(Opening opening);
     // The same for `script`, at `page` if that is above 1. For a damaged script it offers the valid
     // prefix; an error becomes the notice.
-    void Open(OpenedScript script, std::size_t page = 0);
+    void Open(OpenedScript script, Placement placement = Placement::kAlone, std::size_t page = 0);
     // Opens dropped files: a script, or a JSON trace, which may have one file per server. REQUIRES:
     // `paths` is not empty.
     void OpenDropped(const std::vector<std::string>& paths);
@@ -114,11 +125,9 @@ class Workspace {
     [[nodiscard]] raft::LocalizedText redo_text() const { return UndoOrRedoText(true); }
     // Whether Undo would return to a run outside a lesson in which the user has just acted.
     [[nodiscard]] bool undo_restores_work() const;
-    // Whether `views::ReturnToSandbox` has a run to return to.
-    [[nodiscard]] bool can_return_to_sandbox() const;
-    // Replaces the open runs with the newest kept run that `is_wanted` accepts. Returns false if
-    // there is none.
-    bool Reopen(const std::function<bool(const Document&)>& is_wanted);
+    // Returns the `Document::id` of the topmost open script that `is_wanted` accepts, or else of
+    // the newest such kept run; 0 if there is none. `views::ReopenRun` takes it.
+    [[nodiscard]] std::size_t FindRun(const std::function<bool(const Document&)>& is_wanted) const;
     // Lets Undo reach `saved`, after all other runs. It is replayed only then.
     void AddOldestRun(LoadedScript saved, Work work);
     // The newest run with a step that has been edited and is in no file of the user's, or null.
@@ -147,41 +156,45 @@ class Workspace {
         Work unsaved_work = Work::kNone;
         // The step between it and the next run in the direction of the open ones.
         raft::LocalizedText undo_label{};
+        std::size_t depth = 0;  // The `depth()` at which Undo or Redo shows it.
     };
 
     // The topmost open run that is neither a side run nor a scene.
     [[nodiscard]] Run& script_run() const;
+    // The number of open scripts below that one.
+    [[nodiscard]] std::size_t depth() const;
     [[nodiscard]] const Run* OpenRunBelow(const Run& above) const;
 
     // ---- The three changes of the stack ----
 
     // Opens `next` on top of `run()`. Returns false, and does nothing, if it is null.
     bool Push(std::unique_ptr<Run> next);
-    // Closes the open runs, and opens `next`. `step` tells Undo what has happened. A closed run is
-    // kept if anything has happened in it, or if `step` is given.
-    void Replace(std::unique_ptr<Run> next, const raft::LocalizedText& step = {});
+    // Closes the script on screen or, for `Placement::kAlone`, all open runs, and opens `next`. If
+    // `step` is given, it tells Undo what has happened, and even an untouched script is kept.
+    void Replace(std::unique_ptr<Run> next, Placement placement,
+                 const raft::LocalizedText& step = {});
     // Closes `run()`, and shows the one below it as it was left. Does nothing if there is none.
     void Return();
+    // Like `Return`, but hands the closed run to the caller. REQUIRES: there is an `origin()`.
+    std::unique_ptr<Run> Pop();
     // Returns until `script_run()` is on screen.
     void ReturnToScript();
     // Call before `run()` leaves the screen. Saves it, and drops what was waiting for it.
     void LeaveRun();
 
-    // Executes a `cluster` command, which makes a sandbox that replaces the open runs.
+    // Executes a `cluster` command, which makes a sandbox that replaces the script on screen.
     raft::sim::Status StartCluster(const raft::sim::Command& command);
     // Steps the jobs of `opening_`, and shows its runs when they are done.
     Result<Done> StepOpening(const std::function<void(JobQueue&)>& step);
     void StepJobs(const raft::ShouldYield& should_yield);
-    void LoadInBackground(LoadedScript script, std::size_t page = 0);
-    // Opens a built-in scenario by id, in preference to a file of that name; otherwise a file. If
-    // `page` is above 1, restores the saved progress.
-    void OpenChosen(const std::string& source, std::size_t page = 0);
+    void LoadInBackground(LoadedScript script, Placement placement, std::size_t page = 0);
     // Reloads the script, or its deferred new contents at the current page. For a saved session,
     // reopens its scenario or, if that is unknown, seeks to the start.
     void Restart();
 
-    // Makes `closed` the newest earlier run.
-    void Keep(KeptRun closed);
+    // Makes `closed` the newest earlier run, if it has work or `is_wanted`. `step` has closed it.
+    void Keep(std::unique_ptr<Run> closed, const raft::LocalizedText& step, bool is_wanted);
+    void Reopen(std::size_t run_id);
     // Call after `step`, which cannot be followed by a redo. Later runs with work become earlier
     // ones.
     void RetireLaterRuns(const raft::LocalizedText& step);
@@ -190,10 +203,12 @@ class Workspace {
     void DropOlderCopies();
     // Drops the least valuable earlier runs until the rest fit the limits.
     void TrimEarlierRuns();
-    // The open and the earlier runs, newest first, without side runs and scenes.
+    // The open scripts from the top, and then the earlier runs from the newest.
     [[nodiscard]] std::vector<const Document*> DocumentsByAge() const;
     // Whether the next Undo (or Redo, if `redo` is set) goes to another run.
     [[nodiscard]] bool CanSwapRuns(bool redo) const;
+    // Whether that is the origin, because nothing was replaced since the script was opened on top.
+    [[nodiscard]] bool UndoReturns() const;
     [[nodiscard]] raft::LocalizedText UndoOrRedoText(bool redo) const;
     void SwapRuns(bool redo);
 

@@ -158,8 +158,9 @@ struct Workspace::IntentHandler {
     // ---- Opening ----
 
     void operator()(const views::OpenScenario& open) const {
-        if (open.script_text.empty()) return workspace.OpenChosen(open.path, open.resume_page);
-        workspace.Open(OpenScriptText(open.path, open.script_text));
+        workspace.Open(open.script_text.empty() ? OpenChosenScript(open.path)
+                                                : OpenScriptText(open.path, open.script_text),
+                       open.is_on_top ? Placement::kOnTop : Placement::kAlone);
     }
     void operator()(const views::ResolveDamagedFile& answer) const {
         auto failure = std::exchange(workspace.load_failure_, std::nullopt);
@@ -168,15 +169,8 @@ struct Workspace::IntentHandler {
         workspace.run().document().Pause();
     }
     void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
-    void operator()(views::ReturnToSandbox /*intent*/) const {
-        if (workspace.can_return_to_sandbox()) workspace.Reopen(&Document::is_own_sandbox);
-    }
-    void operator()(const views::ReturnToRun& request) const {
-        if (workspace.Reopen([&](const Document& kept) { return kept.id() == request.session_id; }))
-            return;
-        if (!request.fallback_request.path.empty()) return (*this)(request.fallback_request);
-        workspace.Apply(Command(raft::sim::MakeCluster{.use_simple_options = true}));
-    }
+    void operator()(views::Return /*intent*/) const { workspace.Return(); }
+    void operator()(const views::ReopenRun& request) const { workspace.Reopen(request.run_id); }
     void operator()(views::Quit /*intent*/) const { workspace.quit_requested_ = true; }
 
     // ---- Lessons ----
@@ -184,10 +178,6 @@ struct Workspace::IntentHandler {
     void operator()(const views::NarratorRequest& request) const {
         if (request.kind == Navigation::kBeginSideRun)
             return static_cast<void>(workspace.Push(run.MakeSideRun()));
-        if (request.kind == Navigation::kLeave && lesson.is_scene()) {
-            while (workspace.run().lesson().is_scene()) workspace.Return();
-            return;
-        }
         if (lesson.activity() == Activity::kInSideRun) {
             if (!run.jobs().done()) run.jobs().Cancel();
             if (!lesson.StepInSideRun(request)) workspace.Return();
@@ -206,10 +196,7 @@ struct Workspace::IntentHandler {
     }
     void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice_index); }
     void operator()(const views::ScrubPage& scrub) const { lesson.Scrub(scrub.fraction); }
-    void operator()(const views::WatchRun& watch) const {
-        document.Pause();
-        workspace.Push(run.MakeScene(watch));
-    }
+    void operator()(const views::WatchRun& watch) const { workspace.Push(run.MakeScene(watch)); }
 
     // ---- Jobs ----
 
@@ -233,9 +220,9 @@ void Workspace::Apply(const views::SessionIntent& intent) {
     if (!IsOneOf<views::ScrubPage>(intent)) run().lesson().EndScrubbing();
     // These leave the run, or decide what becomes of its jobs.
     const bool is_immediate =
-        IsOneOf<views::NarratorRequest, views::GoToSlide, views::ReturnToSandbox,
-                views::ReturnToRun, views::OpenScenario, views::Restart, views::Quit,
-                views::ResolveDamagedFile, views::CancelJob, views::WatchRun>(intent);
+        IsOneOf<views::NarratorRequest, views::GoToSlide, views::Return, views::ReopenRun,
+                views::OpenScenario, views::Restart, views::Quit, views::ResolveDamagedFile,
+                views::CancelJob, views::WatchRun>(intent);
     if (!is_immediate && !run().jobs().done()) return deferred_intents_.push_back(intent);
     std::visit(IntentHandler{*this}, intent);
     Push(run().TakeScene());

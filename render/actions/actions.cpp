@@ -107,12 +107,13 @@ ActionSpec DialogAction(MsgId title, MsgId description, std::vector<KeyChord> ch
     return spec;
 }
 
-// Toggles between a page and the session.
+// Opens or closes a page.
 ActionSpec PageAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Page page,
                       Action id) {
     const auto is_on = [=](const UiState& ui) { return ui.page == page && ui.dialogs.empty(); };
     const auto toggle = [=](const View& view) {
-        view.ui.Open(is_on(view.ui) ? Page::kSession : page);
+        if (!is_on(view.ui)) return view.ui.Open(page);
+        view.ui.CloseTop();
     };
     ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
     spec.id = id;
@@ -565,8 +566,9 @@ std::vector<ActionSpec> AppearanceActions() {
 // sandbox run for it, starts a new cluster.
 void GoToSandbox(const View& view) {
     view.ui.Open(Page::kSession);
+    if (const std::size_t id = view.app_state.sandbox_run_id; id != 0)
+        return view.PostIntent(ReopenRun{id});
     if (view.app_state.script_path_or_id.empty()) return;
-    if (view.app_state.has_saved_sandbox) return view.PostIntent(ReturnToSandbox{});
     view.Do(sim::MakeCluster{.use_simple_options = true});
     view.PostIntent(Play{});
 }
@@ -696,7 +698,8 @@ void Perform(const View& view, const ActionSpec& spec) {
     view.ui.toast_text = reason.empty() ? "" : view.Say(reason);
     if (!reason.empty()) return;
     // These groups act on the cluster or its panels, which the course's pages would hide.
-    if (spec.group < ActionGroup::kAppearance && IsCoursePage(view.ui.page))
+    if (spec.group < ActionGroup::kAppearance && spec.group != ActionGroup::kTools &&
+        IsCoursePage(view.ui.page))
         view.ui.Open(Page::kSession);
     spec.handler(view);
 }
@@ -784,21 +787,31 @@ void HandleActions(const View& view) {
     }
 }
 
+// Returns whether Escape leaves a run that was opened from another one. What the user has begun in
+// this run ends first, so that a clicker's Escape never closes a lecture.
+bool EscapeReturns(const View& view) {
+    const UiState& ui = view.ui;
+    const Narration& narration = view.app_state.narration;
+    if (view.InLesson() && (narration.has_left_page() || narration.is_scene)) return true;
+    if (ui.in_present_mode) return !ui.origins.empty() && ui.origins.back().in_present_mode;
+    return ui.selected_target.kind == TargetKind::kNone && !ui.why_event_id;
+}
+
 void HandleEscape(const View& view) {
     UiState& ui = view.ui;
     if (IsJobActive(view)) return view.PostIntent(CancelJob{});
     // A text field of a page uses Escape to give up the focus.
     if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTop()) return;
+    const Narration& narration = view.app_state.narration;
+    const bool can_return = view.app_state.origin_kind.has_value();
     if (ui.cut_drag) {
         ui.cut_drag.reset();
-    } else if (ui.why_not_goal) {
+    } else if (ui.why_not_goal && (!can_return || ui.why_not_goal != narration.why_not_goal)) {
         ui.why_not_goal.reset();
     } else if (ui.pointer_zoom > 1) {
         ui.pointer_zoom = 1;
-    } else if (view.app_state.narration.has_left_page() && view.InLesson()) {
-        LeaveSideRun(view);
-    } else if (view.app_state.narration.kind == RunKind::kCounterexample) {
-        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kLeave});
+    } else if (can_return && EscapeReturns(view)) {
+        ReturnToOrigin(view);
     } else if (ui.in_present_mode) {
         // A clicker's start button sends Escape and F5 in turn, but never Escape twice.
         const char* const request = view.Say(_("Press Esc again to leave Present mode."));

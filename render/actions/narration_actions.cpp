@@ -1,4 +1,4 @@
-// Turns the pages of a narration, answers its questions and leaves a side run.
+// Turns the pages of a narration, answers its questions and returns from a run.
 #include "render/actions/narration_actions.h"
 
 #include <algorithm>
@@ -74,15 +74,10 @@ void AdvanceNarration(const View& view) {
     }
 }
 
-MsgId ReturnLabel(const Narration& narration) {
-    const bool is_slide = !HasLessonLayout(narration.kind) && !narration.slide.title.empty();
-    return is_slide ? _("Back to the slide") : _("Back to the lesson");
-}
-
-void LeaveSideRun(const View& view) {
+void ReturnToOrigin(const View& view) {
     view.ui.toast_text.clear();
     view.ui.selected_target = {};
-    view.PostIntent(NarratorRequest{NarratorRequest::Kind::kReturn});
+    view.PostIntent(Return{});
 }
 
 }  // namespace render::views

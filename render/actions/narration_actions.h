@@ -18,8 +18,7 @@ inline constexpr int kNoDigit = -1;
 [[nodiscard]] std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices);
 // Returns whether the lesson is homework that has not been handed in yet.
 [[nodiscard]] bool IsToBeHandedIn(const View& view);
-// Returns the label of the button that calls `LeaveSideRun`, which returns to the page.
-[[nodiscard]] MsgId ReturnLabel(const Narration& narration);
-void LeaveSideRun(const View& view);
+// Closes the run on screen, and shows the one from which it was opened; see `ReturnLabel`.
+void ReturnToOrigin(const View& view);
 
 }  // namespace render::views

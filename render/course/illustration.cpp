@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "render/actions/context_menu.h"
+#include "render/actions/narration_actions.h"
 #include "render/course/course.h"
 #include "render/course/page_content.h"
 #include "render/panels/panels.h"
@@ -148,19 +149,16 @@ void DrawPlayedServer(const View& view, const Rect& area) {
     EndPanel();
 }
 
-// Draws the way back from the lesson that explains a term, and removes it from `area`.
-void DrawDetourBanner(const View& view, Rect& area) {
+// Draws the way back from a lesson that was opened from another run, and removes it from `area`.
+void DrawReturnBanner(const View& view, Rect& area) {
     const Theme& theme = view.theme;
     const Rect banner{area.min, {area.max.x, area.min.y + 34 * theme.scale}};
-    BeginPanel("###detour", banner, theme.accent_soft);
-    if (InvisibleButtonAt("###detour-back", banner.Inset(theme.thick_stroke)))
-        view.PostIntent(view.ui.lesson_detour->return_request);
+    BeginPanel("###return-banner", banner, theme.accent_soft);
+    if (InvisibleButtonAt("###return", banner.Inset(theme.thick_stroke))) ReturnToOrigin(view);
     ImguiCanvas canvas = WindowCanvas(view);
     DrawEllipsized(
         canvas, {banner.min.x + theme.spacing.large, banner.center().y},
-        "◀ " + view.translator.Say(
-                   _("Return to: {title}"),
-                   {{"title", view.translator.Say(view.ui.lesson_detour->origin_title)}}),
+        std::string("◀ ") + view.Say(ReturnLabel(view)) + (view.ui.is_touch_input ? "" : " (Esc)"),
         {ImGui::IsItemHovered() ? theme.accent : theme.text, theme.font_size.body,
          FontKind::kSemiBold},
         banner.width() - 2 * theme.spacing.large);
@@ -305,7 +303,7 @@ void DrawLessonPicture(const View& view, Rect area, float usual_bottom) {
 }
 
 void DrawIllustration(const View& view, Rect area, float usual_bottom) {
-    if (view.ui.lesson_detour && view.shows_controls) DrawDetourBanner(view, area);
+    if (NeedsReturnButton(view)) DrawReturnBanner(view, area);
     DrawStatusRow(view, area);
     view.ViewState<LessonLayout>() = {area};
     DrawLessonPicture(view, area, usual_bottom);

@@ -342,7 +342,7 @@ class NarrationStrip {
         style.size *= std::min((button.width() - 2 * theme_.spacing.small) / label_width, 1.0F);
         const bool returns = narration_.in_side_run;
         if (InvisibleButtonAt(returns ? "###tell-return" : "###tell-on", button))
-            returns ? LeaveSideRun(view_) : AdvanceNarration(view_);
+            returns ? ReturnToOrigin(view_) : AdvanceNarration(view_);
         canvas_->FillRect(button, theme_.corner_radius, theme_.accent);
         if (ImGui::IsItemHovered()) {
             canvas_->StrokeRect(button, theme_.corner_radius, {theme_.text, theme_.normal_stroke});
@@ -492,13 +492,13 @@ void DrawNarration(const View& view, const Rect& area) {
     BeginPanel("###telling", area, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin_stroke});
-    const char* const text = view.Say(ReturnLabel(view.app_state.narration));
+    const char* const text = view.Say(ReturnLabel(view));
     const Vec2 half{canvas.MeasureText(text, {theme.text, theme.font_size.body}).x / 2 +
                         2 * theme.spacing.large,
                     20 * theme.scale};
     if (TextButton(view, "###tell-return", text, {area.center() - half, area.center() + half},
                    {.primary = true}))
-        LeaveSideRun(view);
+        ReturnToOrigin(view);
     EndPanel();
 }
 

@@ -327,8 +327,7 @@ class ExamSheet {
     // Draws links to the lesson and to the exercises on the question's topic.
     void DrawTopicLinks(const Question& question) {
         const auto open_scenario = [&](const std::string& id) {
-            view_.PostIntent(OpenScenario{id});
-            view_.ui.Open(Page::kSession);
+            view_.PostIntent(OpenScenario{.path = id, .is_on_top = true});
         };
         const TextStyle style{theme_.accent, theme_.font_size.body, FontKind::kSemiBold};
         const std::string lesson_number =

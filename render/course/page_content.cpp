@@ -248,7 +248,7 @@ class PageWriter {
     }
 
     [[nodiscard]] const char* BackLabel() const {
-        if (narration_.kind == RunKind::kCounterexample) return view_.Say(_("Close"));
+        if (narration_.kind == RunKind::kCounterexample) return view_.Say(ReturnLabel(view_));
         if (narration_.judged_answer.allows_retry) return view_.Say(_("Try again"));
         return view_.Say(_("See the right answer"));
     }
@@ -286,7 +286,7 @@ class PageWriter {
                 if (SkippedLesson(view_) != nullptr) return view_.Say(_("Next core lesson"));
                 return view_.Say(IsExercise() ? _("Next exercise") : _("Next lesson"));
             case State::kInactive:
-                return view_.Say(ReturnLabel(narration_));
+                return view_.Say(ReturnLabel(view_));
             case State::kAnimating:
             case State::kTask:
                 return "";
@@ -335,7 +335,7 @@ class PageWriter {
             link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
         } else if (narration_.kind == RunKind::kCounterexample) {
             if (narration_.page < narration_.page_count)
-                link("###tell-leave", _("Close"), NarratorRequest{Navigation::kLeave});
+                link("###tell-leave", ReturnLabel(view_), Return{});
         } else if (narration_.state == State::kEnded && IsExercise()) {
             const std::string& source = view_.app_state.script_path_or_id;
             link("###tell-more", _("More like this"),
@@ -396,7 +396,7 @@ void FollowCommandLink(const View& view, const std::string& command) {
     const auto& scenarios = view.app_state.scenarios;
     if (command.starts_with('#') &&
         std::ranges::count(scenarios, command.substr(1), &Scenario::id) > 0)
-        return VisitScenario(view, command.substr(1));
+        return view.PostIntent(OpenScenario{.path = command.substr(1), .is_on_top = true});
     RunTypedLine(view, command);
 }
 

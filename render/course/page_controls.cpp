@@ -1,5 +1,5 @@
 // The controls on top of a page's picture: the marks of the action that the page asks for, and the
-// way back from a side run.
+// way back from a side run or a slide.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -120,7 +120,7 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
 // Draws the button in the lower right corner of the screen, which a short caption leaves free.
 void DrawReturnButton(const View& view) {
     const Theme& theme = view.theme;
-    std::string label = view.Say(ReturnLabel(view.app_state.narration));
+    std::string label = view.Say(ReturnLabel(view));
     if (!view.ui.is_touch_input) label += " (Esc)";
     const TextStyle style{theme.text, theme.font_size.small, FontKind::kSemiBold};
     const Vec2 size{WindowCanvas(view).MeasureText(label, style).x + 2 * theme.spacing.medium,
@@ -129,7 +129,7 @@ void DrawReturnButton(const View& view) {
                     Vec2{theme.spacing.small, theme.spacing.small};
     BeginPanel("###side-run", {at, at + size}, Color{0, 0, 0, 0});
     if (TextButton(view, "###tell-return", label, {at, at + size}, {.primary = true}))
-        LeaveSideRun(view);
+        ReturnToOrigin(view);
     EndPanel();
 }
 
@@ -143,9 +143,11 @@ void DrawPageControls(const View& view) {
         DrawActionMark(WithTheme(view, PictureTheme(view)), mark,
                        "###action-mark-" + std::to_string(++number));
     // The narration strip has this button, but neither a slide nor a bare view shows one.
-    if (view.app_state.narration.has_left_page() && view.InLesson() &&
-        (view.OnSlide() || view.ui.slide))
-        DrawReturnButton(view);
+    const bool is_side_run = view.app_state.narration.has_left_page() && view.InLesson();
+    // The class needs no way back from a lecture that it has begun with.
+    const bool is_visit = NeedsReturnButton(view) && !view.ui.origins.empty() &&
+                          view.ui.origins.back().in_present_mode;
+    if ((is_side_run || is_visit) && (view.OnSlide() || view.ui.slide)) DrawReturnButton(view);
 }
 
 }  // namespace render::views

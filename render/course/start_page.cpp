@@ -244,7 +244,8 @@ void DrawOuterGroup(const View& view, RowList& list, const OutlineRow& row, Draw
 
 void OpenAndClose(const View& view, const OpenScenario& request) {
     view.PostIntent(request);
-    view.ui.Open(Page::kSession);
+    // For a run on top, the page stays, so that it is the one to return to.
+    view.ui.Open(request.is_on_top ? view.ui.page : Page::kSession);
 }
 
 // Returns whether a lesson was finished, or a scenario opened.
@@ -360,7 +361,9 @@ void DrawScenarioRow(const View& view, RowList& list, const Scenario& scenario) 
         if (tally.right_count == tally.attempt_count) row.standing = Standing::kGood;
         if (tally.is_weak()) row.standing = Standing::kWeak;
     }
-    if (DrawTextRow(view, list, row)) OpenAndClose(view, {scenario.id});
+    // A lesson or a lecture that is begun from the start page is no visit.
+    if (DrawTextRow(view, list, row))
+        OpenAndClose(view, {.path = scenario.id, .is_on_top = view.ui.IsOpen(Dialog::kScenarios)});
 }
 
 // A click opens the result's lesson or scenario, or starts typing its command in the palette.
@@ -383,7 +386,10 @@ void DrawResultRow(const View& view, RowList& list, const SearchResult& result) 
     }
     if (!DrawTextRow(view, list, row)) return;
     if (result.scenario != nullptr)
-        OpenAndClose(view, {.path = result.scenario->id, .script_line = result.script_line});
+        OpenAndClose(view, {.path = result.scenario->id,
+                            .script_line = result.script_line,
+                            .is_on_top = result.kind != Kind::kLesson ||
+                                         view.ui.IsOpen(Dialog::kScenarios)});
     if (result.action != nullptr) Perform(view, *result.action);
     if (result.kind == Kind::kCommand) {
         view.ui.Open(Page::kSession);
@@ -493,7 +499,8 @@ void DrawFeaturedScenarios(const View& view, RowList& list) {
             row = ReserveRow(kFeaturedPictureSize.y * scale + title_height + theme.spacing.tight);
         const float left = row.min.x + pitch * static_cast<float>(count++ % columns);
         const Rect card{{left, row.min.y}, {left + pitch, row.max.y}};
-        if (RowButton(view, list, std::string("featured ") + id, card)) OpenAndClose(view, {id});
+        if (RowButton(view, list, std::string("featured ") + id, card))
+            OpenAndClose(view, {.path = id, .is_on_top = true});
         if (!ImGui::IsRectVisible(ToImgui(card.min), ToImgui(card.max))) continue;
         auto& picture = view.ViewState<Pictures>().all[{id, view.ui.theme, view.ui.language}];
         if (picture == nullptr) picture = PictureOf(view, *scenario, text);
@@ -983,7 +990,12 @@ void DrawStartBody(const View& view, const Rect& body) {
 }  // namespace
 
 void DrawStartPage(const View& view, Vec2 screen) {
-    if (!IsCoursePage(view.ui.page)) return view.ViewState<StartPage>().list.ClearText();
+    if (!IsCoursePage(view.ui.page)) {
+        // Whoever returns from a result finds the other results again.
+        if (std::ranges::count(view.ui.origins, Page::kStart, &Origin::page) == 0)
+            view.ViewState<StartPage>().list.ClearText();
+        return;
+    }
     const Theme& theme = view.theme;
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(ToImgui(screen));

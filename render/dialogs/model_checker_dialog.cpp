@@ -180,6 +180,7 @@ class ModelCheckerDialog {
         if (ChecksRule() || view_.InLesson() ||
             !Button("branch", view_.Say(_("Apply in a new branch"))))
             return;
+        view_.ui.Open(Page::kSession);
         if (view_.app_state.narration.state != Narration::State::kInactive)
             view_.PostIntent(NarratorRequest{NarratorRequest::Kind::kBeginSideRun});
         std::string branch_name = "found";

@@ -220,8 +220,8 @@ class PaletteRows {
             .is_command = result.kind == Kind::kCommand,
             .is_answer = result.kind == Kind::kQuestion || result.kind == Kind::kGlossary};
         if (result.scenario != nullptr)
-            row.intent =
-                OpenScenario{.path = result.scenario->id, .script_line = result.script_line};
+            row.intent = OpenScenario{
+                .path = result.scenario->id, .script_line = result.script_line, .is_on_top = true};
         if (result.kind == Kind::kLesson)
             row.title = NumberedTitle(result.scenario->lesson_number, row.title);
         if (result.kind == Kind::kGlossary) row.completion = row.title;
@@ -263,10 +263,12 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
         return;
     }
     UiState& ui = view.ui;
-    // The result must be visible. `Perform` leaves the course's pages where it needs to.
+    // The result must be visible. `Perform` leaves the course's pages where it needs to, and a tool
+    // or a scenario opens on top of the page.
     const bool keeps_page =
-        row.action != nullptr &&
-        (IsCoursePage(ui.page) || row.action->group == ActionGroup::kAppearance);
+        row.action == nullptr ? row.intent->Is<OpenScenario>()
+                              : IsCoursePage(ui.page) || row.action->group == ActionGroup::kTools ||
+                                    row.action->group == ActionGroup::kAppearance;
     ui.Open(keeps_page ? ui.page : Page::kSession);
     if (row.action != nullptr) return Perform(view, *row.action);
     std::string text = row.is_command ? row.title : "";

@@ -130,6 +130,8 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
     UiState& ui = view.ui;
     html.Add("h1", PageTitle(view), {{"tabindex", "-1"}});
     if (!ui.slide && html.Button("home", view.Say(_("Back to the course")))) ui.Open(Page::kStart);
+    if (NeedsReturnButton(view) && html.Button("return", view.Say(ReturnLabel(view))))
+        view.PostIntent(Return{});
     WritePreferenceButtons(view, html);
     const bool is_covered = view.app_state.damaged_file_error != nullptr ||
                             (!ui.dialogs.empty() && !view.ViewState<HtmlPage>().has_dialog);

@@ -163,7 +163,7 @@ void WritePageNavigation(const View& view, HtmlWriter& html, const PageContent& 
                                   : content.main_label;
     const char* const key = narration.state == Narration::State::kEnded ? "finish" : "next";
     if (!label.empty() && html.Button(key, label, {{"class", "primary"}}))
-        narration.in_side_run ? LeaveSideRun(view) : AdvanceNarration(view);
+        narration.in_side_run ? ReturnToOrigin(view) : AdvanceNarration(view);
     html.Open("div");
     for (auto link = content.links.rbegin(); link != content.links.rend(); ++link) {
         if (html.Button(link->id, view.Say(link->label), {{"class", "quiet"}})) Follow(view, *link);
@@ -174,13 +174,9 @@ void WritePageNavigation(const View& view, HtmlWriter& html, const PageContent& 
 
 void WriteStatusRow(const View& view, HtmlWriter& html) {
     html.Open("div", {{"class", "status"}});
-    if (const auto& detour = view.ui.lesson_detour;
-        detour &&
-        html.Button("detour",
-                    view.translator.Say(_("Return to: {title}"),
-                                        {{"title", view.translator.Say(detour->origin_title)}}),
-                    {{"class", "quiet back"}}))
-        view.PostIntent(detour->return_request);
+    if (NeedsReturnButton(view) && HtmlLayoutOf(view) == HtmlLayout::kLesson &&
+        html.Button("return", view.Say(ReturnLabel(view)), {{"class", "quiet back"}}))
+        ReturnToOrigin(view);
     const raft::course::Example& example = view.app_state.narration.example;
     const bool is_change = example.change != raft::course::Example::Change::kNone;
     AddAnnounced(view, html, "p", example.Label().In(view.ui.language),

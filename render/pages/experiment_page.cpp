@@ -264,7 +264,7 @@ class ExperimentPage {
         canvas.Text(at, view_.Say(_("Experiments")),
                     {theme_.text, theme_.font_size.title, FontKind::kSemiBold});
         if (width_ < 22 * row_height_) return;
-        canvas.Text({head.max.x - PageCloseButtonRoom(theme_), at.y},
+        canvas.Text({head.max.x - PageCloseButtonRoom(view_), at.y},
                     view_.Say(_("Each point is one run. Click a point to replay it.")),
                     {theme_.text_muted, theme_.font_size.small, FontKind::kRegular, Align::kRight});
     }
@@ -302,8 +302,8 @@ class ExperimentPage {
         DrawTooltip({theme_, view_.fonts}, lines);
         if (!clicked) return;
         view_.PostIntent(OpenScenario{.path = "experiment.raft",
-                                      .script_text = ScriptOfRun(experiment(), *series, *run)});
-        view_.ui.Open(Page::kSession);
+                                      .script_text = ScriptOfRun(experiment(), *series, *run),
+                                      .is_on_top = true});
     }
 
     void DrawButtons() {

@@ -30,7 +30,6 @@ using raft::verify::RuleVerdict;
 struct RulesPageState {
     std::optional<raft::sim::Rule> open_rule{};  // The rule whose alternatives are listed.
     bool scrolls_to_open_rule = false;
-    bool is_playing_run = false;  // The page opens again when that scene ends.
 };
 
 // Ends a scrolling panel whose content reaches down to `bottom`.
@@ -394,8 +393,6 @@ void PlayFailingRun(const View& view, const raft::verify::FailingRun& run) {
     for (const std::string& line : run.counterexample.Lines(/*with_narration=*/true))
         watch.commands.push_back(std::get<raft::sim::Command>(*raft::sim::ParseLine(line)));
     view.PostIntent(std::move(watch));
-    view.ViewState<RulesPageState>().is_playing_run = true;
-    view.ui.Open(Page::kSession);
 }
 
 // Changes the rules of the run on screen if it can, and otherwise starts a new one.
@@ -404,8 +401,8 @@ void UseRulesInSandbox(const View& view) {
     const raft::BugSet& old_bugs = view.cluster.options().node.bugs;
     const std::size_t size = view.cluster.servers().size();
     const std::size_t needed_size = bugs.FixedServerCount().value_or(size);
-    view.ui.Open(Page::kSession);
     if (view.app_state.narration.state == Narration::State::kInactive && size == needed_size) {
+        view.ui.Open(Page::kSession);
         for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
             if (bugs.Has(spec.bug) != old_bugs.Has(spec.bug))
                 view.Do(raft::sim::SetBug{spec.bug, bugs.Has(spec.bug)});
@@ -488,7 +485,8 @@ void WriteRulesPage(const View& view, HtmlWriter& html) {
     }
     if (html.Button("print-rules", view.Say(_("Print")))) PrintRules(view);
     WriteRuleSheet(view, html);
-    if (html.Button("close-rules", view.Say(_("Close")))) view.ui.Open(Page::kSession);
+    if (html.Button("close-rules", view.Say(_("Close")), {{"title", view.Say(ReturnLabel(view))}}))
+        view.ui.CloseTop();
     for (const RuleHandler& handler : raft::sim::RuleHandlers()) {
         if (!html.Disclosure(std::string("rules-") + handler.id, view.Say(handler.name))) continue;
         for (const RuleSpec& rule : RulesOf(handler, /*pipelining=*/false)) {
@@ -504,12 +502,7 @@ void WriteRulesPage(const View& view, HtmlWriter& html) {
 }
 
 bool DrawRulesPage(const View& view, Vec2 screen) {
-    UiState& ui = view.ui;
-    bool& is_playing_run = view.ViewState<RulesPageState>().is_playing_run;
-    // Whoever opens anything else during the run has left the page for good.
-    if (ui.page != Page::kSession || !ui.dialogs.empty()) is_playing_run = false;
-    if (!view.app_state.narration.is_scene && std::exchange(is_playing_run, false))
-        ui.Open(Page::kRules);
+    const UiState& ui = view.ui;
     if (ui.page != Page::kRules) return false;
     const Theme& theme = view.theme;
     const float bar_height = 52 * theme.scale;
@@ -524,7 +517,7 @@ bool DrawRulesPage(const View& view, Vec2 screen) {
     const Vec2 end =
         is_stacked ? Vec2{screen.x, verdict_area.min.y} : Vec2{verdict_area.min.x, screen.y};
     BeginPanel("###rules-page", {{}, end}, theme.panel_fill);
-    DrawRulesTitle(view, {{}, {end.x - (is_stacked ? PageCloseButtonRoom(theme) : 0), bar_height}});
+    DrawRulesTitle(view, {{}, {end.x - (is_stacked ? PageCloseButtonRoom(view) : 0), bar_height}});
     DrawAllRules(view, {{0, bar_height}, end});
     EndPanel();
     DrawWhatGoesWrong(view, verdict_area, is_stacked ? 0 : bar_height);

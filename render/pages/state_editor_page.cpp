@@ -195,6 +195,19 @@ class StateEditorPage {
           draft_(edits_disks_ ? state_.disk_draft : state_.cluster_draft),
           table_(draft_.table) {}
 
+    // Opens the export dialog, once the state that it is for is on screen.
+    void OpenPendingFigure() const {
+        state_.is_export_pending = false;
+        constexpr std::size_t kLabeledEntriesInColumn = 5;
+        const bool needs_page_width =
+            std::ranges::any_of(parsed().servers, [&](const sim::GivenServer& given) {
+                return given.log.size() >
+                       kLabeledEntriesInColumn * (parsed().has_only_terms ? 3 : 1);
+            });
+        view_.ui.toast_text.clear();
+        OpenExportDialogForLogs(view_, needs_page_width);
+    }
+
     void Draw(Vec2 screen) {
         const bool is_opening =
             std::exchange(state_.last_drawn_frame, ImGui::GetFrameCount()) !=
@@ -202,7 +215,6 @@ class StateEditorPage {
             (edits_disks_ && table_.rows.size() != view_.cluster.servers().size());
         is_narrow_ = screen.x < 740 * theme_.scale;
         if (is_opening) Open();
-        if (std::exchange(state_.is_export_pending, false)) OpenFigure();
         accepts_keys_ = !is_opening && view_.ui.dialogs.empty();
         // A text field would take Escape as a request to revert its text.
         if (accepts_keys_ && ImGui::GetIO().WantTextInput && EscapePressed()) return Close();
@@ -247,7 +259,7 @@ class StateEditorPage {
         state_.is_focus_pending = !is_narrow_;  // An on-screen keyboard would cover the page.
     }
 
-    void Close() const { view_.ui.Open(Page::kSession); }
+    void Close() const { view_.ui.CloseTop(); }
 
     void Parse() {
         if (draft_.last_parsed_table == table_) return;
@@ -391,9 +403,9 @@ class StateEditorPage {
     void Run() {
         Parse();
         if (!ready()) return;
-        Close();
         draft_.paste_report.reset();
         if (edits_disks_) {
+            Close();
             for (const sim::Command& command : state_.edit_commands) view_.Do(command);
             return;
         }
@@ -403,20 +415,8 @@ class StateEditorPage {
     }
 
     void Play(const raft::verify::Story& story) const {
-        Close();
         PutOnStage(view_.ui, ViewById("logs"));
         view_.PostIntent(OpenState{.script_text = story.script(), .is_story = true});
-    }
-
-    void OpenFigure() const {
-        constexpr std::size_t kLabeledEntriesInColumn = 5;
-        const bool needs_page_width =
-            std::ranges::any_of(parsed().servers, [&](const sim::GivenServer& given) {
-                return given.log.size() >
-                       kLabeledEntriesInColumn * (parsed().has_only_terms ? 3 : 1);
-            });
-        view_.ui.toast_text.clear();
-        OpenExportDialogForLogs(view_, needs_page_width);
     }
 
     // ---- The keyboard ----
@@ -1110,6 +1110,7 @@ class StateEditorPage {
                        parsed().broken_rules.empty() ? ViewById("ring") : ViewById("logs"));
             view_.PostIntent(OpenState{TableScript()});
             view_.PostIntent(CopyLink{});
+            view_.PostIntent(Return{});
         }
         if (edits_disks_ && NextButton(EditorItem::kClose, free_area, _("Cancel"), {})) Close();
     }
@@ -1139,6 +1140,7 @@ class StateEditorPage {
 
 bool DrawStateEditor(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
+    if (view.ViewState<EditorState>().is_export_pending) StateEditorPage(view).OpenPendingFigure();
     if (ui.page == Page::kDiskEditor && ui.edited_disk_slot >= view.cluster.servers().size())
         ui.Open(Page::kSession);
     if (ui.page != Page::kStateEditor && ui.page != Page::kDiskEditor) return false;

@@ -454,7 +454,7 @@ bool DrawWhatIf(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const float unit = std::min(theme.scale, screen.y / 400);
     const bool has_bar = runs.other_branch() == nullptr && screen.y >= 450 * theme.scale;
-    const float bar_width = screen.x - PageCloseButtonRoom(theme);
+    const float bar_width = screen.x - PageCloseButtonRoom(view);
     const Rect action_bar{{0, 0},
                           {bar_width, has_bar ? ActionBarHeight(second_view, bar_width) : 0}};
     const Rect controls_row{{0, screen.y - 50 * unit}, screen};

@@ -236,6 +236,7 @@ class TopBar {
             }
             if (shows_navigation || view_.ui.page == Page::kStart) DrawLanguages();
         }
+        if (NeedsReturnButton(view_)) DrawReturnButton(shows_navigation);
         DrawPills(std::min(Measure(title) + 32 * theme_.scale, (right_ - left_) * 0.45F));
         DrawTitle(title);
     }
@@ -302,6 +303,16 @@ class TopBar {
         Item("###tools", Action::kTools, _("Tools"), tools_rect);
         DrawIcon(canvas_, Icon::kCaretDown, {tools_rect.max.x - caret_size, tools_rect.center().y},
                  caret_size, theme_.text_muted);
+    }
+
+    void DrawReturnButton(bool is_named) {
+        const std::string label = view_.Say(ReturnLabel(view_));
+        const float width = is_named ? ButtonLabelWidth(view_, label) + 2 * padding_ : 0;
+        const Rect box = Left(std::max(width, rect_.height())).Inset(theme_.spacing.tight);
+        if (is_named ? TextButton(view_, "###return", label, box, {.primary = true})
+                     : IconButton(view_, "###return", Icon::kUndo, box, {.primary = true}))
+            view_.PostIntent(Return{});
+        TooltipForLastItem(view_, (label + " (Esc)").c_str());
     }
 
     // Lists all languages and highlights the current one.

@@ -149,20 +149,6 @@ Rect DrawDefinitionCard(const View& view, Canvas& canvas, const Definition& term
 
 }  // namespace
 
-void VisitScenario(const View& view, const std::string& id) {
-    const AppState& app_state = view.app_state;
-    std::optional<Detour>& detour = view.ui.lesson_detour;
-    if (detour && detour->return_request.fallback_request.path == id)
-        return view.PostIntent(detour->return_request);
-    if (!detour) {
-        detour = Detour{{view.ui.preferences_session_id,
-                         {app_state.script_path_or_id, app_state.narration.page}},
-                        app_state.script_path_or_id.empty() ? _("Sandbox") : app_state.title};
-    }
-    detour->lesson_id = id;
-    view.PostIntent(OpenScenario{id});
-}
-
 void DrawDefinition(const View& view, Vec2 screen_size) {
     const Theme& theme = view.theme;
     const Definition& term = view.ui.definition;
@@ -187,7 +173,7 @@ void DrawDefinition(const View& view, Vec2 screen_size) {
                    view.translator.Say(_("Open lesson {n}"), {{"n", lesson->lesson_number}}),
                    {button_row.min, {close_button_left - theme.spacing.small, button_row.max.y}},
                    {.primary = true});
-    if (lesson_clicked) VisitScenario(view, lesson->id);
+    if (lesson_clicked) view.PostIntent(OpenScenario{.path = lesson->id, .is_on_top = true});
     const bool close_clicked = TextButton(view, "###term-close", view.Say(_("Close")),
                                           {{close_button_left, button_row.min.y}, button_row.max});
     const bool dismissed = ImGui::IsKeyPressed(ImGuiKey_Enter, false) ||
@@ -302,7 +288,7 @@ void WriteDefinition(const View& view, HtmlWriter& html) {
         html.Button("lesson",
                     view.translator.Say(_("Open lesson {n}"), {{"n", lesson->lesson_number}}),
                     {{"class", "primary"}})) {
-        VisitScenario(view, lesson->id);
+        view.PostIntent(OpenScenario{.path = lesson->id, .is_on_top = true});
         view.ui.Close(Dialog::kDefinition);
     }
 }

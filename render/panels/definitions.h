@@ -39,8 +39,4 @@ void WriteWithTerms(const View& view, HtmlWriter& html, std::string_view text,
 // Writes the open card, starting with its heading.
 void WriteDefinition(const View& view, HtmlWriter& html);
 
-// Opens the built-in lesson or scenario `id`, and remembers the way back. After several such steps,
-// it leads to the first run.
-void VisitScenario(const View& view, const std::string& id);
-
 }  // namespace render::views

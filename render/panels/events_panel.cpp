@@ -159,7 +159,7 @@ void DrawLessonLink(const View& view, const sim::Milestone& milestone, float ind
     if (TextLink(view, "###milestone-lesson", Ellipsize(canvas, title, style, width),
                  FromImgui(corner) + Vec2{indent, style.size / 2}, style)
             .clicked)
-        view.PostIntent(OpenScenario{lesson->id});
+        view.PostIntent(OpenScenario{.path = lesson->id, .is_on_top = true});
     ImGui::PopID();
     ImGui::SetCursorScreenPos(corner);
     ImGui::Dummy({1, style.size + view.theme.spacing.tight});

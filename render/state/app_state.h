@@ -206,7 +206,8 @@ struct AppState {
     // What undo and redo would affect, as a sentence; empty if nothing.
     raft::LocalizedText undo_text{};
     raft::LocalizedText redo_text{};
-    bool has_saved_sandbox = false;  // The user has left a sandbox run and can return to it.
+    std::optional<RunKind> origin_kind{};  // Of the run that `Return` leads to, if there is one.
+    std::size_t sandbox_run_id = 0;        // Of the sandbox that the user has left; 0 if none.
     // The error in a damaged file and a description of its readable part. Null unless the user has
     // yet to decide whether to open it.
     const raft::LocalizedText* damaged_file_error = nullptr;

@@ -139,7 +139,8 @@ struct OpenScenario {
     std::string path{};           // A file path or a scenario id.
     std::size_t resume_page = 0;  // The lesson step to resume at; 0 for the first.
     std::string script_text{};    // If not empty, the script itself; `path` is then only its name.
-    int script_line = 0;  // If not 0, opens a built-in script at the page that shows this line.
+    int script_line = 0;     // If not 0, opens a built-in script at the page that shows this line.
+    bool is_on_top = false;  // The run on screen stays open below it, for `Return`.
 
     bool operator==(const OpenScenario&) const = default;
 };
@@ -147,35 +148,24 @@ struct OpenScenario {
 // Restarts the current scenario from the beginning.
 struct Restart {};
 
-// Returns to the sandbox run that the user has left; see `AppState::has_saved_sandbox`.
-struct ReturnToSandbox {};
+// Closes the run on screen, and shows the one from which it was opened. Does nothing if there is
+// none.
+struct Return {};
 
-// Returns to the run that was on screen when `UiState::preferences_session_id` was `session_id`,
-// exactly as it was left. A run without any progress is not kept, and `fallback_request` then opens
-// it again.
-struct ReturnToRun {
-    std::size_t session_id = 0;
-    OpenScenario fallback_request{};  // An empty path stands for a new sandbox.
+// Shows a run that the user has left, exactly as it was then.
+struct ReopenRun {
+    std::size_t run_id = 0;  // From `AppState`.
 
-    bool operator==(const ReturnToRun&) const = default;
+    bool operator==(const ReopenRun&) const = default;
 };
 
 // Stops the running job and keeps its results so far.
 struct CancelJob {};
 
-// Navigates a lesson: next, back, hint, show the solution, retry, begin a side run without an
-// action, return from it, or leave a scene. In a side run, next and back step through that run.
+// Navigates a lesson: next, back, hint, show the solution, retry, or begin a side run without an
+// action. In a side run, next and back step through that run.
 struct NarratorRequest {
-    enum class Kind : std::uint8_t {
-        kNext,
-        kBack,
-        kHint,
-        kShowSolution,
-        kRetry,
-        kBeginSideRun,
-        kReturn,
-        kLeave
-    };
+    enum class Kind : std::uint8_t { kNext, kBack, kHint, kShowSolution, kRetry, kBeginSideRun };
     Kind kind = Kind::kNext;
 
     bool operator==(const NarratorRequest&) const = default;
@@ -209,8 +199,8 @@ struct Quit {};
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
                  StepToNext, GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed,
-                 OpenScenario, Restart, ReturnToSandbox, ReturnToRun, CancelJob, NarratorRequest,
-                 GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
+                 OpenScenario, Restart, Return, ReopenRun, CancelJob, NarratorRequest, GoToSlide,
+                 GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/analyses.cpp) ----
 
@@ -425,7 +415,8 @@ struct ExportPackage {
     bool operator==(const ExportPackage&) const = default;
 };
 
-// Opens a script of the state editor, in such a way that a link to the run contains the script.
+// Opens a tool's script on top of the run on screen, in such a way that a link to it contains the
+// script.
 struct OpenState {
     std::string script_text{};
     bool starts_playback = false;

@@ -9,8 +9,39 @@
 namespace render::views {
 
 void UiState::Open(Page new_page) {
-    page = new_page;
     dialogs.clear();
+    if (new_page == page) return;
+    const bool is_tool = new_page != Page::kSession && new_page != Page::kStart;
+    // A tool that is already open below this one is not opened twice.
+    const auto first_closed = std::ranges::find_if(origins, [&](const Origin& origin) {
+        return origin.run_id == run_id && (!is_tool || origin.page == new_page);
+    });
+    if (is_tool && first_closed == origins.end()) {
+        PushOrigin();
+    } else {
+        origins.erase(first_closed, origins.end());
+    }
+    page = new_page;
+}
+
+void UiState::PushOrigin() {
+    origins.push_back({run_id, page, theme, stage_view, dock_view, in_present_mode,
+                       shows_title_slide, shows_all_panels});
+}
+
+bool UiState::PopOrigin() {
+    if (origins.empty() || origins.back().run_id != run_id) return false;
+    const Origin& origin = origins.back();
+    page = origin.page;
+    // The class must see its slide as before. Elsewhere, a new theme is the user's preference.
+    if (origin.in_present_mode) theme = origin.theme;
+    stage_view = origin.stage_view;
+    dock_view = origin.dock_view;
+    in_present_mode = origin.in_present_mode;
+    shows_title_slide = origin.shows_title_slide;
+    shows_all_panels = origin.shows_all_panels;
+    origins.pop_back();
+    return true;
 }
 
 void UiState::Open(Dialog dialog) {
@@ -34,7 +65,7 @@ bool UiState::CloseTop() {
         return true;
     }
     if (page == Page::kSession) return false;
-    page = IsCoursePage(page) && page != Page::kStart ? Page::kStart : Page::kSession;
+    if (!PopOrigin()) page = Page::kSession;
     return true;
 }
 

@@ -48,7 +48,7 @@ enum class Page : std::uint8_t {
     kDiskEditor  // The state editor, showing the disks of the session's cluster.
 };
 
-// Returns whether `page` is the start page, or one from which Escape leads to the start page.
+// Returns whether `page` is the start page or the mock exam, which have nothing to do with the run.
 [[nodiscard]] constexpr bool IsCoursePage(Page page) {
     return page == Page::kStart || page == Page::kMockExam;
 }
@@ -130,11 +130,17 @@ struct Definition {
     Rect anchor{};
 };
 
-// A visit to the lesson that explains a term.
-struct Detour {
-    ReturnToRun return_request{};
-    raft::LocalizedText origin_title{};  // Of the run that was left.
-    std::string lesson_id{};             // The id of the visited lesson.
+// What the window showed when a tool's page or another run was opened on top of it.
+struct Origin {
+    std::size_t run_id = 0;
+    Page page = Page::kSession;
+    // These are as in `UiState`.
+    ThemeKind theme{};
+    ViewKind stage_view{};
+    ViewKind dock_view{};
+    bool in_present_mode = false;
+    bool shows_title_slide = false;
+    bool shows_all_panels = false;
 };
 
 // A square of `width` by `width` modules, without a margin.
@@ -161,7 +167,8 @@ constexpr float kTooltipSeconds = 8;
 
 // All state of the UI that lasts longer than a frame. The app owns it.
 struct UiState {
-    // Replaces the page, and closes all dialogs.
+    // Shows a page, and closes all dialogs. A tool or the exam goes on top of the current page, so
+    // that `CloseTop` returns there. The run and the start page close all tools.
     void Open(Page new_page);
     // Puts `dialog` on top. If it is already open, it moves there.
     void Open(Dialog dialog);
@@ -171,6 +178,10 @@ struct UiState {
     void OpenMenu(const Target& target, Vec2 at);
     // Closes the top dialog or, if there is none, the page. Returns false if neither was open.
     bool CloseTop();
+    // Adds what the window shows to `origins`.
+    void PushOrigin();
+    // Removes the last of `origins` and shows it again, if it has `run_id`. Returns whether it has.
+    bool PopOrigin();
     [[nodiscard]] bool IsOpen(Dialog dialog) const;
     [[nodiscard]] std::optional<Dialog> top_dialog() const;
 
@@ -213,6 +224,8 @@ struct UiState {
     // ---- Not persisted ----
 
     Page page = Page::kSession;
+    std::size_t run_id = 0;         // Of the run on screen, or below the page. Set by the app.
+    std::vector<Origin> origins{};  // Where Escape returns to, the nearest last.
     // The open dialogs, oldest first, each at most once. Only the last is drawn and takes input.
     std::vector<Dialog> dialogs{};
     // An action asks for this dialog. `DrawScreen` fills in its fields and opens it.
@@ -264,7 +277,6 @@ struct UiState {
     ImGuiKey presenter_button_key = ImGuiKey_None;
     // The latest input was a touch, so texts name no key or mouse button.
     bool is_touch_input = false;
-    std::optional<Detour> lesson_detour{};
 
     Target selected_target{};
     Target hovered_target{};  // The item under the pointer.

@@ -162,17 +162,68 @@ Rect AreaBesideCluster(const View& view) {
             {window.x, keeps_bars ? layout.playback_bar.min.y : window.y}};
 }
 
-float PageCloseButtonRoom(const Theme& theme) {
-    return kCloseButtonSide * theme.scale + theme.spacing.large;
+MsgId ReturnLabel(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    const bool leaves_run = view.ui.page == Page::kSession;
+    const std::vector<Origin>& origins = view.ui.origins;
+    switch (origins.empty() || (leaves_run && narration.has_left_page()) ? Page::kSession
+                                                                         : origins.back().page) {
+        case Page::kStart:
+            return _("Back to the start page");
+        case Page::kMockExam:
+            return _("Back to the exam");
+        case Page::kRules:
+            return _("Back to the rules");
+        case Page::kWhatIf:
+            return _("Back to the comparison");
+        case Page::kExperiments:
+            return _("Back to the experiment");
+        case Page::kStateEditor:
+        case Page::kDiskEditor:
+            return _("Back to the editor");
+        case Page::kSession:
+            break;
+    }
+    const RunKind kind =
+        leaves_run ? view.app_state.origin_kind.value_or(narration.kind) : narration.kind;
+    if (kind == RunKind::kSandbox) return _("Back to the sandbox");
+    if (kind == RunKind::kCounterexample) return _("Back to the counterexample");
+    if (HasLessonLayout(kind)) return _("Back to the lesson");
+    const bool is_slide =
+        kind == RunKind::kLecture || (narration.has_left_page() && !narration.slide.title.empty());
+    return is_slide ? _("Back to the slide") : _("Back to the scenario");
+}
+
+bool NeedsReturnButton(const View& view) {
+    const AppState& app_state = view.app_state;
+    return view.ui.page == Page::kSession && view.shows_controls && app_state.origin_kind &&
+           !app_state.narration.in_side_run && !app_state.narration.is_scene;
+}
+
+// A narrow window has room only for a cross.
+static bool NamesPageCloseButton(const View& view) {
+    return WindowSize().x >= 900 * view.theme.scale;
+}
+
+float PageCloseButtonRoom(const View& view) {
+    const Theme& theme = view.theme;
+    return theme.spacing.large +
+           (NamesPageCloseButton(view)
+                ? ButtonLabelWidth(view, view.Say(ReturnLabel(view))) + 2 * theme.spacing.small
+                : kCloseButtonSide * theme.scale);
 }
 
 void DrawPageCloseButton(const View& view) {
     const Theme& theme = view.theme;
-    const Vec2 corner{WindowSize().x - PageCloseButtonRoom(theme), theme.spacing.medium};
-    const Rect box{corner, corner + Vec2{kCloseButtonSide, kCloseButtonSide} * theme.scale};
+    const Rect box{{WindowSize().x - PageCloseButtonRoom(view), theme.spacing.medium},
+                   {WindowSize().x - theme.spacing.large,
+                    theme.spacing.medium + kCloseButtonSide * theme.scale}};
+    const std::string label = view.Say(ReturnLabel(view));
     BeginPanel("###page-corner", box.Inset(-theme.thin_stroke), Color{0, 0, 0, 0});
-    if (IconButton(view, "###close-page", Icon::kCross, box)) view.ui.CloseTop();
-    TooltipForLastItem(view, view.Say(_("Close (Esc)")));
+    if (NamesPageCloseButton(view) ? TextButton(view, "###close-page", label, box)
+                                   : IconButton(view, "###close-page", Icon::kCross, box))
+        view.ui.CloseTop();
+    TooltipForLastItem(view, (label + " (Esc)").c_str());
     EndPanel();
 }
 

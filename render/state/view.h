@@ -193,7 +193,14 @@ void DrawDialogButtons(const View& view, Rect& content, const std::vector<Dialog
 // Draws the button in the top right corner that leaves a page, as Escape does. Call it after the
 // page, which keeps `PageCloseButtonRoom` pixels free at the right end of its first row.
 void DrawPageCloseButton(const View& view);
-[[nodiscard]] float PageCloseButtonRoom(const Theme& theme);
+[[nodiscard]] float PageCloseButtonRoom(const View& view);
+
+// Returns the name of the button that leaves the page or the run on screen, such as "Back to the
+// slide".
+[[nodiscard]] MsgId ReturnLabel(const View& view);
+// Returns whether the run on screen was opened from another one, and needs that button. Side runs
+// and scenes have it among the controls of their page.
+[[nodiscard]] bool NeedsReturnButton(const View& view);
 
 // Opens the "why not?" card for `goal`. Does nothing in a lesson, where it would give away the
 // answers.

@@ -415,12 +415,12 @@ TEST_CASE("glossary: a term opens its definition and its lesson, and the way bac
         student.Look();
         CHECK(student.now().lesson_number == "4");
         CHECK(student.ui.progress.place.lesson_id == "lesson-11-no-op-entry");
-        student.Use("###detour-back");
+        student.Use("###return");
         CHECK(student.now().lesson_number == "11");
         CHECK(student.now().page == before.page);
         CHECK(student.now().hints == before.hints);
         CHECK(student.workspace.saved_run().lesson().narrator().answers().size() == answers);
-        CHECK_FALSE(student.ui.lesson_detour.has_value());
+        CHECK(student.workspace.origin() == nullptr);
     }
 }
 

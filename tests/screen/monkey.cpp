@@ -58,7 +58,7 @@ enum class Kind {
     kPress,
     kType,
     kRest,
-    kTell,  // A narrator request, identified by `number`.
+    kTell,  // A narrator request, identified by `number`; a higher number is `Return`.
     kDo,    // A command, as from the palette.
     kGoOn,  // Closes the program and resumes the saved session.
     kToTheEnd
@@ -201,8 +201,8 @@ Input AnyOfReader(Draw& draw) {
     } else if (what < 43) {
         input.number = static_cast<int>(Navigation::kBack);
     } else if (what < 49) {
-        input.number =
-            draw.In(static_cast<int>(Navigation::kHint), static_cast<int>(Navigation::kLeave));
+        input.number = draw.In(static_cast<int>(Navigation::kHint),
+                               static_cast<int>(Navigation::kBeginSideRun) + 2);
     } else if (what < 60) {
         input.kind = Kind::kPress;
         input.number = ImGuiKey_1 + draw.In(0, 4);
@@ -339,6 +339,10 @@ void Trial::Do(const Input& input) {
             Rest();
             break;
         case Kind::kTell:
+            if (input.number > static_cast<int>(views::NarratorRequest::Kind::kBeginSideRun)) {
+                workspace_.Apply(views::Return{});
+                break;
+            }
             workspace_.Apply(
                 views::NarratorRequest{static_cast<views::NarratorRequest::Kind>(input.number)});
             break;
@@ -423,8 +427,7 @@ void Trial::ReadToEnd() {
         DrawFrames(6);
     }
     // In a side run, which a scene can have too, Continue steps the cluster and never ends.
-    if (workspace_.run().narration().in_side_run)
-        workspace_.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
+    if (workspace_.run().narration().in_side_run) workspace_.Apply(views::Return{});
     constexpr int kTextsMost = 400;
     for (int i = 0; workspace_.saved_run().narration().page_count > 0; ++i) {
         const State state = workspace_.saved_run().narration().state;

@@ -149,6 +149,7 @@ TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked
         CHECK_MESSAGE(svg.find(text) != std::string::npos, std::string(text));
     for (const char* const text : {">9<", ">0<", "snapshot", "commitIndex"})
         CHECK_MESSAGE(svg.find(text) == std::string::npos, std::string(text));
+    fixture.Press(ImGuiKey_Escape);
     fixture.Click("Copylink");
     CHECK(clipboard.find("#story=") != std::string::npos);
     fixture.Click("Show");

@@ -549,7 +549,7 @@ TEST_CASE("lessons: returning from a side run restores the same text") {
     workspace.Apply(views::RunCommandText{"crash S1"});
     PlayFor(workspace, kSecond);
     CHECK(StateOf(workspace.run().cluster()) != before);
-    Want(workspace, Navigation::kReturn);
+    workspace.Apply(views::Return{});
     CHECK(StateOf(workspace.run().cluster()) == before);
     CHECK(workspace.run().narration().text.english() == text);
     GoOnToEnd(workspace);

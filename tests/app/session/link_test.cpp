@@ -69,11 +69,11 @@ void GoSomewhere(session::Workspace& workspace, TestRng& rng) {
     const bool tells = told.in_side_run || told.state != State::kInactive;
     switch (rng.In(tells ? 0 : 2, 9)) {
         case 0:
-            return workspace.Apply(NarratorRequest{
-                told.in_side_run ? NarratorRequest::Kind::kReturn : NarratorRequest::Kind::kNext});
+            if (told.in_side_run) return workspace.Apply(views::Return{});
+            return workspace.Apply(NarratorRequest{NarratorRequest::Kind::kNext});
         case 1:
-            return workspace.Apply(NarratorRequest{told.in_side_run ? NarratorRequest::Kind::kReturn
-                                                   : rng.In(0, 1) == 0
+            if (told.in_side_run) return workspace.Apply(views::Return{});
+            return workspace.Apply(NarratorRequest{rng.In(0, 1) == 0
                                                        ? NarratorRequest::Kind::kBack
                                                        : NarratorRequest::Kind::kBeginSideRun});
         case 2:

@@ -33,6 +33,13 @@ void WorkInSandbox(session::Workspace& workspace) {
         Type(workspace, line);
 }
 
+// Returns the id of the sandbox run that the user has left, or 0.
+std::size_t LeftSandbox(const session::Workspace& workspace) {
+    return workspace.FindRun([&](const session::Document& run) {
+        return run.script().kind == raft::course::RunKind::kSandbox && !workspace.IsOpen(run.id());
+    });
+}
+
 constexpr const char* kLesson = "lesson-01-leader-election";
 
 }  // namespace
@@ -47,6 +54,9 @@ TEST_CASE("other runs: undo returns from every kind of navigation, and redo repe
         [](Workspace& one) { Open(one, "figure-8"); },
         [](Workspace& one) { Open(one, "#leader-crash&page=2"); },
         [](Workspace& one) { Open(one, "practice:who-can-win:7:2"); },
+        [](Workspace& one) {
+            one.Apply(views::OpenScenario{.path = "figure-8", .is_on_top = true});
+        },
         [](Workspace& one) { one.Apply(views::Restart{}); },
         [](Workspace& one) {
             one.Apply(views::OpenScenario{.path = "a.raft", .script_text = "cluster 1"});
@@ -79,14 +89,14 @@ TEST_CASE("other runs: the sandbox outlasts any number of lessons, and a lesson 
     session::Workspace workspace(ScriptOf("cluster 5\n"));
     WorkInSandbox(workspace);
     const std::string before = session::SessionText(workspace.saved_run());
-    CHECK_FALSE(workspace.can_return_to_sandbox());
+    CHECK_FALSE(LeftSandbox(workspace) != 0);
     for (int i = 0; i < 60; ++i) Open(workspace, "#first-election&at=1ms");
     Open(workspace, kLesson);
     for (int i = 0; i < 4; ++i) workspace.Apply(views::NarratorRequest{});
     const std::size_t page = workspace.saved_run().narration().page;
     REQUIRE(page > 1);
-    REQUIRE(workspace.can_return_to_sandbox());
-    workspace.Apply(views::ReturnToSandbox{});
+    REQUIRE(LeftSandbox(workspace) != 0);
+    workspace.Apply(views::ReopenRun{LeftSandbox(workspace)});
     CHECK(session::SessionText(workspace.saved_run()) == before);
     Type(workspace, "undo");  // The crash.
     Type(workspace, "undo");
@@ -100,12 +110,12 @@ TEST_CASE("other runs: a run that redo can no longer reach is kept for undo") {
     Open(workspace, "first-election");
     Type(workspace, "crash S4");
     const std::string scenario = session::SessionText(workspace.saved_run());
-    workspace.Apply(views::ReturnToSandbox{});
+    workspace.Apply(views::ReopenRun{LeftSandbox(workspace)});
     for (const char* line : {"undo", "undo"}) Type(workspace, line);
     REQUIRE(session::SessionText(workspace.saved_run()) == scenario);
     Type(workspace, "crash S5");
     CHECK(workspace.redo_text().empty());
-    CHECK(workspace.can_return_to_sandbox());
+    CHECK(LeftSandbox(workspace) != 0);
 }
 
 TEST_CASE("other runs: links do not displace the saved run, and undo reaches it after a restart") {
@@ -135,10 +145,13 @@ TEST_CASE("other runs: undo returns to the actions in a scene, however the scene
     using session::Workspace;
     using Navigation = views::NarratorRequest::Kind;
     const std::vector<std::function<void(Workspace&)>> ways{
-        [](Workspace& one) { one.Apply(views::NarratorRequest{Navigation::kLeave}); },
         [](Workspace& one) {
-            for (const Navigation wish : {Navigation::kRetry, Navigation::kLeave})
-                one.Apply(views::NarratorRequest{wish});
+            for (int i = 0; i < 2; ++i) one.Apply(views::Return{});
+        },
+        [](Workspace& one) {
+            one.Apply(views::Return{});
+            one.Apply(views::NarratorRequest{Navigation::kRetry});
+            one.Apply(views::Return{});
         },
         [](Workspace& one) { Open(one, "figure-8"); },
         [](Workspace& one) { one.Apply(ScriptOf("cluster 3 simple").script.lines[0].command); }};

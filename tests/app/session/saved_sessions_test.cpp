@@ -201,8 +201,8 @@ class User {
         workspace_->Apply(views::RunCommandText{line});
         Wait();
     }
-    void Request(views::NarratorRequest::Kind kind) {
-        workspace_->Apply(views::NarratorRequest{kind});
+    void Request(const views::SessionIntent& intent) {
+        workspace_->Apply(intent);
         Wait();
     }
     // Makes a run with a value of its own: in a side run, or else in a new cluster.
@@ -215,7 +215,7 @@ class User {
     }
     void AnswerOrReadOn() {
         if (workspace_->run().narration().state != raft::course::Narration::State::kQuestion)
-            return Request(views::NarratorRequest::Kind::kNext);
+            return Request(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
         workspace_->Apply(views::GiveAnswer{0});
         Wait();
     }
@@ -290,7 +290,7 @@ TEST_CASE("saved sessions: random acting, opening, undo, redo and restarting los
             if (choice < 4) user.AnswerOrReadOn();
             if (choice == 4 || choice == 5) user.OpenHomework();
             if (choice == 6 && user.run_count() < 8) user.MakeRun();
-            if (choice == 7) user.Request(views::NarratorRequest::Kind::kReturn);
+            if (choice == 7) user.Request(views::Return{});
             if (choice == 8 || choice == 9) {
                 // An action that stays undone may be discarded, which is not a loss.
                 const bool undoes_action = user.can_undo_action();

@@ -407,7 +407,7 @@ TEST_CASE("session: who plays freely from a text and acts before it finds the te
     Type(workspace, "crash S4");
     PlayFor(workspace, 300 * kMillisecond);
     CHECK(workspace.run().cluster().servers().size() == 5);
-    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
+    workspace.Apply(views::Return{});
     CHECK(workspace.run().narration().text.english() == "one");
     CHECK(workspace.run().cluster().now() == 100 * kMillisecond);
 }
@@ -421,7 +421,7 @@ TEST_CASE("session: undo during free play does not end the lesson") {
         workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
         workspace.Apply(views::RunCommandText{back});
         PlayFor(workspace, 300 * kMillisecond);
-        workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
+        workspace.Apply(views::Return{});
         CHECK(workspace.saved_run().narration().text.english() == "one");
         while (workspace.saved_run().narration().page == 1)
             workspace.Apply(views::NarratorRequest{});

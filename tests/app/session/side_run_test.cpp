@@ -131,7 +131,7 @@ Walk WalkThrough(const std::string& id, Way way) {
         if (way == Way::kStray && page.allows_side_run) {
             ActAtRandom(workspace, random);
             walk.side_run_count += workspace.run().narration().has_left_page() ? 1U : 0U;
-            Request(workspace, Navigation::kReturn);
+            workspace.Apply(views::Return{});
         }
         if (way == Way::kScrub) {
             if (std::exchange(page_number, page.page) != page.page) previous = current;
@@ -236,7 +236,7 @@ TEST_CASE("act: an equivalent command performs the step, and any other begins a 
         Type(workspace, one.other);
         CHECK(workspace.run().narration().has_left_page());
         CHECK_FALSE(workspace.run().narration().requested_action);
-        Request(workspace, Navigation::kReturn);
+        workspace.Apply(views::Return{});
         Type(workspace, one.equivalent);
         FinishAnimation(workspace);
         CHECK(PageOf(workspace) == PageOf(by_continue));
@@ -260,7 +260,7 @@ TEST_CASE("side run: it has running timers and nothing of the page, which return
     Type(workspace, "run 1s");
     CHECK(workspace.run().cluster().leader().has_value());
     const std::string own_state = StateOf(workspace.run().cluster());
-    Request(workspace, Navigation::kReturn);
+    workspace.Apply(views::Return{});
     CHECK(PageOf(workspace) == page);
     CHECK(workspace.run().cluster().has_held_timers());
     CHECK_FALSE(workspace.run().document().modified());
@@ -289,7 +289,7 @@ TEST_CASE("side run: neither a refused command nor an open question begins one")
     Request(workspace, Navigation::kNext);
     workspace.Apply(views::GiveAnswer{0});
     CHECK_FALSE(is_refused("crash S1"));
-    Request(workspace, Navigation::kReturn);
+    workspace.Apply(views::Return{});
     CHECK(workspace.run().narration().feedback.english() == "Yes.");
 }
 
@@ -302,7 +302,7 @@ TEST_CASE("side run: it can begin between two pages, and after a task") {
     REQUIRE(workspace.run().narration().state == State::kAnimating);
     Type(workspace, "crash S3");
     CHECK(workspace.run().narration().has_left_page());
-    Request(workspace, Navigation::kReturn);
+    workspace.Apply(views::Return{});
     CHECK(PageOf(workspace) == first_page);
     Request(workspace, Navigation::kNext);
     FinishAnimation(workspace);
@@ -311,7 +311,7 @@ TEST_CASE("side run: it can begin between two pages, and after a task") {
     const std::string solved_page = PageOf(workspace);
     Type(workspace, "restart S2");
     CHECK(workspace.run().narration().prompt.empty());
-    Request(workspace, Navigation::kReturn);
+    workspace.Apply(views::Return{});
     CHECK(PageOf(workspace) == solved_page);
 }
 
@@ -338,7 +338,7 @@ TEST_CASE("side run: on a slide, forward and back step through it and then retur
     workspace.Apply(views::Play{});
     CHECK(workspace.run().narration().has_left_page());
     CHECK(workspace.run().playing());
-    Request(workspace, Navigation::kReturn);
+    workspace.Apply(views::Return{});
     Request(workspace, Navigation::kNext);
     Type(workspace, "crash S1");
     CHECK(workspace.run().narration().text.english() == "No cluster.");
@@ -366,7 +366,7 @@ TEST_CASE("side run: the actions before a counterexample can still be undone aft
     Type(workspace, "crash S1");
     workspace.Apply(views::WatchRun{{ScriptOf("crash S2").script.lines[0].command}, true});
     REQUIRE(workspace.run().narration().kind == raft::course::RunKind::kCounterexample);
-    Request(workspace, Navigation::kLeave);
+    workspace.Apply(views::Return{});
     Type(workspace, "undo");
     CHECK(workspace.saved_run().cluster().servers()[0].up());
 }

@@ -72,7 +72,7 @@ TEST_CASE("staging: a side run releases the timers, and the lesson keeps them he
     session::Workspace workspace = Told(std::string("# lesson: 1\n") + kStaged);
     workspace.Apply(views::NarratorRequest{Navigation::kBeginSideRun});
     CHECK_FALSE(workspace.run().cluster().has_held_timers());
-    workspace.Apply(views::NarratorRequest{Navigation::kReturn});
+    workspace.Apply(views::Return{});
     CHECK(workspace.run().cluster().has_held_timers());
 }
 

@@ -219,7 +219,7 @@ TEST_CASE("scenario list: scenarios are grouped by topic") {
     screen.ui.Open(Dialog::kScenarios);
     screen.Frame();
     screen.ClickRow("A");
-    CHECK(screen.ClickRow("crash") == Intents{OpenScenario{"crash"}});
+    CHECK(screen.ClickRow("crash") == Intents{OpenScenario{.path = "crash", .is_on_top = true}});
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kScenarios));
 }
 

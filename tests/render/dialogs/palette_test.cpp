@@ -99,7 +99,7 @@ TEST_CASE("palette: the arrow keys move the selection and wrap around") {
     OpenPalette palette("figure 8");
     palette.Press(ImGuiKey_DownArrow);
     palette.Press(ImGuiKey_UpArrow);
-    CHECK(palette.Enter() == Intents{OpenScenario{"figure-8"}});
+    CHECK(palette.Enter() == Intents{OpenScenario{.path = "figure-8", .is_on_top = true}});
 }
 
 TEST_CASE("palette: servers, bookmarks, branches and scenarios are places to go to") {
@@ -218,7 +218,7 @@ TEST_CASE("palette: a question gets an answer, even if it starts with a keyword"
         // After a keyword, the first row is the command's error.
         if (question[0] == 'w' || question[0] == 'c') palette.Press(ImGuiKey_DownArrow);
         CHECK(palette.ShowsText("depending on who is elected"));
-        CHECK(palette.Enter() == Intents{OpenScenario{"figure-8"}});
+        CHECK(palette.Enter() == Intents{OpenScenario{.path = "figure-8", .is_on_top = true}});
     }
     CHECK(OpenPalette("xyzzy plugh").ShowsText("No results."));
     CHECK(OpenPalette("set heartbeat fast").ShowsText("expected"));

@@ -32,7 +32,7 @@ TEST_CASE("UI state: selecting an event asks why") {
     CHECK(ui.why_event_id == 7);
 }
 
-TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and then the page") {
+TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and then the pages") {
     constexpr auto kPageCount = static_cast<std::size_t>(Page::kDiskEditor) + 1;
     constexpr auto kDialogCount = static_cast<std::size_t>(Dialog::kDefinition) + 1;
     HeadlessScreen screen;
@@ -43,10 +43,14 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
     for (int round = 0; round < 30; ++round) {
         CAPTURE(round);
         Page page = Page::kSession;
+        std::vector<Page> pages{page};  // Those that Escape leads through, the nearest last.
         std::vector<Dialog> dialogs;
         for (int step = 0; step < 6; ++step) {
             if (step == 0 || rng.Below(6) == 0) {
                 ui.Open(page = static_cast<Page>(rng.Below(kPageCount)));
+                if (page == Page::kStart) pages.resize(1);
+                pages.erase(std::ranges::find(pages, page), pages.end());
+                pages.push_back(page);
                 dialogs.clear();
             } else {
                 const auto dialog = static_cast<Dialog>(rng.Below(kDialogCount));
@@ -68,12 +72,10 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
         }
         REQUIRE(ui.dialogs.empty());
         REQUIRE(ui.page == page);
-        if (page == Page::kMockExam) {
+        for (pages.pop_back(); !pages.empty(); pages.pop_back()) {
             screen.Press(ImGuiKey_Escape);
-            REQUIRE(ui.page == Page::kStart);
+            REQUIRE(ui.page == pages.back());
         }
-        screen.Press(ImGuiKey_Escape);
-        REQUIRE(ui.page == Page::kSession);
     }
 }
 
