@@ -87,9 +87,28 @@ void RestoreAnswers(LoadedScript& script, const Workspace& workspace,
     }
 }
 
+// Opens the page of rules, with the link's script on top of it if there is one. The address holds
+// the run itself, because searching for it again can take 20 seconds.
+Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const Link& link) {
+    const auto script = ScriptOf({.embedded_script = link.embedded_script});
+    if (!script.ok()) return Error{script.error()};
+    while (workspace.run().script().kind == RunKind::kCounterexample &&
+           workspace.origin() != nullptr)
+        workspace.Apply(views::Return{});
+    FollowOpenRuns(workspace, ui);
+    ApplyLinkAppearance(link, ui);
+    if (link.embedded_script.empty()) return Done{};
+    views::WatchRun watch{.from_current_state = false};
+    for (const auto& line : script.value().script.lines) watch.commands.push_back(line.command);
+    workspace.Apply(watch);
+    workspace.run().jobs().SeekPage(link.page);
+    return Done{};
+}
+
 Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
                         const LinkContext& context) {
-    if (link.opened_page.value_or(views::Page::kSession) != views::Page::kSession) return Done{};
+    if (link.opened_page == views::Page::kRules) return OpenCounterexample(workspace, ui, link);
+    if (link.opened_page == views::Page::kMockExam) return Done{};
     if (context.is_for_student)
         link.scenario_id = ForStudent({ScenarioIdOf(link.scenario_id)}, ui).path;
     auto loaded = LinkedScript(link, context);
@@ -153,7 +172,8 @@ void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
     const Result<Done> opened =
         link.ok() ? OpenTarget(workspace, ui, link.value(), context) : Error{link.error()};
     if (!opened.ok()) ui.toast_text = opened.error().In(ui.language);
-    if (!opened.ok() || context.is_on_top) return;
+    if (!opened.ok() || context.is_on_top || link.value().opened_page == views::Page::kRules)
+        return;
     FollowOpenRuns(workspace, ui);  // The link decides the page, and not an origin.
     ApplyLinkAppearance(link.value(), ui);
 }
@@ -162,14 +182,21 @@ std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
                       const PackagePlayer* package) {
     if (ui.run_id != workspace.run().document().id()) return "";
     if (ui.page == views::Page::kStart) return "#";
-    if (ui.page == views::Page::kMockExam || ui.page == views::Page::kRules)
-        return FormatLink({.opened_page = ui.page});
+    if (ui.page == views::Page::kMockExam) return FormatLink({.opened_page = ui.page});
+    const std::string rules =
+        FormatLink({.opened_page = views::Page::kRules, .changed_rules = ui.changed_rules});
+    if (ui.page == views::Page::kRules) return rules;
     if (workspace.pending_jobs() != nullptr || ui.slide) return "";
-    std::string address = AddressOfScript(workspace.saved_run().script(), package);
-    const std::size_t page = CurrentStop(workspace.saved_run()).page;
+    const bool is_run_of_rules =
+        workspace.run().script().kind == RunKind::kCounterexample &&
+        std::ranges::count(ui.origins, views::Page::kRules, &views::Origin::page) > 0;
+    const Run& run = is_run_of_rules ? workspace.run() : workspace.saved_run();
+    std::string address = AddressOfScript(run.script(), package);
+    if (is_run_of_rules)
+        address = address.starts_with(kStoryPrefix) ? address + "&" + rules.substr(1) : rules;
+    const std::size_t page = CurrentStop(run).page;
     if (page == 0 || address.starts_with("#open=")) return address;
-    return address + "&page=" +
-           (workspace.saved_run().lesson().narrator().ended() ? "end" : std::to_string(page));
+    return address + "&page=" + (run.lesson().narrator().ended() ? "end" : std::to_string(page));
 }
 
 }  // namespace app::session

@@ -21,6 +21,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/script.h"
@@ -106,7 +107,7 @@ constexpr std::array<std::pair<views::Page, std::string_view>, 3> kLinkedPages{
      {views::Page::kMockExam, "exam"},
      {views::Page::kRules, "rules"}}};
 
-constexpr std::array<LinkParameter, 14> kLinkParameters{
+constexpr std::array<LinkParameter, 15> kLinkParameters{
     {{"src", "https://example.org/demo.raft",
       "Download the script from this URL. Web app only. A script on another site needs "
       "cross-origin access (CORS).",
@@ -150,6 +151,17 @@ constexpr std::array<LinkParameter, 14> kLinkParameters{
               if (value == name) link.opened_page = page;
           }
           return link.opened_page.has_value();
+      }},
+     {"change", "always-truncate,forget-vote",
+      "With `open=rules`: change these rules. In the web app, a `story` is then played as their "
+      "counterexample.",
+      [](const std::string& value, Link& link) {
+          for (const std::string_view name : raft::SplitAt(value, ',')) {
+              const auto bug = raft::sim::BugNamed(name);
+              if (!bug) return false;
+              link.changed_rules.Set(*bug, true);
+          }
+          return true;
       }},
      {"until", "600ms",
       "The last page or time to which a clicker steps in an embedded view. Ignored elsewhere.",
@@ -214,7 +226,8 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
     if (parameter == kLinkParameters.data() + kLinkParameters.size()) {
         return Error{raft::FormatText(
             _("the link has an unknown parameter \"{part}\"; valid parameters are src, story, "
-              "page, freely, at, after, do, experiment, open, until, bare, lang, stage and theme"),
+              "page, freely, at, after, do, experiment, open, change, until, bare, lang, stage and "
+              "theme"),
             {{"part", part}})};
     }
     if (parameter->parse(*value, link)) return std::nullopt;
@@ -281,6 +294,8 @@ std::string FormatLink(const Link& link) {
     for (const auto& [page, name] : kLinkedPages) {
         if (link.opened_page == page) add_parameter("open", std::string(name));
     }
+    if (!link.changed_rules.empty())
+        add_parameter("change", raft::sim::BugNames(link.changed_rules.List(), ","));
     if (link.until_page > 0) add_parameter("until", std::to_string(link.until_page));
     if (link.until_time) add_parameter("until", raft::sim::PrintDuration(*link.until_time));
     if (link.hide_controls) text += "&bare";
@@ -369,6 +384,7 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     if (ui.link_base_url.empty()) ui.link_base_url = link.base_url;
     ui.Open(link.experiment_arguments.empty() ? link.opened_page.value_or(views::Page::kSession)
                                               : views::Page::kExperiments);
+    if (ui.page == views::Page::kRules) ui.changed_rules = link.changed_rules;
     if (ui.page == views::Page::kExperiments) ui.experiment_arguments = link.experiment_arguments;
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/session/link.h"
 #include "raft/json_trace/trace_replay.h"
 #include "raft/sim/script/history_commands.h"
 
@@ -121,8 +122,12 @@ std::unique_ptr<Run> Run::TakeScene() {
 
 std::unique_ptr<Run> Run::MakeScene(const views::WatchRun& watch) const {
     LoadedScript scene{.title = _("Counterexample"), .kind = RunKind::kCounterexample};
-    for (const raft::sim::Command& command : watch.commands)
+    std::string text;
+    for (const raft::sim::Command& command : watch.commands) {
         scene.script.lines.push_back({0, raft::sim::Print(command), command});
+        text += scene.script.lines.back().text + "\n";
+    }
+    if (!watch.from_current_state) scene.path_or_id = FormatLink({.embedded_script = text});
     return MakeScene({std::move(scene)}, watch.from_current_state);
 }
 

@@ -72,6 +72,10 @@ struct WebApp {
         : launch(request), ui(Remembered()), workspace(FirstWorkspace(request, file)) {
         ui.link_base_url = request.base_url;
         if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Page::kStart);
+        // A tool that an address opens was opened from no run, so it leads back to the start page.
+        if (const auto link = app::session::ParseLink(request.link);
+            link.ok() && link.value().opened_page.value_or(Page::kSession) != Page::kSession)
+            ui.Open(Page::kStart);
     }
     void Begin();
     [[nodiscard]] HtmlPage& html_page() { return ui.view_state.Of<HtmlPage>(); }
@@ -541,15 +545,26 @@ EMSCRIPTEN_KEEPALIVE float caret(int component) {
                             : ime_data.InputLineHeight;
 }
 
-// Whether a menu, a dialog or a tool's page is open. These have no address, and Back closes them.
+// Whether Back has something to close that has no entry in the browser's history: a menu, a dialog,
+// a tool without an address, a side run or a scene.
 EMSCRIPTEN_KEEPALIVE bool has_overlay() {
-    return web_app->ui.page > Page::kRules || !web_app->ui.dialogs.empty();
+    const render::views::UiState& ui = web_app->ui;
+    const app::session::LessonPlayer& lesson = web_app->workspace.run().lesson();
+    const bool is_run_of_rules = !ui.origins.empty() && ui.origins.back().page == Page::kRules;
+    return ui.page > Page::kRules || !ui.dialogs.empty() ||
+           (ui.page == Page::kSession && lesson.has_origin() && !is_run_of_rules);
 }
-EMSCRIPTEN_KEEPALIVE void close_overlay() {
+// Whether what is on screen was opened on top of something else, to which Escape returns.
+EMSCRIPTEN_KEEPALIVE bool has_origin() {
+    const Page page = web_app->ui.page;
+    return page == Page::kSession ? web_app->workspace.origin() != nullptr : page != Page::kStart;
+}
+// Closes the topmost of all these.
+EMSCRIPTEN_KEEPALIVE void close_top() {
     if (!ImGui::GetCurrentContext()->OpenPopupStack.empty()) {
         ImGui::ClosePopupToLevel(0, true);
-    } else {
-        web_app->ui.CloseTop();
+    } else if (!web_app->ui.CloseTop()) {
+        web_app->workspace.Apply(render::views::Return{});
     }
     web_app->loop->Wake();
 }

@@ -400,12 +400,14 @@ async function copy(text) {
 // ---- The address and the history ----
 //
 // The address names what is on screen (app/session/address.h). Each page of a lesson has an entry
-// in the history, and any other script has one for all its pages. The state of an entry has its
-// `index`, and `isOwn` if the program has written its address.
+// in the history. Any other script has one for all its pages, and so has a lesson that was opened on
+// top of another run, so that Back returns as Escape does. The state of an entry has its `index`,
+// and `isOwn` if the program has written its address.
 
 const isScorm = Boolean(packageText) && JSON.parse(packageText).scorm;
 const keepsHistory = !embedded && !isScorm;
 let entryIndex = history.state?.index ?? 0;
+let firstEntryIndex = entryIndex;  // The last entry that was opened by its address.
 let shownAddress = null;  // The program's address for this entry; null while a link is being opened.
 
 // Returns the link in the address, with a script URL that is relative to the page resolved.
@@ -429,11 +431,12 @@ function writeEntry(method, index, address) {
 function updateAddress() {
   const address = keepsHistory && !heldCalls?.length && read('address');
   if (!address) return;
-  const scriptOf = one => one.replace(/&page=.*/, '');
+  const scriptOf = one => one.replace(/&(page|change)=.*/, '');
   const isNewPlace = shownAddress !== null && address !== shownAddress &&
-      (hasLayout('lesson') || scriptOf(address) !== scriptOf(shownAddress));
-  // Back can close a dialog only if there is an earlier entry on this page.
-  if (isNewPlace || (entryIndex === 0 && program._has_overlay() && navigator.userActivation?.hasBeenActive !== false)) {
+      ((hasLayout('lesson') && !program._has_origin()) || scriptOf(address) !== scriptOf(shownAddress));
+  // Back can close something only if there is an earlier entry on this page.
+  const canClose = program._has_overlay() || (program._has_origin() && !address.match(/open=(rules|exam)/));
+  if (isNewPlace || (entryIndex === 0 && canClose && navigator.userActivation?.hasBeenActive !== false)) {
     writeEntry('pushState', entryIndex + 1, isNewPlace ? address : location.hash);
   } else if (history.state?.isOwn ? address !== shownAddress : !program._is_as_linked()) {
     writeEntry('replaceState', entryIndex, address);
@@ -444,18 +447,21 @@ function updateAddress() {
 window.addEventListener('popstate', ({state}) => {
   if (isScorm || state?.index === entryIndex) return;
   if (state?.index < entryIndex && isRunning && program._has_overlay()) {
-    program._close_overlay();
+    program._close_top();
     wake();
     if (state.index > 0 || shownAddress !== (location.hash || '#')) return history.go(entryIndex - state.index);
     return void (entryIndex = 0);
   }
+  // Back returns to the origin as it was left, which its address alone would not restore.
+  const returns = state?.index === entryIndex - 1 && state.index >= firstEntryIndex && isRunning && program._has_origin();
   // A link that was followed or typed has no state.
   entryIndex = state?.index ?? entryIndex + 1;
   if (!state && keepsHistory) history.replaceState({index: entryIndex}, '');
+  firstEntryIndex = returns ? firstEntryIndex : entryIndex;
   const link = currentLink();
   if (![null, fetchedUrl].includes(scriptUrlOf(link))) return location.reload();
   shownAddress = null;
-  call('open_link', link || '#', state?.isOwn ? 1 : 0);
+  returns ? program._close_top() : call('open_link', link || '#', state?.isOwn ? 1 : 0);
   wake();
 });
 if (keepsHistory && !history.state) history.replaceState({index: 0}, '');

@@ -565,6 +565,33 @@ testAll('Back closes a dialog, then goes back page by page to the start page, th
   await signal.after(goBack);
 });
 
+testAll('Back returns to the slide, and a changed rule and its run survive a reload', async () => {
+  const waitForAddress = pattern => waitInPage(pattern, one => location.hash.match(one), pattern);
+  const operate = label => waitInPage(`the button "${label}"`, text => {
+    const button = [...document.querySelectorAll('button')].find(one => one.textContent.startsWith(text));
+    button?.click();
+    return Boolean(button);
+  }, label);
+  await visit('#lecture-1&page=5', {still: true});
+  await palette('log repair');
+  await waitForText('Back to the slide');
+  await press('PageDown');
+  await run(() => history.back());
+  await waitForAddress('^#lecture-1&page=5$');
+  await waitInPage('the lecture alone', () => !program._has_origin() && !hasLayout('lesson'));
+
+  await run(() => { location.hash = '#open=rules&change=always-truncate'; });
+  await operate('Play this run');
+  await waitForAddress('^#story=.*&change=always-truncate&page=1$');
+  await reload();
+  await waitForText('Counterexample');
+  await run(() => history.back());
+  await waitForText('Play this run');
+  await waitForAddress('^#open=rules&change=always-truncate$');
+  await operate('Close');
+  await waitForText('See how Raft works');
+});
+
 if (name === 'chromium') {
   // Runs in the page. Takes one step in the lesson, with `luck` from 0 to 1. If that was an attempt at
   // a question or task, returns its page and whether it was right.
@@ -624,8 +651,12 @@ if (name === 'chromium') {
         const delta = draw < 0.78 ? -1 : 1;
         if (delta < 0 ? index === 0 : isLast) continue;
         steps.push(delta < 0 ? 'back' : 'forward');
+        // Back closes a scene, and stays in its entry.
+        const closesScene = delta < 0 && await run(() => program._has_overlay());
         await run(one => history.go(one), delta);
-        await waitInPage('the entry', one => entryIndex === one, index + delta);
+        if (closesScene) await waitInPage('the scene to close', () => !program._has_overlay());
+        await waitInPage('the entry', one => entryIndex === one && history.state.index === one,
+                         closesScene ? index : index + delta);
       } else if (tabs.length < 3 && firstAttempts.size > 0) {
         steps.push('new tab');
         tabs.push((await browser.send('/window/new', {type: 'tab'})).handle);
