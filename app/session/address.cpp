@@ -9,6 +9,7 @@
 #include "app/session/clicker.h"
 #include "app/session/learning.h"
 #include "app/session/link.h"
+#include "app/session/packed_text.h"
 #include "app/session/session_file.h"
 #include "raft/base/text.h"
 #include "raft/course/grading.h"
@@ -26,7 +27,9 @@ std::string AddressOfScript(const LoadedScript& script, const PackagePlayer* pac
         source.starts_with(raft::course::kProfileScenarioPrefix) ||
         (package != nullptr && package->Find(source) != nullptr))
         return FormatLink({.scenario_id = source});
-    if (source.starts_with(kStoryPrefix) && source.size() < kLinkLengthMax) return source;
+    if (source.starts_with(kStoryPrefix) && source.size() < kLinkLengthMax &&
+        script.source_text.size() <= kPackedTextMax)
+        return source;
     if (source.starts_with("http") && IsLink(source)) return FormatLink({.script_url = source});
     return FormatLink({.opened_page = views::Page::kSession});
 }

@@ -11,7 +11,6 @@
 #include <variant>
 
 #include "app/session/link.h"
-#include "app/session/packed_text.h"
 #include "app/session/session_file.h"
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
@@ -60,9 +59,9 @@ LoadedScript OriginalOf(const Run& run) {
     const LoadedScript& open_script = run.script();
     if (!open_script.saved_session || open_script.saved_session->scenario_source.empty())
         return open_script;
-    auto original = LoadScript(open_script.saved_session->scenario_source);
-    if (!original.ok() || original.value().saved_session) return open_script;
-    return std::move(original.value());
+    const OpenedScript opened = OpenChosenScript(open_script.saved_session->scenario_source);
+    const auto* const original = std::get_if<LoadedScript>(&opened);
+    return original != nullptr && !original->saved_session ? *original : open_script;
 }
 
 // Returns whether `command` belongs to the next page, and is not its text or one of its choices.
@@ -339,19 +338,9 @@ void EnsureSeed(ScriptLines& lines) {
         lines.insert(cluster, sim::Print(sim::SetSeed{sim::Cluster().seed()}));
 }
 
-Result<std::string> CheckedText(const ScriptLines& lines) {
-    std::string text = JoinLines(lines);
-    if (text.size() <= kPackedTextMax) return text;
-    return Error{raft::FormatText(_("the script would have more than {most} bytes; split it into "
-                                    "several, or edit it as a file"),
-                                  {{"most", kPackedTextMax}})};
-}
-
 // Returns `lines` as an edited script, which is saved to `file`.
 Result<LoadedScript> EditedScript(const ScriptLines& lines, std::shared_ptr<UserFile> file) {
-    const auto text = CheckedText(lines);
-    if (!text.ok()) return Error{text.error()};
-    auto script = ScriptOf({.embedded_script = text.value()});
+    auto script = ScriptOf({.embedded_script = JoinLines(lines)});
     if (!script.ok()) return script;
     script.value().is_edited_in_app = true;
     script.value().user_file = file != nullptr ? std::move(file) : std::make_shared<UserFile>();
@@ -720,7 +709,7 @@ Result<std::string> AuthoredScriptText(const Run& run, const std::string& title,
         erase_header("# title-");
         lines.insert(lines.begin(), "# title: " + title);
     }
-    return CheckedText(lines);
+    return JoinLines(lines);
 }
 
 }  // namespace app::session

@@ -706,6 +706,14 @@ static void DeliverLink(Link link, LinkMedium medium, views::UiState& ui,
     link.language = ui.language;
     link.theme = ui.theme;
     const std::string text = FormatLink(link);
+    if (link.embedded_script.size() > kPackedTextMax) {
+        ui.toast_text =
+            raft::FormatText(
+                _("a link holds at most {most} bytes of script; save the script as a file instead"),
+                {{"most", kPackedTextMax}})
+                .In(ui.language);
+        return;
+    }
     if (text.size() > kLinkLengthMax) {
         ui.toast_text = raft::FormatText(_("the link would have {n} characters, but the limit is "
                                            "{most}; save the run as a script instead"),

@@ -113,7 +113,6 @@ enum class LinkMedium : std::uint8_t { kClipboard, kQrCode };
 // A confirmation or an error goes to `UiState::toast_text`.
 void ShareLink(Run& run, LinkMedium medium, views::UiState& ui);
 // Likewise for a link that contains `script` and opens it at `page`, or at the start if that is 0.
-// REQUIRES: script.size() <= kPackedTextMax.
 void ShareScriptLink(const std::string& script, std::size_t page, LinkMedium medium,
                      views::UiState& ui);
 

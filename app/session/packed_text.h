@@ -15,14 +15,14 @@
 
 namespace app::session {
 
-// The largest text in bytes. It bounds the memory that an untrusted link can demand.
+// The largest text of a link, in bytes. It bounds the memory that an untrusted link can demand.
 inline constexpr std::size_t kPackedTextMax = 64'000;
 
-// Compresses `text`. REQUIRES: text.size() <= kPackedTextMax.
 [[nodiscard]] std::string PackText(std::string_view text);
-// Decompresses `packed`, which is untrusted. Returns nullopt if it is truncated, corrupt, too large
-// or of another version.
-[[nodiscard]] std::optional<std::string> UnpackText(std::string_view packed);
+// Decompresses `packed`, which is untrusted. Returns nullopt if it is truncated, corrupt, of
+// another version, or larger than `size_max` bytes.
+[[nodiscard]] std::optional<std::string> UnpackText(std::string_view packed,
+                                                    std::size_t size_max = kPackedTextMax);
 
 // Returns `bytes` in standard base64 with padding (RFC 4648 §4), which links do not use.
 [[nodiscard]] std::string EncodeBase64(std::string_view bytes);

@@ -8,6 +8,7 @@
 
 #include "app/os/system.h"
 #include "app/session/link.h"
+#include "app/session/packed_text.h"
 #include "app/session/scenarios.h"
 #include "imgui.h"
 #include "raft/sim/events/translator.h"
@@ -131,9 +132,9 @@ std::string LinkToSlide(const Run& run, const views::UiState& ui) {
               .theme = ui.theme};
     if (FindScenario(script.path_or_id) && !script.is_edited_in_app) {
         link.scenario_id = script.path_or_id;
-    } else if (!script.source_text.empty()) {
+    } else if (!script.source_text.empty() && script.source_text.size() <= kPackedTextMax) {
         link.embedded_script = script.source_text;
-    } else if (IsLink(script.path_or_id)) {
+    } else if (script.path_or_id.starts_with("http")) {
         link.script_url = script.path_or_id;
     } else {
         return "";

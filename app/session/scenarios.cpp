@@ -156,7 +156,7 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
                              : RunKindOf(metadata, std::get<raft::sim::Script>(parsed));
     const bool is_lesson = RecordsAnswers(kind) && !saved.value();
     const std::uint64_t text_hash = saved.value() ? raft::Fnv1a(text) : 0;
-    const bool keeps_text = !saved.value() && text.size() <= kPackedTextMax;
+    const bool keeps_text = !saved.value();
     return LoadedScript{
         .path_or_id = source,
         .title = metadata.title,
@@ -260,6 +260,13 @@ OpenedScript OpenScript(const std::string& source) {
 }
 
 OpenedScript OpenChosenScript(const std::string& source) {
+    constexpr std::size_t kEditedTextMax = std::size_t{64} << 20U;
+    if (source.starts_with(kStoryPrefix) && source.find('&') == source.npos) {
+        const auto text =
+            UnpackText(std::string_view(source).substr(kStoryPrefix.size()), kEditedTextMax);
+        if (auto script = ScriptOf({.embedded_script = text.value_or("")}); text && script.ok())
+            return std::move(script.value());
+    }
     const auto builtin_text = FindScenario(source);
     return builtin_text ? OpenScriptText(source, *builtin_text) : OpenScript(source);
 }

@@ -69,7 +69,7 @@ struct LoadedScript {
     std::optional<SavedSession> saved_session{};
     // For a lesson: its text and the student's earlier progress.
     Homework homework{};
-    // The source text, unless it is a saved session or longer than `kPackedTextMax`.
+    // The source text, unless it is a saved session.
     std::string source_text{};
     bool is_edited_in_app = false;  // Steps were added in the window, so the text is in no file.
     Predecessor predecessor{};
@@ -119,7 +119,8 @@ using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
 // Like `LoadScript` and `LoadScriptText`, but these recover the valid prefix of a damaged script.
 [[nodiscard]] OpenedScript OpenScript(const std::string& source);
 [[nodiscard]] OpenedScript OpenScriptText(const std::string& source, std::string_view text);
-// Like `OpenScript`, but a built-in scenario takes precedence over a file of that name.
+// Like `OpenScript`, for the `path_or_id` of a script that has been open. A built-in scenario takes
+// precedence over a file of that name, and an edited script may be larger than a link.
 [[nodiscard]] OpenedScript OpenChosenScript(const std::string& source);
 
 // Cuts `script` off before `line`, which failed at run time with the error `error`.

@@ -246,14 +246,17 @@ void LeadBackToLesson(LoadedScript& script) {
     Homework& homework = script.saved_session->homework;
     const std::string& scenario = script.saved_session->scenario_source;
     if (homework.lesson_text.empty() && homework.page > 0) {
+        // A saved session from elsewhere must not lead to a file.
+        if (!IsAutosaveFile(script.path_or_id) && !scenario.starts_with(kStoryPrefix) &&
+            !LoadBuiltin(scenario).ok())
+            return;
+        OpenedScript opened = OpenChosenScript(scenario);
+        auto* const original = std::get_if<LoadedScript>(&opened);
+        if (original == nullptr || original->saved_session) return;
         // Steps that were added in the window are stored as a link.
-        const bool is_embedded_in_link = scenario.starts_with(kStoryPrefix);
-        auto scenario_script =
-            is_embedded_in_link ? ScriptFromLink(scenario) : LoadBuiltin(scenario);
-        if (!scenario_script.ok() || scenario_script.value().saved_session) return;
-        scenario_script.value().is_edited_in_app = is_embedded_in_link;
-        scenario_script.value().homework.page = homework.page;
-        script = std::move(scenario_script.value());
+        original->is_edited_in_app = scenario.starts_with(kStoryPrefix);
+        original->homework.page = homework.page;
+        script = std::move(*original);
         return;
     }
     if (homework.lesson_text.empty() || homework.in_side_run) return;
