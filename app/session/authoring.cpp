@@ -83,6 +83,30 @@ bool ShowsUnchangedPage(const Run& run) {
     return replayed_run.history().position() == run.history().position();
 }
 
+// Returns whether `saved` has fewer lines than `source` whose commands `counts` accepts.
+bool HasFewer(std::string_view source, std::string_view saved,
+              bool (*counts)(const sim::Command&)) {
+    return std::ranges::count_if(SplitLines(saved), counts, CommandIn) <
+           std::ranges::count_if(SplitLines(source), counts, CommandIn);
+}
+
+// Like `OmitsSteps`, but comments, checks and display settings count too, and so do the actions
+// among `pending`, the lines that have not run yet. A title does not.
+bool OmitsAnything(std::string_view source, std::string_view saved, const ScriptLines& pending) {
+    const auto is_lost = [&](const std::string& line) {
+        if (raft::Trim(line).empty() || line.starts_with("# title")) return false;
+        if (line.starts_with('#')) return !raft::HasSubstring(saved, line);
+        const sim::Command command = CommandIn(line);
+        const sim::CommandKind kind = KindOf(command);
+        const std::string text = sim::Print(command);
+        const bool counts =
+            kind == sim::CommandKind::kLesson || kind == sim::CommandKind::kQuestion ||
+            (kind != sim::CommandKind::kTime && std::ranges::count(pending, text) > 0);
+        return counts && !raft::HasSubstring(saved, text);
+    };
+    return OmitsSteps(source, saved) || std::ranges::any_of(SplitLines(source), is_lost);
+}
+
 // ---- The run as lines ----
 
 // The lines of a script, and the current position among them.
@@ -580,6 +604,35 @@ std::string InOneLanguage(std::string_view text, raft::Language language) {
     return JoinLines(result);
 }
 
+bool OmitsSteps(std::string_view source, std::string_view saved) {
+    return HasFewer(source, saved,
+                    [](const sim::Command& command) { return command.Is<sim::MakeCluster>(); }) ||
+           HasFewer(source, saved, [](const sim::Command& command) {
+               return EffectOf(command) == sim::CommandEffect::kNarration;
+           });
+}
+
+raft::MsgId WhyAskBeforeSaving(const Document& run, const std::string& path,
+                               std::string_view text) {
+    const UserFile* const file = run.script().user_file.get();
+    const auto old_text = ReadScriptFile(path);
+    if (file == nullptr || file->path != path || file->text_hash == 0)
+        return _("{path} already exists. Replacing it discards its contents.");
+    if (!old_text.ok() || raft::Fnv1a(old_text.value()) != file->text_hash) {
+        return _(
+            "{path} has been changed elsewhere since it was opened or saved here. Replacing it "
+            "discards those changes.");
+    }
+    // What the user has deleted from the script, or given up at an earlier save, is not lost now.
+    const ScriptLines pending = run.runner().RemainingLines(run.history(), run.history().branch());
+    if (OmitsAnything(run.script().source_text, text, pending) &&
+        OmitsAnything(old_text.value(), text, pending))
+        return _(
+            "{path} has comments, checks or steps that this run lacks. Replacing it discards "
+            "them.");
+    return {};
+}
+
 bool HasSlideTitles(const sim::Script& script) {
     return CountLines<sim::SlideTitle>(script) > 0;
 }
@@ -628,7 +681,11 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     // Successive edits are one piece of work.
     if (run.script().is_edited_in_app && !run.document().modified())
         edited_script.value().predecessor.document_id = workspace.script_id();
-    if (script.kept_branches != KeptBranches::kAll) file->text_hash = 0;
+    // Lines that were written anew from the run may lack something that the file has.
+    if (script.kept_branches != KeptBranches::kAll ||
+        (!script.page_start_index &&
+         OmitsAnything(run.script().source_text, JoinLines(script.lines), {})))
+        file->text_hash = 0;
     const std::size_t page = LastPageWithin(edited_script.value().script, script.insert_index);
     workspace.NarrateLaterScripts();
     workspace.Open(std::move(edited_script.value()), Placement::kInPlace, page);

@@ -50,6 +50,13 @@ enum class KeptBranches : std::uint8_t { kCurrent, kAll };
                                                      bool as_lesson,
                                                      KeptBranches kept = KeptBranches::kCurrent);
 
+// Returns whether the script `saved` has fewer clusters or pages than the script `source`.
+[[nodiscard]] bool OmitsSteps(std::string_view source, std::string_view saved);
+// Returns the question to ask before `text`, a script of `run`, replaces the existing file at
+// `path`. It is empty if that is the run's own file, unchanged, and `text` has all that it has.
+[[nodiscard]] raft::MsgId WhyAskBeforeSaving(const Document& run, const std::string& path,
+                                             std::string_view text);
+
 // Returns the script `text` with every text and header field in `language` alone, or in English
 // where it has no such translation. Comments and spacing stay as they are.
 [[nodiscard]] std::string InOneLanguage(std::string_view text, raft::Language language);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/os/files.h"
+#include "app/session/authoring.h"
 #include "app/session/session_file.h"
 #include "raft/base/text.h"
 #include "raft/course/narrator.h"
@@ -529,31 +530,17 @@ std::string Document::SuggestedPath(const std::string& extension) const {
     return UnusedPath(script_.title.english(), ExportFolder(), extension);
 }
 
-bool Document::OwnsFile(const std::string& path) const {
-    const UserFile* const file = script_.user_file.get();
-    if (file == nullptr || file->path != path) return false;
-    const auto text = ReadWholeFile(path);
-    return text.ok() && raft::Fnv1a(text.value()) == file->text_hash;
-}
-
 const std::shared_ptr<UserFile>& Document::EnsureUserFile() {
     if (script_.user_file == nullptr) script_.user_file = std::make_shared<UserFile>();
     return script_.user_file;
 }
 
-bool Document::SaveAs(const std::string& typed_path, const std::string& authored_text) {
-    // A scene's script would lack the history before the scene.
-    if (initial_cluster_) {
-        ReportError(
-            _("this replay starts in the middle of a run and cannot be saved; return to the run "
-              "and save that"));
-        return false;
-    }
-    const std::string path = FullPath(typed_path, ".raft");
+std::string Document::TextToSave() const {
     // The rest of the script may no longer fit a run that the user has changed.
-    const bool keeps_rest = !modified_ && !RecordsAnswers(script_.kind);
-    const std::string text =
-        authored_text.empty() ? SavedScriptText(*this, keeps_rest) : authored_text;
+    return SavedScriptText(*this, /*keeps_rest=*/!modified_ && !RecordsAnswers(script_.kind));
+}
+
+bool Document::SaveAs(const std::string& path, const std::string& text) {
     if (const auto written = WriteFileAtomically(path, text); !written.ok()) {
         ReportFileError(written.error());
         return false;
@@ -561,8 +548,11 @@ bool Document::SaveAs(const std::string& typed_path, const std::string& authored
     *EnsureUserFile() = {.path = path,
                          .text_hash = raft::Fnv1a(text),
                          .saved_version_hash = raft::Fnv1a(script_.source_text)};
-    notice_ = {raft::FormatText(_("Saved as {path}. To show it again, choose Open file."),
-                                {{"path", raft::LocalizedText(path)}}),
+    notice_ = {raft::FormatText(
+                   OmitsSteps(script_.source_text, text)
+                       ? _("Saved as {path}. It has this run, but not all steps of the script.")
+                       : _("Saved as {path}. To show it again, choose Open file."),
+                   {{"path", raft::LocalizedText(path)}}),
                raft::sim::Tone::kGood};
     notice_.is_user_response = notice_.may_contain_path = true;
     return true;

@@ -139,14 +139,13 @@ class Document {
     void SetLastCommand(std::string text) { last_command_ = std::move(text); }
     // The default path for saving this run, with the file extension `extension`.
     [[nodiscard]] std::string SuggestedPath(const std::string& extension = ".raft") const;
-    // Whether the file at `path` has exactly what this run has last saved there.
-    [[nodiscard]] bool OwnsFile(const std::string& path) const;
     // Returns `script().user_file`, which is created if it is null.
     const std::shared_ptr<UserFile>& EnsureUserFile();
-    // Saves `authored_text` or, if that is empty, the run with all its branches as a script.
-    // Returns whether it has, and the notice says so. It replaces any file, so ask first unless
-    // `OwnsFile`.
-    bool SaveAs(const std::string& typed_path, const std::string& authored_text = {});
+    // The run with all its branches, as a script. REQUIRES: not `starts_from_cluster_copy()`.
+    [[nodiscard]] std::string TextToSave() const;
+    // Saves `text`, a script of this run, at the absolute `path`. Returns whether it has, and the
+    // notice says so. It replaces any file, so ask `WhyAskBeforeSaving` first.
+    bool SaveAs(const std::string& path, const std::string& text);
 
     // ---- Accessors ----
 

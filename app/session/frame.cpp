@@ -147,17 +147,6 @@ bool OpensInPresentMode(const LoadedScript& script) {
            std::ranges::count_if(script.script.lines, is_title) > 1;
 }
 
-// Lets an edited file be saved under its own name, unless the platform only has a copy of it.
-void AdoptFile(Run& run, const Platform& platform) {
-    const std::string& source = run.script().path_or_id;
-    if (std::error_code error; !platform.choose_file && !run.script().saved_session &&
-                               source.ends_with(".raft") &&
-                               std::filesystem::is_regular_file(source, error)) {
-        UserFile& file = *run.document().EnsureUserFile();
-        if (file.path.empty()) file.path = ResolvePath(source);
-    }
-}
-
 // Discards what `ui` knows about the previous script. Applies the new one's pupil names.
 void ResetForScript(Workspace& workspace, views::UiState& ui) {
     const Run& run = workspace.saved_run();
@@ -562,7 +551,11 @@ struct Dispatcher {
 
     // Returns whether `intent` may write `path` now. If not, a notice says why, or a question is
     // asked. Every path that the user has typed passes here; the others are chosen to be unused.
-    [[nodiscard]] bool MayWrite(const std::string& path, const views::Intent& intent) const {
+    // `question` is asked if the file exists, unless it is empty.
+    [[nodiscard]] bool MayWrite(
+        const std::string& path, const views::Intent& intent,
+        const raft::MsgId& question =
+            _("{path} already exists. Replacing it discards its contents.")) const {
         // The messages of the previous save would pass for the result of this one.
         ui.last_export_path.clear();
         ui.toast_text.clear();
@@ -573,21 +566,19 @@ struct Dispatcher {
             workspace.Notify({check.error(), raft::sim::Tone::kBad});
             return false;
         }
-        if (is_confirmed) return true;
+        if (is_confirmed || question.empty()) return true;
         Ask(ui, {.title = _("Replace the file?"),
-                 .paragraphs = {raft::FormatText(
-                     _("{path} already exists. Replacing it discards its contents."),
-                     {{"path", raft::LocalizedText(path)}})},
+                 .paragraphs = {raft::FormatText(question, {{"path", raft::LocalizedText(path)}})},
                  .button_label = _("Replace"),
                  .intent = intent});
         return false;
     }
-    // Like `MayWrite`, for saving `run`, which needs no question to replace its own file.
-    [[nodiscard]] bool MaySave(const Document& run, const std::string& typed_path,
-                               const views::Intent& intent) const {
+    // Saves `text`, a script of `run`, if it may. Returns whether it has.
+    [[nodiscard]] bool Save(Document& run, const std::string& typed_path, const std::string& text,
+                            const views::Intent& intent) const {
         const std::string path = FullPath(typed_path, ".raft");
-        return Dispatcher{workspace, ui, platform, is_confirmed || run.OwnsFile(path)}.MayWrite(
-            path, intent);
+        return MayWrite(path, intent, WhyAskBeforeSaving(run, path, text)) &&
+               run.SaveAs(path, text);
     }
 
     void Handle(views::Confirm /*intent*/) const {
@@ -599,7 +590,13 @@ struct Dispatcher {
         Document& run = workspace.run().document();
         // The prompt stays until the run is saved, so that the user can try another name.
         ui.Open(views::Dialog::kSave);
-        if (MaySave(run, save.path, save) && run.SaveAs(save.path)) ui.Close(views::Dialog::kSave);
+        // A scene's script would lack the history before the scene.
+        if (run.starts_from_cluster_copy()) {
+            return run.ReportError(
+                _("this replay starts in the middle of a run and cannot be saved; return to the "
+                  "run and save that"));
+        }
+        if (Save(run, save.path, run.TextToSave(), save)) ui.Close(views::Dialog::kSave);
     }
     void Handle(const views::HandIn& hand_in) const {
         HandInAs(workspace.saved_run(), ui, hand_in.student_name);
@@ -688,7 +685,6 @@ struct Dispatcher {
         ui.dialogs = {views::Dialog::kEditSlides};
     }
     void Handle(const views::EditStep& edit) const {
-        AdoptFile(workspace.saved_run(), platform);
         const auto kept = EditStep(workspace, edit);
         const raft::LocalizedText message =
             !kept.ok() ? kept.error()
@@ -713,8 +709,7 @@ struct Dispatcher {
         if (share.only_language) text = InOneLanguage(text.value(), *share.only_language);
         if (is_link) return ShareScriptLink(text.value(), 0, LinkMedium::kClipboard, ui);
         Document& run = shared_run.document();
-        if (!MaySave(run, share.path, share)) return;
-        const bool is_saved = run.SaveAs(share.path, text.value());
+        const bool is_saved = Save(run, share.path, text.value(), share);
         ui.toast_text = run.notice().text.In(ui.language);
         if (!is_saved) return;
         ui.Close(views::Dialog::kAuthoring);
@@ -836,10 +831,6 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
                                      HasLessonLayout(visible.script().kind));
     workspace.Advance(is_covered || opens_table ? 0 : elapsed);
     if (platform.package_player != nullptr) platform.package_player->Update(workspace.saved_run());
-    // A run can be added to a lecture after that has been left.
-    if (ui.preferences_session_id != workspace.script_id() &&
-        IsOwnLecture(workspace.saved_run().script()))
-        AdoptFile(workspace.saved_run(), platform);
     FollowWorkspace(workspace, ui);
     ShowProfileNotice(workspace.run(), ui);
     CheckTitleSlide(workspace, ui);

@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "app/os/files.h"
 #include "app/session/assets.h"
 #include "app/session/input_files.h"
 #include "app/session/link.h"
@@ -244,7 +245,16 @@ OpenedScript OpenScript(const std::string& source) {
         !(std::filesystem::is_directory(source, error) && ScenarioIdOf(source) != source)) {
         const auto text = ReadScriptFile(source);
         if (!text.ok()) return Error{text.error()};
-        return OpenScriptText(source, text.value());
+        OpenedScript opened = OpenScriptText(source, text.value());
+#ifndef __EMSCRIPTEN__  // A browser has only a copy of the file.
+        if (auto* script = std::get_if<LoadedScript>(&opened);
+            script != nullptr && !script->saved_session && source.ends_with(".raft")) {
+            const std::uint64_t hash = raft::Fnv1a(text.value());
+            script->user_file =
+                std::make_shared<UserFile>(UserFile{ResolvePath(source), hash, hash});
+        }
+#endif
+        return opened;
     }
     if (IsLink(source)) {
         auto linked = ScriptFromLink(source);

@@ -7,6 +7,7 @@
 
 #include "app/session/input_files.h"
 #include "app/session/session_file.h"
+#include "raft/base/text.h"
 #include "raft/sim/events/describe.h"
 
 namespace app::session {
@@ -276,9 +277,11 @@ void Workspace::Restart() {
         LoadedScript copy = script;
         copy.homework.session_id = 0;
         copy.predecessor = {};
-        // Only edited steps survive a restart, so anything else that was saved is another run's.
-        if (!copy.is_edited_in_app) copy.user_file.reset();
-        if (copy.user_file && current.document().modified()) copy.user_file->text_hash = 0;
+        // Actions do not survive a restart, so a file that has any is another run's.
+        if (copy.user_file && copy.user_file->text_hash != raft::Fnv1a(copy.source_text)) {
+            if (current.document().modified()) copy.user_file->text_hash = 0;
+            if (!copy.is_edited_in_app) copy.user_file.reset();
+        }
         return LoadInBackground(std::move(copy), Placement::kInPlace);
     }
     // Reopen the original scenario if it is known; otherwise rewind.

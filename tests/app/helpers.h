@@ -81,4 +81,9 @@ inline Lines EventsOf(const session::Workspace& workspace) {
     return lines;
 }
 
+inline void SaveRun(const session::Workspace& workspace, const std::string& path) {
+    session::Document& document = workspace.run().document();
+    document.SaveAs(path, document.TextToSave());
+}
+
 }  // namespace app

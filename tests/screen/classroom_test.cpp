@@ -106,7 +106,7 @@ TEST_CASE("classroom: a file path appears in the toast, never in the caption") {
     };
     room.workspace.Apply(views::OpenScenario{path});  // It does not exist yet.
     check();
-    room.workspace.saved_run().document().SaveAs(path);
+    room.workspace.saved_run().document().SaveAs(path, "cluster 3\n");
     check();
 }
 

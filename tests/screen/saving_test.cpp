@@ -136,8 +136,46 @@ TEST_CASE("saving: a file that another program has changed is not replaced witho
     window.Save("demo");
     window.folder.Write("demo.raft", "# mine\n");
     window.Save();
-    CHECK(window.asks());
+    CHECK(FindFrameText("changedelsewhere"));
     CHECK(window.folder.Read("demo.raft") == "# mine\n");
+}
+
+TEST_CASE("saving: a file that was opened gets a question only if something in it would be lost") {
+    Window window;
+    const std::string script = "cluster 3\nrun 10ms\n";
+    std::string question;
+    const auto open = [&](const std::string& text) {
+        window.folder.Write("demo.raft", text);
+        window.workspace.Apply(views::OpenScenario{"demo.raft"});
+        window.Do("crash S1");
+    };
+    SUBCASE("nothing") {
+        open(script);
+    }
+    SUBCASE("a change by another program") {
+        open(script);
+        window.folder.Write("demo.raft", script + "crash S2\n");
+        question = "changedelsewhere";
+    }
+    for (const char* const rest :
+         {"# Why.\n", "expect leader\n", "run 1s\ncrash S2\n", "cluster 5\n"}) {
+        SUBCASE(rest) {
+            open(script + rest);
+            question = "thisrunlacks";
+        }
+    }
+    window.Save();
+    CHECK(window.asks() == !question.empty());
+    CHECK(window.FileHas("demo.raft", "crash S1") == question.empty());
+    if (window.asks()) CHECK(FindFrameText(question));
+}
+
+TEST_CASE("saving: the notice says if the file has fewer steps than the script") {
+    Window window("leader-crash");
+    window.Do("crash S1");
+    window.Save("demo");
+    CHECK(window.workspace.run().document().notice().text.english().ends_with(
+        "not all steps of the script."));
 }
 
 TEST_CASE("saving: edited steps go to the file that was opened") {
@@ -146,8 +184,7 @@ TEST_CASE("saving: edited steps go to the file that was opened") {
     window.workspace.Apply(views::OpenScenario{"talk.raft"});
     window.AddCaption("Two");
     window.Save();
-    REQUIRE(window.asks());
-    window.Click("Replace");
+    CHECK(window.ui.dialogs.empty());
     window.AddCaption("Three");
     window.Save();
     CHECK(window.ui.dialogs.empty());

@@ -74,7 +74,7 @@ TEST_CASE("saved script: a random run has the same events on every branch, where
         for (std::int64_t i = drawn.In(20, 50); i > 0; --i)
             Type(workspace, {drawn.Next(workspace.run().history())});
         if (seed % 3 == 0) Type(workspace, {"crash S1", "run 20ms", "undo"});
-        workspace.run().document().SaveAs(folder.At("run.raft"));
+        SaveRun(workspace, folder.At("run.raft"));
         const std::string saved = folder.Read("run.raft");
         CAPTURE(seed);
         CAPTURE(saved);
@@ -83,7 +83,7 @@ TEST_CASE("saved script: a random run has the same events on every branch, where
         for (const std::string& prefix : prefixes) CheckGives(prefix + saved, expected);
         // Saving it again adds nothing.
         session::Workspace opened = PlayedToEnd(saved);
-        opened.run().document().SaveAs(folder.At("again.raft"));
+        SaveRun(opened, folder.At("again.raft"));
         CHECK(ScriptOf(folder.Read("again.raft")).script.lines.size() <=
               ScriptOf(saved).script.lines.size());
     }
@@ -93,10 +93,10 @@ TEST_CASE("saved script: a random run has the same events on every branch, where
 TEST_CASE("saved script: one that has been played only in part is saved again in full") {
     const TempDir folder;
     session::Workspace workspace = SessionWithHistory();
-    workspace.run().document().SaveAs(folder.At("first.raft"));
+    SaveRun(workspace, folder.At("first.raft"));
     session::Workspace opened(ScriptOf(folder.Read("first.raft")));
     opened.run().document().SkipTo(50 * sim::kMillisecond);
-    opened.run().document().SaveAs(folder.At("second.raft"));
+    SaveRun(opened, folder.At("second.raft"));
     CheckGives(folder.Read("second.raft"), BranchesAndEvents(workspace.run().history()));
 }
 
@@ -122,7 +122,7 @@ TEST_CASE("saved script: it opens complete, and a clicker plays one action after
     session::Workspace staged = PlayedToEnd("cluster 5 simple\n");
     Type(staged, {"run 2s", "crash S5", "run 1s", "goto 1500ms", "put x 1", "isolate S1", "run 3s",
                   "heal", "run 1s"});
-    staged.run().document().SaveAs(folder.At("run.raft"));
+    SaveRun(staged, folder.At("run.raft"));
     session::Workspace workspace = PlayedToEnd("cluster 3\n");
     workspace.Narrate();
     workspace.Open(session::OpenScript(folder.At("run.raft")));

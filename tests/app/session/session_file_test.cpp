@@ -278,7 +278,7 @@ TEST_CASE("session file: saved as a script, a run is there again, and begins at 
     const TempDir folder;
     session::Workspace workspace = SessionWithHistory();
     CHECK(workspace.run().document().SuggestedPath().ends_with("-1.raft"));
-    workspace.run().document().SaveAs(folder.At("mine"));
+    SaveRun(workspace, folder.At("mine.raft"));
     REQUIRE(workspace.run().document().notice().tone == raft::sim::Tone::kGood);
     CHECK(workspace.run().document().SuggestedPath() == folder.At("mine.raft"));
     session::Workspace again(ScriptOf(folder.Read("mine.raft")));
@@ -288,7 +288,7 @@ TEST_CASE("session file: saved as a script, a run is there again, and begins at 
     CHECK_FALSE(again.run().document().script_problem().has_value());
     CHECK(StateOf(again.run().cluster()) == StateOf(workspace.run().cluster()));
     CHECK(EndsOf(again.run().history()) == EndsOf(workspace.run().history()));
-    workspace.run().document().SaveAs(folder.At("no/such/folder"));
+    SaveRun(workspace, folder.At("no/such/folder"));
     CHECK(workspace.run().document().notice().text.english().starts_with("cannot write"));
 }
 
@@ -300,7 +300,7 @@ TEST_CASE("session file: a script has the whole run, wherever the playhead is") 
         if (acts) workspace.Apply(views::RunCommandText{"crash S3"});
         workspace.Apply(views::GoToTime{10 * kMillisecond});
         const std::string name = acts ? "acted.raft" : "watched.raft";
-        workspace.run().document().SaveAs(folder.At(name));
+        SaveRun(workspace, folder.At(name));
         const session::Workspace again = PlayedToEnd(folder.Read(name));
         CHECK_FALSE(again.run().cluster().servers()[0].up());
         CHECK_FALSE(again.run().cluster().servers()[acts ? 2 : 1].up());
@@ -314,7 +314,7 @@ TEST_CASE("session file: what was prepared is saved with its bookmarks, its paus
                  "put x 1\nrun 1s\nbookmark \"done\"\npause-here\nput x 2\nrun 1s\n");
     session::Workspace workspace(ScriptOf(folder.Read("lecture.raft")));
     workspace.run().document().SkipTo(workspace.run().history().now() + kSecond);
-    workspace.run().document().SaveAs(folder.At("again.raft"));
+    SaveRun(workspace, folder.At("again.raft"));
     const std::string saved = folder.Read("again.raft");
     CAPTURE(saved);
     const auto count = [&](const std::string& line) {
