@@ -154,6 +154,12 @@ bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui) {
     if (workspace.IsOpen(ui.run_id)) {
         ui.PushOrigin();
         ui.page = views::Page::kSession;
+        // Whatever run the start page covers is nothing that the user has come from.
+        const auto is_start_page = [&](const views::Origin& origin) {
+            return origin.run_id == ui.run_id && origin.page == views::Page::kStart;
+        };
+        if (std::ranges::any_of(ui.origins, is_start_page))
+            workspace.run().document().ResumeAlone();
         ui.run_id = run_id;
         return false;
     }

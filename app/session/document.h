@@ -34,6 +34,9 @@ class Document {
     [[nodiscard]] Document CopyForSideRun() const;
     // Declares that this run continues the one with `id`, which is no longer kept.
     void Supersede(std::size_t id) { script_.predecessor.document_id = id; }
+    // Whether the next start of the program opens this run on top of its origin again.
+    [[nodiscard]] bool resumes_with_origin() const { return resumes_with_origin_; }
+    void ResumeAlone() { resumes_with_origin_ = false; }
     // Turns a side run that has ended into a run of its own, without pages.
     void Detach();
     // Whether the run begins with a copy of another cluster, so that no script can reproduce it.
@@ -246,6 +249,7 @@ class Document {
     bool modified_ = false;
     bool user_controls_timers_ = false;
     bool was_resumed_ = false;
+    bool resumes_with_origin_ = true;
     raft::sim::Notice notice_{};
     std::string last_command_{};
 };

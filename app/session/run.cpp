@@ -156,6 +156,7 @@ Revision Run::revision() const {
             .history_change_count = history().change_count(),
             .page = narration().page,
             .answer_count = lesson_.narrator().answers().size(),
+            .saved_text_hash = script().user_file ? script().user_file->text_hash : 0,
             .script_failed = document_.script_problem().has_value()};
 }
 

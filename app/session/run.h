@@ -21,7 +21,8 @@ struct Revision {
     std::uint64_t history_change_count = 0;
     std::size_t page = 0;
     std::size_t answer_count = 0;
-    bool script_failed = false;  // The script has stopped early.
+    std::uint64_t saved_text_hash = 0;  // Of the user's file.
+    bool script_failed = false;         // The script has stopped early.
 
     bool operator==(const Revision&) const = default;
 };

@@ -22,6 +22,8 @@ constexpr std::string_view kActedLine = "# acted: yes";
 constexpr std::string_view kPagePrefix = "# page: ";  // The current page of a scenario.
 constexpr std::string_view kBranchPrefix = "# branch: ";
 constexpr std::string_view kThenPrefix = "# then: ";
+constexpr std::string_view kOriginPrefix = "# origin: ";
+constexpr std::string_view kFilePrefix = "# file: ";
 constexpr std::string_view kEndLine = "# end";
 
 // Removes the first line from `text` and returns it without its line ending.
@@ -73,6 +75,10 @@ std::string ScenarioOf(const LoadedScript& script) {
     return ResolvePath(script.path_or_id);
 }
 
+std::uint64_t TakeHash(std::string_view& text) {
+    return ParseExactNumber<std::uint64_t>(raft::TakeUpTo(text, ' ')).value_or(0);
+}
+
 struct SessionParser {
     SavedSession saved{};
     bool saw_end_line = false;
@@ -97,6 +103,11 @@ struct SessionParser {
             TakeThen(rest, line_number);
         } else if (StripPrefix(line, kPagePrefix, rest)) {
             saved.homework.page = ParseExactNumber<std::size_t>(rest).value_or(0);
+        } else if (StripPrefix(line, kOriginPrefix, rest)) {
+            saved.origin_hash = TakeHash(rest);
+        } else if (StripPrefix(line, kFilePrefix, rest)) {
+            saved.user_file = {.text_hash = TakeHash(rest), .saved_version_hash = TakeHash(rest)};
+            saved.user_file.path = rest;
         } else if (raft::course::ParseHomeworkLine(line, saved.homework)) {
             return;
         } else if (!line.empty() && line.front() != '#') {
@@ -183,6 +194,17 @@ std::string WriteSession(const LoadedScript& script, bool user_acted,
         text.append(kPagePrefix).append(std::to_string(homework.page)).append("\n");
     }
     return text.append(kEndLine).append("\n");
+}
+
+void AddAutosaveFields(std::string& text, std::uint64_t origin_hash, const UserFile* file) {
+    std::string lines;
+    if (origin_hash != 0) lines.append(kOriginPrefix).append(std::to_string(origin_hash) + "\n");
+    if (file != nullptr && !file->path.empty()) {
+        lines.append(kFilePrefix)
+            .append(std::to_string(file->text_hash) + " " +
+                    std::to_string(file->saved_version_hash) + " " + OneLine(file->path) + "\n");
+    }
+    text.insert(text.rfind(kEndLine), lines);
 }
 
 }  // namespace app::session

@@ -42,17 +42,6 @@ struct Predecessor {
     std::size_t document_id = 0;  // The `Document::id` of a run that it supersedes; 0 if none.
 };
 
-// The file from which a run was opened, or to which the user has saved it.
-// Editing a step keeps it, as editing a text does.
-struct UserFile {
-    std::string path{};  // Absolute; empty if there is none yet.
-    // `Fnv1a` of the text that the run has last read or written there. 0 if the file may have
-    // something that the run lacks.
-    std::uint64_t text_hash = 0;
-    // `Fnv1a` of the `source_text` of the version that was saved last; 0 if none was.
-    std::uint64_t saved_version_hash = 0;
-};
-
 // A parsed script with its metadata.
 struct LoadedScript {
     std::string path_or_id{};  // The path, scenario id or link from which it can be loaded again.

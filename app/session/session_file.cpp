@@ -77,7 +77,8 @@ Work WorkIn(const std::optional<SavedSession>& saved) {
     // Actions on a page are a side run or an unfinished task.
     if (saved->user_acted) return saved->homework.page > 0 ? Work::kFewClicks : Work::kOwnRun;
     // Steps that were added in the window are stored as a link.
-    return saved->scenario_source.starts_with(kStoryPrefix) ? Work::kOwnRun : Work::kNone;
+    if (saved->scenario_source.starts_with(kStoryPrefix)) return Work::kOwnRun;
+    return saved->user_file.path.empty() ? Work::kNone : Work::kFewClicks;
 }
 
 // Makes `path` the first file of its archive, and shifts the others up to the first free number.
@@ -104,8 +105,10 @@ std::error_code AddToArchive(const std::string& path) {
 }
 
 // Removes the archived file whose text has `superseded_hash`, if there is one. Then, while an
-// archive is too large, removes the oldest of its files that took the least work.
-void TrimArchives(const std::string& path, std::uint64_t superseded_hash) {
+// archive is too large, removes the oldest of its files that took the least work. That is never the
+// one with `origin_hash`.
+void TrimArchives(const std::string& path, std::uint64_t superseded_hash,
+                  std::uint64_t origin_hash) {
     std::error_code error;
     for (const Archive& archive : {kPreviousRuns, kHomeworkFiles}) {
         std::vector<std::string> paths = archive.FilesBeside(path);
@@ -117,6 +120,9 @@ void TrimArchives(const std::string& path, std::uint64_t superseded_hash) {
             const auto superseded = std::ranges::find(paths, superseded_hash, TextHashOf);
             if (superseded != paths.end()) remove(superseded);
         }
+        if (paths.size() > archive.size_max)
+            std::erase_if(paths,
+                          [&](const std::string& file) { return TextHashOf(file) == origin_hash; });
         std::ranges::reverse(paths);
         while (paths.size() > archive.size_max) {
             std::vector<Work> work(paths.size());
@@ -148,13 +154,12 @@ bool SessionFile::has_unsaved_changes(const Workspace& workspace) const {
 }
 
 void SessionFile::SaveIfDue(const Workspace& workspace, raft::sim::Micros elapsed) {
-    if (background_save_.Due(elapsed) && has_unsaved_changes(workspace))
-        Begin(workspace.saved_run());
+    if (background_save_.Due(elapsed) && has_unsaved_changes(workspace)) Begin(workspace);
 }
 
 void SessionFile::Save(const Workspace& workspace) {
     background_save_.Finish();
-    if (has_unsaved_changes(workspace)) Begin(workspace.saved_run());
+    if (has_unsaved_changes(workspace)) Begin(workspace);
 }
 
 void SessionFile::Flush(Workspace& workspace) {
@@ -170,26 +175,42 @@ raft::LocalizedText SessionFile::last_error() const {
     return _("cannot save: neither HOME nor XDG_STATE_HOME is set to a folder");
 }
 
-void SessionFile::Begin(const Run& run) {
-    // First retry the failed save of the previous session.
-    if (!background_save_.last_save_succeeded() && saved_revision_.run_id != run.document().id())
+std::uint64_t SessionFile::OwnHashOf(std::size_t run_id, const Predecessor& predecessor) const {
+    for (const std::size_t id : {run_id, predecessor.document_id}) {
+        if (const auto found = text_hashes_.find(id); found != text_hashes_.end())
+            return found->second;
+    }
+    return predecessor.text_hash;
+}
+
+void SessionFile::Begin(const Workspace& workspace) {
+    const Run& run = workspace.saved_run();
+    const std::size_t run_id = run.document().id();
+    // First retry the failed save of the previous run.
+    if (!background_save_.last_save_succeeded() && saved_revision_.run_id != run_id)
         return background_save_.Retry();
     saved_revision_ = run.revision();
     resumed_session_id_ = 0;
+    // A side run of a slide is resumed as that slide.
+    const bool is_on_slide = run.lesson().has_left_page() && !RecordsAnswers(run.script().kind);
+    const Run* resumed = is_on_slide ? workspace.OpenRunBelow(run) : &run;
+    const UserFile* const user_file = resumed->script().user_file.get();
+    // Scenes and untouched runs have no autosave.
+    std::uint64_t origin_hash = 0;
+    while (origin_hash == 0 && resumed->document().resumes_with_origin() &&
+           (resumed = workspace.OpenRunBelow(*resumed)) != nullptr)
+        origin_hash = OwnHashOf(resumed->document().id(), resumed->script().predecessor);
+    std::string text = SessionText(run);
+    AddAutosaveFields(text, origin_hash, user_file);
+    const std::uint64_t own_hash =
+        OwnHashOf(run_id, IsPartlyReplayed(run) ? Predecessor() : run.script().predecessor);
     background_save_.Begin(
-        [this, session_id = run.document().id(),
-         predecessor = IsPartlyReplayed(run) ? Predecessor() : run.script().predecessor,
-         text = SessionText(run)] { return Write(session_id, predecessor, text); });
+        [=, this, text = std::move(text)] { return Write(run_id, own_hash, origin_hash, text); });
 }
 
-Result<Done> SessionFile::Write(std::size_t session_id, const Predecessor& predecessor,
-                                const std::string& text) {
+Result<Done> SessionFile::Write(std::size_t run_id, std::uint64_t own_hash,
+                                std::uint64_t origin_hash, const std::string& text) {
     constexpr std::size_t kHashesMax = 10'000;
-    std::uint64_t own_hash = predecessor.text_hash;
-    for (const std::size_t id : {predecessor.document_id, session_id}) {
-        if (const auto found = text_hashes_.find(id); found != text_hashes_.end())
-            own_hash = found->second;
-    }
     std::error_code error;
     const files::path folder = files::path(path_).parent_path();
     files::create_directories(folder, error);
@@ -203,8 +224,8 @@ Result<Done> SessionFile::Write(std::size_t session_id, const Predecessor& prede
     auto written = WriteFileAtomically(path_, text);
     if (!written.ok()) return written;
     // Only now, so that the run is in some file at all times.
-    if (!owns_file) TrimArchives(path_, own_hash);
-    text_hashes_[session_id] = raft::Fnv1a(text);
+    if (!owns_file) TrimArchives(path_, own_hash, origin_hash);
+    text_hashes_[run_id] = raft::Fnv1a(text);
     if (text_hashes_.size() > kHashesMax) text_hashes_.erase(text_hashes_.begin());
     return written;
 }
@@ -304,7 +325,11 @@ void RestoreProgress(LoadedScript& script) {
         const bool is_autosave = IsAutosaveFile(script.path_or_id);
         const std::uint64_t attempt_id = script.saved_session->homework.session_id;
         const bool is_side_run = attempt_id == 0 && script.saved_session->user_acted;
+        const UserFile file = is_autosave ? script.saved_session->user_file : UserFile();
         LeadBackToLesson(script);
+        // A script that has just been read from its file knows that file best.
+        if (!script.user_file && (!file.path.empty() || script.is_edited_in_app))
+            script.user_file = std::make_shared<UserFile>(file);
         // A slide does not continue its side run, nor a lesson an earlier version of its text.
         if (script.saved_session || (!is_side_run && script.homework.session_id == attempt_id))
             script.predecessor = predecessor;
@@ -571,18 +596,37 @@ void SetAside(Workspace& workspace, SessionFile& file) {
                                              {{"aside", raft::LocalizedText(new_path)}}));
 }
 
+// Opens the autosaved runs below the one in `path`. Returns where that one goes.
+Placement ResumeOrigins(Workspace& workspace, const std::string& path) {
+    const auto saved = SavedSessionIn(path);
+    if (!saved || saved->origin_hash == 0) return Placement::kAlone;
+    for (const Archive& archive : {kPreviousRuns, kHomeworkFiles}) {
+        for (const std::string& origin_path : archive.FilesBeside(path)) {
+            std::error_code error;
+            if (files::file_size(origin_path, error) > kQuickReadBytesMax ||
+                TextHashOf(origin_path) != saved->origin_hash)
+                continue;
+            const Placement placement = ResumeOrigins(workspace, origin_path);
+            workspace.Open(OpenScript(origin_path), placement);
+            workspace.FinishWork();
+            return Placement::kOnTop;
+        }
+    }
+    return Placement::kAlone;
+}
+
 // Opens the autosaved session, if there is one.
 void ResumeLastSession(Workspace& workspace, SessionFile& file) {
     std::error_code error;
     const std::string& path = file.path();
     if (path.empty() || !std::filesystem::exists(path, error)) return;
-    const std::size_t previous_id = workspace.run().document().id();
-    workspace.Open(OpenScript(path));
-    if (workspace.run().document().id() != previous_id)
-        return file.SetResumedSession(workspace.run().document().id());
-    // A long session is still being replayed and will replace this one later.
-    if (workspace.pending_jobs() != nullptr)
-        return file.SetResumedSession(workspace.pending_jobs()->document().id());
+    const Placement placement = ResumeOrigins(workspace, path);
+    const std::size_t previous_id = workspace.script_id();
+    workspace.Open(OpenScript(path), placement);
+    if (workspace.script_id() != previous_id) return file.SetResumedSession(workspace.script_id());
+    // A long session is still being replayed and will be opened later.
+    if (const JobQueue* const loading = workspace.pending_jobs())
+        return file.SetResumedSession(loading->document().id());
     SetAside(workspace, file);
 }
 
@@ -601,8 +645,16 @@ void AddAutosavedRuns(Workspace& workspace, const std::string& last_session_path
         if (work == Work::kNone ||
             (!saved->homework.lesson_text.empty() && !saved->homework.in_side_run))
             continue;
-        if (auto script = LoadScript(path); script.ok() && script.value().saved_session)
-            workspace.AddOldestRun(std::move(script.value()), work);
+        auto script = LoadScript(path);
+        if (!script.ok() || !script.value().saved_session) continue;
+        const auto is_from_file = [hash =
+                                       script.value().predecessor.text_hash](const Document& open) {
+            return open.script().predecessor.text_hash == hash;
+        };
+        if (workspace.FindRun(is_from_file) != 0) continue;
+        // Undo must reach the actions of a side run, and not only its slide.
+        if (!saved->user_acted) RestoreProgress(script.value());
+        workspace.AddOldestRun(std::move(script.value()), work);
     }
 }
 
@@ -625,8 +677,9 @@ Result<Workspace> StartWorkspace(const StartOptions& options, SessionFile& file)
     auto workspace = has_file && !resumes ? StartNamed(options) : StartDefault(options.seed);
     if (!workspace.ok()) return workspace;
     Workspace& started = workspace.value();
-    started.SetSaveCallback([&file](const Workspace& changed) { file.Save(changed); });
     if (resumes) ResumeLastSession(started, file);
+    // Only now, because a save would rename the files that are being resumed.
+    started.SetSaveCallback([&file](const Workspace& changed) { file.Save(changed); });
     // A long script may still be loading.
     const JobQueue* const loading = started.pending_jobs();
     const Predecessor& predecessor =

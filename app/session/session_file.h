@@ -8,7 +8,8 @@
 //
 // A run has one file: the one with exactly the text that the run has last written, or was loaded
 // from. No other file is overwritten, so neither an older copy nor a second window can replace
-// newer work. A run that a link has opened is written only once it has changed, because any web
+// newer work. A run that was opened on top of another one names the text of that one, so that both
+// are resumed. A run that a link has opened is written only once it has changed, because any web
 // site can open links, and could otherwise evict the user's own work.
 #pragma once
 
@@ -66,16 +67,19 @@ class SessionFile {
     [[nodiscard]] std::string MoveAside();
 
   private:
-    // Starts saving `run`, unless another run's save failed: that is retried instead.
-    void Begin(const Run& run);
+    // Starts saving `Workspace::saved_run`, unless another run's save failed: that is retried
+    // instead.
+    void Begin(const Workspace& workspace);
+    // Returns the hash of the text that the run has last written or was loaded from; 0 if none.
+    [[nodiscard]] std::uint64_t OwnHashOf(std::size_t run_id, const Predecessor& predecessor) const;
     // Runs on the saving thread. First archives the file if it belongs to another run.
-    [[nodiscard]] Result<Done> Write(std::size_t session_id, const Predecessor& predecessor,
-                                     const std::string& text);
+    [[nodiscard]] Result<Done> Write(std::size_t run_id, std::uint64_t own_hash,
+                                     std::uint64_t origin_hash, const std::string& text);
 
     std::string path_{};
     std::size_t resumed_session_id_ = 0;
-    // The hash of the text that each session has last written, by its id. Only the saving thread
-    // accesses it.
+    // The hash of the text that each session has last written, by its id. While a save is in
+    // progress, only its thread accesses it.
     std::map<std::size_t, std::uint64_t> text_hashes_{};
     Revision saved_revision_{};  // That of the last save that was started.
     BackgroundSave background_save_{};

@@ -162,10 +162,12 @@ void Workspace::NarrateLaterScripts() {
 
 void Workspace::Narrate() {
     NarrateLaterScripts();
-    if (opening_ || load_failure_) return;
+    if (load_failure_) return;
     ReturnToScript();
     LeaveRun();
-    run().Narrate();
+    for (const auto& open : open_runs_) {
+        if (!open->lesson().has_origin()) open->Narrate();
+    }
 }
 
 bool Workspace::ReturnToPage(std::size_t page) {

@@ -64,6 +64,7 @@ class Workspace {
     [[nodiscard]] const Run* origin() const { return OpenRunBelow(run()); }
     // The run from which the script on screen was opened, or null.
     [[nodiscard]] const Run* script_origin() const { return OpenRunBelow(script_run()); }
+    [[nodiscard]] const Run* OpenRunBelow(const Run& above) const;  // Null at the bottom.
     [[nodiscard]] bool IsOpen(std::size_t run_id) const;
     [[nodiscard]] Analyses& analyses() { return analyses_; }
     [[nodiscard]] Comparison& comparison() { return comparison_; }
@@ -90,7 +91,7 @@ class Workspace {
     void FinishWork();
     // Lets scripts that are opened from now on stop at each page.
     void NarrateLaterScripts();
-    // The same, and restarts the script on screen in that way; see `Run::Narrate`.
+    // The same, and restarts the open ones in that way; see `Run::Narrate`.
     void Narrate();
     // Leaves any side run or scene for `page` (from 1). Returns false if the user has not reached
     // that yet.
@@ -163,7 +164,6 @@ class Workspace {
     [[nodiscard]] Run& script_run() const;
     // The number of open scripts below that one.
     [[nodiscard]] std::size_t depth() const;
-    [[nodiscard]] const Run* OpenRunBelow(const Run& above) const;
 
     // ---- The three changes of the stack ----
 
