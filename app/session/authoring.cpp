@@ -287,7 +287,17 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
                       [&](const std::string& line) { return matches(CommandIn(line)); });
     };
     if (edit.kind == Kind::kDelete) {
-        erase([](const sim::Command& line_command) {
+        // A next page without a title of its own shows this one's title and points.
+        const auto next = std::ranges::find_if(
+            end, script.lines.end(),
+            [&](const sim::Command& line_command) {
+                return line_command.Is<sim::SlideTitle, sim::SlidePoint>() || is_text(line_command);
+            },
+            CommandIn);
+        const bool is_slide_shared =
+            next != script.lines.end() && !CommandIn(*next).Is<sim::SlideTitle>();
+        erase([&](const sim::Command& line_command) {
+            if (line_command.Is<sim::SlideTitle, sim::SlidePoint>()) return !is_slide_shared;
             return line_command.Is<sim::Say, sim::Question, sim::Choice, sim::ActionPrompt>() ||
                    DecoratesPage(line_command);
         });
@@ -362,13 +372,33 @@ void EnsureSeed(ScriptLines& lines) {
         lines.insert(cluster, sim::Print(sim::SetSeed{sim::Cluster().seed()}));
 }
 
-// Returns `lines` as an edited script, which is saved to `file`.
-Result<LoadedScript> EditedScript(const ScriptLines& lines, std::shared_ptr<UserFile> file) {
+// Returns `lines` as the next version of `original`, with the same file.
+Result<LoadedScript> EditedScript(const ScriptLines& lines, const LoadedScript& original) {
     auto script = ScriptOf({.embedded_script = JoinLines(lines)});
     if (!script.ok()) return script;
     script.value().is_edited_in_app = true;
-    script.value().user_file = file != nullptr ? std::move(file) : std::make_shared<UserFile>();
+    script.value().predecessor = original.predecessor;
+    script.value().user_file =
+        original.user_file ? original.user_file : std::make_shared<UserFile>();
     return script;
+}
+
+// Returns the script of `run`, for `EditedScript`. Successive edits are one piece of work, and
+// share one autosave file.
+LoadedScript ScriptToEdit(const Document& run) {
+    LoadedScript script = run.script();
+    script.predecessor.document_id = run.id();
+    if (!script.is_edited_in_app || run.modified()) script.predecessor = {};
+    return script;
+}
+
+// Opens `version`, a result of `EditedScript`, at `page`.
+Result<Done> OpenVersion(Workspace& workspace, Result<LoadedScript> version, std::size_t page) {
+    if (!version.ok()) return Error{version.error()};
+    workspace.NarrateLaterScripts();
+    workspace.Open(std::move(version.value()), Placement::kInPlace, page);
+    workspace.FinishWork();
+    return Done{};
 }
 
 // Deletes the page after the question that ends at `script.insert_index`, if that is its answer.
@@ -452,23 +482,23 @@ Result<Done> OpenLecture(Workspace& workspace, const LoadedScript& original,
         if (i <= shown_index) earlier_line_count = lines.size();
         lines.insert(lines.end(), lecture.examples[i].begin(), lecture.examples[i].end());
     }
-    auto edited = EditedScript(lines, original.user_file);
+    auto edited = EditedScript(lines, original);
     if (!edited.ok()) return Error{edited.error()};
     const std::size_t slide = LastPageWithin(edited.value().script, earlier_line_count) + 1;
-    workspace.NarrateLaterScripts();
-    workspace.Open(std::move(edited.value()), Placement::kInPlace, slide);
-    workspace.FinishWork();
-    return Done{};
+    return OpenVersion(workspace, std::move(edited), slide);
+}
+
+ScriptLines WithTitle(const LoadedScript& lecture, const raft::LocalizedText& title) {
+    ScriptLines lines = SplitLines(lecture.source_text);
+    std::erase_if(lines, [](const std::string& line) { return line.starts_with("# title"); });
+    return SplitLines(raft::course::HeaderComments("title", title) + JoinLines(lines));
 }
 
 // Returns a copy of a built-in lecture, with a title that tells the two apart.
 LoadedScript CopyOfLecture(const LoadedScript& lecture) {
-    ScriptLines lines = SplitLines(lecture.source_text);
-    std::erase_if(lines, [](const std::string& line) { return line.starts_with("# title"); });
     const raft::LocalizedText title =
         raft::FormatText(_("{title} (copy)"), {{"title", lecture.title}});
-    return LoadScriptText("copy", raft::course::HeaderComments("title", title) + JoinLines(lines))
-        .value();
+    return LoadScriptText("copy", JoinLines(WithTitle(lecture, title))).value();
 }
 
 // Returns the caption of the slide that shows the run from `from` to `to`: the action at `from`, if
@@ -676,16 +706,14 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
         return Error{_("there is no step at this moment; go to the step that you want to change")};
     }
     const std::shared_ptr<UserFile> file = run.document().EnsureUserFile();
-    auto edited_script = EditedScript(script.lines, file);
+    auto edited_script = EditedScript(script.lines, ScriptToEdit(run.document()));
     if (!edited_script.ok()) return Error{edited_script.error()};
-    // Successive edits are one piece of work.
-    if (run.script().is_edited_in_app && !run.document().modified())
-        edited_script.value().predecessor.document_id = workspace.script_id();
     // Lines that were written anew from the run may lack something that the file has.
     if (script.kept_branches != KeptBranches::kAll ||
         (!script.page_start_index &&
          OmitsAnything(run.script().source_text, JoinLines(script.lines), {})))
         file->text_hash = 0;
+    // After a deletion, that is the page before the deleted one.
     const std::size_t page = LastPageWithin(edited_script.value().script, script.insert_index);
     workspace.NarrateLaterScripts();
     workspace.Open(std::move(edited_script.value()), Placement::kInPlace, page);
@@ -698,7 +726,8 @@ std::vector<std::size_t> ExampleStarts(const LoadedScript& lecture) {
 
 std::vector<LoadedScript> LecturesToExtend(const Workspace& workspace) {
     std::vector<LoadedScript> lectures;
-    for (const Document* const own : workspace.OwnLectures()) lectures.push_back(own->script());
+    for (const Document* const own : workspace.OwnLectures())
+        lectures.push_back(ScriptToEdit(*own));
     const auto built_in = std::ranges::find(Course(), 'L', &Topic::code_letter);
     for (const std::size_t index : built_in->scenario_indexes)
         lectures.push_back(CopyOfLecture(LoadBuiltin(Scenarios()[index].id).value()));
@@ -707,14 +736,19 @@ std::vector<LoadedScript> LecturesToExtend(const Workspace& workspace) {
 
 Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     using Kind = views::EditLecture::Kind;
-    const LoadedScript original = FindScenario(workspace.saved_run().script().path_or_id)
-                                      ? CopyOfLecture(workspace.saved_run().script())
-                                      : workspace.saved_run().script();
+    const Document& run = workspace.saved_run().document();
+    const LoadedScript original =
+        FindScenario(run.script().path_or_id) ? CopyOfLecture(run.script()) : ScriptToEdit(run);
+    if (edit.kind == Kind::kCopy || edit.kind == Kind::kRename) {
+        const raft::LocalizedText title =
+            edit.kind == Kind::kCopy ? original.title : raft::LocalizedText(edit.title);
+        return OpenVersion(workspace, EditedScript(WithTitle(original, title), original),
+                           edit.slide);
+    }
     LectureInLines lecture = SplitLecture(original);
     std::vector<ScriptLines>& examples = lecture.examples;
     const auto index = lecture.ExampleOf(edit.slide);
     if (!index) return Error{_("This slide is not in an example that can be moved or deleted.")};
-    if (edit.kind == Kind::kCopy) return OpenLecture(workspace, original, lecture, *index);
     if (examples.size() == 1) return Error{_("This is the only example of the lecture.")};
     const auto at = [&](std::size_t i) {
         return examples.begin() + static_cast<std::ptrdiff_t>(i);

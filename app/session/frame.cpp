@@ -169,7 +169,8 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
 void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened_by_user) {
     const LoadedScript& script = workspace.saved_run().script();
     const bool is_lesson = RecordsAnswers(script.kind);
-    if (opened_by_user && !is_lesson && FindScenario(script.path_or_id) &&
+    if (opened_by_user && !is_lesson && script.kind != RunKind::kLecture &&
+        FindScenario(script.path_or_id) &&
         ui.progress.completed_ids.insert(script.path_or_id).second)
         ui.progress.Tick();
     const bool is_presented = OpensInPresentMode(script);
@@ -283,6 +284,17 @@ std::vector<raft::LocalizedText> LectureTitles(const Workspace& workspace) {
                                 : lecture.title);
     }
     return titles;
+}
+
+std::vector<views::OwnLecture> OwnLecturesOf(const Workspace& workspace) {
+    std::vector<views::OwnLecture> lectures;
+    for (const Document* const lecture : workspace.OwnLectures()) {
+        const LoadedScript& script = lecture->script();
+        const std::filesystem::path path =
+            script.user_file && !HasUnsavedEdit(script) ? script.user_file->path : "";
+        lectures.push_back({lecture->id(), script.title, path.filename().string()});
+    }
+    return lectures;
 }
 
 // Builds the views' interface to `run`.
@@ -410,6 +422,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     state.is_own_lecture = IsOwnLecture(run.script());
     state.example_starts = [&] { return ExampleStarts(run.script()); };
     state.lecture_titles = [&] { return LectureTitles(workspace); };
+    state.own_lectures = [&] { return OwnLecturesOf(workspace); };
     if (!platform.slide_picture) return state;
     state.slide_picture = [&] { return platform.slide_picture(run, slides_ui); };
     state.slide_at = [&](std::size_t number) { return platform.slide_at(run, slides_ui, number); };
@@ -694,7 +707,9 @@ struct Dispatcher {
             : edit.kind == views::EditStep::Kind::kDelete
                 ? _("The step was deleted.")
                 : _("To keep or share your steps, choose Menu > Save as a script.");
-        ui.toast_text = message.In(ui.language);
+        // The overview of the slides shows the result, and has a button for saving.
+        ui.toast_text =
+            kept.ok() && ui.IsOpen(views::Dialog::kEditSlides) ? "" : message.In(ui.language);
         if (kept.ok()) ui.Close(views::Dialog::kAuthoring);
     }
     void Handle(const views::ShareScript& share) const {

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "app/session/workspace.h"
-#include "raft/base/text.h"
 #include "raft/sim/history/what_if_run.h"
 #include "raft/sim/script/history_commands.h"
 
@@ -57,9 +56,7 @@ const Document* Workspace::RunWithUnsavedEdit() const {
     std::set<const UserFile*> seen_files;
     for (const Document* const document : DocumentsByAge()) {
         const LoadedScript& script = document->script();
-        if (script.user_file && seen_files.insert(script.user_file.get()).second &&
-            script.is_edited_in_app &&
-            script.user_file->saved_version_hash != raft::Fnv1a(script.source_text))
+        if (seen_files.insert(script.user_file.get()).second && HasUnsavedEdit(script))
             return document;
     }
     return nullptr;
@@ -69,9 +66,13 @@ std::vector<const Document*> Workspace::OwnLectures() const {
     std::vector<const Document*> lectures;
     for (const Document* const document : DocumentsByAge()) {
         const LoadedScript& script = document->script();
+        const UserFile* const file = script.user_file.get();
         const auto is_newer_version = [&](const Document* other) {
+            const UserFile* const other_file = other->script().user_file.get();
             return other->script().path_or_id == script.path_or_id ||
-                   (script.user_file && other->script().user_file == script.user_file);
+                   (file != nullptr && other_file != nullptr &&
+                    (file == other_file ||
+                     (!file->path.empty() && file->path == other_file->path)));
         };
         if (IsOwnLecture(script) && std::ranges::none_of(lectures, is_newer_version))
             lectures.push_back(document);
@@ -145,9 +146,15 @@ void Workspace::TrimEarlierRuns() {
         std::size_t bytes = 0;
         for (const KeptRun& kept : older_runs) bytes += bytes_of(kept);
         if (bytes <= kBytesMax && earlier_runs_.size() <= kRunsMax) return;
-        const auto run_to_drop =
-            bytes > kBytesMax ? std::ranges::max_element(older_runs, {}, bytes_of)
-                              : std::ranges::min_element(older_runs, {}, &KeptRun::unsaved_work);
+        // The versions of one lecture must not push the only version of another one out.
+        const std::vector<const Document*> lectures = OwnLectures();
+        const auto value_of = [&](const KeptRun& kept) {
+            return std::pair(std::ranges::count(lectures, &kept.run->document()),
+                             kept.unsaved_work);
+        };
+        const auto run_to_drop = bytes > kBytesMax
+                                     ? std::ranges::max_element(older_runs, {}, bytes_of)
+                                     : std::ranges::min_element(older_runs, {}, value_of);
         earlier_runs_.erase(earlier_runs_.begin() + (run_to_drop - older_runs.begin()));
     }
 }

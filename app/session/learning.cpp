@@ -52,8 +52,12 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     const LoadedScript& script = run.script();
     const std::string& id = script.path_or_id;
     const raft::course::Narrator& narrator = run.lesson().narrator();
-    if (!RecordsAnswers(script.kind) || !narrator.active()) return;
     const bool is_builtin = FindScenario(id).has_value();
+    if (script.kind == RunKind::kLecture && is_builtin && narrator.active() &&
+        run.narration().page == run.narration().page_count &&
+        progress.completed_ids.insert(id).second)
+        progress.Tick();
+    if (!RecordsAnswers(script.kind) || !narrator.active()) return;
     const std::string subject = id.starts_with(kPracticePrefix)
                                     ? std::string(kPracticePrefix) + KindIn(id)
                                 : is_builtin ? id

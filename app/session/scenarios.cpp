@@ -68,6 +68,11 @@ bool IsOwnLecture(const LoadedScript& script) {
            !FindScenario(script.path_or_id);
 }
 
+bool HasUnsavedEdit(const LoadedScript& script) {
+    return script.is_edited_in_app && script.user_file &&
+           script.user_file->saved_version_hash != raft::Fnv1a(script.source_text);
+}
+
 std::size_t FirstNonTextLine(std::string_view text) {
     std::size_t line = 1;
     const std::string_view valid = text.substr(0, raft::FindInvalidUtf8(text).value_or(text.npos));

@@ -69,6 +69,8 @@ struct LoadedScript {
 
 // Whether `script` is a lecture whose text the user can change: not a built-in one.
 [[nodiscard]] bool IsOwnLecture(const LoadedScript& script);
+// Whether `script` has edited steps that are in no file of the user's.
+[[nodiscard]] bool HasUnsavedEdit(const LoadedScript& script);
 
 // Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
 [[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);

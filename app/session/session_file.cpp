@@ -371,8 +371,9 @@ std::string FileNameOf(const std::string& title) {
         if (is_lower_or_digit) name += c;
         if (is_upper) name += static_cast<char>(c - 'A' + 'a');
         if (!is_lower_or_digit && !is_upper && !name.empty() && name.back() != '-') name += '-';
-        if (name.size() == kLengthMax) break;
     }
+    // A long title is cut between two words, if it has any.
+    if (name.size() > kLengthMax) name.resize(std::min(name.rfind('-', kLengthMax), kLengthMax));
     while (!name.empty() && name.back() == '-') name.pop_back();
     return name.empty() ? "session" : name;
 }

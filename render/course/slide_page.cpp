@@ -269,7 +269,39 @@ void DragExample(const View& view, std::size_t number, const Rect& cell, Overvie
         view.PostIntent(EditLecture{EditLecture::Kind::kMove, *state.dragged_number, number});
 }
 
-// Draws the buttons for the example with the selected slide, and takes their room from `area`.
+// Draws a row of `buttons` with a `hint` to their left, and takes its room from `area`.
+void DrawButtonRow(const View& view, const MsgId& hint, const std::vector<DialogButton>& buttons,
+                   Rect& area) {
+    const Theme& theme = view.theme;
+    DrawDialogButtons(view, area, buttons);
+    if (area.width() < 760 * theme.scale) return;
+    TextColumn column{
+        view, {area.min.x, area.max.y + theme.spacing.medium}, area.width() - 520 * theme.scale};
+    column.AddMutedParagraph(view.Say(hint));
+}
+
+// Draws the buttons for the selected slide and the title.
+void DrawSlideButtons(const View& view, std::size_t slide, Rect& area) {
+    const auto reword = [&] {
+        view.PostIntent(GoToSlide{std::max<std::size_t>(slide, 1)});
+        view.ui.requested_dialog = slide == 0 ? Dialog::kRenameLecture : Dialog::kAuthoring;
+    };
+    const auto drop = [&] {
+        // A double click must not drop the next slide too.
+        if (IsRepeatedClick()) return;
+        view.PostIntent(GoToSlide{slide});
+        view.PostIntent(EditStep{EditStep::Kind::kDelete});
+    };
+    DrawButtonRow(
+        view, _("Click a slide to select it."),
+        {{"###rename", _("Rename"), [&] { view.ui.requested_dialog = Dialog::kRenameLecture; }},
+         {"###drop-slide", _("Drop slide"), drop,
+          slide > 0 && view.app_state.narration.page_count > 1},
+         {"###reword-slide", _("Reword slide"), reword}},
+        area);
+}
+
+// Draws the buttons for the example with the selected slide, and for the whole lecture.
 void DrawEditButtons(const View& view, OverviewState& state, Rect& area) {
     using Kind = EditLecture::Kind;
     const AppState& app_state = view.app_state;
@@ -290,24 +322,19 @@ void DrawEditButtons(const View& view, OverviewState& state, Rect& area) {
     };
     const auto undo = [&] { Perform(view, Action::kUndo); };
     if (ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_Z)) undo();
-    const Rect footer = area;
-    DrawDialogButtons(
-        view, area,
-        {{"###earlier", _("Earlier"), edit(Kind::kMove, state.example_begin - 1),
-          next - starts.begin() > 1},
-         {"###later", _("Later"), edit(Kind::kMove, state.example_end),
-          has_example && next != starts.end()},
-         {"###delete", _("Delete"), edit(Kind::kDelete, 0), has_example && starts.size() > 1},
-         {"###undo", _("Undo"), undo, !app_state.undo_text.empty()},
-         {"###save", _("Save"),
-          [&] { view.PostIntent(ShareScript{app_state.default_save_path(".raft")}); }}});
-    const Theme& theme = view.theme;
-    if (footer.width() < 720 * theme.scale) return;
-    TextColumn hint{view,
-                    {footer.min.x, area.max.y + theme.spacing.medium},
-                    footer.width() - 480 * theme.scale};
-    hint.AddMutedParagraph(view.Say(
-        _("Click a slide to select its example. Drag it to another slide to move it there.")));
+    const bool is_narrow = IsPhoneWidth(WindowSize().x, view.theme.scale);
+    DrawButtonRow(view, _("The shaded slides are one example. Drag it to move it."),
+                  {{"###earlier", _("Earlier"), edit(Kind::kMove, state.example_begin - 1),
+                    next - starts.begin() > 1},
+                   {"###later", _("Later"), edit(Kind::kMove, state.example_end),
+                    has_example && next != starts.end()},
+                   {"###delete", is_narrow ? _("Delete") : _("Delete example"),
+                    edit(Kind::kDelete, 0), has_example && starts.size() > 1},
+                   {"###undo", _("Undo"), undo, !app_state.undo_text.empty()},
+                   {"###save", _("Save"),
+                    [&] { view.PostIntent(ShareScript{app_state.default_save_path(".raft")}); }}},
+                  area);
+    DrawSlideButtons(view, slide, area);
 }
 
 // Draws slide `number` and that number into `cell`. Returns whether it was chosen.

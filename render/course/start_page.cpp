@@ -711,6 +711,21 @@ bool DrawLargeButton(const View& view, RowList& list, const char* id, const MsgI
     return activated;
 }
 
+void DrawOwnLectures(const View& view, RowList& list) {
+    for (const OwnLecture& lecture : view.app_state.own_lectures()) {
+        const TextRow row{.id = "own-" + std::to_string(lecture.run_id),
+                          .title = view.translator.Say(lecture.title),
+                          .text = lecture.file_name.empty() ? view.Say(_("Not saved as a file"))
+                                                            : lecture.file_name,
+                          .tag = view.Say(_("Yours", "a lecture")),
+                          .is_open = lecture.run_id == view.ui.run_id};
+        if (!DrawTextRow(view, list, row)) continue;
+        view.PostIntent(ReopenRun{lecture.run_id});
+        view.ui.Open(Page::kSession);
+        view.ui.in_present_mode = true;
+    }
+}
+
 // Draws the button that lists the lectures in `button`, and that list if it is expanded.
 void DrawLectures(const View& view, RowList& list, const Rect& button) {
     const std::string id = "lectures";
@@ -731,6 +746,7 @@ void DrawLectures(const View& view, RowList& list, const Rect& button) {
     const auto lectures = std::ranges::find(topics, 'L', &Topic::code_letter);
     if (!expanded || lectures == topics.end()) return;
     ReserveRow(view.theme.spacing.small);
+    DrawOwnLectures(view, list);
     for (const std::size_t i : lectures->scenario_indexes)
         DrawScenarioRow(view, list, view.app_state.scenarios[i]);
 }
@@ -1070,6 +1086,7 @@ void DrawScenarioPicker(const View& view, Vec2 /*screen*/) {
             const OutlineRow row{std::string(1, topic.code_letter), view.Say(topic.title), "",
                                  std::to_string(topic.scenario_indexes.size())};
             if (!DrawGroup(view, list, row)) continue;
+            if (topic.code_letter == 'L') DrawOwnLectures(view, list);
             for (const std::size_t i : topic.scenario_indexes)
                 DrawScenarioRow(view, list, view.app_state.scenarios[i]);
         }

@@ -97,6 +97,11 @@ class AuthoringDialog {
 
     AuthoringDialog(const View& view, const Rect& area) : view_(view), area_(area) {}
 
+    // Fills the form from the page on screen, if it has a text or a question.
+    void EditStepOnScreen() {
+        if (const std::optional<Tab> tab = EditingTab()) FillFromStep(*tab);
+    }
+
     void Draw() {
         cursor_ = area_.min;
         DrawTabs();
@@ -498,6 +503,11 @@ void OpenAuthoringDialog(const View& view) {
     state.step_commands = view.app_state.step_commands();
     state.title.Set(view.app_state.title, view.ui.language);
     SetFieldText(state.path, view.app_state.default_save_path(".raft"));
+    // From the overview of a lecture, the dialog is opened to reword the slide.
+    if (view.ui.IsOpen(Dialog::kEditSlides)) {
+        state.tab = AuthoringState::Tab::kCaption;
+        AuthoringDialog(view, {}).EditStepOnScreen();
+    }
     view.ui.Open(Dialog::kAuthoring);
     if (view.app_state.playing) view.PostIntent(Pause{});
 }
@@ -512,7 +522,9 @@ void DrawAuthoringDialog(const View& view, Vec2 /*screen*/) {
     const bool logs_are_left = view.ui.stage_view == ViewById("logs") ||
                                (view.InLesson() && !view.Shows(raft::sim::ScreenPart::kRing));
     AuthoringDialog(view, BeginTitledDialog(view, "###authoring",
-                                            view.Say(_("Add a caption, note or question")),
+                                            view.Say(view.ui.IsOpen(Dialog::kEditSlides)
+                                                         ? _("Reword the slide")
+                                                         : _("Add a caption, note or question")),
                                             Vec2{528, 500} * view.theme.scale,
                                             {.alignment = {logs_are_left ? 1.0F : 0.0F, 0.5F}}))
         .Draw();

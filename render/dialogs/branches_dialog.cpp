@@ -23,8 +23,9 @@ constexpr float kIconSize = 13;
 constexpr float kRowHeight = 28;
 
 struct BranchState {
-    std::array<char, 61> name{};   // The branch or bookmark name being typed; NUL-terminated.
-    std::array<char, 400> path{};  // The script path being typed.
+    std::array<char, 61> name{};    // The branch or bookmark name being typed; NUL-terminated.
+    std::array<char, 400> path{};   // The script path being typed.
+    std::array<char, 400> title{};  // The title of a lecture being typed.
     std::array<char, 61> student_name{};  // The student's name, remembered for the next lesson.
 };
 
@@ -292,16 +293,17 @@ void DrawBranchList(const View& view, Vec2 screen) {
 
 // ---- One-line text prompts ----
 
-// Draws a dialog with a text field and a Save button. Returns the text once it is confirmed.
+// Draws a dialog with a text field and a button. Returns the text once it is confirmed.
 static std::optional<std::string> AskForLine(const View& view, const MsgId& title, float width,
-                                             std::span<char> buffer) {
+                                             std::span<char> buffer,
+                                             const MsgId& button_label = _("Save")) {
     const Theme& theme = view.theme;
     const Dialog prompt = view.ui.dialogs.back();
     Rect content =
         BeginTitledDialog(view, "###line-sheet", view.Say(title),
                           {width * theme.scale, 30 * theme.scale + DialogButtonsHeight(theme)});
     bool save_clicked = false;
-    DrawDialogButtons(view, content, {{"###save", _("Save"), [&] { save_clicked = true; }}});
+    DrawDialogButtons(view, content, {{"###save", button_label, [&] { save_clicked = true; }}});
     const bool enter_pressed = FocusedTextField(view, content, buffer);
     EndDialog();
     std::string text = buffer.data();
@@ -318,6 +320,13 @@ void DrawPrompt(const View& view, Vec2 /*screen*/) {
     } else if (view.ui.top_dialog() == Dialog::kSave) {
         const auto path = AskForLine(view, _("Save as a script"), 620, state.path);
         if (path) view.PostIntent(SaveScript{*path});
+    } else if (view.ui.top_dialog() == Dialog::kRenameLecture) {
+        const auto title = AskForLine(view, _("Rename the lecture"), 620, state.title, _("Rename"));
+        if (title) {
+            view.PostIntent(EditLecture{.kind = EditLecture::Kind::kRename,
+                                        .slide = view.app_state.narration.page,
+                                        .title = std::string(raft::Trim(*title))});
+        }
     } else {
         const auto name =
             AskForLine(view, _("Enter your name or student ID"), 340, state.student_name);
@@ -381,6 +390,11 @@ void DrawConfirmation(const View& view, Vec2 /*screen*/) {
 void OpenBookmarkDialog(const View& view) {
     SetFieldText(view.ViewState<BranchState>().name, TimeText(view.cluster.now()));
     view.ui.Open(Dialog::kBookmark);
+}
+
+void OpenRenameLectureDialog(const View& view) {
+    SetFieldText(view.ViewState<BranchState>().title, view.translator.Say(view.app_state.title));
+    view.ui.Open(Dialog::kRenameLecture);
 }
 
 void OpenSaveDialog(const View& view) {

@@ -24,6 +24,7 @@ void DrawConfirmation(const View& view, Vec2 screen);
 void OpenBookmarkDialog(const View& view);
 // Opens the prompt for a script path, prefilled with the run's file or else an unused one.
 void OpenSaveDialog(const View& view);
+void OpenRenameLectureDialog(const View& view);
 void DrawExportDialog(const View& view, Vec2 screen);
 // Opens the dialog that exports figures, clips and slides, and pauses playback.
 void OpenExportDialog(const View& view);

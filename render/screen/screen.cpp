@@ -359,6 +359,8 @@ DialogFunctions FunctionsOf(Dialog dialog) {
             return {DrawPrompt, OpenBookmarkDialog};
         case Dialog::kSave:
             return {DrawPrompt, OpenSaveDialog};
+        case Dialog::kRenameLecture:
+            return {DrawPrompt, OpenRenameLectureDialog};
         case Dialog::kHandIn:
             return {DrawPrompt};
         case Dialog::kExport:

@@ -122,6 +122,13 @@ struct ScrubberState {
     bool hides_milestones = false;  // They could answer the page's question.
 };
 
+// A lecture that the user has opened from a file, or has edited.
+struct OwnLecture {
+    std::size_t run_id = 0;  // For `ReopenRun`.
+    raft::LocalizedText title{};
+    std::string file_name{};  // Empty if its latest version is in no file.
+};
+
 // The input of all views for one frame. Built in app/session/frame.cpp.
 struct AppState {
     // Not const because queries about the past may re-simulate it. Views never change what
@@ -166,6 +173,10 @@ struct AppState {
     // Returns the lectures to which a run can be added: the user's, then copies of built-in ones.
     std::function<std::vector<raft::LocalizedText>()> lecture_titles = [] {
         return std::vector<raft::LocalizedText>();
+    };
+    // Returns the user's lectures, the newest first.
+    std::function<std::vector<OwnLecture>()> own_lectures = [] {
+        return std::vector<OwnLecture>();
     };
     // Returns why no package can be saved, or an empty text. May be empty itself.
     std::function<raft::LocalizedText()> why_no_package{};

@@ -79,7 +79,8 @@ enum class Dialog : std::uint8_t {
     kPackage,
     kQrCode,
     kAllSlides,
-    kEditSlides,  // All slides, with buttons that move and delete examples.
+    kEditSlides,  // All slides, with buttons that change them.
+    kRenameLecture,
     kAddToLecture,
     kDefinition,
     kConfirmation  // It covers even the dialogs of a job and of a damaged file.

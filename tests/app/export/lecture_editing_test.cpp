@@ -16,6 +16,7 @@
 #include "app/os/files.h"
 #include "app/session/authoring.h"
 #include "app/session/session_file.h"
+#include "app/session/time_spec.h"
 #include "raft/base/random.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/history_commands.h"
@@ -184,6 +185,38 @@ TEST_CASE("lecture editing: an example that inherits its seed keeps it, and an a
     REQUIRE(session::EditStep(workspace, {session::views::EditStep::Kind::kDelete}).ok());
     const std::string& text = workspace.run().script().source_text;
     CHECK((!Has(text, "ask") && !Has(text, "answer") && Has(text, "more")));
+}
+
+TEST_CASE("lecture editing: dropping a slide changes no other, even one that shares its title") {
+    const std::string text =
+        "cluster 3\nslide \"A\"\nshow ring\nspeaker-note \"n\"\nnote S1 \"up\"\nsay \"a\"\n"
+        "crash S1\nsay \"b\"\nslide \"B\"\npoint \"p\"\nsay \"c\"\npoint \"q\"\nsay \"d\"\n"
+        "slide \"C\"\npoint \"r\"\ncluster 5\nslide \"D\"\nshow logs\nsay \"e\"\n";
+    // A slide's layout depends on its neighbors, so only its words and its cluster are compared.
+    const auto slides_of = [](const session::LoadedScript& script) {
+        Lines slides;
+        session::Run run(script);
+        for (std::size_t page = 1, count = run.GoToPage(1); page <= count; ++page) {
+            run.GoToPage(page);
+            const raft::course::Narration slide = run.narration();
+            slides.push_back(slide.slide.title.english() + slide.text.english());
+            for (const auto& point : slide.slide.bullet_points) slides.back() += point.english();
+            for (const auto* note : session::AnnotationsHere(run)) slides.back() += note->text;
+            slides.back() += run.cluster().servers()[0].up() ? " up" : " down";
+        }
+        return slides;
+    };
+    const Lines slides = slides_of(ScriptOf(text));
+    REQUIRE(slides.size() == 6);
+    for (std::size_t page = 1; page <= slides.size(); ++page) {
+        CAPTURE(page);
+        session::Workspace workspace(ScriptOf(text));
+        workspace.run().GoToPage(page);
+        REQUIRE(session::EditStep(workspace, {session::views::EditStep::Kind::kDelete}).ok());
+        Lines expected = slides;
+        expected.erase(expected.begin() + static_cast<std::ptrdiff_t>(page - 1));
+        CHECK(Joined(slides_of(workspace.run().script())) == Joined(expected));
+    }
 }
 
 TEST_CASE("lecture editing: deleting, moving or copying an example changes no other slide") {
