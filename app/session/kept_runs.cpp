@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <set>
 #include <span>
 #include <utility>
 
@@ -51,32 +50,35 @@ bool Workspace::HasWork() const {
            std::ranges::any_of(earlier_runs_, has_work);
 }
 
-const Document* Workspace::RunWithUnsavedEdit() const {
-    // The versions of an edited script share their file, and only the newest of them counts.
-    std::set<const UserFile*> seen_files;
+// The versions of an edited script share their `UserFile` or, after a restart, its path.
+static bool AreVersions(const LoadedScript& a, const LoadedScript& b) {
+    if (a.user_file == nullptr || b.user_file == nullptr) return false;
+    return a.user_file == b.user_file ||
+           (!a.user_file->path.empty() && a.user_file->path == b.user_file->path);
+}
+
+std::vector<const Document*> Workspace::NewestVersions() const {
+    std::vector<const Document*> newest;
     for (const Document* const document : DocumentsByAge()) {
-        const LoadedScript& script = document->script();
-        if (seen_files.insert(script.user_file.get()).second && HasUnsavedEdit(script))
-            return document;
+        const auto is_newer_version = [&](const Document* other) {
+            return AreVersions(other->script(), document->script()) ||
+                   other->script().path_or_id == document->script().path_or_id;
+        };
+        if (std::ranges::none_of(newest, is_newer_version)) newest.push_back(document);
+    }
+    return newest;
+}
+
+const Document* Workspace::RunWithUnsavedEdit() const {
+    for (const Document* const document : NewestVersions()) {
+        if (HasUnsavedEdit(document->script())) return document;
     }
     return nullptr;
 }
 
 std::vector<const Document*> Workspace::OwnLectures() const {
-    std::vector<const Document*> lectures;
-    for (const Document* const document : DocumentsByAge()) {
-        const LoadedScript& script = document->script();
-        const UserFile* const file = script.user_file.get();
-        const auto is_newer_version = [&](const Document* other) {
-            const UserFile* const other_file = other->script().user_file.get();
-            return other->script().path_or_id == script.path_or_id ||
-                   (file != nullptr && other_file != nullptr &&
-                    (file == other_file ||
-                     (!file->path.empty() && file->path == other_file->path)));
-        };
-        if (IsOwnLecture(script) && std::ranges::none_of(lectures, is_newer_version))
-            lectures.push_back(document);
-    }
+    std::vector<const Document*> lectures = NewestVersions();
+    std::erase_if(lectures, [](const Document* run) { return !IsOwnLecture(run->script()); });
     return lectures;
 }
 
@@ -211,6 +213,11 @@ void Workspace::SwapRuns(bool redo) {
     LeaveRun();
     other.unsaved_work = run().work();
     other.run->document().CopySpeedFrom(run().document());
+    // An edit that is undone must not come back from its autosave as a script of its own.
+    if (const Document& left = run().document();
+        left.script().is_edited_in_app && !left.modified() &&
+        other.run->script().is_edited_in_app && AreVersions(left.script(), other.run->script()))
+        other.run->document().Supersede(left.id());
     std::swap(open_runs_.back(), other.run);
     (redo ? earlier_runs_ : later_runs_).push_back(std::move(other));
     run().jobs().RunInitialSlices();

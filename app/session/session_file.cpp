@@ -225,6 +225,7 @@ Result<Done> SessionFile::Write(std::size_t run_id, std::uint64_t own_hash,
     if (!written.ok()) return written;
     // Only now, so that the run is in some file at all times.
     if (!owns_file) TrimArchives(path_, own_hash, origin_hash);
+    std::erase_if(text_hashes_, [&](const auto& entry) { return entry.second == own_hash; });
     text_hashes_[run_id] = raft::Fnv1a(text);
     if (text_hashes_.size() > kHashesMax) text_hashes_.erase(text_hashes_.begin());
     return written;

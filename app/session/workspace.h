@@ -205,6 +205,8 @@ class Workspace {
     void TrimEarlierRuns();
     // The open scripts from the top, and then the earlier runs from the newest.
     [[nodiscard]] std::vector<const Document*> DocumentsByAge() const;
+    // The same without the earlier versions of each script.
+    [[nodiscard]] std::vector<const Document*> NewestVersions() const;
     // Whether the next Undo (or Redo, if `redo` is set) goes to another run.
     [[nodiscard]] bool CanSwapRuns(bool redo) const;
     // Whether that is the origin, because nothing was replaced since the script was opened on top.
