@@ -1,0 +1,455 @@
+// Tests that whatever is opened from somewhere returns there, also after a restart of the program.
+#include <doctest/doctest.h>
+
+#include <cstdlib>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/session/address.h"
+#include "app/session/authoring.h"
+#include "app/session/session_file.h"
+#include "raft/base/random.h"
+#include "raft/base/text.h"
+#include "raft/course/faq.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "tests/app/session_fixtures.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
+#include "tests/seeds.h"
+
+namespace app::places_test {
+
+namespace {
+
+using raft::course::RunKind;
+using views::Page;
+using State = raft::course::Narration::State;
+
+// The program with its autosave folder, in an empty current directory.
+class Program {
+  public:
+    Program() {
+        std::filesystem::current_path(folder.At(""));
+        setenv("XDG_STATE_HOME", folder.At("").c_str(), 1);
+        Start();
+    }
+    ~Program() {
+        file_->Finish();
+        setenv("XDG_STATE_HOME", previous_state_folder_.c_str(), 1);
+        std::filesystem::current_path(previous_folder_);
+    }
+    Program(const Program&) = delete;
+    Program& operator=(const Program&) = delete;
+
+    // Quits, if it is running, and starts again.
+    void Start() {
+        if (file_) file_->Flush(*workspace);
+        driver.reset();
+        file_ = std::make_unique<session::SessionFile>(session::SessionFilePath());
+        workspace.emplace(std::move(session::StartWorkspace({}, *file_).value()));
+        workspace->Narrate();
+        ui = {.reduced_motion = true};
+        driver.emplace(*workspace, ui);
+        Settle();
+    }
+    void Settle() {
+        for (int i = 0; i < 3; ++i) {
+            workspace->FinishWork();
+            while (run().narration().state == State::kAnimating) run().lesson().NextPage();
+            driver->DrawFrame(0);
+        }
+        file_->Save(*workspace);
+    }
+    void Do(const views::SessionIntent& intent) {
+        workspace->Apply(intent);
+        Settle();
+    }
+    void Press(ImGuiKey key) {
+        driver->Press(key);
+        Settle();
+    }
+    void Click(const std::string& text) {
+        const auto at = FindFrameText(raft::ReplaceAll(text, " ", ""));
+        REQUIRE_MESSAGE(at.has_value(), text);
+        // Long enough for the click not to be part of a double click.
+        ImGui::GetIO().MouseDoubleClickTime = 0;
+        driver->Click(*at + render::Vec2{2, 2});
+        Settle();
+    }
+    // Chooses the palette's first result for `words`.
+    void Search(const std::string& words) {
+        views::ApplyToUiState(ui, views::Explain{words});
+        Settle();
+        Press(ImGuiKey_Enter);
+    }
+    void PlayCounterexample() {
+        ui.changed_rules = {};
+        ui.changed_rules.Set(raft::Bug::kAlwaysTruncate, true);
+        do {
+            driver->DrawFrame(0);
+        } while (workspace->analyses().jobs().rule_search->run() == nullptr);
+        Settle();
+        Click("Play this run");
+    }
+    [[nodiscard]] session::Run& run() { return workspace->run(); }
+
+    TempDir folder;
+    std::optional<session::Workspace> workspace{};
+    views::UiState ui{};
+    std::optional<InputDriver> driver{};
+
+  private:
+    std::filesystem::path previous_folder_ = std::filesystem::current_path();
+    std::string previous_state_folder_ =
+        std::getenv("XDG_STATE_HOME") != nullptr ? std::getenv("XDG_STATE_HOME") : "";
+    std::unique_ptr<session::SessionFile> file_{};
+};
+
+// Returns all that the user could lose in a run: the page, the answers, the branches and the
+// slides.
+std::string ContentOf(const session::Run& run) {
+    const raft::course::Narration page = run.narration();
+    std::string text = run.script().title.english() + ", page " + std::to_string(page.page) +
+                       " of " + std::to_string(page.page_count) + ", " +
+                       std::to_string(run.lesson().narrator().answers().size()) + " answers, at " +
+                       std::to_string(run.cluster().now());
+    for (const raft::sim::Branch& branch : run.history().branches()) {
+        if (page.page == 0) text += ", " + branch.name;
+    }
+    return text + ", " + std::to_string(raft::Fnv1a(StateOf(run.cluster())));
+}
+
+std::string LookOf(const views::UiState& ui) {
+    return "page " + std::to_string(static_cast<int>(ui.page)) +
+           (ui.in_present_mode ? ", presented in theme " + std::string(NameOf(ui.theme)) : "") +
+           (ui.shows_title_slide ? ", title slide" : "");
+}
+
+// Opens, acts, returns, saves and restarts at random, and remembers what each return must show.
+class Wanderer {
+  public:
+    explicit Wanderer(std::uint64_t seed) : rng_(seed) {
+        const std::vector<std::string> starts{"lecture-1", "lesson-03-terms", "own.raft", ""};
+        program_.folder.Write("own.raft", std::string(*session::FindScenario("lecture-2")));
+        if (const std::string& start = starts[seed % starts.size()]; !start.empty()) {
+            program_.Do(views::OpenScenario{start});
+            program_.Do(views::GoToSlide{2 + rng_.Below(5)});
+            return;
+        }
+        for (const char* const line : {"cluster 5 simple", "run 400ms", "back 9", "crash S1"})
+            program_.Do(views::RunCommandText{line});
+    }
+
+    void Step() {
+        const std::uint64_t what = rng_.Below(20);
+        if (what < 4) return LookUp();
+        if (what < 7) return OpenTool();
+        if (what < 12) return Act();
+        if (what < 13) return EditAndSave();
+        if (what < 14) return Restart();
+        Return();
+    }
+    void Return() {
+        if (origins_.empty()) return;
+        const Place expected = origins_.back();
+        origins_.pop_back();
+        // Escape first leaves a Present mode that the origin did not have.
+        if (ui_.page == Page::kSession && ui_.in_present_mode && !expected.is_presented) {
+            for (int i = 0; i < 2; ++i) program_.Press(ImGuiKey_Escape);
+        }
+        program_.Press(ImGuiKey_Escape);
+        REQUIRE(Here().text == expected.text);
+        return_count += 1;
+    }
+    [[nodiscard]] bool is_at_bottom() const { return origins_.empty(); }
+
+    int return_count = 0;
+    int restart_count = 0;
+
+  private:
+    struct Place {
+        std::string text{};
+        std::size_t run_id = 0;
+        Page page{};
+        bool is_presented = false;
+    };
+
+    [[nodiscard]] Place Here() {
+        return {ContentOf(program_.run()) + "; " + LookOf(ui_), program_.run().document().id(),
+                ui_.page, ui_.in_present_mode};
+    }
+    // Call after a step that may have opened something on top of `before`.
+    void Follow(const Place& before) {
+        if (Here().run_id != before.run_id || ui_.page != before.page) origins_.push_back(before);
+    }
+
+    void LookUp() {
+        const auto& section = raft::course::Faq()[rng_.Below(raft::course::Faq().size())];
+        const auto& entry = section.entries[rng_.Below(section.entries.size())];
+        if (entry.scenario_id.empty() || origins_.size() > 5) return;
+        const Place before = Here();
+        program_.Search(entry.question.english());
+        ui_.dialogs.clear();  // Another entry, without a run, may have come first.
+        program_.Settle();
+        Follow(before);
+    }
+
+    void OpenTool() {
+        const Place before = Here();
+        if (ui_.page == Page::kRules) {
+            program_.PlayCounterexample();
+        } else if (ui_.page == Page::kSession) {
+            program_.Search(rng_.Below(3) > 0 ? "Change a rule" : "State editor");
+        } else {
+            return;
+        }
+        REQUIRE(Here().text != before.text);
+        Follow(before);
+    }
+
+    void Act() {
+        const raft::course::Narration page = program_.run().narration();
+        if (ui_.page != Page::kSession || page.state == State::kTask) return;
+        const Place before = Here();
+        const std::string look = LookOf(ui_);
+        if (rng_.Below(6) == 0) {
+            views::ApplyToUiState(ui_, views::ToggleTheme{});
+        } else if (page.state == State::kQuestion && !page.choices.empty()) {
+            program_.Do(views::GiveAnswer{rng_.Below(page.choices.size())});
+        } else if (page.page < page.page_count && !page.in_side_run && rng_.Below(2) == 0) {
+            program_.Do(views::NarratorRequest{});
+        } else if (!ui_.shows_title_slide) {
+            program_.Do(views::RunCommandText{"put k " + std::to_string(rng_.Below(1000))});
+        }
+        // An action on a page begins a side run, and an answer may begin a scene.
+        if (const session::Run* const origin = program_.workspace->origin();
+            origin != nullptr && origin->document().id() == before.run_id)
+            origins_.push_back({ContentOf(*origin) + "; " + look, before.run_id, before.page,
+                                before.is_presented});
+    }
+
+    void EditAndSave() {
+        if (!origins_.empty() || !IsOwnLecture(program_.run().script())) return;
+        program_.Do(views::GoToSlide{program_.run().narration().page});
+        const std::string text = "Added " + std::to_string(rng_.Below(1'000'000));
+        REQUIRE(session::EditStep(*program_.workspace,
+                                  {.commands = {raft::sim::Say{raft::LocalizedText(text)}}})
+                    .ok());
+        program_.Settle();
+        program_.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+        program_.Settle();
+        program_.Click("Save");
+        REQUIRE(ui_.dialogs.empty());
+        REQUIRE(program_.folder.Read("own.raft") == program_.run().script().source_text);
+    }
+
+    // A restart forgets the tools and the runs that have only been looked at, but not the run that
+    // all others were opened from.
+    void Restart() {
+        const session::Run* bottom = &program_.run();
+        while (const auto* const below = program_.workspace->OpenRunBelow(*bottom)) bottom = below;
+        // A lesson resumes before the response to an answer.
+        if (!bottom->narration().feedback.empty()) return;
+        const std::string expected = ContentOf(*bottom);
+        program_.Start();
+        while (program_.workspace->origin() != nullptr) program_.Do(views::Return{});
+        REQUIRE(ContentOf(program_.run()) == expected);
+        origins_.clear();
+        restart_count += 1;
+    }
+
+    raft::Rng rng_;
+    Program program_;
+    views::UiState& ui_ = program_.ui;
+    std::vector<Place> origins_{};
+};
+
+}  // namespace
+
+TEST_CASE("places: at random, each return and each restart comes back to the same place") {
+    int return_count = 0;
+    int restart_count = 0;
+    for (std::uint64_t seed = 1; seed <= SeedsFromEnvironment().value_or(8); ++seed) {
+        CAPTURE(seed);
+        Wanderer wanderer(seed);
+        for (int step = 0; step < 50; ++step) {
+            CAPTURE(step);
+            wanderer.Step();
+        }
+        while (!wanderer.is_at_bottom()) wanderer.Return();
+        return_count += wanderer.return_count;
+        restart_count += wanderer.restart_count;
+    }
+    CHECK(return_count > 40);
+    CHECK(restart_count > 5);
+}
+
+TEST_CASE("places: a question during a lecture has a named way back, and Undo and Redo follow it") {
+    Program program;
+    program.Do(views::OpenScenario{"lecture-1"});
+    program.Do(views::GoToSlide{12});
+    program.ui.shows_title_slide = false;
+    const std::string slide = ContentOf(program.run());
+    for (const char* const title : {"Figure 8: replicated is not committed", "log repair"}) {
+        CAPTURE(title);
+        program.Search(title);
+        const std::string visited = ContentOf(program.run());
+        REQUIRE(visited != slide);
+        program.Do(views::RunCommandText{"undo"});
+        CHECK(ContentOf(program.run()) == slide);
+        program.Do(views::RunCommandText{"redo"});
+        CHECK(ContentOf(program.run()) == visited);
+        program.Click("Back to the slide");
+        CHECK(ContentOf(program.run()) == slide);
+        CHECK(program.ui.in_present_mode);
+    }
+}
+
+TEST_CASE("places: the tools, a counterexample and a scenario return to the start page") {
+    Program program;
+    program.ui.Open(Page::kStart);
+    for (const char* const tool : {"Change a rule", "State editor", "Experiments"}) {
+        CAPTURE(tool);
+        program.Click("Tools");
+        program.Click(tool);
+        if (program.ui.page == Page::kRules) {
+            program.PlayCounterexample();
+            program.Click("Back to the rules");
+        }
+        program.Click("Back to the start page");
+        REQUIRE(program.ui.page == Page::kStart);
+    }
+    program.Search("Figure 8: replicated is not committed");
+    REQUIRE(program.ui.page == Page::kSession);
+    SUBCASE("by Escape") {
+        program.Press(ImGuiKey_Escape);
+        CHECK(program.ui.page == Page::kStart);
+    }
+    SUBCASE("but not to the run that the start page has covered") {
+        program.Do(views::RunCommandText{"crash S2"});
+        program.Start();
+        CHECK(program.workspace->origin() == nullptr);
+    }
+}
+
+TEST_CASE("places: a clicker's Escape does not close a lecture that was opened from the sandbox") {
+    Program program;
+    program.Do(views::RunCommandText{"cluster 3 simple"});
+    program.Do(views::OpenScenario{.path = "lecture-1", .is_on_top = true});
+    for (int round = 0; round < 3; ++round) {
+        program.Press(ImGuiKey_Escape);
+        program.Press(ImGuiKey_F5);
+    }
+    CHECK(program.run().script().kind == RunKind::kLecture);
+    for (int i = 0; i < 3; ++i) program.Press(ImGuiKey_Escape);
+    CHECK(program.run().script().kind == RunKind::kSandbox);
+}
+
+TEST_CASE(
+    "places: the address of a changed rule, and that of its run, open them in a new program") {
+    std::string rules;
+    std::string address;
+    std::string content;
+    {
+        Program program;
+        program.Search("Change a rule");
+        program.PlayCounterexample();
+        program.Do(views::NarratorRequest{});
+        address = session::AddressOf(*program.workspace, program.ui, nullptr);
+        content = ContentOf(program.run());
+        program.Press(ImGuiKey_Escape);
+        rules = session::AddressOf(*program.workspace, program.ui, nullptr);
+    }
+    CHECK(rules == "#open=rules&change=always-truncate");
+    Program program;
+    session::OpenLink(*program.workspace, program.ui, address,
+                      {.is_for_student = true, .is_revisit = true});
+    program.Settle();
+    CHECK(ContentOf(program.run()) == content);
+    CHECK(session::AddressOf(*program.workspace, program.ui, nullptr) == address);
+    program.Press(ImGuiKey_Escape);
+    CHECK(session::AddressOf(*program.workspace, program.ui, nullptr) == rules);
+}
+
+// ---- One's own lecture ----
+
+TEST_CASE("own lecture: it is renamed, loses a slide, is reworded, and is listed after a restart") {
+    Program program;
+    program.Do(views::OpenScenario{"lecture-1"});
+    const std::size_t slide_count = program.run().narration().page_count;
+    program.Do(views::GoToSlide{4});
+    program.ui.shows_title_slide = false;
+    CHECK(program.ui.progress.completed_ids.empty());
+    program.Press(ImGuiKey_G);
+    program.Click("Edit a copy");
+    program.Click("Rename");
+    program.driver->Type("Week 7\n");
+    program.Settle();
+    CHECK(program.run().script().title.english() == "Week 7");
+
+    program.Click("Drop slide");
+    CHECK(program.run().narration().page_count == slide_count - 1);
+    program.Click("Reword slide");
+    program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+    program.driver->Type("My words\n");
+    program.Settle();
+    CHECK(program.run().narration().text.english() == "My words");
+    CHECK(program.run().narration().page_count == slide_count - 1);
+    for (int i = 0; i < 2; ++i) program.Click("Undo");
+    CHECK(program.run().narration().page_count == slide_count);
+    CHECK(program.run().script().title.english() == "Week 7");
+
+    bool is_saved = false;
+    SUBCASE("in no file") {}
+    SUBCASE("saved") {
+        program.Click("Save");
+        is_saved = true;
+    }
+    program.ui.dialogs.clear();
+    program.Do(views::OpenScenario{"lesson-03-terms"});
+    program.Do(views::NarratorRequest{});
+    program.Start();
+    CHECK(session::QuestionBeforeQuit(*program.workspace, program.ui).has_value() != is_saved);
+    program.ui.Open(Page::kStart);
+    program.Settle();
+    program.Click("Lectures");
+    CHECK(FindFrameText(is_saved ? "raftarium-week-7-1.raft" : "Notsavedasafile"));
+    program.Click("Week 7");
+    CHECK(program.run().narration().page_count == slide_count);
+    CHECK(program.ui.in_present_mode);
+}
+
+TEST_CASE("own lecture: one that is larger than a link is edited, resumed and saved in full") {
+    std::string text = "# title: Long\n";
+    for (int i = 1; i <= 5; ++i)
+        text += "\nseed 1\ncluster 3\nslide \"Slide " + std::to_string(i) + "\"\nsay \"Text\"\n";
+    for (int i = 0; i < 1000; ++i) text += "# " + std::string(70, 'x') + "\n";
+    Program program;
+    program.folder.Write("long.raft", text);
+    program.Do(views::OpenScenario{"long.raft"});
+    program.Do(views::GoToSlide{4});
+    SUBCASE("unchanged") {}
+    SUBCASE("edited") {
+        REQUIRE(session::EditLecture(
+                    *program.workspace,
+                    {.kind = views::EditLecture::Kind::kRename, .slide = 4, .title = "Longer"})
+                    .ok());
+        text = raft::ReplaceAll(text, "Long", "Longer\n# title-zh: Longer");
+    }
+    program.Start();
+    CHECK(program.run().narration().page == 4);
+    program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+    program.Settle();
+    program.ui.link_base_url = "https://example.org/";
+    program.Click("Copy link");
+    CHECK(program.ui.toast_text.starts_with("a link holds at most"));
+    program.ui.toast_text.clear();
+    program.Settle();
+    program.Click("Save");
+    CHECK(program.ui.dialogs.empty());
+    CHECK((program.folder.Read("long.raft") == text));
+}
+
+}  // namespace app::places_test
