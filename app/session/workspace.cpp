@@ -78,7 +78,9 @@ void Workspace::Return() {
     if (origin() == nullptr) return;
     std::unique_ptr<Run> closed = Pop();
     const LessonPlayer& lesson = closed->lesson();
+    // A counterexample has its own cluster, so no time is taken back in this one.
     if (lesson.is_scene() && !lesson.has_left_page() &&
+        closed->script().kind != RunKind::kCounterexample &&
         closed->cluster().last_event() != run().cluster().last_event())
         run().lesson().narrator().MarkReturn();
     const raft::LocalizedText step = UndoLabelForOpening(script_run().script());

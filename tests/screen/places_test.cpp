@@ -305,6 +305,11 @@ TEST_CASE("places: a question during a lecture has a named way back, and Undo an
         CHECK(ContentOf(program.run()) == slide);
         CHECK(program.ui.in_present_mode);
     }
+    program.Search("Change a rule");
+    program.PlayCounterexample();
+    for (int i = 0; i < 2; ++i) program.Press(ImGuiKey_Escape);
+    CHECK(ContentOf(program.run()) == slide);
+    CHECK(program.run().narration().example.change != raft::course::Example::Change::kBackInTime);
 }
 
 TEST_CASE("places: the tools, a counterexample and a scenario return to the start page") {
