@@ -791,8 +791,10 @@ void DrawIntroduction(const View& view, RowList& list) {
     if (has_work && !is_open) {
         const std::string title = view.translator.Say(
             _("Resume: {title}"), {{"title", app_state.title.In(view.ui.language)}});
-        if (DrawOutlineRow(view, list, {"resume", title}, Icon::kPlay))
+        if (DrawOutlineRow(view, list, {"resume", title}, Icon::kPlay)) {
             view.ui.Open(Page::kSession);
+            if (app_state.is_own_lecture) view.ui.in_present_mode = true;
+        }
     }
     ReserveRow(theme.spacing.tight);
 }

@@ -424,6 +424,11 @@ TEST_CASE("own lecture: it is renamed, loses a slide, is reworded, and is listed
     program.Click("Week 7");
     CHECK(program.run().narration().page_count == slide_count);
     CHECK(program.ui.in_present_mode);
+
+    program.ui.Open(Page::kStart);
+    program.Settle();
+    program.Click("Resume: Week 7");
+    CHECK(program.ui.in_present_mode);
 }
 
 TEST_CASE("own lecture: one that is larger than a link is edited, resumed and saved in full") {
