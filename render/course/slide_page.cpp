@@ -240,6 +240,11 @@ std::size_t FirstSlideNumber(const View& view) {
     return view.app_state.narration.kind == RunKind::kLecture ? 0 : 1;
 }
 
+// Returns the number of rows by which the wheel scrolls down in this frame.
+std::ptrdiff_t WheelRows() {
+    return -static_cast<std::ptrdiff_t>(std::round(ImGui::GetIO().MouseWheel));
+}
+
 // Returns the number of the slide that the keys select, starting from `number`.
 std::size_t MoveInOverview(const View& view, std::size_t number, std::size_t column_count) {
     const auto columns = static_cast<std::ptrdiff_t>(column_count);
@@ -250,7 +255,7 @@ std::size_t MoveInOverview(const View& view, std::size_t number, std::size_t col
         {ImGuiKey_Home, -last},   {ImGuiKey_End, last}};
     auto moved = static_cast<std::ptrdiff_t>(number);
     for (const auto& [key, distance] : moves) moved += ImGui::IsKeyPressed(key) ? distance : 0;
-    moved -= static_cast<std::ptrdiff_t>(std::round(ImGui::GetIO().MouseWheel)) * columns;
+    moved += WheelRows() * columns;
     return std::max(static_cast<std::size_t>(Clamp<std::ptrdiff_t>(moved, 0, last)),
                     FirstSlideNumber(view));
 }
@@ -392,9 +397,20 @@ std::optional<std::size_t> DrawThumbnails(const View& view, const Rect& area,
     const std::size_t selected = MoveInOverview(view, *state.selected_number, columns);
     state.selected_number = selected;
     const std::size_t row = (selected - first) / columns;
-    const std::size_t top_row =
-        Clamp<std::size_t>((std::max(state.first_number, first) - first) / columns,
-                           row + 1 > rows ? row + 1 - rows : 0, row);
+    const std::size_t row_count = std::max((end - first + columns - 1) / columns, rows);
+    const std::size_t old_row = (std::max(state.first_number, first) - first) / columns;
+    const auto scrolled_row = static_cast<std::size_t>(
+        std::max<std::ptrdiff_t>(static_cast<std::ptrdiff_t>(old_row) + WheelRows(), 0));
+    const std::size_t top_row = Clamp<std::size_t>(
+        scrolled_row, row + 1 > rows ? row + 1 - rows : 0, std::min(row, row_count - rows));
+    if (row_count > rows) {
+        const float step = area.height() / static_cast<float>(row_count);
+        const Vec2 top{area.max.x + theme.spacing.tight,
+                       area.min.y + step * static_cast<float>(top_row)};
+        WindowCanvas(view).FillRect(
+            {top, top + Vec2{theme.spacing.tight, step * static_cast<float>(rows)}},
+            theme.spacing.tight / 2, theme.text_muted);
+    }
     state.first_number = first + top_row * columns;
     state.prepared_end = std::min(std::max(state.prepared_end, state.first_number) + 2, end);
     std::optional<std::size_t> chosen_number;
