@@ -154,14 +154,17 @@ class PaletteRows {
         }
     }
 
-    // Adds no row if the text continues like the title of an action, such as "Add a bookmark".
+    // Adds no row if the text continues like the title of an action, such as "Add a bookmark", or
+    // if it is a question with "why" that the FAQ answers.
     void AddError(const raft::sim::SyntaxError& error, const std::vector<SearchResult>& results) {
         const std::string line(raft::Trim(text_));
         const bool names_action = line != FirstWord(line) && !results.empty() &&
                                   results.front().action != nullptr &&
                                   raft::ToLower(results.front().title.In(view_.ui.language))
                                       .starts_with(raft::ToLower(line));
-        if (names_action) return;
+        const bool is_question = FirstWord(line) == "why" && line != "why" && !results.empty() &&
+                                 results.front().kind == SearchResult::Kind::kQuestion;
+        if (names_action || is_question) return;
         rows_.push_back({.kind_label = LabelOf(SearchResult::Kind::kCommand),
                          .title = line,
                          .description = error.error.In(view_.ui.language),

@@ -215,8 +215,8 @@ TEST_CASE("palette: a question gets an answer, even if it starts with a keyword"
     for (const char* question : {"What happens to uncommitted entries?", "why uncommitted entries",
                                  "crash with uncommitted entries", "未提交的日志会丢失吗"}) {
         OpenPalette palette(question);
-        // After a keyword, the first row is the command's error.
-        if (question[0] == 'w' || question[0] == 'c') palette.Press(ImGuiKey_DownArrow);
+        // After any other keyword than "why", the first row is the command's error.
+        if (question[0] == 'c') palette.Press(ImGuiKey_DownArrow);
         CHECK(palette.ShowsText("depending on who is elected"));
         CHECK(palette.Enter() == Intents{OpenScenario{.path = "figure-8", .is_on_top = true}});
     }
