@@ -191,6 +191,7 @@ class ExperimentPage {
             BeginPanel("###experiment-knobs", {{screen.x - side_width, 0}, screen},
                        theme_.stage_fill, true);
             BeginColumn();
+            NextRow(row_height_ + theme_.spacing.small);  // For the button that closes the page.
         }
         DrawNumbers();
         for (const ParameterSlider& slider : kParameterSliders) {
