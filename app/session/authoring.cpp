@@ -708,7 +708,7 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     const std::shared_ptr<UserFile> file = run.document().EnsureUserFile();
     auto edited_script = EditedScript(script.lines, ScriptToEdit(run.document()));
     if (!edited_script.ok()) return Error{edited_script.error()};
-    // Lines that were written anew from the run may lack something that the file has.
+    // Lines that were regenerated from the run may lack something that the file has.
     if (script.kept_branches != KeptBranches::kAll ||
         (!script.page_start_index &&
          OmitsAnything(run.script().source_text, JoinLines(script.lines), {})))
