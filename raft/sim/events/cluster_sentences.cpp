@@ -542,7 +542,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEven
                        SessionsRule(), Tone::kNotable};
     } else if (event.is_out_of_order) {
         description = {_("{server} applied entry {index} with serial number {serial}, although its "
-                         "session had executed a later command (bug remember-last-request)."),
+                         "session had executed a later command."),
                        SessionsRule(), Tone::kBad};
     }
     return formatter.Say(description,

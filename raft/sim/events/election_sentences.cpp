@@ -154,8 +154,7 @@ constexpr RuleCitation kRejectedByLengthBug = {
     "§5.4.1", "§3.6.1"};
 
 constexpr DescriptionTemplate kSecondVote = {
-    _("{server} voted for {candidate} although it had already voted for {voted} in term {term} "
-      "(bug vote-for-all)."),
+    _("{server} voted for {candidate} although it had already voted for {voted} in term {term}."),
     {_("Bug vote-for-all is injected. If servers vote more than once per term, two leaders can be "
        "elected in the same term."),
      "§5.2", "§3.4"},

@@ -16,16 +16,16 @@ namespace {
 // ---- Changes ----
 
 constexpr DescriptionTemplate kChangeBeforeCommit = {
-    _("{server} started a membership change {change} before committing an entry from its own term "
-      "(bug change-before-commit){first}."),
+    _("{server} started a membership change {change} before committing an entry from its own "
+      "term{first}."),
     {_("Bug change-before-commit is injected. An earlier leader's uncommitted change can still "
        "take effect, and its majority may not overlap with this one's."),
      "", "§4.1"},
     Tone::kBad};
 
 constexpr MsgId kOverlapping =
-    _("{server} started a membership change {change} while the previous one was still pending (bug "
-      "overlapping-changes){first}.");
+    _("{server} started a membership change {change} while the previous one was still "
+      "pending{first}.");
 
 constexpr MsgId kCatchesUpFirst = _("; new servers first catch up as learners");
 

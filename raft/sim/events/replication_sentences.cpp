@@ -25,8 +25,7 @@ constexpr MsgId kMatchedAtStart = _("prevLogIndex 0 always passes the consistenc
 constexpr MsgId kAllAccepted = _("{server} accepted {entries} from {leader}: {check}.");
 
 constexpr DescriptionTemplate kOldLeaderObeyed = {
-    _("{server} accepted {leader}'s AppendEntries although its term {term} was stale (bug "
-      "obey-old-leader)."),
+    _("{server} accepted {leader}'s AppendEntries although its term {term} was stale."),
     {_("Bug obey-old-leader is injected. A correct server rejects a request with a stale term; "
        "otherwise a deposed leader could overwrite a newer leader's entries."),
      "§5.1", "§3.3"},

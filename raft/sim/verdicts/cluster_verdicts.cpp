@@ -270,7 +270,7 @@ constexpr VerdictSpec<DiskReason> kDiskReasons[] = {
     {DiskReason::kDiscardedDamaged, "discarded-damaged", kBad, kHeadline,
      {Rule::kCheckDisk, kPassed},
      _("{server} restarted and discarded {indices}, which it had synced, because entry {index} was "
-       "damaged (bug discard-damaged-entries)."),
+       "damaged."),
      kLostData},
     {DiskReason::kRefusedDamaged, "refused-damaged", kBad, kHeadline, {Rule::kCheckDisk, kRejected},
      _("{server} refused to start: entry {index}, which it had synced, is damaged."),

@@ -78,13 +78,13 @@ constexpr VerdictSpec<RoleReason> kRoleReasons[] = {
         "leader on their own."), "§6", "§4.2.2"}},
     {RoleReason::kLeftEarly, "left-early", kBad, kHeadline, {Rule::kRemovedLeader, kPassed},
      _("{server} stepped down as leader of term {term} as soon as its log held a configuration in "
-       "which it has no vote (bug leave-at-once)."),
+       "which it has no vote."),
      {_("Bug leave-at-once is injected. A correct leader waits until that configuration is "
         "committed, because until then the other servers may be unable to elect a leader."),
       "§6", "§4.2.2"}},
     {RoleReason::kUncountedSelf, "uncounted-self", kBad, kHeadline, {Rule::kCheckQuorum, kPassed},
      _("{server} stepped down as leader of term {term} although it had heard from a majority, "
-       "because it did not count itself (bug check-quorum-without-self)."),
+       "because it did not count itself."),
      {_("A correct leader counts itself. Otherwise the cluster tolerates one failure fewer."),
       "", "§6.2"}},
     {RoleReason::kGiven, "given", kPlain, kNormal, {},
@@ -117,8 +117,7 @@ constexpr VerdictSpec<TimerReason> kTimerReasons[] = {
      _("{server} reset its election timer to {length} because it granted a vote."),
      kTimerRule},
     {TimerReason::kVoteRejected, "vote-refused", kBad, kNormal, {Rule::kResetOnVote, kPassed},
-     _("{server} reset its election timer to {length} although it denied its vote (bug "
-       "refusal-restarts-timer)."),
+     _("{server} reset its election timer to {length} although it denied its vote."),
      {_("Bug refusal-restarts-timer is injected. A correct server does not reset its timer when it "
         "denies a vote; otherwise a candidate that cannot win could keep the others from ever "
         "starting an election."), "§5.2", "§3.4"}},

@@ -266,11 +266,11 @@ constexpr VerdictSpec<ReadReason> kReadReasons[] = {
      kAskLeader},
     {ReadReason::kOwnState, "own-state", kBad, kNormal, {Rule::kSetReadIndex, kPassed},
      _("{server} served read {read}{asker} at index {index} without confirming that it is still "
-       "leader (bug read-own-state)."),
+       "leader."),
      kReadOwnStateBug},
     {ReadReason::kTooEarly, "too-early", kBad, kNormal, {Rule::kReadAfterCommit, kNoEffect},
      _("{server} used commitIndex {index} for read {read}{asker} before committing an entry from "
-       "its own term (bug read-before-commit)."),
+       "its own term."),
      kReadBeforeCommitBug},
     {ReadReason::kNoLeader, "no-leader", kNotable, kNormal, {},
      _("{server} could not serve read {read}: it was not the leader and did not know of one."),

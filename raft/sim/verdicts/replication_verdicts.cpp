@@ -44,8 +44,7 @@ constexpr VerdictSpec<AppendVerdict> kAppendVerdicts[] = {
      {_("Committed entries always match the leader's, so the follower simply replies that its log "
         "matches up to commitIndex. This shortcut is not in Figure 2."), "§5.4", "§3.6"}},
     {AppendVerdict::kUnchecked, "unchecked", kBad, kNormal, {Rule::kConsistencyCheck, kPassed},
-     _("{server} accepted {leader}'s AppendEntries although its log did not match at {prev} (bug "
-       "heartbeat-without-check or no-consistency-check)."),
+     _("{server} accepted {leader}'s AppendEntries although its log did not match at {prev}."),
      {_("Bug heartbeat-without-check or no-consistency-check is injected. Every AppendEntries, "
         "even a heartbeat, must pass the consistency check. Otherwise the leader counts replicas "
         "that do not exist, and can commit an entry that is not on a majority."),
@@ -84,14 +83,12 @@ constexpr VerdictSpec<LogReason> kLogReasons[] = {
      {_("Two entries conflict if they have the same index but different terms. The follower then "
         "truncates its log from that index."), "§5.3", "§3.5"}},
     {LogReason::kDropped, "dropped", kBad, kNormal, {Rule::kDeleteConflict, kPassed},
-     _("{server} deleted {indices} from its log without checking for a conflict (bug "
-       "always-truncate)."),
+     _("{server} deleted {indices} from its log without checking for a conflict."),
      {_("Bug always-truncate is injected. A correct follower truncates its log only at a conflict; "
         "otherwise a delayed AppendEntries can delete entries that it has already acknowledged."),
       "§5.3", "§3.5"}},
     {LogReason::kKept, "kept", kBad, kNormal, {Rule::kDeleteConflict, kPassed},
-     _("{server} kept {indices} after overwriting an earlier, conflicting entry (bug "
-       "keep-after-conflict)."),
+     _("{server} kept {indices} after overwriting an earlier, conflicting entry."),
      {_("Bug keep-after-conflict is injected. A correct follower also deletes everything after a "
         "conflicting entry; otherwise two logs can share an entry but differ before it, which "
         "violates Log Matching."), "§5.3", "§3.5"}},
@@ -113,8 +110,7 @@ constexpr VerdictSpec<LogReason> kLogReasons[] = {
      {_("If a follower's log does not contain the snapshot's last included entry, the log is "
         "either too short or in conflict, so all of it is discarded."), "§7", "§5.1"}},
     {LogReason::kRolledBack, "rolled-back", kBad, kHeadline, {Rule::kStopOnFailedWrite, kPassed},
-     _("{server} deleted {indices}, which it had failed to write, and stayed leader (bug "
-       "continue-after-failed-write)."),
+     _("{server} deleted {indices}, which it had failed to write, and stayed leader."),
      {_("A leader never deletes entries from its own log."), "Fig. 3", "Fig. 3.2"}},
 };
 
@@ -132,8 +128,7 @@ constexpr VerdictSpec<IgnoreReason> kIgnoreReasons[] = {
      {_("A message from an earlier term is stale and must not affect the current term."),
       "§5.1", "§3.3"}},
     {IgnoreReason::kNotIgnored, "not-ignored", kBad, kNormal, {Rule::kIgnoreStaleReply, kNoEffect},
-     _("{server} processed {from}'s {type} although its term {term} was stale (bug "
-       "count-old-answers)."),
+     _("{server} processed {from}'s {type} although its term {term} was stale."),
      {_("Bug count-old-answers is injected. A correct server ignores replies from earlier terms, "
         "because a vote or an acknowledgement is valid only in its own term."), "§5.1", "§3.3"}},
     {IgnoreReason::kNotLeader, "not-leader", kPlain, kNormal, {},
@@ -288,13 +283,11 @@ constexpr VerdictSpec<CommitReason> kCommitReasons[] = {
      _("{server} set commitIndex = {index}, the last index of the snapshot that it installed."),
      {_("A snapshot covers only committed entries."), "§7", "§5.1"}},
     {CommitReason::kAnyTerm, "any-term", kBad, kNormal, {Rule::kCommit, kPassed},
-     _("{server} committed {indices} by counting replicas of an entry from the earlier term {term} "
-       "(bug count-old-terms)."),
+     _("{server} committed {indices} by counting replicas of an entry from the earlier term {term}."),
      {_("Bug count-old-terms is injected. An entry from an earlier term can be stored on a "
         "majority and still be overwritten (Figure 8)."), "§5.4.2", "§3.6.2"}},
     {CommitReason::kOwnLog, "own-log", kBad, kNormal, {Rule::kFollowCommit, kPassed},
-     _("{server} set commitIndex = {index}, beyond the entries known to match the leader's (bug "
-       "commit-own-log)."),
+     _("{server} set commitIndex = {index}, beyond the entries known to match the leader's."),
      {_("Bug commit-own-log is injected. A follower's entries beyond those that AppendEntries has "
         "checked may differ from the leader's."), "§5.3", "§3.5"}},
 };

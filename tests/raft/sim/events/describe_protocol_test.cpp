@@ -180,8 +180,7 @@ std::vector<Row> ReadRows() {
          "4.",
          "", ""},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kOwnState, 4}), "read",
-         "S1 served read 9 at index 4 without confirming that it is still leader (bug "
-         "read-own-state).",
+         "S1 served read 9 at index 4 without confirming that it is still leader.",
          "§8", "§6.4"},
         {MakeNodeEvent(S3, LeaseTaken{LeaseReason::kGranted, 100'000, 2}), "lease",
          "S3 received a lease from the leader of term 2: it can serve reads locally for 100ms.", "",
@@ -294,32 +293,29 @@ std::vector<Row> BrokenRows() {
     obeyed.is_stale_term = true;
     return {
         {MakeNodeEvent(S3, LogChanged{LogReason::kDropped, 3, 5, 1, 2, 1}), "log",
-         "S3 deleted entries 3 to 5 from its log without checking for a conflict (bug "
-         "always-truncate).",
+         "S3 deleted entries 3 to 5 from its log without checking for a conflict.",
          "§5.3", "§3.5"},
         {MakeNodeEvent(S3, AppendJudged{S1, 2, AppendVerdict::kUnchecked, {2, 4}, 0, 0, 0, 3}),
          "append",
          "S3 accepted S1's AppendEntries although its log did not match at prevLogIndex 4, "
          "prevLogTerm "
-         "2 (bug heartbeat-without-check or no-consistency-check).",
+         "2.",
          "§5.3", "§3.5"},
         {MakeNodeEvent(S3, LogChanged{LogReason::kKept, 3, 5, 1, 5, 1}), "log",
-         "S3 kept entries 3 to 5 after overwriting an earlier, conflicting entry (bug "
-         "keep-after-conflict).",
+         "S3 kept entries 3 to 5 after overwriting an earlier, conflicting entry.",
          "§5.3", "§3.5"},
         {MakeNodeEvent(
              S1, MessageIgnored{S3, MessageType::kRequestVoteReply, 1, IgnoreReason::kNotIgnored}),
          "ignored",
-         "S1 processed S3's RequestVoteReply although its term 1 was stale (bug "
-         "count-old-answers).",
+         "S1 processed S3's RequestVoteReply although its term 1 was stale.",
          "§5.1", "§3.3"},
         {MakeNodeEvent(S1, RoleChanged{Role::kLeader, Role::kFollower, 2, RoleReason::kLeftEarly}),
          "role",
          "S1 stepped down as leader of term 2 as soon as its log held a configuration in which it "
-         "has no vote (bug leave-at-once).",
+         "has no vote.",
          "§6", "§4.2.2"},
         {MakeNodeEvent(S3, second), "vote",
-         "S3 voted for S5 although it had already voted for S1 in term 3 (bug vote-for-all).",
+         "S3 voted for S5 although it had already voted for S1 in term 3.",
          "§5.2", "§3.4"},
         {MakeNodeEvent(S3, Vote(VoteVerdict::kGranted, {1, 3}, {2, 2})), "vote",
          "S3 voted for S5 in term 3 although S5's log was less up-to-date (lastLogTerm 1 < 2). "
@@ -330,11 +326,10 @@ std::vector<Row> BrokenRows() {
          "later last term.",
          "§5.4.1", "§3.6.1"},
         {MakeNodeEvent(S3, TimerRestarted{200'000, TimerReason::kVoteRejected}), "timer",
-         "S3 reset its election timer to 200ms although it denied its vote (bug "
-         "refusal-restarts-timer).",
+         "S3 reset its election timer to 200ms although it denied its vote.",
          "§5.2", "§3.4"},
         {MakeNodeEvent(S3, obeyed), "append",
-         "S3 accepted S1's AppendEntries although its term 1 was stale (bug obey-old-leader).",
+         "S3 accepted S1's AppendEntries although its term 1 was stale.",
          "§5.1", "§3.3"},
     };
 }
