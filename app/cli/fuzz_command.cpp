@@ -124,7 +124,7 @@ Json FailureJson(const FuzzCommandOptions& options, const raft::verify::RuleSear
     const raft::verify::FailingRun& run = *search.run();
     std::vector<std::string> comments{search.Headline().In(options.language),
                                       search.Explanation().In(options.language)};
-    for (const raft::LocalizedText& line : run.counterexample.NumberedOutline())
+    for (const raft::LocalizedText& line : NumberedLines(run.counterexample.outline))
         comments.push_back(line.In(options.language));
     std::vector<std::string> lines = run.counterexample.Lines(/*with_narration=*/false);
     lines.resize(lines.size() - run.counterexample.restore_lines.size());  // End at the failure.

@@ -514,9 +514,9 @@ raft::LocalizedText CaptionOfStop(sim::History& history, const sim::Position& fr
     milestones.Update(history, recent_events);
     for (const sim::Milestone& milestone : milestones.past()) {
         // A server that is cut off starts one election after another, which would hide the rest.
-        if (milestone.event > earlier_event && milestone.kind != sim::Milestone::Kind::kAction &&
+        if (milestone.event > earlier_event && !milestone.is_action() &&
             milestone.kind != sim::Milestone::Kind::kCandidacy)
-            sentences.push_back(milestone.text);
+            sentences.push_back(milestone.Text());
     }
     raft::LocalizedText caption;
     for (const sim::HistoryAction* const action : ActionsTo(history, history.cursor())) {

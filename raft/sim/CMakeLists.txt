@@ -19,6 +19,7 @@ raftarium_library(raft_sim
     events/rule_trace.cpp
     events/situation_sentence.cpp
     events/split_votes.cpp
+    events/summary.cpp
     events/translator.cpp
     events/why_not.cpp
     events/why_not_client.cpp

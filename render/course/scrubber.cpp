@@ -51,12 +51,10 @@ std::string SentenceInLesson(const View& view, const Milestone& milestone) {
         case Kind::kSnapshotInstalled:
             if (!view.Shows(kLogs)) return {};
             break;
-        case Kind::kAction:
-        case Kind::kConfiguration:
-        case Kind::kOther:
+        default:
             break;
     }
-    return view.translator.Say(milestone.text);
+    return view.translator.Say(milestone.Text());
 }
 
 // Returns the fractions of the milestones on the scrubber, in ascending order.

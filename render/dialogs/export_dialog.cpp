@@ -154,7 +154,7 @@ void ListMoments(const View& view, ExportRange& range) {
     std::optional<Micros> election_start;
     for (const auto& milestone : hides_future ? milestones.past() : milestones.all()) {
         using enum raft::sim::Milestone::Kind;
-        moments.push_back({milestone.event, milestone.at, view.translator.Say(milestone.text)});
+        moments.push_back({milestone.event, milestone.at, view.translator.Say(milestone.Text())});
         if (milestone.kind == kCandidacy && !election_start) election_start = milestone.at;
         if (milestone.kind == kSplitVote || milestone.kind == kElected)
             moments.back().story_start = election_start.value_or(milestone.at);

@@ -353,7 +353,7 @@ void DrawOutline(const View& view, const raft::verify::Counterexample& run, Text
     TextColumn inner{view, column.cursor + Vec2{indent, 0}, column.width - indent,
                      theme.spacing.tight};
     int number = 0;
-    for (const auto& paragraph : run.Outline()) {
+    for (const raft::sim::SummaryStep& paragraph : run.outline) {
         const bool diverges = !paragraph.correct_text.empty();
         const FontKind font = diverges ? FontKind::kSemiBold : FontKind::kRegular;
         DrawWrappedText(view, {column.cursor.x, inner.cursor.y}, std::to_string(++number), font,
@@ -478,7 +478,7 @@ void WriteRulesPage(const View& view, HtmlWriter& html) {
         AddAnnounced(view, html, "p", view.translator.Say(search->Explanation()));
     }
     if (search != nullptr && search->done() && search->run() != nullptr) {
-        for (const raft::LocalizedText& line : search->run()->counterexample.NumberedOutline())
+        for (const raft::LocalizedText& line : NumberedLines(search->run()->counterexample.outline))
             html.Add("p", view.translator.Say(line));
         if (html.Button("play-run", view.Say(_("Play this run"))))
             PlayFailingRun(view, *search->run());

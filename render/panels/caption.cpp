@@ -96,7 +96,7 @@ std::string CommandSentence(const View& view, const raft::sim::Event& event) {
     // A drag across several links is one gesture.
     const auto past = MilestonesOf(view).past();
     const bool is_milestone = !past.empty() && past.back().event == event.id;
-    return view.translator.Say(is_milestone ? past.back().text : command.Describe().text);
+    return view.translator.Say(is_milestone ? past.back().Text() : command.Describe().text);
 }
 
 // Returns a problem that only the user can solve, or else the situation.

@@ -183,7 +183,7 @@ void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones
     EventRows rows(view, body, text_width, theme.font_size.body);
     for (const sim::Milestone& milestone : milestones) {
         std::string& text = texts.by_event[milestone.event];
-        if (text.empty()) text = view.translator.Say(milestone.text);
+        if (text.empty()) text = view.translator.Say(milestone.Text());
         const bool is_current = milestone.event == current && view.figure_panel == nullptr;
         // A click on a line must not move it, and the line is then under the pointer.
         const bool scrolls = is_current && follows &&

@@ -26,18 +26,14 @@ RuleVerdict ExpectedVerdictOf(const sim::BugSpec& spec) {
     return spec.violates_liveness ? RuleVerdict::kCanStall : RuleVerdict::kUnsafe;
 }
 
-// Narrates only the steps that the outline has.
-std::vector<std::string> SceneOfRun(verify::Counterexample run) {
-    for (verify::Counterexample::Step& step : run.steps) {
-        if (step.key_events.empty()) step.summary = {};
-    }
+std::vector<std::string> SceneOfRun(const verify::Counterexample& run) {
     std::vector<std::string> lines = run.Lines(/*with_narration=*/true);
     std::erase_if(lines, [](const std::string& line) { return line.starts_with("bookmark "); });
     lines.insert(lines.begin(), "show ring logs links votes terms commit");
     return lines;
 }
 
-// `conclusion` follows the outline of `run`. If that is null, it is the whole key.
+// `conclusion` follows the outline of a stall. If `run` is null, it is the whole key.
 Question WriteRuleQuestion(const BugSet& bugs, RuleVerdict verdict, const verify::FailingRun* run,
                            const LocalizedText& conclusion, bool has_key_in_script) {
     const std::vector<Bug> changes = bugs.List();
@@ -56,10 +52,10 @@ Question WriteRuleQuestion(const BugSet& bugs, RuleVerdict verdict, const verify
     if (run != nullptr) {
         question.explanation =
             FormatText(_("A run with {n} servers:"), {{"n", run->final_cluster.servers().size()}});
-        for (const LocalizedText& line : run->counterexample.NumberedOutline())
+        for (const LocalizedText& line : NumberedLines(run->counterexample.outline))
             AppendSentence(question.explanation, line);
     }
-    AppendSentence(question.explanation, conclusion);
+    if (verdict != RuleVerdict::kUnsafe) AppendSentence(question.explanation, conclusion);
 
     const auto phrase = [](const LocalizedText& text) {
         return sim::PrintPhrase(InEveryLanguage(text));

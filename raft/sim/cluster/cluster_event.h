@@ -272,6 +272,7 @@ struct TimerFired {
     Timer timer = Timer::kElection;
     // `WhyNoCommit`, if this is a heartbeat and the leader has committed nothing since its last.
     Diagnosis why_no_commit{};
+    Diagnosis why_unheard{};  // `WhyUnheard`, if this is a heartbeat and a read is waiting.
 };
 
 struct StallEvent {

@@ -200,7 +200,9 @@ EventId Servers::EmitTimerFired(Simulation& sim, Server& server) {
     Server::Causes& latest = server.cause_events;
     latest.heartbeat = sim.Emit(server.id(), cause, [&] {
         const bool is_stuck = latest.commit_advanced < latest.heartbeat;
-        return TimerFired{timer, is_stuck ? WhyNoCommit(sim, server.id()) : Diagnosis{}};
+        return TimerFired{
+            timer, is_stuck ? WhyNoCommit(sim, server.id()) : Diagnosis{},
+            server.waiting_reads().empty() ? Diagnosis{} : WhyUnheard(sim, server.id())};
     });
     return latest.heartbeat;
 }

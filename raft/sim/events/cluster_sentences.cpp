@@ -7,6 +7,7 @@
 #include "raft/sim/cluster/network.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
+#include "raft/sim/events/translator.h"
 
 namespace raft::sim {
 
@@ -599,6 +600,13 @@ EventDescription DescribeBody(const EventFormatter& formatter, const ViolationEv
         {{"name", formatter.In(NamesOf(event.property))}, {"detail", formatter.In(event.detail)}});
 }
 
+LocalizedText DescribeViolation(Property property, const LocalizedText& detail) {
+    const LocalizedText text = DescribeInAllLanguages({.body = ViolationEvent{property, detail}});
+    // Only the detail of a linearizability violation is a sentence, with its period.
+    return property == Property::kLinearizability ? text
+                                                  : FormatText(_("{what}."), {{"what", text}});
+}
+
 LocalizedText DescribeCause(const Diagnosis& diagnosis) {
     MsgId text = SpecOf(diagnosis.cause).text;
     if (diagnosis.cause == StallCause::kTooFewRunning && diagnosis.count <= 1) {
@@ -613,7 +621,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent&
     const LocalizedText cause = DescribeCause({event.cause, event.count, event.majority_size});
     return formatter.Say(
         SpecOf(event.kind).Description(),
-        {{"length", PrintDuration(event.duration)}, {"cause", formatter.In(cause)}});
+        {{"length", DurationText(event.duration)}, {"cause", formatter.In(cause)}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& event) {

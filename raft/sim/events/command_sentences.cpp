@@ -1,5 +1,6 @@
 // The sentence of each action and of each option, and its place among the milestones.
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <vector>
@@ -351,10 +352,10 @@ ActionDescription ChangeMembers::Describe() const {
 }
 
 ActionDescription SetBug::Describe() const {
-    const MsgId text = !enabled ? _("The bug {name} was fixed.")
-                       : server ? _("The bug {name} was injected into {server}. {description}")
-                                : _("The bug {name} was injected. {description}");
-    return {FormatText(text, {{"name", BugName(bug)},
+    const MsgId text = !enabled ? _("A rule of Raft was restored: {rule}")
+                       : server ? _("A rule of Raft was changed on {server}: {description}")
+                                : _("A rule of Raft was changed: {description}");
+    return {FormatText(text, {{"rule", SpecOf(bug).correct_rule_text},
                               {"server", PrintServer(server.value_or(NodeId{}))},
                               {"description", SpecOf(bug).description}}),
             enabled ? AsMilestone::kFault : AsMilestone::kPlain};
@@ -502,10 +503,14 @@ ActionDescription SetOption::Describe() const {
     ClusterOptions options;
     StoreOptionValue(options, *this);
     const auto number = static_cast<std::size_t>(spec.field.get(options).high);
+    using enum OptionName;
+    const bool only_stages =
+        std::ranges::count(std::array{kTick, kClock, kDelivery, kPersist, kApply, kRequests},
+                           name) > 0;
     const std::size_t index = !spec.Choices().empty() ? number : number == 0 ? 1 : 0;
     return {FormatText(texts.at(index).empty() ? texts[0] : texts.at(index),
                        {{"value", OptionValueInWords(*this)}}),
-            AsMilestone::kPlain};
+            only_stages ? AsMilestone::kOmitted : AsMilestone::kPlain};
 }
 
 ActionDescription UseProfile::Describe() const {

@@ -38,6 +38,8 @@ struct EventDescription {
 
 // Returns a clause in the past tense, such as "no voter was running".
 [[nodiscard]] LocalizedText DescribeCause(const Diagnosis& diagnosis);
+// Returns the sentence of a violation, with its period.
+[[nodiscard]] LocalizedText DescribeViolation(Property property, const LocalizedText& detail);
 // Returns a phrase such as "to add S4 as a learner".
 [[nodiscard]] LocalizedText PurposeOfChange(const MembershipChange& change);
 // Returns "the joint configuration", "the new configuration" or, if only learners differ, a name

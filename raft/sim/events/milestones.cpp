@@ -9,6 +9,7 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/message_commands.h"
 
 namespace raft::sim {
 
@@ -21,6 +22,8 @@ constexpr std::size_t kRememberedMax = 64;
 // A sentence names at most this many servers, and this many entries.
 constexpr std::size_t kNamedServersMax = 5;
 constexpr std::size_t kNamedEntriesMax = 3;
+// A leader is said to be stuck after this many rounds of heartbeats.
+constexpr int kStuckRounds = 3;
 
 constexpr std::string_view kSplitVoteLesson = "lesson-02-split-votes";
 constexpr std::string_view kTwoLeadersLesson = "lesson-03-terms";
@@ -35,6 +38,14 @@ template <class T>
 void Remember(std::vector<T>& items, T item) {
     if (items.size() == kRememberedMax) items.erase(items.begin());
     items.push_back(std::move(item));
+}
+
+// Like `Remember`, but makes room by forgetting an item that `is_settled`, if there is one.
+template <class T>
+void RememberOpen(std::vector<T>& items, T item, bool T::*is_settled) {
+    const auto settled = std::ranges::find(items, true, is_settled);
+    if (items.size() == kRememberedMax && settled != items.end()) items.erase(settled);
+    Remember(items, std::move(item));
 }
 
 // Returns the servers of `mask`, or none if there are too many to name.
@@ -83,43 +94,149 @@ LocalizedText DescribeCommittedConfiguration(NodeId leader, const LocalizedText&
                        {"learners", ListOfServers(configuration.learners)}});
 }
 
+MilestoneKind KindOfAction(const Command& command) {
+    if (command.Is<ClientCommand, GetValue>()) return MilestoneKind::kRequested;
+    if (command.type().is_setting) return MilestoneKind::kSetting;
+    if (command.Is<Drop, Duplicate>()) return MilestoneKind::kMessageFault;
+    if (command.Is<Cut, Partition, Isolate>()) return MilestoneKind::kCut;
+    const auto* const heal = command.As<Heal>();
+    return heal != nullptr && !heal->link ? MilestoneKind::kHealed : MilestoneKind::kAction;
+}
+
+Milestone MilestoneAt(const Event& event, MilestoneKind kind, LocalizedText headline) {
+    Milestone milestone{kind, event.id, event.cause, event.at};
+    milestone.headline = std::move(headline);
+    if (event.server) milestone.servers = {*event.server};
+    return milestone;
+}
+
+// Fills the placeholders {server}, for the server of `event`, and {entries}.
+LocalizedText AboutEntries(const Event& event, const MsgId& text, const LocalizedText& entries) {
+    return FormatText(text, {{"server", PrintServer(*event.server)}, {"entries", entries}});
+}
+
+// Returns the entries of the circumstances of `event`, up to `last`.
+std::vector<NamedEntry> EntriesOfCircumstances(const Event& event, Index last) {
+    std::vector<NamedEntry> entries;
+    if (!event.circumstances) return entries;
+    Index index = event.circumstances->first_index;
+    for (const Entry& entry : event.circumstances->entries) {
+        if (index > last) break;
+        entries.push_back({{entry.term, index++}, entry});
+    }
+    return entries;
+}
+
+bool CircumstancesHave(const Event& event, const NamedEntry& entry) {
+    if (!event.circumstances || entry.id.index < event.circumstances->first_index) return false;
+    const Index offset = entry.id.index - event.circumstances->first_index;
+    const Entries& entries = event.circumstances->entries;
+    return offset < entries.size() && entries[offset] == entry.content;
+}
+
 }  // namespace
+
+LocalizedText NamedEntry::Name() const {
+    if (content.is_noop()) return FormatText(_("the no-op of term {term}"), {{"term", id.term}});
+    if (const Configuration* const configuration = content.configuration()) {
+        return FormatText(configuration->joint()
+                              ? _("the joint configuration (old: {old}; new: {voters})")
+                          : configuration->learners.empty()
+                              ? _("the configuration (voters: {voters})")
+                              : _("the configuration (voters: {voters}; learners: {learners})"),
+                          {{"old", ListOfServers(configuration->outgoing_voters)},
+                           {"voters", ListOfServers(configuration->voters)},
+                           {"learners", ListOfServers(configuration->learners)}});
+    }
+    return LocalizedText(PrintEntryContent(content));
+}
+
+LocalizedText NamesOf(const std::vector<NamedEntry>& entries) {
+    std::vector<LocalizedText> names;
+    for (const NamedEntry& entry : entries) {
+        if (names.size() == kNamedEntriesMax || std::ranges::count(names, entry.Name()) > 0)
+            return EntriesByIndex(entries.front().id.index, entries.back().id.index);
+        names.push_back(entry.Name());
+    }
+    return JoinWithAnd(names);
+}
+
+LocalizedText DescribeReplication(NodeId leader, const std::vector<NamedEntry>& entries,
+                                  const std::vector<NodeId>& followers) {
+    return FormatText(_("{leader} replicated {entries} to {servers}."),
+                      {{"leader", PrintServer(leader)},
+                       {"entries", NamesOf(entries)},
+                       {"servers", ListOfServers(followers)}});
+}
+
+LocalizedText DescribeOverwrite(NodeId leader, const LocalizedText& entries,
+                                const std::vector<NodeId>& followers) {
+    return FormatText(followers.size() == 1
+                          ? _("{leader} overwrote {entries} in {servers}'s log.")
+                          : _("{leader} overwrote {entries} in the logs of {servers}."),
+                      {{"leader", PrintServer(leader)},
+                       {"entries", entries},
+                       {"servers", ListOfServers(followers)}});
+}
+
+LocalizedText Milestone::Text() const {
+    return JoinSentences(headline, remark);
+}
+
+bool Milestone::is_about_noops() const {
+    const auto is_noop = [](const NamedEntry& entry) { return entry.content.is_noop(); };
+    return !entries.empty() && std::ranges::all_of(entries, is_noop);
+}
 
 // ---- Writing ----
 
-bool MilestoneWriter::ContinuesAction(const Event& event) const {
-    return !milestones_.empty() && milestones_.back().kind == MilestoneKind::kAction &&
-           milestones_.back().at == event.at;
+bool MilestoneWriter::AwaitsEffect(const Event& event) const {
+    return undescribed_command_ != 0 && milestones_.back().at == event.at;
 }
 
-void MilestoneWriter::Write(const Event& event, MilestoneKind kind, Tone tone, LocalizedText text,
-                            Term term) {
+Milestone& MilestoneWriter::Write(const Event& event, MilestoneKind kind, Tone tone,
+                                  LocalizedText headline, Term term) {
     if (!milestones_.empty() && milestones_.back().event == event.id) {
-        text = JoinSentences(milestones_.back().text, text);
+        headline = JoinSentences(milestones_.back().Text(), headline);
         milestones_.pop_back();
     }
     if (milestones_.size() == kMilestonesMax) {
         milestones_.erase(milestones_.begin(), milestones_.begin() + kMilestonesMax / 2);
         has_dropped_milestones_ = true;
     }
-    milestones_.push_back({kind, event.id, event.at, term, tone, std::move(text)});
+    Milestone& milestone = milestones_.emplace_back(MilestoneAt(event, kind, std::move(headline)));
+    milestone.term = term;
+    milestone.tone = tone;
     revision_ += 1;
     undescribed_command_ = 0;
     cut_links_.clear();
+    return milestone;
 }
 
-void MilestoneWriter::Reword(const Event& event, LocalizedText text) {
-    milestones_.back().event = event.id;
-    milestones_.back().text = std::move(text);
+Milestone& MilestoneWriter::WriteDetail(const Event& event, MilestoneKind kind,
+                                        LocalizedText headline, std::vector<NamedEntry> entries) {
+    constexpr std::size_t kDetailsMax = 10 * kMilestonesMax;
+    if (details_.size() == kDetailsMax)
+        details_.erase(details_.begin(), details_.begin() + kDetailsMax / 2);
+    Milestone& detail = details_.emplace_back(MilestoneAt(event, kind, std::move(headline)));
+    detail.entries = std::move(entries);
+    return detail;
+}
+
+void MilestoneWriter::Reword(const Event& event, LocalizedText headline) {
+    Milestone& milestone = milestones_.back();
+    milestone.event = event.id;
+    milestone.headline = std::move(headline);
+    if (event.server) milestone.servers = {*event.server};
     revision_ += 1;
     undescribed_command_ = 0;
 }
 
-void MilestoneWriter::WriteEffect(const Event& event, Tone tone, LocalizedText text) {
-    if (undescribed_command_ == 0 || !ContinuesAction(event))
-        return Write(event, MilestoneKind::kOther, tone, std::move(text));
-    Reword(event, std::move(text));
+Milestone& MilestoneWriter::WriteEffect(const Event& event, Tone tone, LocalizedText headline) {
+    if (!AwaitsEffect(event)) return Write(event, MilestoneKind::kOther, tone, std::move(headline));
+    Reword(event, std::move(headline));
     milestones_.back().tone = tone;
+    return milestones_.back();
 }
 
 void MilestoneWriter::Add(const Event& event) {
@@ -131,30 +248,76 @@ void MilestoneWriter::Add(const Event& event) {
     } else if (const auto* const node_event = std::get_if<NodeEvent>(&event.body)) {
         AddNodeEvent(event, *node_event);
     } else if (const auto* const fired = std::get_if<TimerFired>(&event.body)) {
-        if (fired->timer == Timer::kHeartbeat) AddHeartbeatRound(event, fired->why_no_commit);
+        if (fired->timer == Timer::kHeartbeat) AddStuckEntries(event, fired->why_no_commit);
+        AddStuckReads(event, fired->why_unheard);
     } else if (const auto* const request = std::get_if<RequestEvent>(&event.body)) {
         AddRequest(event, *request);
+    } else if (const auto* const applied = std::get_if<AppliedEvent>(&event.body)) {
+        AddApplied(event, *applied);
     } else if (const auto* const command = std::get_if<CommandEvent>(&event.body)) {
         AddCommand(event, *command);
-    } else if (std::holds_alternative<LifecycleEvent>(event.body)) {
-        described();
+    } else if (const auto* const lifecycle = std::get_if<LifecycleEvent>(&event.body)) {
+        AddLifecycle(event, *lifecycle);
     } else if (const auto* const observed = std::get_if<ObservedEvent>(&event.body)) {
         if (observed->state || observed->has_commit) described();
     } else if (const auto* const disk = std::get_if<DiskEvent>(&event.body)) {
         // A full disk fails every write.
         if (disk->reason != DiskReason::kNoSpace) described();
-    } else if (std::holds_alternative<ViolationEvent>(event.body) ||
-               std::holds_alternative<StallEvent>(event.body)) {
-        undescribed_command_ = 0;
-        described();
+    } else if (const auto* const violation = std::get_if<ViolationEvent>(&event.body)) {
+        AddViolation(event, *violation);
+    } else if (std::holds_alternative<StallEvent>(event.body)) {
+        Write(event, MilestoneKind::kStall, Describe(event).tone, DescribeInAllLanguages(event));
     }
     AddSplitVotes(event);
 }
 
+void MilestoneWriter::AddLifecycle(const Event& event, const LifecycleEvent& body) {
+    Milestone& milestone = WriteEffect(event, Describe(event).tone, DescribeInAllLanguages(event));
+    if (body.change == LifecycleChange::kCrashed) milestone.kind = MilestoneKind::kCrashed;
+    if (body.change != LifecycleChange::kRestarted) return;
+    milestone.kind = MilestoneKind::kRestarted;
+    const ServerRecord& record = servers_[*event.server];
+    const HardState& disk = body.hard_state;
+    if (disk.term < record.term) {
+        milestone.remark = FormatText(_("Its term had gone back from {old} to {term}."),
+                                      {{"old", record.term}, {"term", disk.term}});
+    }
+    if (record.votes.empty()) return;
+    const Vote& vote = record.votes.back();
+    if (disk.term > vote.term || (disk.term == vote.term && disk.voted_for == vote.candidate))
+        return;
+    milestone.remark = JoinSentences(
+        milestone.remark,
+        FormatText(vote.candidate == event.server
+                       ? _("It had forgotten its vote for itself in term {term}.")
+                       : _("It had forgotten its vote for {candidate} in term {term}."),
+                   {{"candidate", PrintServer(vote.candidate)}, {"term", vote.term}}));
+}
+
+// A violation concerns the entries and the term of the two steps that conflict.
+void MilestoneWriter::AddViolation(const Event& event, const ViolationEvent& body) {
+    std::vector<NamedEntry> entries;
+    if (body.property == Property::kLinearizability) entries = last_answer_entries_;
+    Term term = 0;
+    for (const std::vector<Milestone>* const steps : {&milestones_, &details_}) {
+        for (const EventId id : {event.cause, body.conflicting_event}) {
+            const auto step = std::ranges::lower_bound(*steps, id, {}, &Milestone::event);
+            if (step == steps->end() || step->event != id) continue;
+            entries.insert(entries.end(), step->entries.begin(), step->entries.end());
+            term = std::max(term, step->term);
+        }
+    }
+    Milestone& violation = Write(event, MilestoneKind::kViolation, Tone::kBad,
+                                 DescribeViolation(body.property, body.detail), term);
+    violation.entries = std::move(entries);
+    violation.property = body.property;
+}
+
 void MilestoneWriter::AddNodeEvent(const Event& event, const NodeEvent& body) {
     const NodeId server = *event.server;
-    const bool follows_command = undescribed_command_ != 0 && ContinuesAction(event);
-    if (const auto* const change = std::get_if<LogChanged>(&body)) {
+    if (const auto* const append = std::get_if<AppendJudged>(&body)) {
+        servers_[server].append_sender = append->leader;
+    } else if (const auto* const change = std::get_if<LogChanged>(&body)) {
         AddLogChange(event, *change);
     } else if (const auto* const commit = std::get_if<CommitAdvanced>(&body)) {
         AddCommit(event, *commit);
@@ -164,13 +327,22 @@ void MilestoneWriter::AddNodeEvent(const Event& event, const NodeEvent& body) {
         AddRoleChange(event, *role);
     } else if (const auto* const vote = std::get_if<VoteJudged>(&body)) {
         AddVote(event, *vote);
+    } else if (const auto* const own_vote = std::get_if<VotedForSelf>(&body)) {
+        AddSecondVote(event, {own_vote->term, server});
     } else if (const auto* const count = std::get_if<VoteCounted>(&body)) {
-        if (count->verdict == CountVerdict::kCounted && !count->is_pre_vote)
-            voters_by_candidate_[server] = count->granted_by_mask;
+        if (count->verdict != CountVerdict::kCounted || count->is_pre_vote) return;
+        servers_[server].voters_mask = count->granted_by_mask;
+        if (count->voter == server) Remember(servers_[server].votes, {count->term, server});
+    } else if (const auto* const read = std::get_if<ReadJudged>(&body)) {
+        if (read->reason == ReadReason::kLeaderLeaseValid ||
+            read->reason == ReadReason::kFollowerLeaseValid)
+            last_lease_read_ = read->read_id;
+    } else if (const auto* const term = std::get_if<TermChanged>(&body)) {
+        servers_[server].term = term->to;
     } else if (const auto* const leader = std::get_if<LeaderChanged>(&body)) {
-        if (leader->leader) election_counts_.erase(server);
+        if (leader->leader) servers_[server].election_count = 0;
     } else if (const auto* const taken = std::get_if<SnapshotTaken>(&body)) {
-        if (!follows_command) return;
+        if (!AwaitsEffect(event)) return;
         Reword(event, FormatText(_("{server} replaced {entries} with a snapshot."),
                                  {{"server", PrintServer(server)},
                                   {"entries", EntriesByIndex(1, taken->last_included.index)}}));
@@ -203,36 +375,44 @@ void MilestoneWriter::AddCommand(const Event& event, const CommandEvent& body) {
     undescribed_command_ = 0;
     const Command& command = body.command;
     ActionDescription description = command.Describe();
-    if (description.as_milestone == AsMilestone::kOmitted ||
-        (command.type().is_setting && event.at == 0))
+    if (description.as_milestone == AsMilestone::kOmitted) return;
+    if (command.type().is_setting && event.at == 0) {
+        if (keeps_details_) WriteDetail(event, MilestoneKind::kSetting, description.text);
         return;
+    }
     const auto* const cut = command.As<Cut>();
     if (cut != nullptr && !cut->one_way && cut->client == ClientId{})
         return AddCut(event, cut->from, cut->to);
-    if (const auto* const write = command.As<ClientCommand>()) {
-        const std::string label = PrintEntryContent(write->operation);
-        const std::string client = PrintClient(write->client.value_or(ClientId{1}));
-        Remember(requests_, {PrintOperation(write->operation), label,
-                             FormatText(_("{client}'s write {entry}"),
-                                        {{"client", client}, {"entry", label}})});
-    }
-    if (const auto* const read = command.As<GetValue>()) {
-        const std::string client = PrintClient(read->client.value_or(ClientId{1}));
-        Remember(requests_,
-                 {"get " + QuoteIfNeeded(read->key), "",
-                  FormatText(_("{client}'s read of {key}"),
-                             {{"client", client}, {"key", QuoteKeyOrValue(read->key)}})});
-    }
+    RememberRequest(command);
     const bool is_fault = description.as_milestone == AsMilestone::kFault;
-    Write(event, MilestoneKind::kAction, is_fault ? Tone::kBad : Tone::kPlain,
+    Write(event, KindOfAction(command), is_fault ? Tone::kBad : Tone::kPlain,
           std::move(description.text));
     if (description.as_milestone == AsMilestone::kUntilEffect) undescribed_command_ = event.id;
 }
 
+void MilestoneWriter::RememberRequest(const Command& command) {
+    std::optional<Request> request;
+    if (const auto* const write = command.As<ClientCommand>()) {
+        const ClientId client = write->client.value_or(ClientId{1});
+        request = {PrintOperation(write->operation), client, write->operation.key,
+                   FormatText(_("{client}'s write {entry}"),
+                              {{"client", PrintClient(client)},
+                               {"entry", PrintEntryContent(write->operation)}})};
+        request->is_increment = write->operation.kind == Operation::Kind::kIncrement;
+    } else if (const auto* const read = command.As<GetValue>()) {
+        const ClientId client = read->client.value_or(ClientId{1});
+        request = {
+            "get " + QuoteIfNeeded(read->key), client, read->key,
+            FormatText(_("{client}'s read of {key}"),
+                       {{"client", PrintClient(client)}, {"key", QuoteKeyOrValue(read->key)}})};
+    }
+    if (request) RememberOpen(requests_, *std::move(request), &Request::is_answered);
+}
+
 // A drag across several links posts one command for each, and is still one milestone.
 void MilestoneWriter::AddCut(const Event& event, NodeId from, NodeId to) {
-    if (cut_links_.empty() || !ContinuesAction(event))
-        Write(event, MilestoneKind::kAction, Tone::kBad, Cut{from, to}.Describe().text);
+    if (cut_links_.empty() || milestones_.back().at != event.at)
+        Write(event, MilestoneKind::kCut, Tone::kBad, Cut{from, to}.Describe().text);
     cut_links_.insert(std::minmax(from, to));
     if (cut_links_.size() == 1) return;
     // If the links are all those between two groups, one group is the neighbors of any server.
@@ -256,41 +436,83 @@ void MilestoneWriter::AddCut(const Event& event, NodeId from, NodeId to) {
 }
 
 void MilestoneWriter::AddRequest(const Event& event, const RequestEvent& body) {
-    if (body.step == RequestStep::kAnswered && body.is_stale) AddStaleRead(event, body);
     auto request = std::ranges::find(requests_, body.request_id, &Request::id);
     if (request == requests_.end()) {
+        // A retry by hand is a new request.
         request = std::ranges::find_if(requests_, [&](const Request& issued) {
-            return issued.id == 0 && issued.command == body.command;
+            return (issued.id == 0 || body.step == RequestStep::kRetried) &&
+                   issued.client == body.client && issued.command == body.command;
         });
     }
-    if (request == requests_.end()) return;
+    if (request == requests_.end()) {
+        if (body.step == RequestStep::kAnswered && body.is_stale) AddStaleRead(event, body);
+        return;
+    }
     request->id = body.request_id;
-    if (body.step == RequestStep::kAppended)
-        Name(event, body.entry_id, LocalizedText(request->label));
-    if (body.step != RequestStep::kAnswered) return;
-    // The milestones of a write's entry already say whether it was committed or overwritten.
-    const bool is_known = !body.read_mode && (body.status == RequestStatus::kDone ||
-                                              body.status == RequestStatus::kLost);
-    if (body.read_mode && body.status == RequestStatus::kDone && !body.is_stale) {
-        Write(event, MilestoneKind::kOther, Tone::kGood,
+    if (body.step == RequestStep::kAnswered) {
+        request->is_answered = true;
+        AddAnswer(event, body, *request);
+    } else if (body.step == RequestStep::kExecutedAgain) {
+        Write(event, MilestoneKind::kOther, Tone::kBad,
+              FormatText(_("{server} executed {request} a second time, at index {index}."),
+                         {{"server", PrintServer(*event.server)},
+                          {"request", request->name},
+                          {"index", body.entry_id.index}}));
+    } else if (body.read_mode) {
+        request->read_server = event.server.value_or(NodeId{});
+    }
+}
+
+void MilestoneWriter::AddAnswer(const Event& event, const RequestEvent& body,
+                                const Request& request) {
+    const FormatArg server{"server", PrintServer(event.server.value_or(NodeId{}))};
+    const bool is_done = body.status == RequestStatus::kDone;
+    last_answer_entries_ = LatestWritesOf(request.key);
+    if (body.is_stale) {
+        AddStaleRead(event, body).entries = last_answer_entries_;
+    } else if (body.read_mode && is_done) {
+        Write(event, MilestoneKind::kAnswered, Tone::kGood,
               FormatText(body.value ? _("{client} read the value {value} from {server}.")
                                     : _("{client} read from {server} that the key had no value."),
                          {{"client", PrintClient(body.client)},
                           {"value", QuoteIfLikeServer(body.value.value_or(""))},
-                          {"server", PrintServer(*event.server)}}));
-    } else if (!is_known && !body.is_stale) {
-        Write(event, MilestoneKind::kOther, Tone::kBad,
-              DescribeFailure(*event.server, request->name, body));
+                          server}));
+    } else if (body.read_mode || (!is_done && body.status != RequestStatus::kLost)) {
+        Write(event, MilestoneKind::kAnswered, Tone::kBad,
+              DescribeFailure(*event.server, request.name, body));
+    } else if (is_done && keeps_details_) {
+        // The milestones of a write's entry already say whether it was committed or overwritten.
+        WriteDetail(event, MilestoneKind::kAnswered,
+                    FormatText(request.is_increment
+                                   ? _("{server} acknowledged {request}, with the result {value}.")
+                                   : _("{server} acknowledged {request}."),
+                               {server,
+                                {"request", request.name},
+                                {"value", QuoteIfLikeServer(body.value.value_or(""))}}),
+                    last_answer_entries_);
     }
-    requests_.erase(request);
 }
 
-void MilestoneWriter::AddStaleRead(const Event& event, const RequestEvent& body) {
+void MilestoneWriter::AddStuckReads(const Event& event, const Diagnosis& why_unheard) {
+    if (why_unheard.cause > StallCause::kMinority) return;
+    for (Request& request : requests_) {
+        if (request.is_answered || request.read_server != event.server ||
+            ++request.heartbeat_rounds != kStuckRounds)
+            continue;
+        Write(event, MilestoneKind::kOther, Tone::kBad,
+              FormatText(_("{server} could not answer {request}: {cause}."),
+                         {{"server", PrintServer(*event.server)},
+                          {"request", request.name},
+                          {"cause", DescribeCause(why_unheard)}}));
+    }
+}
+
+Milestone& MilestoneWriter::AddStaleRead(const Event& event, const RequestEvent& body) {
     const MsgId text = body.value ? _("{client} got a stale read from {server}: the value {value}, "
                                       "although a newer write was already committed.")
                                   : _("{client} got a stale read from {server}: no value, although "
                                       "a write was already committed.");
-    Write(event, MilestoneKind::kOther, Tone::kBad,
+    Write(event, MilestoneKind::kStaleRead, Tone::kBad,
           FormatText(text, {{"client", PrintClient(body.client)},
                             {"value", QuoteIfLikeServer(body.value.value_or(""))},
                             {"server", PrintServer(*event.server)}}));
@@ -300,52 +522,145 @@ void MilestoneWriter::AddStaleRead(const Event& event, const RequestEvent& body)
     milestones_.back().lesson_id = uses_lease     ? kLeaseLesson
                                    : may_be_stale ? kWeakReadLesson
                                                   : kReadIndexLesson;
+    if (mode >= ReadMode::kValidated) {
+        milestones_.back().remark =
+            About(*event.server,
+                  _("{server} answered from its own state, without asking another server."));
+    } else if (body.request_id == last_lease_read_) {
+        milestones_.back().remark =
+            About(*event.server,
+                  _("{server} relied on its lease, which had not expired on its own clock."));
+    }
+    return milestones_.back();
+}
+
+// ---- Messages ----
+
+void MilestoneWriter::AddMessage(const Event& event, const MessageEvent& body) {
+    const Message& message = body.message;
+    if (body.fate == MessageFate::kSent) {
+        for (TrackedEntry& entry : entries_) {
+            if (entry.is_pending && body.due_at)
+                entry.longest_latency =
+                    std::max(entry.longest_latency, *body.due_at - body.sent_at);
+        }
+        const auto* const reply = std::get_if<RequestVoteReply>(&message.body);
+        if (reply != nullptr && reply->vote_granted && !reply->is_pre_vote)
+            Remember(servers_[message.from].votes, {message.term, message.to});
+    }
+    if (keeps_details_ && !event.hide_reasons) AddDelivery(event, body);
+    const bool is_dropped = body.fate == MessageFate::kDropped;
+    if (undescribed_command_ == 0 || event.cause != undescribed_command_ ||
+        (!is_dropped && body.fate != MessageFate::kDuplicated))
+        return;
+    WriteEffect(event, Tone::kBad,
+                FormatText(is_dropped ? _("A message from {from} to {to} was dropped.")
+                                      : _("A message from {from} to {to} was duplicated."),
+                           {{"from", PrintServer(message.from)}, {"to", PrintServer(message.to)}}));
+}
+
+void MilestoneWriter::AddDelivery(const Event& event, const MessageEvent& body) {
+    const auto original_of = [&](MessageId id) {
+        const auto copy = originals_.find(id);
+        return copy == originals_.end() ? id : copy->second;
+    };
+    if (body.fate == MessageFate::kDuplicated) {
+        originals_[body.id] = original_of(body.original_id);
+        if (originals_.size() > kMilestonesMax) originals_.erase(originals_.begin());
+    }
+    if (body.fate != MessageFate::kDelivered) return;
+    const Message& message = body.message;
+    ServerRecord& receiver = servers_[message.to];
+    const MessageId id = original_of(body.id);
+    const MessageId newest = receiver.newest_messages[message.from];
+    receiver.newest_messages[message.from] = std::max(id, newest);
+    const MsgId text =
+        message.term < receiver.term
+            ? _("{from}'s {message} of term {term} reached {to}, which was already in term {now}.")
+        : id == newest ? _("A duplicate of {from}'s {message} reached {to}.")
+        : id < newest
+            ? _("An older {message} from {from} reached {to} late, after a newer message.")
+        : message.term < servers_[message.from].term
+            ? _("{from}'s {message} of term {term} reached {to} late.")
+            : MsgId();
+    if (text.empty()) return;
+    WriteDetail(event, MilestoneKind::kLateMessage,
+                FormatText(text, {{"from", PrintServer(message.from)},
+                                  {"to", PrintServer(message.to)},
+                                  {"message", NameOf(TypeOf(message))},
+                                  {"term", message.term},
+                                  {"now", receiver.term}}))
+        .servers = {message.from, message.to};
 }
 
 // ---- Elections ----
 
 void MilestoneWriter::AddRoleChange(const Event& event, const RoleChanged& body) {
     const NodeId server = *event.server;
-    const FormatArg name{"server", PrintServer(server)};
-    const FormatArg term{"term", body.term};
+    servers_[server].term = body.term;
     // Whatever it does next, it no longer waits for the entries of its earlier term.
-    for (NamedEntry& entry : entries_) {
-        if (entry.leader == server && entry.id.term < body.term) entry.is_pending = false;
+    for (TrackedEntry& tracked : entries_) {
+        if (tracked.leader == server && tracked.entry.id.term < body.term)
+            tracked.is_pending = false;
+    }
+    if (body.reason == RoleReason::kStarted && event.circumstances) {
+        std::vector<NamedEntry> lost = RemoveHolder(event, event.circumstances->first_index);
+        if (lost.empty() || milestones_.empty() || milestones_.back().event != event.cause) return;
+        Milestone& restart = milestones_.back();
+        restart.remark = JoinSentences(
+            restart.remark, AboutEntries(event, _("It no longer had {entries}."), NamesOf(lost)));
+        restart.entries = std::move(lost);
+        revision_ += 1;
     }
     if (body.reason == RoleReason::kStarted || body.reason == RoleReason::kGiven) return;
-    if (body.to == Role::kFollower) {
-        if (body.from != Role::kLeader) return;
-        return Write(
-            event, MilestoneKind::kSteppedDown, Tone::kNotable,
-            body.reason == RoleReason::kHigherTerm
-                ? FormatText(_("{server} learned of term {term} and stepped down."), {name, term})
-                : DescribeInAllLanguages(event),
-            body.term);
-    }
-    if (body.to != Role::kLeader) return AddCandidacy(event, body);
-    election_counts_.erase(server);
-    const std::vector<NodeId> voters = NameableServers(voters_by_candidate_[server]);
-    LocalizedText text =
-        voters.empty() ? FormatText(_("{server} was elected leader of term {term}."), {name, term})
-                       : FormatText(_("{server} was elected leader of term {term} by {voters}."),
-                                    {name, term, {"voters", ListOfServers(voters)}});
-    const bool has_rivals = event.circumstances && !event.circumstances->other_leaders.empty();
-    if (has_rivals) {
-        const std::vector<NodeId>& others = event.circumstances->other_leaders;
-        text = FormatText(
-            others.size() == 1
-                ? _("{election} It was a second leader: {others} had not stepped down.")
-                : _("{election} It was not the only leader: {others} had not stepped down."),
-            {{"election", text}, {"others", ListOfServers(others)}});
-    }
-    Write(event, MilestoneKind::kElected, Tone::kNotable, std::move(text), body.term);
-    if (has_rivals) milestones_.back().lesson_id = kTwoLeadersLesson;
+    if (body.to == Role::kLeader) return AddElection(event, body.term);
+    if (body.to != Role::kFollower) return AddCandidacy(event, body);
+    if (body.from != Role::kLeader) return;
+    Write(event, MilestoneKind::kSteppedDown, Tone::kNotable,
+          body.reason == RoleReason::kHigherTerm
+              ? FormatText(_("{server} learned of term {term} and stepped down."),
+                           {{"server", PrintServer(server)}, {"term", body.term}})
+              : DescribeInAllLanguages(event),
+          body.term);
+}
+
+void MilestoneWriter::AddElection(const Event& event, Term term) {
+    const NodeId server = *event.server;
+    ServerRecord& record = servers_[server];
+    record.election_count = 0;
+    std::vector<NodeId> voters;
+    if (record.candidacy_term == term) voters = NameableServers(record.voters_mask);
+    // A changed rule or a forged reply can make a candidate count a vote that it did not get.
+    std::vector<NodeId> miscounted = voters;
+    std::erase_if(miscounted, [&](NodeId voter) {
+        return std::ranges::count(servers_[voter].votes, Vote{term, server}) > 0;
+    });
+    const MsgId text =
+        !miscounted.empty() ? _("{server} became leader of term {term} by counting {miscounted}, "
+                                "which had not sent it a vote in that term.")
+        : voters.empty()    ? _("{server} was elected leader of term {term}.")
+                            : _("{server} was elected leader of term {term} by {voters}.");
+    Milestone& election = Write(event, MilestoneKind::kElected, Tone::kNotable,
+                                FormatText(text, {{"server", PrintServer(server)},
+                                                  {"term", term},
+                                                  {"voters", ListOfServers(voters)},
+                                                  {"miscounted", ListOfServers(miscounted)}}),
+                                term);
+    if (!event.circumstances || event.circumstances->other_leaders.empty()) return;
+    const std::vector<NodeId>& others = event.circumstances->other_leaders;
+    election.remark = FormatText(
+        others.size() == 1 ? _("It was a second leader: {others} had not stepped down.")
+                           : _("It was not the only leader: {others} had not stepped down."),
+        {{"others", ListOfServers(others)}});
+    election.lesson_id = kTwoLeadersLesson;
 }
 
 // A server that is cut off starts elections forever, so only the first few are milestones.
 void MilestoneWriter::AddCandidacy(const Event& event, const RoleChanged& body) {
-    voters_by_candidate_.erase(*event.server);
-    int& count = election_counts_[*event.server];
+    ServerRecord& record = servers_[*event.server];
+    record.candidacy_term = body.term;
+    record.voters_mask = 0;
+    int& count = record.election_count;
     // A won pre-vote and its election are one attempt.
     if (body.reason != RoleReason::kPreVoteWon) count += 1;
     const bool is_repetition = count > 3 && body.reason == RoleReason::kElectionTimeout;
@@ -362,16 +677,74 @@ void MilestoneWriter::AddCandidacy(const Event& event, const RoleChanged& body) 
 }
 
 void MilestoneWriter::AddVote(const Event& event, const VoteJudged& body) {
-    const auto count = election_counts_.find(body.candidacy.candidate_id);
-    if (body.verdict != VoteVerdict::kLogBehind || body.is_pre_vote ||
-        count == election_counts_.end() || count->second > 2 ||
-        std::exchange(refused_term_, body.candidacy.term) == body.candidacy.term)
+    if (body.is_pre_vote) return;
+    const auto [candidate, term, candidate_last] = body.candidacy;
+    const EntryId own_last = body.voter_state.last_log_id;
+    std::vector<NamedEntry> lacking;
+    const auto say = [&](const MsgId& text) {
+        return FormatText(text, {{"server", PrintServer(*event.server)},
+                                 {"candidate", PrintServer(body.candidacy.candidate_id)},
+                                 {"term", body.candidacy.term},
+                                 {"entries", NamesOf(lacking)},
+                                 {"theirs", body.candidacy.last_log_id.term},
+                                 {"own", own_last.term}});
+    };
+    const int election_count = servers_[candidate].election_count;
+    // A changed rule can also refuse a log that is not behind.
+    if (body.verdict == VoteVerdict::kLogBehind && election_count > 0 && election_count <= 2 &&
+        std::exchange(refused_term_, term) != term) {
+        Write(event, MilestoneKind::kVoteRefused, Tone::kNotable,
+              say(candidate_last < own_last
+                      ? _("{server} refused to vote for {candidate}, whose log was behind.")
+                      : _("{server} refused to vote for {candidate}, whose log was not behind.")),
+              term)
+            .servers.push_back(candidate);
+    }
+    if (body.verdict != VoteVerdict::kGranted || AddSecondVote(event, {term, candidate}) ||
+        !keeps_details_)
         return;
-    Write(event, MilestoneKind::kVoteRefused, Tone::kNotable,
-          FormatText(_("{server} refused to vote for {candidate}, whose log was behind."),
+    lacking = NamedIn(*event.server, 1, own_last.index);
+    std::erase_if(lacking,
+                  [&](const NamedEntry& entry) { return !CircumstancesHave(event, entry); });
+    const bool is_behind = candidate_last < own_last;
+    MsgId text =
+        is_behind
+            ? _("{server} voted for {candidate}, although {candidate}'s log was behind its own.")
+            : _("{server} voted for {candidate} in term {term}.");
+    if (!lacking.empty() && is_behind) {
+        text =
+            _("{server} voted for {candidate}, although {candidate}'s log was behind its own and "
+              "lacked {entries}.");
+    } else if (!lacking.empty() && candidate_last.term > own_last.term) {
+        text =
+            _("{server} voted for {candidate}, whose log lacked {entries} but ended in a later "
+              "term: {theirs} against {own}.");
+    }
+    Milestone& vote = WriteDetail(event, MilestoneKind::kVoted, say(text), lacking);
+    vote.term = term;
+    vote.tone = is_behind ? Tone::kBad : Tone::kPlain;
+    vote.servers.push_back(candidate);
+}
+
+bool MilestoneWriter::AddSecondVote(const Event& event, Vote vote) {
+    const std::vector<Vote>& votes = servers_[*event.server].votes;
+    const auto first = std::ranges::find_if(votes, [&](const Vote& earlier) {
+        return earlier.term == vote.term && earlier.candidate != vote.candidate;
+    });
+    if (first == votes.end()) return false;
+    const auto name = [&](NodeId id) {
+        return id == event.server ? LocalizedText(_("itself")) : LocalizedText(PrintServer(id));
+    };
+    Write(event, MilestoneKind::kVoted, Tone::kBad,
+          FormatText(_("{server} voted for {candidate} in term {term}, although it had already "
+                       "voted for {first} in that term."),
                      {{"server", PrintServer(*event.server)},
-                      {"candidate", PrintServer(body.candidacy.candidate_id)}}),
-          body.candidacy.term);
+                      {"candidate", name(vote.candidate)},
+                      {"term", vote.term},
+                      {"first", name(first->candidate)}}),
+          vote.term)
+        .servers.push_back(vote.candidate);
+    return true;
 }
 
 void MilestoneWriter::AddSplitVotes(const Event& event) {
@@ -387,125 +760,195 @@ void MilestoneWriter::AddSplitVotes(const Event& event) {
 
 // ---- Entries ----
 
-void MilestoneWriter::Name(const Event& event, EntryId id, LocalizedText name) {
-    Remember(entries_, {.id = id,
-                        .name = std::move(name),
-                        .appended_at = event.at,
-                        .leader = *event.server,
-                        .holders = {*event.server}});
+MilestoneWriter::TrackedEntry* MilestoneWriter::Find(const NamedEntry& entry) {
+    const auto found = std::ranges::find(entries_, entry, &TrackedEntry::entry);
+    return found == entries_.end() ? nullptr : &*found;
 }
 
-std::vector<const MilestoneWriter::NamedEntry*> MilestoneWriter::NamedIn(NodeId server, Index first,
-                                                                         Index last) const {
-    std::vector<const NamedEntry*> found;
-    for (const NamedEntry& entry : entries_) {
-        if (entry.id.index >= first && entry.id.index <= last && entry.holders.contains(server))
-            found.push_back(&entry);
+std::vector<NamedEntry> MilestoneWriter::NamedIn(NodeId server, Index first, Index last) const {
+    std::vector<NamedEntry> found;
+    for (const TrackedEntry& tracked : entries_) {
+        const Index index = tracked.entry.id.index;
+        if (index >= first && index <= last && tracked.holders.contains(server))
+            found.push_back(tracked.entry);
     }
+    std::ranges::sort(found, {}, [](const NamedEntry& entry) { return entry.id.index; });
     return found;
 }
 
 LocalizedText MilestoneWriter::NameOfEntries(NodeId server, Index first, Index last) const {
-    std::vector<LocalizedText> names;
-    for (const NamedEntry* const entry : NamedIn(server, first, last)) {
-        if (std::ranges::count(names, entry->name) == 0) names.push_back(entry->name);
-    }
-    if (names.empty() || names.size() > kNamedEntriesMax) return EntriesByIndex(first, last);
-    if (names.size() == last - first + 1) return JoinWithAnd(names);
+    const std::vector<NamedEntry> named = NamedIn(server, first, last);
+    if (named.empty() || named.size() > kNamedEntriesMax) return EntriesByIndex(first, last);
+    if (named.size() == last - first + 1) return NamesOf(named);
     return FormatText(_("{entries} (including {names})"),
-                      {{"entries", EntriesByIndex(first, last)}, {"names", JoinWithAnd(names)}});
+                      {{"entries", EntriesByIndex(first, last)}, {"names", NamesOf(named)}});
 }
 
-void MilestoneWriter::AddMessage(const Event& event, const MessageEvent& body) {
-    const Message& message = body.message;
-    if (body.fate == MessageFate::kSent && body.due_at)
-        longest_latency_ = std::max(longest_latency_, *body.due_at - body.sent_at);
-    const bool is_dropped = body.fate == MessageFate::kDropped;
-    if (undescribed_command_ == 0 || event.cause != undescribed_command_ ||
-        (!is_dropped && body.fate != MessageFate::kDuplicated))
-        return;
-    WriteEffect(event, Tone::kBad,
-                FormatText(is_dropped ? _("A message from {from} to {to} was dropped.")
-                                      : _("A message from {from} to {to} was duplicated."),
-                           {{"from", PrintServer(message.from)}, {"to", PrintServer(message.to)}}));
+std::vector<NamedEntry> MilestoneWriter::LatestWritesOf(std::string_view key) const {
+    std::vector<NamedEntry> writes;
+    for (const TrackedEntry& tracked : entries_) {
+        const LogCommand* const command = tracked.entry.content.command();
+        if (command == nullptr || command->operation.key != key) continue;
+        if (writes.size() == kNamedEntriesMax) writes.erase(writes.begin());
+        writes.push_back(tracked.entry);
+    }
+    return writes;
+}
+
+std::vector<NamedEntry> MilestoneWriter::RemoveHolder(const Event& event, Index first) {
+    std::vector<NamedEntry> lost = NamedIn(*event.server, first, kNumberMax);
+    std::erase_if(lost, [&](const NamedEntry& entry) { return CircumstancesHave(event, entry); });
+    for (const NamedEntry& entry : lost) Find(entry)->holders.erase(*event.server);
+    return lost;
 }
 
 void MilestoneWriter::AddLogChange(const Event& event, const LogChanged& body) {
     using enum LogReason;
+    if (!event.circumstances || body.reason == kKept) return;
     const NodeId server = *event.server;
     if (body.reason == kConflict || body.reason == kInstalled) AddLostEntries(event, body);
-    // Also before an append: a crash can have removed entries without an event.
-    if (body.reason != kCompacted && body.reason != kKept) {
-        for (NamedEntry& entry : entries_) {
-            if (entry.id.index >= body.first_changed_index) entry.holders.erase(server);
-        }
+    const std::vector<NamedEntry> lost = RemoveHolder(event, body.first_changed_index);
+    if ((body.reason == kDropped || body.reason == kRolledBack) && !lost.empty()) {
+        Write(event, MilestoneKind::kOverwritten, Tone::kBad,
+              AboutEntries(event, _("{server} deleted {entries} from its log."), NamesOf(lost)))
+            .entries = lost;
     }
-    if (body.reason == kProposed || body.reason == kNoop || body.reason == kConfiguration) {
-        first_appended_index_.try_emplace(body.last_term, body.first_changed_index);
+    if (body.is_truncation() || body.reason == kInstalled) return;
+    if (body.reason != kReplicated) {
+        for (const NamedEntry& entry : EntriesOfCircumstances(event, body.last_changed_index))
+            AddNewEntry(event, entry, body.reason);
+        return;
+    }
+    std::vector<NamedEntry> stored;
+    for (TrackedEntry& tracked : entries_) {
+        if (CircumstancesHave(event, tracked.entry) && tracked.holders.insert(server).second)
+            stored.push_back(tracked.entry);
+    }
+    if (stored.empty() || !keeps_details_) return;
+    std::ranges::sort(stored, {}, [](const NamedEntry& entry) { return entry.id.index; });
+    const NodeId leader = servers_[server].append_sender;
+    WriteDetail(event, MilestoneKind::kReplicated, DescribeReplication(leader, stored, {server}),
+                stored)
+        .servers = {leader, server};
+}
+
+void MilestoneWriter::AddNewEntry(const Event& event, const NamedEntry& entry, LogReason reason) {
+    const bool is_given = reason == LogReason::kGiven;
+    if (!is_given) {
+        first_appended_index_.try_emplace(entry.id.term, entry.id.index);
         if (first_appended_index_.size() > kRememberedMax)
             first_appended_index_.erase(first_appended_index_.begin());
-        if (body.reason == kProposed) return;
-        Name(event, {body.last_term, body.last_changed_index},
-             body.reason == kNoop ? _("the no-op entry") : NameOfConfiguration(event));
-        if (body.reason == kConfiguration && event.circumstances)
-            entries_.back().configuration = event.circumstances->configuration;
-    } else if (body.reason == kReplicated) {
-        // A log with an entry of some term has all earlier entries of that term (§5.3).
-        for (NamedEntry& entry : entries_) {
-            if (entry.id.term == body.last_term && entry.id.index <= body.last_index)
-                entry.holders.insert(server);
-        }
     }
+    // A given entry that has only a term is a no-op, but not that of a new leader.
+    if (entry.content.open_session() != nullptr || (is_given && entry.content.is_noop())) return;
+    if (const LogCommand* const command = entry.content.command();
+        command != nullptr && !is_given) {
+        const auto has_issued = [&](const Request& request) {
+            return request.key == command->operation.key &&
+                   request.command == PrintOperation(command->operation);
+        };
+        if (std::ranges::none_of(requests_, has_issued)) return;
+    }
+    if (Find(entry) == nullptr) {
+        RememberOpen(
+            entries_,
+            {.entry = entry,
+             .configuration_title =
+                 reason == LogReason::kConfiguration ? NameOfConfiguration(event) : entry.Name(),
+             .appended_at = event.at,
+             .leader = is_given ? NodeId{} : *event.server,
+             .is_pending = !is_given},
+            &TrackedEntry::is_committed);
+    }
+    Find(entry)->holders.insert(*event.server);
+    if (is_given || !keeps_details_) return;
+    WriteDetail(event, MilestoneKind::kAppended,
+                FormatText(_("{server} appended {entry} at index {index}."),
+                           {{"server", PrintServer(*event.server)},
+                            {"entry", entry.Name()},
+                            {"index", entry.id.index}}),
+                {entry})
+        .term = entry.id.term;
 }
 
 void MilestoneWriter::AddLostEntries(const Event& event, const LogChanged& body) {
     const NodeId server = *event.server;
-    const Circumstances found = event.circumstances ? *event.circumstances : Circumstances{};
+    const Circumstances& found = *event.circumstances;
     const EntryId lost = found.first_lost_entry;
     const bool by_snapshot = body.reason == LogReason::kInstalled;
     const Index first = by_snapshot ? lost.index : body.first_changed_index;
-    if (first == 0 || first > body.last_changed_index) return;
-    LocalizedText text =
-        FormatText(by_snapshot ? _("The leader's snapshot erased {entries} from {server}'s log.")
-                               : _("The leader overwrote {entries} in {server}'s log."),
-                   {{"server", PrintServer(server)},
-                    {"entries", NameOfEntries(server, first, body.last_changed_index)}});
-    std::string_view lesson_id = by_snapshot ? kSnapshotLesson : "";
+    const Index last = body.last_changed_index;
+    if (first == 0 || first > last) return;
+    const NodeId leader = servers_[server].append_sender;
+    const LocalizedText names = NameOfEntries(server, first, last);
+    Milestone& removal = Write(
+        event, MilestoneKind::kOverwritten, Tone::kBad,
+        by_snapshot
+            ? AboutEntries(event, _("The leader's snapshot erased {entries} from {server}'s log."),
+                           names)
+            : DescribeOverwrite(leader, names, {server}));
+    removal.entries = NamedIn(server, first, last);
+    if (!by_snapshot) removal.servers = {leader, server};
+    if (by_snapshot) removal.lesson_id = kSnapshotLesson;
+    const FormatArg entry{"entry", NameOfEntries(server, first, first)};
     if (!found.storing_majority.empty() && std::ranges::count(lost_majority_entries_, lost) == 0) {
         Remember(lost_majority_entries_, lost);
-        text = FormatText(_("{removal} Yet a majority had stored {entry}: {servers}."),
-                          {{"removal", text},
-                           {"entry", NameOfEntries(server, first, first)},
-                           {"servers", ListOfServers(found.storing_majority)}});
+        removal.remark = FormatText(_("Yet a majority had stored {entry}: {servers}."),
+                                    {entry, {"servers", ListOfServers(found.storing_majority)}});
         // In Figure 8 the entry is not committed, unless a leader counts old entries by mistake.
         const bool is_figure_8 = first > committed_index_ || event.bugs.Has(Bug::kCountOldTerms);
-        lesson_id = is_figure_8 ? kFigure8Lesson : kCompletenessLesson;
+        removal.lesson_id = is_figure_8 ? kFigure8Lesson : kCompletenessLesson;
     }
-    Write(event, MilestoneKind::kOverwritten, Tone::kBad, std::move(text));
-    milestones_.back().lesson_id = lesson_id;
+    if (!found.was_committed) return;
+    removal.remark = JoinSentences(
+        removal.remark, *found.was_committed
+                            ? FormatText(_("A server had already committed {entry}."), {entry})
+                            : AboutEntries(event, _("No server had committed {entries}."), names));
 }
 
 void MilestoneWriter::AddCommit(const Event& event, const CommitAdvanced& body) {
     const NodeId server = *event.server;
     // A new leader commits again what it did not know to be committed.
-    const Index first = std::max(committed_index_, body.from) + 1;
+    Index first = std::max(committed_index_, body.from) + 1;
     committed_index_ = std::max(committed_index_, body.to);
-    if (body.reason != CommitReason::kMajority && body.reason != CommitReason::kAnyTerm) return;
-    for (NamedEntry& entry : entries_) {
-        if (entry.leader == server && entry.id.index <= body.to) entry.is_pending = false;
+    const bool is_leader =
+        body.reason == CommitReason::kMajority || body.reason == CommitReason::kAnyTerm;
+    std::vector<NamedEntry> uncommitted;
+    for (TrackedEntry& tracked : entries_) {
+        const Index index = tracked.entry.id.index;
+        if (index > body.to) continue;
+        if (is_leader && tracked.leader == server) tracked.is_pending = false;
+        if (tracked.is_committed || index <= body.from || !tracked.holders.contains(server))
+            continue;
+        tracked.is_committed = true;
+        uncommitted.push_back(tracked.entry);
+        first = std::min(first, index);
     }
-    if (first > body.to) return;
-    const std::vector<const NamedEntry*> named = NamedIn(server, first, body.to);
+    if (is_leader && first <= body.to) return AddLeaderCommit(event, body, first);
+    if (uncommitted.empty() || body.reason == CommitReason::kGiven || !keeps_details_) return;
+    WriteDetail(
+        event, MilestoneKind::kApplied,
+        AboutEntries(event,
+                     _("{server} marked {entries} as committed, which no leader had committed."),
+                     NamesOf(uncommitted)),
+        uncommitted)
+        .tone = Tone::kBad;
+}
+
+void MilestoneWriter::AddLeaderCommit(const Event& event, const CommitAdvanced& body, Index first) {
+    const NodeId server = *event.server;
+    const std::vector<NamedEntry> named = NamedIn(server, first, body.to);
     // A leader's own entries without a name belong to generated load, or open a session.
     const auto first_appended = first_appended_index_.find(body.entry_term);
     if (named.empty() && first_appended != first_appended_index_.end() &&
         first >= first_appended->second)
         return;
-    const auto has_configuration = [](const NamedEntry* entry) {
-        return entry->configuration.has_value();
+    const auto is_configuration = [](const NamedEntry& entry) {
+        return entry.content.configuration() != nullptr;
     };
-    if (named.empty() || !std::ranges::all_of(named, has_configuration)) {
-        const std::vector<NodeId> holders = NameableServers(body.stored_by_mask);
+    const ServerMask miscounted = event.circumstances ? event.circumstances->miscounted_mask : 0;
+    if (named.empty() || !std::ranges::all_of(named, is_configuration)) {
+        const std::vector<NodeId> holders = NameableServers(body.stored_by_mask & ~miscounted);
         Write(event, MilestoneKind::kCommitted, Tone::kGood,
               FormatText(holders.empty()
                              ? _("{server} committed {entries}.")
@@ -515,18 +958,46 @@ void MilestoneWriter::AddCommit(const Event& event, const CommitAdvanced& body) 
                           {"holders", ListOfServers(holders)}}),
               body.entry_term);
     }
-    const auto latest = std::find_if(named.rbegin(), named.rend(), has_configuration);
-    if (latest == named.rend()) return;
-    Write(event, MilestoneKind::kConfiguration, Tone::kGood,
-          DescribeCommittedConfiguration(server, (*latest)->name, *(*latest)->configuration),
-          body.entry_term);
+    const auto latest = std::find_if(named.rbegin(), named.rend(), is_configuration);
+    if (latest != named.rend()) {
+        Write(event, MilestoneKind::kConfiguration, Tone::kGood,
+              DescribeCommittedConfiguration(server, Find(*latest)->configuration_title,
+                                             *latest->content.configuration()),
+              body.entry_term);
+    }
+    Milestone& commit = milestones_.back();
+    commit.entries = named;
+    if (miscounted == 0) return;
+    commit.tone = Tone::kBad;
+    commit.remark =
+        FormatText(body.to == body.from + 1
+                       ? _("It counted {servers}, which did not have {entry} on disk.")
+                       : _("It counted {servers}, which did not have all of {entry} on disk."),
+                   {{"servers", ListOfServers(ServersIn(miscounted))},
+                    {"entry", NameOfEntries(server, body.from + 1, body.to)}});
+}
+
+void MilestoneWriter::AddApplied(const Event& event, const AppliedEvent& body) {
+    if (!keeps_details_ || body.restored_snapshot || body.skipped()) return;
+    const std::vector<NamedEntry> named = NamedIn(*event.server, body.index, body.index);
+    if (named.empty()) return;
+    const bool is_early = body.index > body.commit_index;
+    WriteDetail(
+        event, MilestoneKind::kApplied,
+        AboutEntries(event,
+                     is_early ? _("{server} applied {entries} without knowing it to be committed.")
+                              : _("{server} applied {entries}."),
+                     NamesOf(named)),
+        named)
+        .tone = is_early ? Tone::kBad : Tone::kPlain;
 }
 
 void MilestoneWriter::AddHeldBack(const Event& event, const CommitHeldBack& body) {
     if (body.reason == HoldBackReason::kUnmatched) return;
     // A majority has these entries, so they are not stuck for lack of one.
-    for (NamedEntry& entry : entries_) {
-        if (entry.leader == event.server && entry.id.index <= body.index) entry.is_pending = false;
+    for (TrackedEntry& tracked : entries_) {
+        if (tracked.leader == event.server && tracked.entry.id.index <= body.index)
+            tracked.is_pending = false;
     }
     const EntryId held_back{body.current_term, body.index};
     if (body.reason != HoldBackReason::kOlderTerm ||
@@ -537,31 +1008,33 @@ void MilestoneWriter::AddHeldBack(const Event& event, const CommitHeldBack& body
                        "earlier term."),
                      {{"server", PrintServer(*event.server)},
                       {"entry", NameOfEntries(*event.server, body.index, body.index)}}),
-          body.current_term);
+          body.current_term)
+        .entries = NamedIn(*event.server, body.index, body.index);
 }
 
 // An entry is stuck once its leader has had the time for two round trips, and has repeated itself.
 // That decides only when to say so; the cause is what the simulator found at this heartbeat.
-void MilestoneWriter::AddHeartbeatRound(const Event& event, const Diagnosis& why_no_commit) {
-    constexpr int kStuckRounds = 3;
-    std::vector<LocalizedText> names;
-    for (NamedEntry& entry : entries_) {
-        if (!entry.is_pending || entry.leader != event.server) continue;
-        entry.heartbeat_rounds += 1;
-        if (entry.heartbeat_rounds < kStuckRounds ||
-            event.at - entry.appended_at <= 4 * longest_latency_)
-            continue;
-        entry.is_pending = false;
-        if (names.size() < kNamedEntriesMax) names.push_back(entry.name);
+void MilestoneWriter::AddStuckEntries(const Event& event, const Diagnosis& why_no_commit) {
+    std::vector<NamedEntry> stuck;
+    for (TrackedEntry& tracked : entries_) {
+        if (!tracked.is_pending || tracked.leader != event.server) continue;
+        tracked.heartbeat_rounds += 1;
+        // No message that is still under way can make up for a stopped server or a cut link.
+        const bool may_arrive = why_no_commit.cause > StallCause::kMinority &&
+                                event.at - tracked.appended_at <= 4 * tracked.longest_latency;
+        if (tracked.heartbeat_rounds < kStuckRounds || may_arrive) continue;
+        tracked.is_pending = false;
+        if (stuck.size() < kNamedEntriesMax) stuck.push_back(tracked.entry);
     }
-    if (names.empty()) return;
+    if (stuck.empty()) return;
     Write(event, MilestoneKind::kStuck, Tone::kBad,
           FormatText(why_no_commit.cause == StallCause::kNotKnown
                          ? _("{server} had not committed {entries} yet.")
                          : _("{server} could not commit {entries}: {cause}."),
                      {{"server", PrintServer(*event.server)},
-                      {"entries", JoinWithAnd(names)},
-                      {"cause", DescribeCause(why_no_commit)}}));
+                      {"entries", NamesOf(stuck)},
+                      {"cause", DescribeCause(why_no_commit)}}))
+        .entries = stuck;
 }
 
 // ---- BranchMilestones ----
@@ -584,7 +1057,7 @@ void BranchMilestones::Update(History& history, const RecentEvents& recent_event
         last_event_ > branch.end_event || cursor + 1 < first_event_ ||
         last_event_ + 2 * reach < cursor) {
         earlier_revisions_ = revision() + 1;
-        writer_ = {};
+        writer_ = MilestoneWriter();
         first_event_ = first_wanted;
         last_event_ = first_wanted - 1;
         starts_late_ = first_wanted > start + 1;

@@ -1,5 +1,6 @@
-// Milestones: a short account of a run in plain words. It says who was elected, what was committed,
-// what the user did and what is stuck, and names no field of a message or a server.
+// Milestones: the full list of the steps of a run, in plain words. It says who was elected, what
+// was committed, what the user did and what is stuck, and names no field of a message or a server.
+// summary.h selects and merges them into the short form.
 //
 // Each sentence is in the past tense, so that it stays true as the run goes on.
 #pragma once
@@ -24,29 +25,82 @@
 
 namespace raft::sim {
 
+// An entry that is worth naming: a write that a command has issued, a no-op or a configuration.
+// Generated load has no names.
+struct NamedEntry {
+    EntryId id{};
+    Entry content{};
+
+    // "x=1", "the no-op of term 2" or "the configuration (voters: S1 and S2)".
+    [[nodiscard]] LocalizedText Name() const;
+    bool operator==(const NamedEntry&) const = default;
+};
+
+// Returns "x=1 and x=2", or "entries 3 to 9" for many or for equal ones. REQUIRES: `entries` is
+// ordered by index.
+[[nodiscard]] LocalizedText NamesOf(const std::vector<NamedEntry>& entries);
+// The sentences of the milestones that the short form merges. REQUIRES: `followers` is sorted.
+[[nodiscard]] LocalizedText DescribeReplication(NodeId leader,
+                                                const std::vector<NamedEntry>& entries,
+                                                const std::vector<NodeId>& followers);
+[[nodiscard]] LocalizedText DescribeOverwrite(NodeId leader, const LocalizedText& entries,
+                                              const std::vector<NodeId>& followers);
+
 struct Milestone {
     enum class Kind : std::uint8_t {
-        kAction,  // A command of the user or the script.
+        kAction,     // A command of the user or the script that is none of the next seven.
+        kRequested,  // A client was told to read or write.
+        kSetting,
+        kMessageFault,  // Messages were dropped or duplicated by hand.
+        kCut,
+        kHealed,  // The whole network.
+        kCrashed,
+        kRestarted,
+
         kCandidacy,
         kVoteRefused,  // Because of the election restriction (§5.4.1).
+        kVoted,        // A second vote in one term. As a detail, any other vote.
         kSplitVote,
         kElected,
         kSteppedDown,
         kCommitted,
         kStuck,        // A leader cannot commit an entry.
-        kOverwritten,  // By a leader's entries, or by its snapshot.
+        kOverwritten,  // By a leader's entries or its snapshot, or deleted by a changed rule.
         kSnapshotInstalled,
         kConfiguration,  // A configuration was committed.
-        kOther,          // A read, a failure, a stall, a violation or an imported event.
+        kAnswered,       // A read's result, or a failure. As a detail, the success of a write.
+        kStaleRead,
+        kViolation,
+        kStall,
+        kOther,  // A fault of a disk, a membership change or an imported event, among others.
+
+        // These are only details.
+        kLateMessage,  // Delivered twice, out of order, or after its term.
+        kAppended,
+        kReplicated,
+        kApplied,  // Or marked as committed by a follower.
     };
 
     Kind kind = Kind::kOther;
     EventId event = 0;  // Its last event. Seeking there shows its result.
+    EventId cause = 0;  // Of that event, such as the delivery of a message.
     Micros at = 0;
     Term term = 0;  // The term that it concerns, or 0.
     Tone tone = Tone::kPlain;
-    LocalizedText text{};
-    std::string_view lesson_id{};  // The scenario id of the lesson about it, or empty.
+    LocalizedText headline{};  // What happened, usually in one sentence.
+    LocalizedText remark{};    // What was notable about it; may be empty.
+    // The server that acted, if any, followed by the one that it acted on.
+    std::vector<NodeId> servers{};
+    // For a vote, those that the candidate lacked. For a stale read or an acknowledged write, the
+    // latest writes of its key.
+    std::vector<NamedEntry> entries{};
+    std::optional<Property> property{};  // That a `kViolation` has violated.
+    std::string_view lesson_id{};        // The scenario id of the lesson about it, or empty.
+
+    [[nodiscard]] LocalizedText Text() const;  // The headline and the remark.
+    [[nodiscard]] bool is_action() const { return kind <= Kind::kRestarted; }
+    // Whether it has entries, and all of them are no-ops.
+    [[nodiscard]] bool is_about_noops() const;
 };
 
 // Derives milestones from events alone, so they do not depend on how a position was reached.
@@ -55,12 +109,16 @@ class MilestoneWriter {
     // The oldest half of the milestones is dropped when there are this many.
     static constexpr std::size_t kMilestonesMax = 2000;
 
+    // The details are steps that are too small for the full list, but that may explain an outcome.
+    explicit MilestoneWriter(bool keeps_details = false) : keeps_details_(keeps_details) {}
+
     // Appends a milestone, rewords the last one if it has the same time, or does neither.
     // REQUIRES: `event` follows the one added before, if any.
     void Add(const Event& event);
 
-    // Ordered by `Milestone::event`.
+    // Both are ordered by `Milestone::event`.
     [[nodiscard]] const std::vector<Milestone>& milestones() const { return milestones_; }
+    [[nodiscard]] const std::vector<Milestone>& details() const { return details_; }
     [[nodiscard]] bool has_dropped_milestones() const { return has_dropped_milestones_; }
     // Increases whenever `milestones` changes.
     [[nodiscard]] std::uint64_t revision() const { return revision_; }
@@ -69,73 +127,112 @@ class MilestoneWriter {
     // A read or write that a command has issued. Generated load has no milestones.
     struct Request {
         std::string command{};  // As in `RequestEvent`.
-        std::string label{};    // "x=1"; empty for a read.
-        LocalizedText name{};   // "C1's write x=1"
-        RequestId id = 0;       // 0 until its first event.
+        ClientId client{};
+        std::string key{};
+        LocalizedText name{};  // "C1's write x=1"
+        RequestId id = 0;      // 0 until its first event.
+        bool is_increment = false;
+        bool is_answered = false;
+        NodeId read_server{};      // The server that a read was last sent to.
+        int heartbeat_rounds = 0;  // In which that server had no majority.
     };
-    // An entry worth naming: a command's write, a no-op or a configuration.
-    struct NamedEntry {
-        EntryId id{};
-        LocalizedText name{};
+    struct TrackedEntry {
+        NamedEntry entry{};
+        LocalizedText configuration_title{};  // See `NameOfConfiguration`.
         Micros appended_at = 0;
-        NodeId leader{};             // The server that appended it.
+        NodeId leader{};             // The server that appended it, if any.
         std::set<NodeId> holders{};  // The servers that are known to have it.
-        std::optional<Configuration> configuration{};
+        bool is_committed = false;
         // Its leader has neither committed it nor been reported unable to.
         bool is_pending = true;
-        int heartbeat_rounds = 0;  // Of its leader, while it is pending.
+        int heartbeat_rounds = 0;    // Of its leader, while it is pending.
+        Micros longest_latency = 0;  // Of any message, while it is pending.
+    };
+    struct Vote {
+        Term term = 0;
+        NodeId candidate{};
+        bool operator==(const Vote&) const = default;
+    };
+    struct ServerRecord {
+        Term term = 0;
+        int election_count = 0;      // Since it last knew a leader.
+        Term candidacy_term = 0;     // Of the latest election that it was seen to start.
+        ServerMask voters_mask = 0;  // Counted in that election.
+        std::vector<Vote> votes{};   // The latest that it has sent, or counted for itself.
+        NodeId append_sender{};      // Of the AppendEntries that it has handled last.
+        // By sender, the newest message that it has received. A copy has the id of its original.
+        std::map<NodeId, MessageId> newest_messages{};
     };
 
     void AddNodeEvent(const Event& event, const NodeEvent& body);
+    void AddLifecycle(const Event& event, const LifecycleEvent& body);
+    void AddViolation(const Event& event, const ViolationEvent& body);
     void AddCommand(const Event& event, const CommandEvent& body);
     void AddCut(const Event& event, NodeId from, NodeId to);
+    void RememberRequest(const Command& command);
     void AddRequest(const Event& event, const RequestEvent& body);
-    void AddStaleRead(const Event& event, const RequestEvent& body);
+    void AddAnswer(const Event& event, const RequestEvent& body, const Request& request);
+    Milestone& AddStaleRead(const Event& event, const RequestEvent& body);
     void AddMessage(const Event& event, const MessageEvent& body);
-    void AddHeartbeatRound(const Event& event, const Diagnosis& why_no_commit);
+    void AddDelivery(const Event& event, const MessageEvent& body);
+    void AddStuckEntries(const Event& event, const Diagnosis& why_no_commit);
+    void AddStuckReads(const Event& event, const Diagnosis& why_unheard);
     void AddRoleChange(const Event& event, const RoleChanged& body);
+    void AddElection(const Event& event, Term term);
     void AddCandidacy(const Event& event, const RoleChanged& body);
     void AddVote(const Event& event, const VoteJudged& body);
+    bool AddSecondVote(const Event& event, Vote vote);  // Returns whether it is one.
     void AddSplitVotes(const Event& event);
     void AddLogChange(const Event& event, const LogChanged& body);
+    void AddNewEntry(const Event& event, const NamedEntry& entry, LogReason reason);
     void AddLostEntries(const Event& event, const LogChanged& body);
     void AddCommit(const Event& event, const CommitAdvanced& body);
+    void AddLeaderCommit(const Event& event, const CommitAdvanced& body, Index first);
     void AddHeldBack(const Event& event, const CommitHeldBack& body);
+    void AddApplied(const Event& event, const AppliedEvent& body);
 
-    // Names the entry that `event` has appended.
-    void Name(const Event& event, EntryId id, LocalizedText name);
+    [[nodiscard]] TrackedEntry* Find(const NamedEntry& entry);
+    // Notes what the log of the event's server holds from `first` on, according to the event's
+    // circumstances. Returns the named entries that it no longer has.
+    std::vector<NamedEntry> RemoveHolder(const Event& event, Index first);
     // Return the named entries of `server`'s log in [`first`, `last`], and that range in words.
-    [[nodiscard]] std::vector<const NamedEntry*> NamedIn(NodeId server, Index first,
-                                                         Index last) const;
+    [[nodiscard]] std::vector<NamedEntry> NamedIn(NodeId server, Index first, Index last) const;
     [[nodiscard]] LocalizedText NameOfEntries(NodeId server, Index first, Index last) const;
-    // Whether the last milestone is an action at the time of `event`.
-    [[nodiscard]] bool ContinuesAction(const Event& event) const;
-    // If `event` already has a milestone, the new one replaces it and includes its text.
-    void Write(const Event& event, Milestone::Kind kind, Tone tone, LocalizedText text,
-               Term term = 0);
-    // Replaces the last milestone's text, and extends it to `event`.
-    void Reword(const Event& event, LocalizedText text);
+    [[nodiscard]] std::vector<NamedEntry> LatestWritesOf(std::string_view key) const;
+    // Whether the last milestone is that of a command at the time of `event`, and may be reworded.
+    [[nodiscard]] bool AwaitsEffect(const Event& event) const;
+    // If `event` already has a milestone, the new one replaces it and includes its text. The
+    // result, like that of the next two, is valid until the next call.
+    Milestone& Write(const Event& event, Milestone::Kind kind, Tone tone, LocalizedText headline,
+                     Term term = 0);
+    // REQUIRES: `keeps_details_`.
+    Milestone& WriteDetail(const Event& event, Milestone::Kind kind, LocalizedText headline,
+                           std::vector<NamedEntry> entries = {});
     // Lets `event` describe the command that caused it or, without one, a milestone of its own.
-    void WriteEffect(const Event& event, Tone tone, LocalizedText text);
+    Milestone& WriteEffect(const Event& event, Tone tone, LocalizedText headline);
+    // Replaces the last milestone's headline, and extends it to `event`.
+    void Reword(const Event& event, LocalizedText headline);
 
+    bool keeps_details_;
     std::vector<Milestone> milestones_{};
+    std::vector<Milestone> details_{};
     bool has_dropped_milestones_ = false;
     std::uint64_t revision_ = 0;
 
     EventId undescribed_command_ = 0;                  // Its effect may reword its milestone.
     std::set<std::pair<NodeId, NodeId>> cut_links_{};  // Of the last milestone.
-    std::vector<Request> requests_{};                  // The latest that are unanswered.
-    std::vector<NamedEntry> entries_{};                // The latest.
+    std::vector<Request> requests_{};                  // The latest.
+    std::vector<TrackedEntry> entries_{};              // The latest, oldest first.
     std::map<Term, Index> first_appended_index_{};     // For the latest terms.
+    std::vector<NamedEntry> last_answer_entries_{};    // See `Milestone::entries`.
+    RequestId last_lease_read_ = 0;  // The latest read that was served under a lease.
 
     SplitVoteDetector split_votes_{};
-    // By server: its elections since it last knew a leader.
-    std::map<NodeId, int> election_counts_{};
-    std::map<NodeId, ServerMask> voters_by_candidate_{};
-    Term refused_term_ = 0;  // The latest term with a `kVoteRefused`.
+    std::map<NodeId, ServerRecord> servers_{};
+    std::map<MessageId, MessageId> originals_{};  // Of the latest copies of messages.
+    Term refused_term_ = 0;                       // The latest term with a `kVoteRefused`.
 
-    Micros longest_latency_ = 0;  // Of any message so far.
-    Index committed_index_ = 0;   // The highest commitIndex so far.
+    Index committed_index_ = 0;  // The highest commitIndex so far.
     // The latest entries that were reported as lost although a majority had stored them.
     std::vector<EntryId> lost_majority_entries_{};
     EntryId held_back_entry_{};  // The latest, with its leader's term.
@@ -159,7 +256,7 @@ class BranchMilestones {
     [[nodiscard]] std::uint64_t revision() const { return earlier_revisions_ + writer_.revision(); }
 
   private:
-    MilestoneWriter writer_{};
+    MilestoneWriter writer_{/*keeps_details=*/false};
     std::uint64_t earlier_revisions_ = 0;     // Of the writers that were discarded.
     std::array<std::uint64_t, 4> version_{};  // Identifies the branch and its contents.
     EventId first_event_ = 0;                 // `writer_` has seen [`first_event_`, `last_event_`].

@@ -50,8 +50,6 @@ sim::MessageSelector ReadableSelector(const sim::Network& network, sim::MessageI
 LocalizedText PrefaceOfStep(const WalkStep& step) {
     if (step.kind == StepKind::kHeartbeat)
         return sim::About(step.server, _("{server} sent a round of heartbeats."));
-    if (step.kind == StepKind::kFastClock)
-        return sim::About(step.server, _("{server}'s clock began to run twice as fast."));
     if (step.kind != StepKind::kWait) return {};
     return _("An election timeout passed. Some clocks ran slow, within the drift bound.");
 }
@@ -258,8 +256,7 @@ std::vector<StagedStep> Walk::Stage(sim::Cluster start) const {
     std::vector<StagedStep> staged;
     for (std::size_t i = 0; i < steps_.size(); ++i) {
         staged.push_back({.preface = PrefaceOfStep(steps_[i]),
-                          .is_preface_key = steps_[i].kind == StepKind::kWait ||
-                                            steps_[i].kind == StepKind::kFastClock});
+                          .is_preface_key = steps_[i].kind == StepKind::kWait});
         const auto add = [&](const sim::Command& command) {
             RAFT_CHECK(start.Do(command).ok());
             staged.back().lines.push_back(sim::Print(command));

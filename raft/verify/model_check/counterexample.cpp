@@ -1,4 +1,4 @@
-// Selects the sentences for each step, and finds where the buggy and bug-free clusters diverge.
+// Describes each step, finds where each changed rule makes the difference, and narrates the trace.
 #include "raft/verify/model_check/counterexample.h"
 
 #include <algorithm>
@@ -8,6 +8,8 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace raft::verify {
 
@@ -22,8 +24,6 @@ LocalizedText DescribeCorrectEvent(const Counterexample::Step& step) {
     if (step.correct_event_text.empty()) return _("In correct Raft, this would not have happened.");
     return FormatText(_("In correct Raft: {what}"), {{"what", step.correct_event_text}});
 }
-
-constexpr int kUndescribedRank = 100;  // Above that of any event.
 
 // Ranks how well `event` summarizes its step; 0 means that it is omitted.
 int RankInStep(const sim::Event& event) {
@@ -66,46 +66,6 @@ int RankInStep(const sim::Event& event) {
     return sim::ImportanceOf(event) == sim::EventImportance::kDetail ? 0 : 2;
 }
 
-// Whether a reader needs `event` to see how the logs and the clients' answers came about.
-bool IsKeyEvent(const sim::Event& event) {
-    if (const auto* lifecycle = std::get_if<sim::LifecycleEvent>(&event.body))
-        return lifecycle->change == sim::LifecycleChange::kCrashed ||
-               lifecycle->change == sim::LifecycleChange::kRestarted;
-    if (const auto* request = std::get_if<sim::RequestEvent>(&event.body))
-        return request->step == sim::RequestStep::kAnswered &&
-               request->status == sim::RequestStatus::kDone;
-    if (const auto* role = sim::NodeEventAs<RoleChanged>(event)) return role->to == Role::kLeader;
-    if (const auto* commit = sim::NodeEventAs<CommitAdvanced>(event))
-        return commit->reason != CommitReason::kLeaderCommit;
-    return sim::NodeEventAs<LogChanged>(event) != nullptr ||
-           sim::NodeEventAs<ChangeJudged>(event) != nullptr;
-}
-
-// Returns those up to any violation. Of a long step, only the first elections, crashes and
-// restarts.
-std::vector<const sim::Event*> KeyEventsOf(const sim::Cluster& cluster, bool is_long) {
-    constexpr std::size_t kLongStepMax = 3;
-    std::vector<const sim::Event*> keys;
-    for (const sim::Event& event : cluster.events()) {
-        if (std::holds_alternative<sim::ViolationEvent>(event.body)) break;
-        const bool changes_role = std::holds_alternative<sim::LifecycleEvent>(event.body) ||
-                                  sim::NodeEventAs<RoleChanged>(event) != nullptr;
-        if (IsKeyEvent(event) && (!is_long || (changes_role && keys.size() < kLongStepMax)))
-            keys.push_back(&event);
-    }
-    return keys;
-}
-
-Counterexample::KeyEvent KeyEventOf(const sim::Event& event) {
-    using enum Counterexample::KeyEvent::Kind;
-    const auto* const log = sim::NodeEventAs<LogChanged>(event);
-    return {sim::DescribeInAllLanguages(event),
-            sim::NodeEventAs<RoleChanged>(event) != nullptr         ? kElection
-            : std::holds_alternative<sim::RequestEvent>(event.body) ? kAnswer
-            : log != nullptr && log->reason == LogReason::kNoop     ? kNoop
-                                                                    : kOther};
-}
-
 // Describes the part of a move that no event reports; empty if there is none.
 LocalizedText PrefaceOf(const Move& move, const sim::Cluster& cluster) {
     const NodeId server{move.server_index + 1U};
@@ -127,181 +87,222 @@ LocalizedText PrefaceOf(const Move& move, const sim::Cluster& cluster) {
                       {{"leaps", LocalizedText(jumps_text)}});
 }
 
-// Replays a trace on the buggy cluster and, until they diverge, on a bug-free copy.
+// Returns the first event of `cluster` that `other` did not have, or null.
+const sim::Event* FirstOnlyIn(const sim::Cluster& cluster, const sim::Cluster& other,
+                              bool include_timers, bool include_disks) {
+    for (const sim::Event& event : cluster.events()) {
+        if (!include_timers && sim::NodeEventAs<TimerRestarted>(event) != nullptr) continue;
+        const bool is_decision = !std::holds_alternative<sim::CommandEvent>(event.body) &&
+                                 !std::holds_alternative<sim::ViolationEvent>(event.body) &&
+                                 sim::NodeEventAs<LeaderChanged>(event) == nullptr;
+        if (!is_decision ||
+            (!include_disks && std::holds_alternative<sim::PersistEvent>(event.body)))
+            continue;
+        const auto is_same_event = [&](const sim::Event& other_event) {
+            return other_event.at == event.at &&
+                   sim::Describe(other_event).text == sim::Describe(event).text;
+        };
+        if (std::ranges::none_of(other.events(), is_same_event)) return &event;
+    }
+    return nullptr;
+}
+
+// The first events in which two clusters differ. Either or both may be null.
+struct Difference {
+    const sim::Event* buggy = nullptr;
+    const sim::Event* correct = nullptr;
+};
+
+Difference DifferenceOf(const sim::Cluster& buggy, const sim::Cluster& correct,
+                        bool include_disks) {
+    Difference found{.correct = FirstOnlyIn(correct, buggy, true, include_disks)};
+    // Compare a verdict with a verdict, not with the timer reset that accompanied it.
+    const auto* const role =
+        found.correct ? sim::NodeEventAs<RoleChanged>(*found.correct) : nullptr;
+    const bool is_verdict = (role != nullptr && role->reason == RoleReason::kHigherTerm) ||
+                            (found.correct && sim::NodeEventAs<AppendJudged>(*found.correct));
+    found.buggy = FirstOnlyIn(buggy, correct, !is_verdict, include_disks);
+    if (found.buggy && found.correct && found.buggy->at != found.correct->at)
+        (found.buggy->at < found.correct->at ? found.correct : found.buggy) = nullptr;
+    if (found.buggy || found.correct) return found;
+    // The same events can still come in another order.
+    const auto index_of = [](const sim::Event& event) {
+        const auto* const applied = std::get_if<sim::AppliedEvent>(&event.body);
+        return applied != nullptr ? applied->index : 0;
+    };
+    const auto [ours, theirs] =
+        std::ranges::mismatch(buggy.events(), correct.events(), {}, index_of, index_of);
+    if (ours == buggy.events().end() || theirs == correct.events().end() || index_of(*ours) == 0 ||
+        index_of(*theirs) == 0)
+        return {};
+    return {&*ours, &*theirs};
+}
+
+// Replays a trace, and then again on copies of the cluster in which one changed rule is restored.
 class SideBySide {
   public:
-    explicit SideBySide(const PreparedCluster& prepared)
-        : buggy_cluster_(prepared.cluster),
-          bug_free_cluster_(WithoutBugs(prepared.cluster)),
-          initial_violation_count_(prepared.cluster.violations().size()) {
-        counterexample_.bugs = buggy_cluster_.options().node.bugs;
+    explicit SideBySide(const PreparedCluster& prepared) : states_{prepared.cluster} {
+        counterexample_.bugs = prepared.cluster.options().node.bugs;
         counterexample_.setup_lines = prepared.prepare_lines;
+        counterexample_.restore_lines = prepared.restore_lines;
+        for (const std::string& line : prepared.prepare_lines) {
+            const auto command = std::get<sim::Command>(*sim::ParseLine(line));
+            if (command.type().is_setting &&
+                command.Describe().as_milestone != sim::AsMilestone::kOmitted)
+                AddNote(command.Describe().text);
+        }
     }
 
     void Follow(const Witness& witness) {
-        for (std::size_t i = 0; i < witness.step_lines.size(); ++i)
-            Add(witness.step_lines[i], PrefaceOf(witness.moves[i], buggy_cluster_), 1);
+        for (std::size_t i = 0; i < witness.step_lines.size(); ++i) {
+            Add({witness.step_lines[i], PrefaceOf(witness.moves[i], states_.back()),
+                 /*is_preface_key=*/witness.moves[i].kind == Move::Kind::kWait},
+                1);
+        }
     }
 
-    void Add(const ScriptLines& lines, const LocalizedText& preface, int min_rank,
-             bool is_preface_key = false) {
-        Counterexample::Step& step = counterexample_.steps.emplace_back();
-        step.script_lines = lines;
-        buggy_cluster_.ClearEvents();
-        (void)ExecuteLines(buggy_cluster_, lines);
-        if (!preface.empty()) step.descriptions.push_back(preface);
+    void Add(const StagedStep& staged, int min_rank) {
+        if (staged.is_preface_key) AddNote(staged.preface);
+        sim::Cluster cluster = states_.back().SaveState();
+        (void)ExecuteLines(cluster, staged.lines);
+        Counterexample::Step step{.script_lines = staged.lines,
+                                  .started_at = states_.back().now(),
+                                  .last_event = cluster.last_event()};
+        if (!staged.preface.empty()) step.descriptions.push_back(staged.preface);
         int best_rank = 0;
-        for (const sim::Event& event : buggy_cluster_.events()) {
-            const int rank = RankInStep(event);
+        for (const sim::Event& event : cluster.events()) {
+            writer_.Add(event);
+            const int rank = staged.is_long ? 0 : RankInStep(event);
             if (rank >= min_rank) step.descriptions.push_back(sim::DescribeInAllLanguages(event));
             if (rank > std::exchange(best_rank, std::max(best_rank, rank)))
-                step.summary = sim::DescribeInAllLanguages(event);
+                step.main_description = sim::DescribeInAllLanguages(event);
         }
-        if (!preface.empty()) step.summary = preface;
-        const bool is_long = min_rank == kUndescribedRank;
-        const std::vector<const sim::Event*> keys = KeyEventsOf(buggy_cluster_, is_long);
-        for (const sim::Event* const key : keys) step.key_events.push_back(KeyEventOf(*key));
-        step.key_events_before_divergence = keys.size();
-        if (!diverged_) Compare(step, keys, is_long);
-        if (!is_preface_key) return;
-        step.key_events.insert(step.key_events.begin(), {preface});
-        step.key_events_before_divergence += 1;
+        if (!staged.preface.empty()) step.main_description = staged.preface;
+        counterexample_.steps.push_back(std::move(step));
+        is_long_.push_back(staged.is_long);
+        states_.push_back(std::move(cluster));
     }
 
     Counterexample Finish() {
-        for (std::size_t i = initial_violation_count_; i < buggy_cluster_.violations().size();
-             ++i) {
-            const Violation& violation = buggy_cluster_.violations()[i];
-            const sim::Event event{
-                .server = violation.server,
-                .body = sim::ViolationEvent{violation.property, violation.detail}};
-            // Only the detail of a linearizability violation is a sentence, with its period.
+        const std::vector<Violation>& violations = states_.back().violations();
+        for (std::size_t i = states_.front().violations().size(); i < violations.size(); ++i) {
+            const Violation& violation = violations[i];
+            counterexample_.violates_safety = true;
             counterexample_.violation_descriptions.push_back(
-                violation.property == Property::kLinearizability
-                    ? sim::DescribeInAllLanguages(event)
-                    : FormatText(_("{what}."), {{"what", sim::DescribeInAllLanguages(event)}}));
+                sim::DescribeViolation(violation.property, violation.detail));
             counterexample_.expect_lines.push_back("expect violation " +
                                                    sim::Quote(raft::NameOf(violation.property)));
         }
+        for (const Bug bug : counterexample_.bugs.List()) Mark(bug);
+        counterexample_.outline = sim::Summarize(writer_, summary_options_);
         return std::move(counterexample_);
     }
 
   private:
-    // Returns the first event of `cluster` that `other` did not have, or null.
-    [[nodiscard]] const sim::Event* FirstOnlyIn(const sim::Cluster& cluster,
-                                                const sim::Cluster& other,
-                                                bool include_timers) const {
-        for (const sim::Event& event : cluster.events()) {
-            if (!include_timers && sim::NodeEventAs<TimerRestarted>(event) != nullptr) continue;
-            const bool is_decision = !std::holds_alternative<sim::CommandEvent>(event.body) &&
-                                     !std::holds_alternative<sim::ViolationEvent>(event.body) &&
-                                     sim::NodeEventAs<LeaderChanged>(event) == nullptr;
-            if (!is_decision ||
-                (disks_differ_ && std::holds_alternative<sim::PersistEvent>(event.body)))
-                continue;
-            const auto is_same_event = [&](const sim::Event& other_event) {
-                return other_event.at == event.at &&
-                       sim::Describe(other_event).text == sim::Describe(event).text;
-            };
-            if (std::ranges::none_of(other.events(), is_same_event)) return &event;
+    // The note precedes the events of the next step.
+    void AddNote(const LocalizedText& text) {
+        summary_options_.notes.push_back({.kind = sim::Milestone::Kind::kAction,
+                                          .event = states_.back().last_event() + 1,
+                                          .at = states_.back().now(),
+                                          .headline = text});
+    }
+
+    // Returns the cluster before step `i`, with the rule of `bug` restored.
+    [[nodiscard]] sim::Cluster Restored(Bug bug, std::size_t i) {
+        sim::Cluster cluster = states_[i].SaveState();
+        (void)ExecuteLines(cluster, {std::string("fix ") + sim::BugName(bug)});
+        return cluster;
+    }
+
+    // Whether `cluster` has a new violation or, if the trace has none, a new stall.
+    [[nodiscard]] bool HasFailed(const sim::Cluster& cluster) const {
+        return counterexample_.violates_safety
+                   ? cluster.violations().size() > states_.front().violations().size()
+                   : cluster.stalls().size() > states_.front().stalls().size();
+    }
+
+    // Returns the last step before which restoring the rule still prevents the failure. A rule
+    // often acts earlier too, but harmlessly.
+    [[nodiscard]] std::optional<std::size_t> LastChanceFor(Bug bug) {
+        const std::vector<Counterexample::Step>& steps = counterexample_.steps;
+        for (std::size_t first = steps.size(); first-- > 0;) {
+            sim::Cluster cluster = Restored(bug, first);
+            cluster.SetRecording(false);
+            std::size_t i = first;
+            while (i < steps.size() && ExecuteLines(cluster, steps[i].script_lines).ok()) ++i;
+            if (!HasFailed(cluster)) return first;
         }
-        return nullptr;
+        return std::nullopt;
     }
 
-    // For clusters that had the same events.
-    void CompareOrderOfApplying(Counterexample::Step& step) const {
-        const auto index_of = [](const sim::Event& event) {
-            const auto* const applied = std::get_if<sim::AppliedEvent>(&event.body);
-            return applied != nullptr ? applied->index : 0;
-        };
-        const auto [buggy, correct] = std::ranges::mismatch(
-            buggy_cluster_.events(), bug_free_cluster_.events(), {}, index_of, index_of);
-        if (buggy == buggy_cluster_.events().end() || correct == bug_free_cluster_.events().end() ||
-            index_of(*buggy) == 0 || index_of(*correct) == 0)
-            return;
-        step.buggy_event_text = sim::DescribeInAllLanguages(*buggy);
-        step.correct_event_text = sim::DescribeInAllLanguages(*correct);
+    // Marks the step at which `bug` makes the difference, if there is one.
+    void Mark(Bug bug) {
+        std::optional<std::size_t> first;
+        if (HasFailed(states_.back())) first = LastChanceFor(bug);
+        if (!first && counterexample_.violates_safety) return;
+        sim::Cluster correct = Restored(bug, first.value_or(0));
+        bool disks_differ = false;
+        for (std::size_t i = first.value_or(0); i < counterexample_.steps.size(); ++i) {
+            const std::optional<Difference> found = Compare(i, correct, !disks_differ);
+            if (!found) continue;
+            if (!disks_differ) summary_options_.marks.push_back(MarkOf(bug, i, *found));
+            // A difference on disk takes effect only later, so keep comparing and show that too.
+            if (!found->buggy || !std::holds_alternative<sim::PersistEvent>(found->buggy->body))
+                return;
+            disks_differ = true;
+        }
     }
 
-    void Compare(Counterexample::Step& step, const std::vector<const sim::Event*>& keys,
-                 bool is_long) {
-        bug_free_cluster_.ClearEvents();
-        const sim::Status status = ExecuteLines(bug_free_cluster_, step.script_lines);
-        const sim::Event* const correct_event =
-            FirstOnlyIn(bug_free_cluster_, buggy_cluster_, true);
-        // Compare a verdict with a verdict, not with the timer reset that accompanied it.
-        const auto* const role_change =
-            correct_event ? sim::NodeEventAs<RoleChanged>(*correct_event) : nullptr;
-        const bool correct_event_is_verdict =
-            (role_change != nullptr && role_change->reason == RoleReason::kHigherTerm) ||
-            (correct_event != nullptr && sim::NodeEventAs<AppendJudged>(*correct_event) != nullptr);
-        const sim::Event* const buggy_event =
-            FirstOnlyIn(buggy_cluster_, bug_free_cluster_, !correct_event_is_verdict);
-        if (buggy_event != nullptr &&
-            (correct_event == nullptr || buggy_event->at <= correct_event->at))
-            step.buggy_event_text = sim::DescribeInAllLanguages(*buggy_event);
-        if (correct_event != nullptr &&
-            (buggy_event == nullptr || correct_event->at <= buggy_event->at))
-            step.correct_event_text = sim::DescribeInAllLanguages(*correct_event);
-        if (!step.diverges()) CompareOrderOfApplying(step);
-        const auto precedes = [&](const sim::Event* key) {
-            if (buggy_event != nullptr && !step.buggy_event_text.empty()) return key < buggy_event;
-            return correct_event == nullptr || key->at <= correct_event->at;
-        };
-        step.key_events_before_divergence =
-            static_cast<std::size_t>(std::ranges::count_if(keys, precedes));
+    // Takes step `i` on `correct`. If that differs from the trace, says so in the step.
+    std::optional<Difference> Compare(std::size_t i, sim::Cluster& correct, bool include_disks) {
+        Counterexample::Step& step = counterexample_.steps[i];
+        const sim::Cluster& buggy = states_[i + 1];
+        correct.ClearEvents();
+        const sim::Status status = ExecuteLines(correct, step.script_lines);
+        const Difference found = DifferenceOf(buggy, correct, include_disks);
+        LocalizedText buggy_text;
+        LocalizedText correct_text;
+        if (found.buggy) buggy_text = sim::DescribeInAllLanguages(*found.buggy);
+        if (found.correct) correct_text = sim::DescribeInAllLanguages(*found.correct);
         // A long step may wait for a violation, which says nothing about where the clusters
         // diverge.
-        if (!status.ok() && !is_long)
-            step.correct_event_text = FormatText(_("{what}."), {{"what", status.error()}});
+        if (!status.ok() && !is_long_[i])
+            correct_text = FormatText(_("{what}."), {{"what", status.error()}});
         // No event speaks of serial numbers.
-        if (!std::ranges::equal(buggy_cluster_.clients(), bug_free_cluster_.clients(), {},
-                                &sim::Client::last_serial, &sim::Client::last_serial)) {
-            step.buggy_event_text = _("The command was appended without a serial number.");
-            step.correct_event_text =
+        if (!std::ranges::equal(buggy.clients(), correct.clients(), {}, &sim::Client::last_serial,
+                                &sim::Client::last_serial)) {
+            buggy_text = _("The command was appended without a serial number.");
+            correct_text =
                 _("The command had a session and a serial number, which identify a duplicate.");
         }
-        // A difference on disk takes effect only later, so keep comparing and mark that step too.
-        const bool differs_on_disk =
-            buggy_event != nullptr && std::holds_alternative<sim::PersistEvent>(buggy_event->body);
-        disks_differ_ = disks_differ_ || differs_on_disk;
-        diverged_ = step.diverges() && !differs_on_disk;
+        if (buggy_text.empty() && correct_text.empty()) return std::nullopt;
+        step.buggy_event_text = sim::JoinSentences(step.buggy_event_text, buggy_text);
+        step.correct_event_text = sim::JoinSentences(step.correct_event_text, correct_text);
+        return found;
     }
 
-    sim::Cluster buggy_cluster_;
-    sim::Cluster bug_free_cluster_;
-    std::size_t initial_violation_count_;  // Violations from before the run.
-    bool disks_differ_ = false;
-    bool diverged_ = false;
+    [[nodiscard]] sim::RuleMark MarkOf(Bug bug, std::size_t i, const Difference& found) const {
+        const sim::Event* const event = found.buggy ? found.buggy : found.correct;
+        sim::RuleMark mark{bug, states_[i].last_event() + 1, states_[i + 1].last_event(),
+                           event ? event->at : states_[i + 1].now()};
+        if (!found.buggy) return mark;
+        mark.event = found.buggy->id;
+        // The sentence of a message has its number, and that of a request its script line.
+        if (!std::holds_alternative<sim::MessageEvent>(found.buggy->body) &&
+            !std::holds_alternative<sim::RequestEvent>(found.buggy->body))
+            mark.text = sim::DescribeInAllLanguages(*found.buggy);
+        return mark;
+    }
+
+    std::vector<sim::Cluster> states_;  // At the start, and after each step with its events.
+    std::vector<bool> is_long_{};       // By step.
+    sim::MilestoneWriter writer_{/*keeps_details=*/true};
+    sim::SummaryOptions summary_options_{.is_minimal = true};
     Counterexample counterexample_{};
 };
 
-// Where one cluster has no event of its own, a single bug's rule says what it does.
-Counterexample::Paragraph ParagraphOfDivergence(Counterexample::Step step,
-                                                const std::vector<Bug>& bugs) {
-    if (step.buggy_event_text.empty())
-        step.buggy_event_text =
-            bugs.size() == 1 ? sim::SpecOf(bugs[0]).description : DescribeBuggyEvent(step);
-    if (step.correct_event_text.empty() && bugs.size() == 1)
-        step.correct_event_text = sim::SpecOf(bugs[0]).correct_rule_text;
-    return {step.buggy_event_text, DescribeCorrectEvent(step)};
-}
-
 std::string SayLine(const LocalizedText& text) {
     return "say " + sim::PrintPhrase(InEveryLanguage(text));
-}
-
-std::vector<LocalizedText> ConclusionOf(const Counterexample& counterexample) {
-    std::vector<LocalizedText> conclusion = counterexample.violation_descriptions;
-    if (conclusion.empty() ||
-        std::ranges::none_of(counterexample.steps, &Counterexample::Step::diverges))
-        return conclusion;
-    for (const Bug bug : counterexample.bugs.List()) {
-        conclusion.push_back(FormatText(
-            _("Bug {name} breaks this rule: {rule}"),
-            {{"name", sim::BugName(bug)}, {"rule", sim::SpecOf(bug).correct_rule_text}}));
-    }
-    return conclusion;
 }
 
 }  // namespace
@@ -321,16 +322,40 @@ ScriptLines Counterexample::Lines(bool with_narration, std::string_view precedin
             if (!HasSubstring(preceding_script, name)) return name;
         }
     };
+    const bool tells_outline = !violation_descriptions.empty();
+    auto told = outline.begin();
+    const auto tell_next = [&] {
+        if (with_narration && !told->correct_text.empty())
+            lines.push_back("bookmark " + unused_name());
+        if (tells_outline) say(told->text);
+        say(told++->correct_text);
+    };
     for (const Step& step : steps) {
-        lines.insert(lines.end(), step.script_lines.begin(), step.script_lines.end());
-        if (step.summary != step.buggy_event_text) say(step.summary);
-        if (!step.diverges()) continue;
-        if (with_narration) lines.push_back("bookmark " + unused_name());
-        say(DescribeBuggyEvent(step));
-        say(DescribeCorrectEvent(step));
+        const auto is_due = [&] {
+            return told != outline.end() && told->last_event <= step.last_event;
+        };
+        sim::Micros now = step.started_at;
+        for (const std::string& line : step.script_lines) {
+            const auto command = std::get<sim::Command>(*sim::ParseLine(line));
+            const auto* const run = with_narration ? command.As<sim::RunFor>() : nullptr;
+            if (run == nullptr) {
+                lines.push_back(line);
+                continue;
+            }
+            // A stall takes seconds, so the run stops wherever the outline has something to say.
+            const sim::Micros end = now + run->duration;
+            for (; is_due() && told->at < end; tell_next()) {
+                if (told->at > now)
+                    lines.push_back(
+                        sim::Print(sim::RunFor{told->at - std::exchange(now, told->at)}));
+            }
+            lines.push_back(sim::Print(sim::RunFor{end - std::exchange(now, end)}));
+        }
+        if (!tells_outline) say(step.main_description);
+        while (is_due()) tell_next();
     }
     lines.insert(lines.end(), expect_lines.begin(), expect_lines.end());
-    for (const LocalizedText& sentence : ConclusionOf(*this)) say(sentence);
+    if (tells_outline && !violates_safety) say(violation_descriptions.front());
     lines.insert(lines.end(), restore_lines.begin(), restore_lines.end());
     return lines;
 }
@@ -339,44 +364,6 @@ std::string Counterexample::ScriptText(std::string preceding_script, bool with_n
     for (const std::string& line : Lines(with_narration, preceding_script))
         preceding_script += line + "\n";
     return with_narration ? preceding_script + "pause-here\n" : preceding_script;
-}
-
-std::vector<Counterexample::Paragraph> Counterexample::Outline() const {
-    const auto violates = [&](Property property) {
-        return !expect_lines.empty() && HasSubstring(expect_lines[0], NameOf(property));
-    };
-    std::vector<Paragraph> outline;
-    for (const Step& step : steps) {
-        for (std::size_t i = 0; i <= step.key_events.size(); ++i) {
-            if (i == step.key_events_before_divergence && step.diverges())
-                outline.push_back(ParagraphOfDivergence(step, bugs.List()));
-            if (i == step.key_events.size()) break;
-            const auto& [text, kind] = step.key_events[i];
-            const bool is_irrelevant =
-                (kind == KeyEvent::Kind::kAnswer && !violates(Property::kLinearizability)) ||
-                (kind == KeyEvent::Kind::kNoop &&
-                 (violates(Property::kElectionSafety) || &step == &steps.back()));
-            if (is_irrelevant || text == step.buggy_event_text) continue;
-            if (outline.empty() || kind == KeyEvent::Kind::kElection ||
-                !outline.back().correct_text.empty()) {
-                outline.push_back({text});
-            } else {
-                outline.back().text = sim::JoinSentences(outline.back().text, text);
-            }
-        }
-    }
-    return outline;
-}
-
-std::vector<LocalizedText> Counterexample::NumberedOutline() const {
-    std::vector<LocalizedText> lines;
-    for (const Paragraph& paragraph : Outline()) {
-        lines.push_back(
-            FormatText(_("({n}) {what}", "a step of a run"),
-                       {{"n", lines.size() + 1},
-                        {"what", sim::JoinSentences(paragraph.text, paragraph.correct_text)}}));
-    }
-    return lines;
 }
 
 std::string Counterexample::Text(Language language) const {
@@ -395,27 +382,26 @@ std::string Counterexample::Text(Language language) const {
         print(">> ", {DescribeBuggyEvent(step)});
         print(">> ", {DescribeCorrectEvent(step)});
     }
-    for (const LocalizedText& sentence : ConclusionOf(*this)) text += "\n" + sentence.In(language);
-    return violation_descriptions.empty() ? text : text + "\n";
+    if (violation_descriptions.empty()) return text;
+    for (const LocalizedText& sentence : violation_descriptions)
+        text += "\n" + sentence.In(language);
+    for (const sim::SummaryStep& step : outline) {
+        if (!step.correct_text.empty()) text += "\n" + step.correct_text.In(language);
+    }
+    return text + "\n";
 }
 
 Counterexample CounterexampleOf(const PreparedCluster& prepared,
                                 const std::vector<StagedStep>& steps) {
     SideBySide replay(prepared);
-    for (const StagedStep& step : steps)
-        replay.Add(step.lines, step.preface, step.is_long ? kUndescribedRank : 1,
-                   step.is_preface_key);
-    Counterexample counterexample = replay.Finish();
-    counterexample.restore_lines = prepared.restore_lines;
-    return counterexample;
+    for (const StagedStep& step : steps) replay.Add(step, 1);
+    return replay.Finish();
 }
 
 Counterexample CounterexampleOf(const PreparedCluster& prepared, const Witness& witness) {
     SideBySide replay(prepared);
     replay.Follow(witness);
-    Counterexample counterexample = replay.Finish();
-    counterexample.restore_lines = prepared.restore_lines;
-    return counterexample;
+    return replay.Finish();
 }
 
 Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& lasso) {
@@ -424,15 +410,18 @@ Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& la
     replay.Follow(lasso.stem);
     ScriptLines fair_schedule = lasso.fair_schedule;
     fair_schedule.push_back("run " + sim::PrintDuration(lasso.lead_in_duration));
-    replay.Add(fair_schedule,
-               _("The messages in flight are lost. From now on, there are no faults and no message "
-                 "is lost."),
-               kMajorEventRank);
+    replay.Add(
+        {fair_schedule,
+         _("The messages in flight are lost. From now on, there are no faults and no message "
+           "is lost."),
+         /*is_preface_key=*/true},
+        kMajorEventRank);
     const FormatArg period("period", sim::PrintDuration(lasso.period));
-    replay.Add({"run " + sim::PrintDuration(lasso.period)},
-               FormatText(_("One iteration of the cycle takes {period}."), {period}),
+    replay.Add({{"run " + sim::PrintDuration(lasso.period)},
+                FormatText(_("One iteration of the cycle takes {period}."), {period})},
                lasso.terms_per_period > 0 ? kMajorEventRank : 3);
     Counterexample counterexample = replay.Finish();
+    counterexample.restore_lines.clear();
     counterexample.expect_lines = {"run " + sim::PrintDuration(LivenessTimeout(prepared.cluster)),
                                    "expect violation " + sim::Quote(sim::kLivenessName)};
     counterexample.violation_descriptions = {FormatText(

@@ -1,31 +1,25 @@
 // Describes a trace found by the model checker, as text or as a script.
 //
-// The step at which an injected bug first takes effect is found by replaying the trace on a
-// bug-free copy of the cluster and comparing the events.
+// The step at which a changed rule makes the difference is found by replaying the trace on copies
+// of the cluster in which the rule is restored, and comparing the events.
 #pragma once
 
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "raft/sim/events/summary.h"
 #include "raft/verify/model_check/lasso.h"
 
 namespace raft::verify {
 
 struct Counterexample {
-    struct KeyEvent {
-        enum class Kind : std::uint8_t { kOther, kElection, kNoop, kAnswer };
-        LocalizedText text{};
-        Kind kind = Kind::kOther;
-    };
     struct Step {
         ScriptLines script_lines{};
         std::vector<LocalizedText> descriptions{};  // All relevant events of the step.
-        LocalizedText summary{};                    // The sentence shown during playback.
-        // The events that a reader needs to follow the run, and how many of them precede the point
-        // at which the clusters diverge.
-        std::vector<KeyEvent> key_events{};
-        std::size_t key_events_before_divergence = 0;
+        LocalizedText main_description{};           // The most important of them.
+        sim::Micros started_at = 0;
+        sim::EventId last_event = 0;  // As in `outline`.
         // Where the clusters diverge: what only the buggy cluster did (`buggy_event_text`), and
         // what only the bug-free one did (`correct_event_text`). Both are empty in other steps.
         LocalizedText buggy_event_text{};
@@ -38,29 +32,23 @@ struct Counterexample {
     BugSet bugs{};
     ScriptLines setup_lines{};
     std::vector<Step> steps{};
+    // The short form of the run, with a mark for each changed rule that it needs. It ends with the
+    // violation if `violates_safety`.
+    std::vector<sim::SummaryStep> outline{};
+    bool violates_safety = false;
     std::vector<LocalizedText> violation_descriptions{};  // Descriptions of the violations, if any.
     ScriptLines expect_lines{};   // Script lines that assert the violations.
     ScriptLines restore_lines{};  // Script lines that resume automatic operation.
 
-    // Returns the trace as script lines. `with_narration` adds a `say` line per step, in all
-    // languages, and a bookmark at each step that diverges. The bookmarks' names differ from each
-    // other and from those in `preceding_script`, the text of the script that the lines will
-    // follow.
+    // Returns the trace as script lines. `with_narration` adds `say` lines in all languages: the
+    // outline of a failure, or a sentence per step of a trace that only reaches a goal. It also
+    // adds a bookmark at each mark. The bookmarks' names differ from each other and from those in
+    // `preceding_script`, the text of the script that the lines will follow.
     [[nodiscard]] ScriptLines Lines(bool with_narration,
                                     std::string_view preceding_script = {}) const;
     // Returns the text of a whole script: `preceding_script`, which is empty or ends in a newline,
     // followed by `Lines`. With `with_narration`, it pauses at its end.
     [[nodiscard]] std::string ScriptText(std::string preceding_script, bool with_narration) const;
-    // What happens under one leader, or the step at which the clusters diverge.
-    struct Paragraph {
-        LocalizedText text{};
-        // Not empty if the clusters diverge here: what correct Raft does instead.
-        LocalizedText correct_text{};
-    };
-    // Returns the trace in a few sentences, which leave out most messages.
-    [[nodiscard]] std::vector<Paragraph> Outline() const;
-    // The same as lines of plain text.
-    [[nodiscard]] std::vector<LocalizedText> NumberedOutline() const;
     // Formats the trace for a terminal: numbered steps, one sentence per line.
     [[nodiscard]] std::string Text(Language language) const;
 };
@@ -69,7 +57,7 @@ struct Counterexample {
 struct StagedStep {
     ScriptLines lines{};
     LocalizedText preface{};      // Describes the part that no event reports; may be empty.
-    bool is_preface_key = false;  // It belongs to `Counterexample::Outline`.
+    bool is_preface_key = false;  // It belongs to `Counterexample::outline`.
     bool is_long = false;         // It has too many events to describe them.
 };
 

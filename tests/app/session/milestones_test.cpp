@@ -21,7 +21,7 @@ using session::Workspace;
 
 std::string TextOf(std::span<const Milestone> milestones) {
     std::string text;
-    for (const Milestone& milestone : milestones) text += milestone.text.english() + "\n";
+    for (const Milestone& milestone : milestones) text += milestone.Text().english() + "\n";
     return text;
 }
 
@@ -48,7 +48,7 @@ TEST_CASE("milestones: a partition, two leaders and an overwritten entry, in pla
         TextAfter(kTwoLeaders) ==
         "S1 started an election for term 1.\n"
         "S1 was elected leader of term 1 by S1, S3 and S4.\n"
-        "S1 committed the no-op entry, which S1, S3 and S5 had stored.\n"
+        "S1 committed the no-op of term 1, which S1, S3 and S5 had stored.\n"
         "C1 proposed x=1 to S1.\n"
         "S1 committed x=1, which S1, S3 and S5 had stored.\n"
         "The network was partitioned: S1 and S2 on one side, S3, S4 and S5 on the other.\n"
@@ -56,13 +56,13 @@ TEST_CASE("milestones: a partition, two leaders and an overwritten entry, in pla
         "S3 started an election for term 2.\n"
         "S3 was elected leader of term 2 by S3, S4 and S5. It was a second leader: S1 had not "
         "stepped down.\n"
-        "S3 committed the no-op entry, which S3, S4 and S5 had stored.\n"
+        "S3 committed the no-op of term 2, which S3, S4 and S5 had stored.\n"
         "S1 could not commit x=2: it was connected to only 2 of the voters, itself included, and a "
         "majority is 3.\n"
         "The network was healed.\n"
-        "The leader overwrote x=2 in S2's log.\n"
+        "S3 overwrote x=2 in S2's log. No server had committed x=2.\n"
         "S1 learned of term 2 and stepped down.\n"
-        "The leader overwrote x=2 in S1's log.\n");
+        "S3 overwrote x=2 in S1's log. No server had committed x=2.\n");
 }
 
 TEST_CASE("milestones: a snapshot and a membership change") {

@@ -62,8 +62,8 @@ TEST_CASE("caption: describes commands in sentences") {
           "The network was partitioned: S1 and S2 on one side, S3, S4 and S5 on the other.");
     CHECK(FocusAfter(screen, "heal") == "The network was healed.");
     CHECK(FocusAfter(screen, "isolate S2") == "S2 was cut off from all other servers.");
-    CHECK(FocusAfter(screen, "break forget-vote")
-              .starts_with("The bug forget-vote was injected. Servers"));
+    CHECK(
+        FocusAfter(screen, "break forget-vote").starts_with("A rule of Raft was changed: Servers"));
 }
 
 TEST_CASE("caption: states the situation, and on Pause also the event and its message's fields") {

@@ -180,8 +180,7 @@ std::vector<Row> ReadRows() {
          "4.",
          "", ""},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kOwnState, 4}), "read",
-         "S1 served read 9 at index 4 without confirming that it is still leader.",
-         "§8", "§6.4"},
+         "S1 served read 9 at index 4 without confirming that it is still leader.", "§8", "§6.4"},
         {MakeNodeEvent(S3, LeaseTaken{LeaseReason::kGranted, 100'000, 2}), "lease",
          "S3 received a lease from the leader of term 2: it can serve reads locally for 100ms.", "",
          ""},
@@ -267,16 +266,17 @@ std::vector<Row> FaultRows() {
         {MakeSimEvent({},
                       StallEvent{Stall::kNoLeader, StallCause::kTooFewRunning, 2 * kSecond, 2, 3}),
          "stall",
-         "There was no leader for 2s: only 2 of the voters were running, and a majority is 3.",
+         "There was no leader for 2.0 s: only 2 of the voters were running, and a majority is 3.",
          "§5.6", "§3.9"},
         {MakeSimEvent(S1, StallEvent{Stall::kNoCommit, StallCause::kNoOwnEntry, 2 * kSecond, 0, 0}),
          "stall",
-         "For 2s, the leader could neither commit entries from earlier terms nor serve "
+         "For 2.0 s, the leader could neither commit entries from earlier terms nor serve "
          "linearizable reads: it had no entry from its current term.",
          "§8", "§6.4"},
         {MakeSimEvent(S1, StallEvent{Stall::kAlone, StallCause::kMinority, 2 * kSecond, 1, 2}),
          "stall",
-         "For 2s, the leader could not complete any pending request: it was connected to only 1 of "
+         "For 2.0 s, the leader could not complete any pending request: it was connected to only 1 "
+         "of "
          "the "
          "voters, itself included, and a majority is 2.",
          "§5.3", "§3.5"},
@@ -293,8 +293,7 @@ std::vector<Row> BrokenRows() {
     obeyed.is_stale_term = true;
     return {
         {MakeNodeEvent(S3, LogChanged{LogReason::kDropped, 3, 5, 1, 2, 1}), "log",
-         "S3 deleted entries 3 to 5 from its log without checking for a conflict.",
-         "§5.3", "§3.5"},
+         "S3 deleted entries 3 to 5 from its log without checking for a conflict.", "§5.3", "§3.5"},
         {MakeNodeEvent(S3, AppendJudged{S1, 2, AppendVerdict::kUnchecked, {2, 4}, 0, 0, 0, 3}),
          "append",
          "S3 accepted S1's AppendEntries although its log did not match at prevLogIndex 4, "
@@ -302,21 +301,18 @@ std::vector<Row> BrokenRows() {
          "2.",
          "§5.3", "§3.5"},
         {MakeNodeEvent(S3, LogChanged{LogReason::kKept, 3, 5, 1, 5, 1}), "log",
-         "S3 kept entries 3 to 5 after overwriting an earlier, conflicting entry.",
-         "§5.3", "§3.5"},
+         "S3 kept entries 3 to 5 after overwriting an earlier, conflicting entry.", "§5.3", "§3.5"},
         {MakeNodeEvent(
              S1, MessageIgnored{S3, MessageType::kRequestVoteReply, 1, IgnoreReason::kNotIgnored}),
-         "ignored",
-         "S1 processed S3's RequestVoteReply although its term 1 was stale.",
-         "§5.1", "§3.3"},
+         "ignored", "S1 processed S3's RequestVoteReply although its term 1 was stale.", "§5.1",
+         "§3.3"},
         {MakeNodeEvent(S1, RoleChanged{Role::kLeader, Role::kFollower, 2, RoleReason::kLeftEarly}),
          "role",
          "S1 stepped down as leader of term 2 as soon as its log held a configuration in which it "
          "has no vote.",
          "§6", "§4.2.2"},
         {MakeNodeEvent(S3, second), "vote",
-         "S3 voted for S5 although it had already voted for S1 in term 3.",
-         "§5.2", "§3.4"},
+         "S3 voted for S5 although it had already voted for S1 in term 3.", "§5.2", "§3.4"},
         {MakeNodeEvent(S3, Vote(VoteVerdict::kGranted, {1, 3}, {2, 2})), "vote",
          "S3 voted for S5 in term 3 although S5's log was less up-to-date (lastLogTerm 1 < 2). "
          "This is an injected bug.",
@@ -326,11 +322,9 @@ std::vector<Row> BrokenRows() {
          "later last term.",
          "§5.4.1", "§3.6.1"},
         {MakeNodeEvent(S3, TimerRestarted{200'000, TimerReason::kVoteRejected}), "timer",
-         "S3 reset its election timer to 200ms although it denied its vote.",
-         "§5.2", "§3.4"},
+         "S3 reset its election timer to 200ms although it denied its vote.", "§5.2", "§3.4"},
         {MakeNodeEvent(S3, obeyed), "append",
-         "S3 accepted S1's AppendEntries although its term 1 was stale.",
-         "§5.1", "§3.3"},
+         "S3 accepted S1's AppendEntries although its term 1 was stale.", "§5.1", "§3.3"},
     };
 }
 

@@ -253,7 +253,7 @@ Situations ToldSince(const MilestoneWriter& writer, EventId first_event) {
     Situations told;
     const std::vector<Milestone>& all = writer.milestones();
     for (auto one = all.rbegin(); one != all.rend() && one->event >= first_event; ++one) {
-        const std::string text = one->text.english();
+        const std::string text = one->Text().english();
         const std::size_t old_size = told.size();
         for (const char* const words : kSituations) {
             for (auto at = text.find(words); at != text.npos; at = text.find(words, at + 1))
@@ -339,10 +339,10 @@ TEST_CASE("milestones: no fault of the fuzzer leads to script syntax or a missin
         }
         EventId previous_event = 0;
         for (const Milestone& milestone : writer.milestones()) {
-            INFO("seed ", seed, ": ", milestone.text.english());
-            CHECK(ScriptSyntaxIn(milestone.text.english()) == "");
-            CHECK(milestone.text.english().find('"') == std::string::npos);
-            CheckChinese(milestone.text);
+            INFO("seed ", seed, ": ", milestone.Text().english());
+            CHECK(ScriptSyntaxIn(milestone.Text().english()) == "");
+            CHECK(milestone.Text().english().find('"') == std::string::npos);
+            CheckChinese(milestone.Text());
             CHECK(std::exchange(previous_event, milestone.event) < milestone.event);
         }
         count += writer.milestones().size();

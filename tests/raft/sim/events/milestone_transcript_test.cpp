@@ -23,11 +23,11 @@ std::string Transcript(const std::string& setup, const std::string& commands) {
     for (const Event& event : cluster.events()) writer.Add(event);
     std::string text;
     for (const Milestone& milestone : writer.milestones()) {
-        CheckChinese(milestone.text);
+        CheckChinese(milestone.Text());
         if (milestone.event <= last_of_setup) continue;
         const std::string lesson(milestone.lesson_id);
         if (!lesson.empty()) CHECK(std::filesystem::exists("assets/scenarios/" + lesson + ".raft"));
-        text += milestone.text.english() + (lesson.empty() ? "" : " [" + lesson + "]") + "\n";
+        text += milestone.Text().english() + (lesson.empty() ? "" : " [" + lesson + "]") + "\n";
     }
     return text;
 }
@@ -99,7 +99,8 @@ TEST_CASE("transcript: a stale read, and requests that fail") {
     CHECK(Transcript(kDeposedLeader, "get x from S1 as C3 mode local; run 100ms") ==
           "C3 asked S1 for the value of x.\n"
           "C3 got a stale read from S1: the value 1, although a newer write was already "
-          "committed. [lesson-17-read-index]\n");
+          "committed. S1 answered from its own state, without asking another server. "
+          "[lesson-17-read-index]\n");
     CHECK(Tells(kDeposedLeader + "get x from S1 as C3 mode snapshot; run 100ms", "[lesson-19-"));
     CHECK_FALSE(Tells(kDeposedLeader + "get x from S3 as C3 mode local; run 100ms", "stale"));
     CHECK_FALSE(Tells(kDeposedLeader + "get y from S1 as C3 mode local; run 100ms", "stale"));
@@ -109,13 +110,38 @@ TEST_CASE("transcript: a stale read, and requests that fail") {
           "S2 rejected C1's write x=1, and named S1 as the leader.\n");
 }
 
+TEST_CASE("transcript: a commit names only the servers that have stored the entry") {
+    CHECK(Transcript("break match-when-sent; " + kElected + "isolate S1",
+                     "put x 1 to S1 no-session; run 30ms")
+              .ends_with("S1 committed x=1, which S1 had stored. It counted S2 to S5, which did "
+                         "not have x=1 on disk.\n"));
+}
+
+TEST_CASE("transcript: a write or a read is stuck, however slow a link once was") {
+    const std::string cut_off = kElected +
+                                "latency S1 S5 3s; heartbeat S1; latency S1 S5 10ms; run 100ms; "
+                                "partition {S1 S2} {S3 S4 S5}; ";
+    CHECK(Tells(cut_off + "put x 1 to S1; run 1s",
+                "S1 could not commit x=1: it was connected to only 2"));
+    CHECK(Tells(cut_off + "get x from S1; run 1s",
+                "S1 could not answer C1's read of x: it was connected to only 2"));
+}
+
+TEST_CASE("transcript: an uncommitted entry keeps its name while many others are committed") {
+    std::string writes = kElected + "isolate S1; put x 1 to S1; run 20ms; timeout S2; run 100ms; ";
+    for (int i = 0; i < 100; ++i)
+        writes += "put y " + std::to_string(i) + " to S2 as C2; run 50ms; ";
+    CHECK(Tells(writes + "heal; run 500ms", "S2 overwrote x=1 in S1's log."));
+}
+
 TEST_CASE("transcript: an entry is overwritten although a majority stored it") {
     const char* const majority = "Yet a majority had stored";
     const std::string text = Transcript(UpToStepC("S3"), kStepD);
     INFO(text);
-    CHECK(text.find("The leader overwrote x=2 in S2's log. Yet a majority had stored x=2: S1, S2 "
-                    "and S3. [lesson-10-figure-8]\n"
-                    "The leader overwrote x=2 in S3's log.\n") != std::string::npos);
+    CHECK(text.find("S5 overwrote x=2 in S2's log. Yet a majority had stored x=2: S1, S2 "
+                    "and S3. No server had committed x=2. [lesson-10-figure-8]\n"
+                    "S5 overwrote x=2 in S3's log. No server had committed x=2.\n") !=
+          std::string::npos);
     // A server that knows the entry to be committed keeps it, so S2 must forget that.
     CHECK(Tells("break count-old-terms; " + UpToStepC("S3") + "crash S2; restart S2; " + kStepD,
                 "[lesson-10-"));
@@ -140,7 +166,8 @@ TEST_CASE("transcript: a snapshot erases a write, but not one that it contains")
           "The network was healed.\n"
           "S1 learned of term 2 and stepped down.\n"
           "S1 installed S2's snapshot of entries 1 to 3.\n"
-          "The leader's snapshot erased x=1 from S1's log. [lesson-16-snapshots]\n"
+          "The leader's snapshot erased x=1 from S1's log. No server had committed x=1. "
+          "[lesson-16-snapshots]\n"
           "C1's write x=1 got no result from S1, so the client could not tell whether it was "
           "executed.\n");
     CHECK(Transcript(kElected + "put x 1 to S1; run 100ms; isolate S1; " + compacted,
@@ -180,7 +207,7 @@ TEST_CASE("transcript: actions are told in words") {
                            "The network was healed.\n"
                            "A message from S1 to S3 was duplicated.\n"
                            "Every message from S1 was dropped.\n"
-                           "The bug forget-vote was injected into S2. Servers"));
+                           "A rule of Raft was changed on S2: Servers"));
 }
 
 TEST_CASE("transcript: an event keeps a command that was only borrowed") {

@@ -422,7 +422,8 @@ struct Auditor {
                 const Cluster cluster = cluster_after(last_change);
                 if (cluster.last_event() < event.id ||
                     !std::holds_alternative<TimerFired>(event.body))
-                    Check({cluster, past, std::nullopt, server}, milestones.back().text.english());
+                    Check({cluster, past, std::nullopt, server},
+                          milestones.back().Text().english());
             }
             last_change = event.id;
         }

@@ -1,6 +1,7 @@
 // Tests the search for what goes wrong: its verdict on every single change, its runs, and that no
 // combination of changes aborts the program.
 #include "raft/verify/fuzz/rule_search.h"
+#include "raft/base/text.h"
 
 #include <doctest/doctest.h>
 
@@ -47,8 +48,20 @@ void CheckRun(const FailingRun& run) {
     CHECK(cluster.violations().empty() == !run.failure.violated_property.has_value());
     CHECK(std::ranges::any_of(told.Lines(false),
                               [](auto& line) { return line.starts_with("expect"); }));
-    CHECK(
-        std::ranges::any_of(told.Outline(), [](auto& each) { return !each.correct_text.empty(); }));
+    // Each change that the run needs is marked, and no sentence has an identifier.
+    std::string outline;
+    for (const LocalizedText& line : NumberedLines(told.outline)) outline += line.english() + "\n";
+    CAPTURE(outline);
+    for (const Bug bug : told.bugs.List()) {
+        const sim::BugSpec& spec = sim::SpecOf(bug);
+        CHECK(HasSubstring(outline, "In correct Raft: " + spec.correct_rule_text.english()));
+        CHECK_FALSE(HasSubstring(outline, spec.name));
+    }
+    CHECK_FALSE(HasSubstring(outline, "#"));
+    sim::Cluster narrated;
+    ScriptLines narrated_lines = told.Lines(/*with_narration=*/true);
+    std::erase_if(narrated_lines, [](auto& line) { return line.starts_with("bookmark "); });
+    CHECK(ExecuteLines(narrated, narrated_lines).ok());
 
     // Raft itself either cannot take these steps, or does not fail in them.
     ScriptLines raft_lines = told.Lines(false);
@@ -66,6 +79,41 @@ std::uint64_t BudgetFor(RuleVerdict verdict) {
 }
 
 }  // namespace
+
+TEST_CASE("rule search: an outline tells what the failure depends on, in a few steps") {
+    const std::pair<Bug, const char*> kCauses[] = {
+        {Bug::kCountOldTerms, "but ended in a later term"},
+        {Bug::kAlwaysTruncate, "late, after a newer message"},
+        {Bug::kTermFromLog, "although it had already voted for"},
+        {Bug::kVoteBeforeDisk, "It had forgotten its vote"},
+        {Bug::kCommitQuorum2, "was elected leader of term 2 by S"},
+        {Bug::kRetryWithoutSession, "a second time"}};
+    for (const auto& [bug, cause] : kCauses) {
+        const RuleSearch search = Searched({.bugs = SetOf({bug})});
+        const Counterexample& told = search.run()->counterexample;
+        const std::string text =
+            Join(told.outline, "\n", [](auto& step) { return step.text.english(); });
+        CHECK_MESSAGE(HasSubstring(text, cause), text);
+        CHECK(told.outline.size() <= 6);
+        // Playback has a page for each step, and one for what Raft does instead.
+        CHECK(std::ranges::count_if(told.Lines(true), [](auto& line) {
+                  return line.starts_with("say ");
+              }) == std::ssize(told.outline) + 1);
+    }
+}
+
+TEST_CASE("rule search: the mark is at the step that makes the difference") {
+    const RuleSearch search = Searched({.bugs = SetOf({Bug::kElectionQuorum2})});
+    const std::vector<sim::SummaryStep>& outline = search.run()->counterexample.outline;
+    REQUIRE(outline.size() == 3);
+    CHECK(outline[0].correct_text.empty());
+    CHECK(HasSubstring(outline[1].text.english(), "was elected leader of term 1"));
+    CHECK_FALSE(outline[1].correct_text.empty());
+    const RuleSearch pair =
+        Searched({.bugs = SetOf({Bug::kNoopAsHeartbeat, Bug::kInstallOldSnapshot})});
+    CHECK(pair.run()->counterexample.bugs.List().size() == 2);
+    CheckRun(*pair.run());
+}
 
 TEST_CASE("rule search: each single change has the verdict that bugs.json states, and a run") {
     for (const sim::BugSpec& spec : sim::BugSpecs()) {

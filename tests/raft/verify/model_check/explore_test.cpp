@@ -414,7 +414,7 @@ TEST_CASE("explore: a transfer times out, but only in a clock jump if the rules 
                                   .bounds = {.max_new_terms = 0, .max_commands = 1}};
     const verify::Counterexample found = Asked(query).counterexample().value();
     CHECK(found.steps.size() == 2);
-    CHECK(found.steps.front().summary.english().find("transfer") != std::string::npos);
+    CHECK(found.steps.front().main_description.english().find("transfer") != std::string::npos);
     CheckScriptsOf(found, TextOf(lines));
     Cluster later = query.cluster;
     CHECK(verify::ExecuteLines(later, found.Lines(false)).ok());

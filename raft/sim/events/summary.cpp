@@ -1,0 +1,469 @@
+// Finds the outcome of a run, selects the milestones that lead to it, and merges them into steps.
+#include "raft/sim/events/summary.h"
+
+#include <algorithm>
+#include <map>
+
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/events/translator.h"
+#include "raft/sim/script/bug_table.h"
+
+namespace raft::sim {
+
+namespace {
+
+using StepKind = Milestone::Kind;
+
+// A milestone, a detail or a note, on its way into the short form.
+struct Item : Milestone {
+    bool is_detail = false;
+    bool is_required = false;  // It is a note, or the outcome or a mark depends on it.
+    std::vector<Bug> bugs{};   // The changed rules that make the difference here.
+};
+using Items = std::vector<Item>;
+
+template <class T>
+void AddOnce(std::vector<T>& list, const T& element) {
+    if (std::ranges::count(list, element) == 0) list.push_back(element);
+}
+
+// How much a milestone says about a run, from 0 to 4.
+int Importance(const Milestone& milestone) {
+    using enum Milestone::Kind;
+    const StepKind kind = milestone.kind;
+    if (kind == kViolation || kind == kStaleRead) return 4;
+    if (kind == kOverwritten || kind == kStall || (kind == kVoted && milestone.tone == Tone::kBad))
+        return 3;
+    if (kind == kCommitted || kind == kStuck) return milestone.is_about_noops() ? 0 : 2;
+    if (kind == kCandidacy || kind == kSteppedDown || kind >= kLateMessage) return 0;
+    return milestone.is_action() ? 0 : kind == kElected ? 1 : 2;
+}
+
+// ---- Collecting ----
+
+// Attaches `mark` to the step of its input that follows from the change, or else adds a step.
+void Attach(const RuleMark& mark, Items& items) {
+    Item* before = nullptr;
+    for (Item& item : items) {
+        if (item.event < mark.first_event || item.event > mark.last_event || item.at != mark.at ||
+            item.is_action() || item.kind == StepKind::kViolation)
+            continue;
+        if (mark.event != 0 && item.event >= mark.event) return item.bugs.push_back(mark.bug);
+        if (item.kind != StepKind::kApplied) before = &item;
+    }
+    if (before != nullptr && mark.text.empty()) return before->bugs.push_back(mark.bug);
+    if (before != nullptr) before->is_required = true;
+    const EventId event = mark.event != 0 ? mark.event : mark.first_event;
+    items.insert(std::ranges::upper_bound(items, event, {}, &Item::event),
+                 {{.event = event, .at = mark.at, .headline = mark.text}, false, true, {mark.bug}});
+}
+
+Items Collect(const MilestoneWriter& writer, const SummaryOptions& options) {
+    Items items;
+    for (const Milestone& note : options.notes) items.push_back({note, false, true});
+    for (const Milestone& milestone : writer.milestones()) items.push_back({milestone});
+    for (const Milestone& detail : writer.details()) items.push_back({detail, true});
+    std::erase_if(items, [&](const Item& item) {
+        return item.event <= options.after_event && !item.is_required;
+    });
+    std::ranges::stable_sort(items, {}, &Item::event);
+    for (const RuleMark& mark : options.marks) Attach(mark, items);
+    return items;
+}
+
+// ---- Selecting ----
+
+class Selection {
+  public:
+    // REQUIRES: `items` outlives this object.
+    Selection(const Items& items, bool is_minimal) : items_(items), is_minimal_(is_minimal) {
+        FindOutcome();
+        FindRange();
+    }
+
+    [[nodiscard]] Items Selected() const {
+        Items selected;
+        // Backwards, because a late message matters only if what it causes does.
+        for (std::size_t i = end_; i-- > 0;) {
+            const Item& item = items_[i];
+            const bool is_cause = item.kind == StepKind::kLateMessage && outcome_ != nullptr &&
+                                  std::ranges::count(selected, item.event, &Item::cause) > 0;
+            const bool is_required = item.is_required || !item.bugs.empty() || is_cause;
+            if (!is_required && !(i < start_ ? SetsTheScene(i) : Matters(item))) continue;
+            Item& copy = selected.emplace_back(item);
+            copy.is_required = is_required || HasSubject(item) || (is_minimal_ && is_violation_);
+            // That an old leader has not stepped down explains only what it goes on to do.
+            if (item.kind == StepKind::kElected && is_minimal_ && !concerns_client_)
+                copy.remark = {};
+        }
+        std::ranges::reverse(selected);
+        return selected;
+    }
+
+  private:
+    // The outcome is the first violation, stale read, lost entry or stall, in this order.
+    void FindOutcome() {
+        using enum Milestone::Kind;
+        for (const StepKind kind : {kViolation, kStaleRead, kOverwritten, kStall}) {
+            // On the way to a shrunk run's stall, a lost entry is only a step.
+            if (is_minimal_ && kind == kOverwritten) continue;
+            for (const Item& item : items_) {
+                if (item.kind != kind || (kind == kOverwritten && item.is_about_noops())) continue;
+                if (outcome_ == nullptr) outcome_ = &item;
+                if (outcome_ == &item || outcome_->kind != kViolation)
+                    subject_.insert(subject_.end(), item.entries.begin(), item.entries.end());
+            }
+        }
+        const auto is_noop = [](const NamedEntry& entry) { return entry.content.is_noop(); };
+        if (!std::ranges::all_of(subject_, is_noop)) std::erase_if(subject_, is_noop);
+        is_violation_ = outcome_ != nullptr && outcome_->kind == kViolation;
+        is_stall_ =
+            !is_violation_ && (is_minimal_ || std::ranges::count(items_, kStall, &Item::kind) > 0);
+        concerns_client_ =
+            outcome_ != nullptr &&
+            (outcome_->kind == kStaleRead || outcome_->property == Property::kLinearizability);
+    }
+
+    // The story starts with the entry or the term concerned, and ends with the harm.
+    void FindRange() {
+        end_ = items_.size();
+        if (outcome_ == nullptr) return;
+        const auto is_concerned = [&](const Item& item) {
+            return subject_.empty() ? is_violation_ && item.term != 0 && item.term == outcome_->term
+                                    : HasSubject(item);
+        };
+        const auto first = std::ranges::find_if(items_, is_concerned);
+        if (!is_minimal_ && first != items_.end())
+            start_ = static_cast<std::size_t>(first - items_.begin());
+        const auto is_end = [&](const Item& item) {
+            return &item == outcome_ || !item.bugs.empty() ||
+                   (item.kind == StepKind::kOverwritten && HasSubject(item));
+        };
+        while ((is_violation_ || is_minimal_) && !is_end(items_[end_ - 1])) end_ -= 1;
+    }
+
+    // Whether `item` has an entry of the outcome, or a rival for its index.
+    [[nodiscard]] bool HasSubject(const Item& item) const {
+        return std::ranges::any_of(item.entries, [&](const NamedEntry& entry) {
+            return (is_violation_ || !entry.content.is_noop()) &&
+                   std::ranges::any_of(subject_, [&](const NamedEntry& concerned) {
+                       return concerned.id.index == entry.id.index;
+                   });
+        });
+    }
+
+    [[nodiscard]] bool HasRelevantEntry(const Item& item) const {
+        if (HasSubject(item)) return true;
+        if (item.is_about_noops()) {
+            // A shrunk run's last note says that the cluster runs by itself from there on.
+            const auto is_note = [](const Item& one) { return one.is_action() && one.is_required; };
+            return is_stall_ && (item.kind == StepKind::kStuck ||
+                                 std::any_of(&item, items_.data() + items_.size(), is_note));
+        }
+        return is_minimal_ || (!item.is_detail && subject_.empty() && !is_violation_);
+    }
+
+    // Whether the item `i`, which precedes the story, is still in effect when that starts.
+    [[nodiscard]] bool SetsTheScene(std::size_t i) const {
+        using enum Milestone::Kind;
+        const Item& item = items_[i];
+        const auto is_followed_by = [&](StepKind kind, bool on_same_server) {
+            return std::ranges::any_of(
+                std::span(items_).subspan(i + 1, start_ - i - 1), [&](const Item& later) {
+                    return later.kind == kind && (!on_same_server || later.servers == item.servers);
+                });
+        };
+        if (item.kind == kElected || item.kind == kConfiguration)
+            return !is_followed_by(item.kind, false);
+        if (item.kind == kCut) return !is_followed_by(kHealed, false);
+        if (item.kind == kCrashed) return !is_followed_by(kRestarted, true);
+        return (item.kind == kAction || item.kind == kSetting) && Matters(item);
+    }
+
+    [[nodiscard]] bool Matters(const Item& item) const {
+        using enum Milestone::Kind;
+        switch (item.kind) {
+            case kRequested:
+                return !is_minimal_ && subject_.empty() && !is_violation_;
+            case kSetting:
+                return !is_minimal_ && (!item.is_detail || is_stall_);
+            case kMessageFault:
+                return !is_minimal_;
+            case kCandidacy:
+                return (is_stall_ || !HasLater(item, kElected)) && !is_violation_ &&
+                       subject_.empty();
+            case kVoteRefused:
+                return std::ranges::none_of(items_, [&](const Item& other) {
+                    return other.kind == kElected && other.term == item.term &&
+                           other.servers.front() == item.servers.back();
+                });
+            case kVoted:
+                return item.tone == Tone::kBad || (HasSubject(item) && IsFirstVoteFor(item));
+            case kSteppedDown:
+                return !is_minimal_ || is_stall_;
+            case kAnswered:
+                if (item.is_detail) return concerns_client_ && HasRelevantEntry(item);
+                return concerns_client_ || (subject_.empty() && !is_violation_);
+            case kViolation:
+                return &item == outcome_;
+            case kStall:
+                return !is_violation_;
+            case kOverwritten:
+                return item.entries.empty() || HasRelevantEntry(item);
+            case kApplied:
+                return item.tone == Tone::kBad && HasRelevantEntry(item);
+            case kAppended:
+            case kReplicated:
+            case kCommitted:
+            case kStuck:
+                return HasRelevantEntry(item);
+            default:
+                return !item.is_detail;
+        }
+    }
+
+    [[nodiscard]] bool HasLater(const Item& item, StepKind kind) const {
+        return std::any_of(&item + 1, items_.data() + items_.size(),
+                           [&](const Item& later) { return later.kind == kind; });
+    }
+
+    // The other voters that have the entry would repeat the same reason.
+    [[nodiscard]] bool IsFirstVoteFor(const Item& vote) const {
+        return std::none_of(items_.data(), &vote, [&](const Item& earlier) {
+            return earlier.kind == StepKind::kVoted && earlier.term == vote.term &&
+                   earlier.servers.back() == vote.servers.back() && HasSubject(earlier);
+        });
+    }
+
+    const Items& items_;
+    const bool is_minimal_;
+    const Item* outcome_ = nullptr;
+    std::vector<NamedEntry> subject_{};  // The entries that the outcome is about.
+    bool is_violation_ = false;
+    bool is_stall_ = false;
+    bool concerns_client_ = false;  // The outcome is a wrong answer.
+    std::size_t start_ = 0;         // The story is [`start_`, `end_`) of `items_`.
+    std::size_t end_ = 0;
+};
+
+// ---- Merging ----
+
+// Between two faults or required items, keeps only the first two and the last of the steps of one
+// kind.
+void DropRepetitions(Items& items) {
+    using enum Milestone::Kind;
+    const auto is_fault = [](const Item& item) {
+        return (item.is_action() && item.kind != kRequested) || item.is_required;
+    };
+    Items kept;
+    std::map<StepKind, int> counts;
+    for (auto item = items.begin(); item != items.end(); ++item) {
+        if (is_fault(*item)) counts.clear();
+        const int count = ++counts[item->kind];
+        const auto next = std::find_if(item + 1, items.end(), [&](const Item& later) {
+            return later.kind == item->kind || is_fault(later);
+        });
+        const bool is_last = next == items.end() || next->kind != item->kind;
+        const bool repeats_outcome = item->kind == kStall && count > 1;
+        if (item->kind == kConfiguration || count == 1 ||
+            (!repeats_outcome && (count == 2 || is_last))) {
+            kept.push_back(*item);
+            if (item->kind != kElected || count <= 3 || !is_last) continue;
+            kept.back().remark = _("Some elections before it are omitted.");
+        }
+    }
+    items = std::move(kept);
+}
+
+// Returns whether `next` could be added to the sentence of `item`.
+bool Absorb(Item& item, const Item& next) {
+    using enum Milestone::Kind;
+    if (!item.bugs.empty() || item.servers.empty() || next.servers.empty() ||
+        item.servers.front() != next.servers.front())
+        return false;
+    if (item.kind == kCrashed && next.kind == kRestarted) {
+        item = next;
+        item.headline = About(item.servers.front(), _("{server} crashed and restarted."));
+        return true;
+    }
+    if (item.kind != next.kind || (item.kind != kReplicated && item.kind != kOverwritten) ||
+        !next.bugs.empty() || item.entries != next.entries || item.entries.empty() ||
+        item.servers.size() < 2 || next.servers.size() < 2)
+        return false;
+    AddOnce(item.servers, next.servers.back());
+    std::sort(item.servers.begin() + 1, item.servers.end());
+    const std::vector<NodeId> followers(item.servers.begin() + 1, item.servers.end());
+    item.headline = item.kind == kReplicated
+                        ? DescribeReplication(item.servers.front(), item.entries, followers)
+                        : DescribeOverwrite(item.servers.front(), NamesOf(item.entries), followers);
+    item.event = next.event;
+    item.at = next.at;
+    return true;
+}
+
+bool SharesEntry(const Item& item, const Item& other) {
+    return std::ranges::find_first_of(item.entries, other.entries) != item.entries.end();
+}
+
+// Returns the items of `list` between `item` and the next election.
+std::span<const Item> UntilNextElection(const Items& list, const Item& item) {
+    const auto next = std::ranges::upper_bound(list, item.event, {}, &Item::event);
+    return {next, std::ranges::find(next, list.end(), StepKind::kElected, &Item::kind)};
+}
+
+// Whether `item`, an append or a replication, adds nothing to its leader's commit, which names the
+// replicas.
+bool IsImpliedByCommit(const Item& item, const Items& items, const Items& told) {
+    using enum Milestone::Kind;
+    const auto commits = [&](const Item& other) {
+        return other.kind == kCommitted && other.servers.front() == item.servers.front() &&
+               SharesEntry(item, other);
+    };
+    if (!item.bugs.empty() || (!told.empty() && told.back().event == item.cause)) return false;
+    if (std::ranges::any_of(told, commits)) return true;
+    const std::span<const Item> later = UntilNextElection(items, item);
+    const auto next = std::ranges::find_if(
+        later, [](const Item& other) { return other.kind != kReplicated || !other.bugs.empty(); });
+    // Only the append gives the index, which tells no-ops and the entries of one commit apart.
+    return next != later.end() && commits(*next) && next->bugs.empty() &&
+           next->tone != Tone::kBad &&
+           (item.kind == kReplicated || (!item.is_about_noops() && next->entries.size() == 1));
+}
+
+// Whether the entry that `item` has appended is in no other log when the next leader is elected.
+bool StaysAlone(const Item& item, const Items& all) {
+    const std::span<const Item> later = UntilNextElection(all, item);
+    const auto replicates = [&](const Item& other) {
+        return other.kind == StepKind::kReplicated && SharesEntry(item, other);
+    };
+    return later.data() + later.size() != all.data() + all.size() &&
+           std::ranges::none_of(later, replicates);
+}
+
+// Says once how far an entry got, and in which logs it was overwritten.
+Items Merged(const Items& items, const Items& all) {
+    using enum Milestone::Kind;
+    Items merged;
+    for (const Item& item : items) {
+        if ((item.kind == kAppended || item.kind == kReplicated) &&
+            IsImpliedByCommit(item, items, merged))
+            continue;
+        if (!merged.empty() && Absorb(merged.back(), item)) continue;
+        // The old leader may step down between two overwrites of its entry.
+        if (merged.size() >= 2 && merged.back().kind == kSteppedDown &&
+            Absorb(merged[merged.size() - 2], item)) {
+            std::swap(merged[merged.size() - 2], merged.back());
+            continue;
+        }
+        merged.push_back(item);
+        if (item.kind != kAppended || !StaysAlone(item, all)) continue;
+        merged.back().headline = FormatText(
+            _("{server} appended {entry} at index {index}, but it reached no other log."),
+            {{"server", PrintServer(item.servers.front())},
+             {"entry", item.entries.front().Name()},
+             {"index", item.entries.front().id.index}});
+    }
+    return merged;
+}
+
+// Whether `item` prepares what follows it, and so begins a step.
+bool LeadsIn(const Item& item) {
+    using enum Milestone::Kind;
+    return item.is_action() || item.kind == kLateMessage || item.kind == kVoted ||
+           item.kind == kCandidacy || item.kind == kSteppedDown;
+}
+
+// `step` has the items of the step so far, and is not empty.
+bool BeginsStep(const Item& item, std::span<const Item> step) {
+    using enum Milestone::Kind;
+    constexpr std::ptrdiff_t kSentencesMax = 4;
+    const Item& previous = step.back();
+    if (!previous.bugs.empty()) return true;
+    // A violation or an acknowledgement belongs to its cause, and a late message to its effect.
+    if (item.kind == kViolation || (item.kind == kAnswered && item.is_detail) ||
+        previous.kind == kLateMessage)
+        return false;
+    const auto has_remark = [](const Item& one) { return !one.remark.empty(); };
+    if (std::ssize(step) + std::ranges::count_if(step, has_remark) >= kSentencesMax) return true;
+    if (item.kind == kOverwritten || item.kind == kStaleRead || item.kind == kStall)
+        return previous.kind != item.kind && previous.kind != kSnapshotInstalled;
+    return !LeadsIn(previous) && (LeadsIn(item) || item.kind == kElected);
+}
+
+SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
+    SummaryStep step{first_event, items.back().event, items.back().at};
+    int importance = -1;
+    for (const Item& item : items) {
+        step.text = JoinSentences(step.text, item.Text());
+        if (Importance(item) >= importance && !item.headline.empty()) {
+            importance = Importance(item);
+            step.headline = item.headline;
+        }
+        for (const NodeId server : item.servers) AddOnce(step.servers, server);
+        for (const NamedEntry& entry : item.entries) AddOnce(step.entries, entry);
+        for (const Bug bug : item.bugs) {
+            const BugSpec& spec = SpecOf(bug);
+            step.text =
+                JoinSentences(step.text, FormatText(_("Here the changed rule took effect: {what}"),
+                                                    {{"what", spec.description}}));
+            step.correct_text = JoinSentences(
+                step.correct_text,
+                FormatText(_("In correct Raft: {what}"), {{"what", spec.correct_rule_text}}));
+        }
+    }
+    std::ranges::sort(step.servers);
+    return step;
+}
+
+}  // namespace
+
+std::vector<SummaryStep> Summarize(const MilestoneWriter& writer, const SummaryOptions& options) {
+    const Items all = Collect(writer, options);
+    Items items = Merged(Selection(all, options.is_minimal).Selected(), all);
+    DropRepetitions(items);
+    std::vector<SummaryStep> steps;
+    auto first = items.begin();
+    for (auto item = items.begin(); item != items.end(); ++item) {
+        const std::span<const Item> step(first, item + 1);
+        if (item + 1 != items.end() && !BeginsStep(item[1], step)) continue;
+        steps.push_back(
+            StepOf(step, (steps.empty() ? options.after_event : steps.back().last_event) + 1));
+        first = item + 1;
+    }
+    return steps;
+}
+
+std::vector<SummaryStep> Summarize(History& history, EventId after_event, EventId last_event) {
+    // This many events are replayed at a time, and before the range for the names of its entries.
+    constexpr EventId kSliceEvents = 50'000;
+    MilestoneWriter writer(/*keeps_details=*/true);
+    EventId seen = std::max(history.branches().front().fork_event,
+                            after_event - std::min(after_event, kSliceEvents));
+    for (; seen < last_event; seen += kSliceEvents) {
+        const EventId last = std::min(seen + kSliceEvents, last_event);
+        for (const Event& event : history.Events(history.branch(), seen + 1, last))
+            writer.Add(event);
+    }
+    return Summarize(writer, {.after_event = after_event});
+}
+
+std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps) {
+    std::vector<LocalizedText> lines;
+    for (const SummaryStep& step : steps) {
+        lines.push_back(FormatText(
+            _("({n}) {what}", "a step of a run"),
+            {{"n", lines.size() + 1}, {"what", JoinSentences(step.text, step.correct_text)}}));
+    }
+    return lines;
+}
+
+const Milestone* MilestoneToTell(std::span<const Milestone> milestones, EventId after_event) {
+    const Milestone* best = nullptr;
+    for (auto one = milestones.rbegin(); one != milestones.rend() && one->event > after_event;
+         ++one) {
+        if (Importance(*one) > (best == nullptr ? 0 : Importance(*best))) best = &*one;
+    }
+    return best;
+}
+
+}  // namespace raft::sim

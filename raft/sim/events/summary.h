@@ -1,0 +1,62 @@
+// The short form of a run: the few steps that its outcome depends on, selected and merged from its
+// milestones. Figures, slides, the clicker, outlines and answer keys all tell a run by these steps.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "raft/sim/events/milestones.h"
+
+namespace raft::sim {
+
+struct SummaryStep {
+    // Its events are [`first_event`, `last_event`]. Seeking to the last shows the step best.
+    EventId first_event = 0;
+    EventId last_event = 0;
+    Micros at = 0;                  // Of `last_event`.
+    std::vector<NodeId> servers{};  // Sorted.
+    std::vector<NamedEntry> entries{};
+    LocalizedText text{};      // One to about four sentences.
+    LocalizedText headline{};  // The sentence of its main milestone, for a title.
+    // Not empty if a changed rule makes the difference here: what correct Raft does instead.
+    LocalizedText correct_text{};
+};
+
+// Where a changed rule makes the difference.
+struct RuleMark {
+    Bug bug{};
+    // The events [`first_event`, `last_event`] that happen at the time `at` belong to one input.
+    EventId first_event = 0;
+    EventId last_event = 0;
+    Micros at = 0;
+    // The first of them that correct Raft does not have; 0 if the rule only leaves something out.
+    EventId event = 0;
+    LocalizedText text{};  // That event in words, in case it is no milestone; may be empty.
+};
+
+struct SummaryOptions {
+    EventId after_event = 0;  // Earlier events only supply the names of entries.
+    // The run is shrunk, so each write, fault and crash matters. It delivers its messages by hand.
+    bool is_minimal = false;
+    std::vector<RuleMark> marks{};
+    std::vector<Milestone> notes{};  // What no event reports. These are always told.
+};
+
+// Returns the short form of the events that `writer` has seen, in order of time. If they have a
+// violation, a stale read or a lost entry, it tells how that came about. It is empty if nothing
+// notable has happened. REQUIRES: `writer` keeps details.
+[[nodiscard]] std::vector<SummaryStep> Summarize(const MilestoneWriter& writer,
+                                                 const SummaryOptions& options = {});
+// The same for the events (`after_event`, `last_event`] of the current branch, which it replays.
+[[nodiscard]] std::vector<SummaryStep> Summarize(History& history, EventId after_event,
+                                                 EventId last_event);
+
+// Returns one line for each step: "(1) ...".
+[[nodiscard]] std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps);
+
+// Returns the milestone that a caption should tell, of those after `after_event`: the latest of the
+// most important kind. Returns null if the picture and the situation tell them well enough.
+[[nodiscard]] const Milestone* MilestoneToTell(std::span<const Milestone> milestones,
+                                               EventId after_event);
+
+}  // namespace raft::sim

@@ -1,0 +1,85 @@
+// Transcript tests of the short form: the commands of a run, and the steps that tell it.
+#include "raft/sim/events/summary.h"
+
+#include <doctest/doctest.h>
+
+#include <string>
+
+#include "raft/base/text.h"
+#include "tests/raft/sim/helpers.h"
+
+namespace raft::sim::summary_test {
+
+namespace {
+
+// Runs `commands` on three servers whose timers do not expire by themselves.
+std::vector<SummaryStep> SummaryOf(const std::string& commands) {
+    Cluster cluster({.voter_count = 3}, 1, SimpleOptions());
+    DoAll(cluster, "set election-timeout 100s..200s; set latency 10ms; " + commands);
+    MilestoneWriter writer(/*keeps_details=*/true);
+    for (const Event& event : cluster.events()) writer.Add(event);
+    return Summarize(writer);
+}
+
+std::string TextOf(const std::string& commands) {
+    std::string text;
+    for (const SummaryStep& step : SummaryOf(commands)) {
+        CheckChinese(step.text);
+        text += step.text.english() + "\n";
+    }
+    return text;
+}
+
+const std::string kWritten = "timeout S1; run 100ms; put x 1 to S1; run 100ms; ";
+const std::string kOverwrite = kWritten +
+                               "isolate S1; put x 2 to S1; run 20ms; timeout S2; run 300ms; "
+                               "put y 1 to S2 as C2; run 100ms; heal; run 200ms";
+
+}  // namespace
+
+TEST_CASE("summary: an overwrite is told without no-ops or other writes") {
+    CHECK(TextOf(kOverwrite) ==
+          "S1 was elected leader of term 1 by S1 and S2.\n"
+          "S1 was cut off from all other servers. S1 appended x=2 at index 3, but it reached no "
+          "other log.\n"
+          "S2 was elected leader of term 2 by S2 and S3. It was a second leader: S1 had not "
+          "stepped down. S1 could not commit x=2: it was connected to only 1 of the voters, itself "
+          "included, and a majority is 2.\n"
+          "The network was healed. S1 learned of term 2 and stepped down.\n"
+          "S2 overwrote x=2 in S1's log. No server had committed x=2.\n");
+    const SummaryStep last = SummaryOf(kOverwrite).back();
+    CHECK(last.headline.english() == "S2 overwrote x=2 in S1's log.");
+    CHECK(last.servers == std::vector{kS1, kS2});
+    CHECK((last.entries.size() == 1 && last.entries[0].id == EntryId{1, 3}));
+}
+
+TEST_CASE("summary: faults that were over before the entry concerned are left out") {
+    const std::string text =
+        TextOf("crash S3; cut S2 S3; run 10ms; restart S3; heal; " + kOverwrite);
+    CHECK(text.starts_with("S1 was elected"));
+    CHECK_FALSE(HasSubstring(text, "crashed"));
+}
+
+TEST_CASE("summary: a stale read is told with the write that it misses") {
+    const std::string text =
+        TextOf(kWritten +
+               "put y 1 to S1; run 100ms; isolate S1; timeout S2; run 100ms; "
+               "put x 2 to S2 as C2; run 100ms; get x from S1 as C3 mode local; run 100ms");
+    INFO(text);
+    for (const char* const part :
+         {"S1 was cut off", "S2 acknowledged C2's write x=2", "stale read"})
+        CHECK(HasSubstring(text, part));
+    for (const char* const part : {"no-op", "y=1"}) CHECK_FALSE(HasSubstring(text, part));
+}
+
+TEST_CASE("summary: without an outcome, it has the main milestones, and does not repeat itself") {
+    CHECK(TextOf("run 100ms").empty());
+    CHECK(TextOf(kWritten) ==
+          "S1 was elected leader of term 1 by S1 and S2.\n"
+          "C1 proposed x=1 to S1. S1 committed x=1, which S1 and S2 had stored.\n");
+    std::string many = kWritten;
+    for (int i = 0; i < 50; ++i) many += "put y " + std::to_string(i) + "; run 50ms; ";
+    CHECK(SummaryOf(many).size() == 4);
+}
+
+}  // namespace raft::sim::summary_test
