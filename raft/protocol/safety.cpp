@@ -38,9 +38,17 @@ std::string PayloadText(const Entry& entry, bool with_client) {
     return command->session_index == 0 ? text : text + "@" + std::to_string(command->session_index);
 }
 
+// Names a write as the logs show it, and any other entry by its index and term.
+LocalizedText NameOf(Index index, const Entry& entry) {
+    if (entry.command() == nullptr) return NameOf(EntryId{entry.term, index});
+    return FormatText(
+        _("{content} (entry {index}, term {term})"),
+        {{"content", PayloadText(entry, false)}, {"index", index}, {"term", entry.term}});
+}
+
 // Describes `entry` with enough detail to tell it from `other`, a different entry at that index.
 LocalizedText Contrast(Index index, const Entry& entry, const Entry& other) {
-    if (entry.term != other.term) return NameOf(EntryId{entry.term, index});
+    if (entry.term != other.term) return NameOf(index, entry);
     const bool same_operation = PayloadText(entry, false) == PayloadText(other, false);
     return FormatText(_("entry {index} (term {term}, {content})"),
                       {{"index", index},
@@ -64,7 +72,7 @@ LocalizedText DescribeMismatch(const Node& node, const Node& other, Index index)
           "on {server} and term {theirs} on {other}"),
         {{"server", PrintServer(node.id())},
          {"other", PrintServer(other.id())},
-         {"entry", NameOf(EntryId{own_entry.term, index})},
+         {"entry", NameOf(index, own_entry)},
          {"term", node.log().TermAt(index - 1).value_or(0)},
          {"theirs", other.log().TermAt(index - 1).value_or(0)}});
 }
@@ -177,7 +185,9 @@ void SafetyMonitor::CheckCompleteness(const Node& leader) {
                         "in term {earlier}"),
                       {{"server", PrintServer(leader.id())},
                        {"term", leader.current_term()},
-                       {"entry", NameOf(id)},
+                       {"entry", id == committed_log_.base()
+                                     ? NameOf(id)
+                                     : NameOf(id.index, committed_log_.At(id.index))},
                        {"earlier", earlier_mark->term}}),
            EventOfCommit(id.index));
 }

@@ -126,7 +126,7 @@ TEST_CASE("conflict: event numbers are remembered only for recent commits") {
     REQUIRE(servers.violations().size() == 1);
     CHECK(servers.violations()[0].conflicting_event == 0);
     CHECK(servers.violations()[0].detail.english() ==
-          "S2 committed entry 1 (term 2) where S1 committed entry 1 (term 1)");
+          "S2 committed k1=2 (entry 1, term 2) where S1 committed k1=1 (entry 1, term 1)");
     servers.Commits(S3, 198, 199, 1);
     REQUIRE(servers.violations().size() == 2);
     CHECK(servers.violations()[1].conflicting_event == 1199);
@@ -145,7 +145,7 @@ TEST_CASE("early apply: an entry that differs from the committed one is a violat
     CHECK(servers.violations()[0].server == S2);
     CHECK(servers.violations()[0].conflicting_event == 11);
     CHECK(servers.violations()[0].detail.english() ==
-          "S2 applied entry 2 (term 2) where S1 committed entry 2 (term 1)");
+          "S2 applied k2=2 (entry 2, term 2) where S1 committed k2=1 (entry 2, term 1)");
 }
 
 TEST_CASE("early apply: a later commit of a different entry is a violation") {

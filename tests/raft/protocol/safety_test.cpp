@@ -110,7 +110,8 @@ TEST_CASE("log matching: the same entry after different ones is a violation") {
 
     REQUIRE(servers.Violated() == Violated{Property::kLogMatching});
     CHECK(servers.monitor.violations()[0].detail.english() ==
-          "S2 and S1 both hold entry 2 (term 3), but the entry before it has term 2 on S2 and term "
+          "S2 and S1 both hold k2=3 (entry 2, term 3), but the entry before it has term 2 on S2 "
+          "and term "
           "1 on S1");
 }
 
@@ -133,7 +134,7 @@ TEST_CASE("leader completeness: a leader that lacks a committed entry is a viola
     servers.ShowElected(S3);
     REQUIRE(servers.Violated() == Violated{Property::kLeaderCompleteness});
     CHECK(servers.monitor.violations()[0].detail.english() ==
-          "S3 is leader of term 3 but lacks entry 2 (term 1), which was committed in term 1");
+          "S3 is leader of term 3 but lacks k2=1 (entry 2, term 1), which was committed in term 1");
 }
 
 TEST_CASE("leader completeness: applies only to leaders of later terms") {
@@ -174,7 +175,7 @@ TEST_CASE("state machine safety: another entry committed at the same index is a 
     servers.ShowCommit(S2, 1, 2);
     REQUIRE(servers.Violated() == Violated{Property::kStateMachineSafety});
     CHECK(servers.monitor.violations()[0].detail.english() ==
-          "S2 committed entry 2 (term 3) where S1 committed entry 2 (term 2)");
+          "S2 committed k2=3 (entry 2, term 3) where S1 committed k2=2 (entry 2, term 2)");
 }
 
 TEST_CASE("violation: names the server that first committed the entry") {
@@ -192,9 +193,9 @@ TEST_CASE("violation: names the server that first committed the entry") {
     const auto& violations = servers.monitor.violations();
     REQUIRE(violations.size() == 2);
     CHECK(violations[0].detail.english() ==
-          "S3 committed entry 2 (term 2) where S2 committed entry 2 (term 1)");
+          "S3 committed k2=2 (entry 2, term 2) where S2 committed k2=1 (entry 2, term 1)");
     CHECK(violations[1].detail.english() ==
-          "S4 committed entry 3 (term 3) where S1 committed entry 3 (term 1)");
+          "S4 committed k3=3 (entry 3, term 3) where S1 committed k3=1 (entry 3, term 1)");
 }
 
 TEST_CASE("violation: shows how two entries with the same index and term differ") {
