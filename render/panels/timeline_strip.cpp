@@ -38,7 +38,9 @@ std::vector<std::vector<StripSpan>> LeaderRows(const raft::sim::History& history
         bool was_leader = false;
         for (const LaneSpan& span : lanes.Spans(slot, -HUGE_VAL, HUGE_VAL)) {
             const auto from = static_cast<Micros>(span.start_time);
-            const bool is_leader = span.role == DisplayRole::kLeader;
+            // A paused leader still considers itself the leader.
+            const bool is_leader = span.role == DisplayRole::kLeader ||
+                                   (was_leader && span.role == DisplayRole::kPaused);
             if (was_leader && is_leader && all_spans.back().term == span.term) continue;
             if (was_leader) all_spans.back().to = from;
             if (is_leader)

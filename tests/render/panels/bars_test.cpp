@@ -229,6 +229,8 @@ TEST_CASE("bars: the timeline shows a partition, and both leaders for as long as
     // A branch inherits the partition up to its fork, and a single cut link is none.
     CHECK(bar_after("crash S3\nrun 500ms", red).max.x == doctest::Approx(1000));
     CHECK(bar_after("goto 100ms\ncut S2 S3\nrun 50ms", red).width() == 0);
+    // A paused leader has not stepped down.
+    CHECK(bar_after("pause S1\nrun 850ms", theme.Term(0).fill).max.x > 990);
 }
 
 TEST_CASE("bars: the timeline shows a later leader that does not exist yet") {
