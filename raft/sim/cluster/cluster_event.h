@@ -261,11 +261,15 @@ enum class StallCause : std::uint8_t {
     kNotKnown,        // No check found a cause. It must come last.
 };
 
+// The voters that a count refers to. A joint configuration has the last two.
+enum class CountedVoters : std::uint8_t { kAll, kOld, kNew };
+
 // The result of a check in raft/sim/cluster/diagnosis.h.
 struct Diagnosis {
     StallCause cause = StallCause::kNotKnown;
     std::uint32_t count = 0;
     std::uint32_t majority_size = 0;
+    CountedVoters counted_voters = CountedVoters::kAll;
 };
 
 struct TimerFired {
@@ -281,6 +285,7 @@ struct StallEvent {
     Micros duration = 0;
     std::uint32_t count = 0;
     std::uint32_t majority_size = 0;
+    CountedVoters counted_voters = CountedVoters::kAll;
 };
 
 // Text that a script shows to the reader.

@@ -73,6 +73,10 @@ Diagnosis FaultOfMajority(const Simulation& sim, NodeId from, Need need) {
             return FaultBetween(sim, from, id, need) > diagnosis.cause;
         }));
         diagnosis.majority_size = static_cast<std::uint32_t>(MajorityOf(voters->size()));
+        if (configuration.joint()) {
+            diagnosis.counted_voters =
+                voters == &configuration.voters ? CountedVoters::kNew : CountedVoters::kOld;
+        }
         if (diagnosis.count < diagnosis.majority_size) break;  // The half that it lacks.
     }
     return diagnosis;

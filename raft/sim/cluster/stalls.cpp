@@ -474,8 +474,12 @@ void StallDetector::CheckFollowerProgress(Simulation& sim, const Server& leader,
 void StallDetector::ReportStall(Simulation& sim, Stall kind, Micros since,
                                 const Diagnosis& diagnosis, std::optional<NodeId> server,
                                 EventId cause) {
-    const StallEvent stall{kind, diagnosis.cause, sim.now - since, diagnosis.count,
-                           diagnosis.majority_size};
+    const StallEvent stall{kind,
+                           diagnosis.cause,
+                           sim.now - since,
+                           diagnosis.count,
+                           diagnosis.majority_size,
+                           diagnosis.counted_voters};
     sim.Emit(server, cause, stall);
     if (stall.kind != Stall::kLagging) stalled_at_ = sim.now;
     if (++stall_count_ <= kStallsMax) stalls_.push_back(stall);

@@ -611,14 +611,23 @@ LocalizedText DescribeCause(const Diagnosis& diagnosis) {
     MsgId text = SpecOf(diagnosis.cause).text;
     if (diagnosis.cause == StallCause::kTooFewRunning && diagnosis.count <= 1) {
         text = diagnosis.count == 0
-                   ? _("no voter was running")
-                   : _("only 1 of the voters was running, and a majority is {needed}");
+                   ? _("none of {voters} was running")
+                   : _("only 1 of {voters} was running, and a majority is {needed}");
     }
-    return FormatText(text, {{"count", diagnosis.count}, {"needed", diagnosis.majority_size}});
+    // A leader need not be in the half of a joint configuration that it lacks.
+    if (diagnosis.cause == StallCause::kMinority && diagnosis.counted_voters != CountedVoters::kAll)
+        text = _("it could count on only {count} of {voters}, and a majority is {needed}");
+    const MsgId voters = diagnosis.counted_voters == CountedVoters::kOld   ? _("the old voters")
+                         : diagnosis.counted_voters == CountedVoters::kNew ? _("the new voters")
+                                                                           : _("the voters");
+    return FormatText(
+        text,
+        {{"count", diagnosis.count}, {"needed", diagnosis.majority_size}, {"voters", voters}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent& event) {
-    const LocalizedText cause = DescribeCause({event.cause, event.count, event.majority_size});
+    const LocalizedText cause =
+        DescribeCause({event.cause, event.count, event.majority_size, event.counted_voters});
     return formatter.Say(
         SpecOf(event.kind).Description(),
         {{"length", DurationText(event.duration)}, {"cause", formatter.In(cause)}});

@@ -315,9 +315,9 @@ constexpr VerdictSpec<Stall> kStalls[] = {
 
 constexpr PhraseSpec<StallCause> kStallCauses[] = {
     {StallCause::kTooFewRunning, "too-few-running",
-     _("only {count} of the voters were running, and a majority is {needed}")},
+     _("only {count} of {voters} were running, and a majority is {needed}")},
     {StallCause::kMinority, "minority",
-     _("it was connected to only {count} of the voters, itself included, and a majority is "
+     _("it was connected to only {count} of {voters}, itself included, and a majority is "
        "{needed}")},
     {StallCause::kLogBehind, "log-behind",
      _("no voter was connected to a majority that would accept its log")},

@@ -152,20 +152,19 @@ struct Statement {
                                         : IsQuorum(node.configuration(), available);
     }
 
-    // Whether `{count}` of one set of voters of `id` pass `test`, and that is less than `{needed}`.
+    // Whether `{count}` of the `{voters}` of `id` pass `test`, and that is less than `{needed}`.
     [[nodiscard]] bool Counts(NodeId id, const std::function<bool(NodeId)>& test) const {
         const Configuration& members = NodeOf(id).configuration();
-        return std::ranges::any_of(
-            std::array{members.voters, members.outgoing_voters}, [&](const Ids& voters) {
-                const auto count = std::ranges::count_if(voters, test);
-                const auto needed = std::ssize(voters) / 2 + 1;
-                const auto says = [&](const char* name, std::ptrdiff_t value,
-                                      std::ptrdiff_t absent) {
-                    return value == (values.contains(name) ? std::stoi(values.at(name)) : absent);
-                };
-                return !voters.empty() && count < needed && says("count", count, 0) &&
-                       says("needed", needed, needed);
-            });
+        if (members.joint() == (values.at("voters") == "the voters")) return false;
+        const Ids& voters =
+            values.at("voters") == "the old voters" ? members.outgoing_voters : members.voters;
+        const auto count = std::ranges::count_if(voters, test);
+        const auto needed = std::ssize(voters) / 2 + 1;
+        const auto says = [&](const char* name, std::ptrdiff_t value, std::ptrdiff_t absent) {
+            return value == (values.contains(name) ? std::stoi(values.at(name)) : absent);
+        };
+        return !voters.empty() && count < needed && says("count", count, 0) &&
+               says("needed", needed, needed);
     }
 
     // The role changes so far, oldest first.
@@ -205,6 +204,12 @@ bool TooFewRun(const Statement& s) {
            !Where(s.cluster, [&](NodeId id) {
                 return (s.is_election() || id == s.server) && s.Counts(id, runs);
             }).empty();
+}
+
+bool TooFewAreConnected(const Statement& s) {
+    const Ids neighbors = Neighbors(s.cluster, s.server);
+    return Blocks<Fault::kCut>(s) &&
+           s.Counts(s.server, [&](NodeId id) { return Contains(neighbors, id); });
 }
 
 // A cause may be unknown, but not if stopped servers and cut links explain everything.
@@ -267,17 +272,14 @@ struct CauseKind {
 };
 
 constexpr CauseKind kCauseKinds[] = {
-    {"no voter was running", TooFewRun},
-    {"only {count} of the voters was running, and a majority is {needed}",
+    {"none of {voters} was running", TooFewRun},
+    {"only {count} of {voters} was running, and a majority is {needed}",
      [](const Statement& s) { return s.values.at("count") == "1" && TooFewRun(s); }},
-    {"only {count} of the voters were running, and a majority is {needed}",
+    {"only {count} of {voters} were running, and a majority is {needed}",
      [](const Statement& s) { return std::stoi(s.values.at("count")) > 1 && TooFewRun(s); }},
-    {"it was connected to only {count} of the voters, itself included, and a majority is {needed}",
-     [](const Statement& s) {
-         const Ids neighbors = Neighbors(s.cluster, s.server);
-         return Blocks<Fault::kCut>(s) &&
-                s.Counts(s.server, [&](NodeId id) { return Contains(neighbors, id); });
-     }},
+    {"it was connected to only {count} of {voters}, itself included, and a majority is {needed}",
+     TooFewAreConnected},
+    {"it could count on only {count} of {voters}, and a majority is {needed}", TooFewAreConnected},
     {"no voter was connected to a majority", Blocks<Fault::kCut>},
     {"its link to the leader was cut", Blocks<Fault::kCut>},
     {"no voter was connected to a majority that would accept its log", Blocks<Fault::kLog>},
