@@ -85,6 +85,14 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
                        : _("{leader} is the leader of term {term}, but cannot reach a majority."));
     }
     if (leader.options().bugs.ChangesCommitQuorum()) return say(kPlainSentence);
+    const auto would_follow = [&](NodeId voter) {
+        return AreConnected(sim, id, voter) &&
+               sim.servers[voter].node().current_term() <= leader.current_term();
+    };
+    if (!MajoritySatisfies(sim, id, would_follow))
+        return say(
+            _("{leader} still leads term {term}, but is outdated: voters that it needs are in a "
+              "later term."));
     if (const MsgId text = DelayedCommitSentence(WhyNoCommit(sim, id).cause); !text.empty())
         return say(text);
     const Configuration& configuration = leader.configuration();

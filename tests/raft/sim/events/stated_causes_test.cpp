@@ -487,8 +487,17 @@ bool Lead(const Statement& s, std::size_t count) {
     return !values.contains("b") || (Named(s, "b") != s.server && Contains(leaders, Named(s, "b")));
 }
 
+// Whether a majority would still accept the leader's term.
+bool IsAccepted(const Statement& s) {
+    Ids followers = Neighbors(s.cluster, s.server);
+    std::erase_if(followers, [&](NodeId id) {
+        return s.NodeOf(id).current_term() > s.NodeOf(s.server).current_term();
+    });
+    return IsQuorum(s.NodeOf(s.server).configuration(), followers);
+}
+
 bool LeadsWithMajority(const Statement& s) {
-    return Lead(s, 1) && HasMajority(s, s.server);
+    return Lead(s, 1) && IsAccepted(s);
 }
 
 template <Fault... kFaults>
@@ -553,6 +562,8 @@ constexpr CauseKind kSituations[] = {
          std::erase_if(missing, [&](NodeId id) { return Contains(neighbors, id); });
          return LeadsWithMajority(s) && ListOfServers(missing).english() == s.values.at("servers");
      }},
+    {"{a} still leads term {term}, but is outdated: voters that it needs are in a later term.",
+     [](const Statement& s) { return Lead(s, 1) && HasMajority(s, s.server) && !IsAccepted(s); }},
     {"{a}, the leader of term {term}, is paused.",
      [](const Statement& s) { return Lead(s, 1) && s.cluster.server(s.server).paused(); }},
     {"{a} is the leader of term {term}, but too few voters are running.",
@@ -657,6 +668,7 @@ constexpr const char* kRareSituations[] = {
     "isolate S1; timeout S2; run 100ms; isolate S2; timeout S3; run 100ms; heal",
     "isolate S1; timeout S2; run 100ms; isolate S2",
     "pause S1; timeout S2; run 100ms",
+    "isolate S1; timeout S2; run 100ms; crash S2; heal",
     "break vote-for-all; hold AppendEntries; crash S1; timeout S2; timeout S3; run 100ms",
     "change {S1 S2 S3}; run 1ms",
 };
