@@ -523,6 +523,13 @@ RingLabel HeadingOf(const View& view, const std::vector<std::size_t>& sides, std
         }));
     if (side.has_majority && RoleOf(*side.representative) != DisplayRole::kLeader)
         count = view.translator.Say(_("{majority}, no leader"), {{"majority", count}});
+    // A cut within the side can cost its leader the majority that another server has.
+    if (side.has_majority && RoleOf(*side.representative) == DisplayRole::kLeader &&
+        !side.representative->paused() && !ReachesMajority(view.cluster.simulation(), node.id())) {
+        count = view.translator.Say(
+            _("{majority}, but not for {leader}"),
+            {{"majority", count}, {"leader", view.translator.Server(node.id())}});
+    }
     if (!count.empty()) label.lines.push_back({std::move(count), color});
     return label;
 }

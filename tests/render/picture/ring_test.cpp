@@ -285,6 +285,14 @@ TEST_CASE("ring: links are labeled with their faults") {
     CHECK(screen.ShowsText("10% loss, 20ms..40ms"));
 }
 
+TEST_CASE("ring: a side says so if its leader cannot reach its majority") {
+    HeadlessScreen screen;
+    Show(screen, "timeout S1\nrun 100ms\npartition {S1 S2 S4} {S3 S5}\n");
+    CHECK_FALSE(screen.ShowsTextOnStage("but not for"));
+    Show(screen, "cut S2 -> S1\n");
+    CHECK(screen.ShowsTextOnStage("3 of 5, but not for S1"));
+}
+
 TEST_CASE("ring: a side is marked if its running voters are a majority of its configuration") {
     HeadlessScreen screen;
     Show(screen, "cut S1 S2\ncut S3 -> S4\n");
