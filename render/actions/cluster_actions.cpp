@@ -5,6 +5,7 @@
 #include <iterator>
 #include <tuple>
 
+#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/protocol_commands.h"
@@ -367,11 +368,12 @@ std::optional<NodeId> DisruptiveServer(const sim::Cluster& cluster) {
     for (const sim::Server& server : cluster.servers()) {
         const raft::Node& node = server.node();
         // A candidate that meets a higher term is a follower until its next timeout.
-        const bool is_campaigning = server.up() && !server.paused() && node.election_timer_runs() &&
-                                    node.current_term() > node.log().last().term;
+        const bool is_campaigning =
+            node.election_timer_runs() && node.current_term() > node.log().last().term;
         const auto is_reachable = [&](const sim::Server& other) {
-            return &other != &server && other.up() && node.configuration().IsVoter(other.id()) &&
-                   !cluster.network().IsCut(server.id(), other.id()) && !WasRemoved(cluster, other);
+            return &other != &server && node.configuration().IsVoter(other.id()) &&
+                   VoteRequestsArrive(cluster.simulation(), server.id(), other.id()) &&
+                   !WasRemoved(cluster, other);
         };
         if (is_campaigning && WasRemoved(cluster, server) &&
             std::ranges::any_of(cluster.servers(), is_reachable))

@@ -104,7 +104,7 @@ std::string SituationText(const View& view) {
     if (view.IsQuestionOpen()) return {};
     if (const auto server = DisruptiveServer(view.cluster)) {
         return view.translator.Say(
-            _("{server} is a disruptive server: it was removed but does not know it, and its "
+            _("{server} is a disruptive server: it is not a member but does not know it, and its "
               "elections depose the leader (dissertation §4.2.3)."),
             {{"server", view.translator.Server(*server)}});
     }

@@ -187,6 +187,12 @@ bool AreMessagesHeld(const Simulation& sim, NodeId from, NodeId to, Need need) {
                                             : is_held(kAppendEntries, kAppendEntriesReply);
 }
 
+bool VoteRequestsArrive(const Simulation& sim, NodeId from, NodeId to) {
+    return IsRunning(sim, from) && !HasSlowDisk(sim, from) && Reaches(sim, from, to) &&
+           !AreMessagesHeld(sim, from, to, Need::kVote) &&
+           sim.network.LossOf(from, to, sim.options) < kRatioOne;
+}
+
 Micros WriteTime(const Simulation& sim, NodeId id) {
     const Disk& disk = sim.servers[id].disk();
     return std::max(FsyncRange(sim, id).high,

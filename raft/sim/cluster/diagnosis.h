@@ -58,6 +58,8 @@ template <class Test>
 
 // Whether a hold stops the requests that `from` sends for `need`, or the replies to them.
 [[nodiscard]] bool AreMessagesHeld(const Simulation& sim, NodeId from, NodeId to, Need need);
+// Whether the RequestVotes of `from` get to `to`, whatever `to` makes of them. `to` need not exist.
+[[nodiscard]] bool VoteRequestsArrive(const Simulation& sim, NodeId from, NodeId to);
 // Retries make up for a loss rate below this one.
 constexpr PartsPerMillion kHighLossRate = kRatioOne / 4;
 

@@ -250,7 +250,8 @@ TEST_CASE("caption: names a removed server from its first election until it is s
 TEST_CASE("caption: does not blame a candidate that is a member, or that disrupts nothing") {
     for (const char* script :
          {"timeout S3\n", "set prevote on\nremove S3\nrun 1s\n", "remove S1\nrun 1s\n",
-          "set checkquorum on\nremove S3\nrun 1s\n", "isolate S3\nremove S3\nrun 1s\n"}) {
+          "set checkquorum on\nremove S3\nrun 1s\n", "isolate S3\nremove S3\nrun 1s\n",
+          "disk S3 hung\nremove S3\nrun 1s\n", "hold RequestVote\nremove S3\nrun 1s\n"}) {
         CAPTURE(std::string(script));
         Sandbox box;
         box.Play(script);
