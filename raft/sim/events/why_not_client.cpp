@@ -177,6 +177,15 @@ void ExplainPendingRead(Analysis& why, const Request& request) {
     const auto leader =
         RequireLeader(why, request.is_single_attempt ? request.last_contacted_server : NodeId{});
     if (!leader) return;
+    const Node& node = why.NodeOf(*leader);
+    if (node.log().TermAt(node.commit_index()) != node.current_term() &&
+        !node.options().bugs.Has(Bug::kReadOwnState, Bug::kReadBeforeCommit)) {
+        why.AddPrecondition(
+            _("{a} must commit an entry from its own term before it serves a read."), {A(*leader)},
+            SpecOf(ReadReason::kWaitsForOwnTerm).citation);
+        why.AddObstacle({kTime, *leader}, _("{a} has committed no entry from term {term} yet."),
+                        {A(*leader), {"term", node.current_term()}});
+    }
     RequireFirstCommit(why, *leader);
     RequireQuorumContact(why, *leader, kNeedsRound, false);
     if (!request.is_single_attempt) return ExplainTakeover(why, *leader);

@@ -716,6 +716,11 @@ inline constexpr ClaimKind kEntryClaims[] = {
          return HighestCommitIndex(c) >= c.obstacle->index && !c.cluster().violations().empty();
      }},
     {"{a} must have an entry from its current term, {term}.", LeadsTerm},
+    {"{a} must commit an entry from its own term before it serves a read.", IsRule},
+    {"{a} has committed no entry from term {term} yet.",
+     [](const Claim& c) {
+         return LeadsTerm(c) && c.A().log().TermAt(c.A().commit_index()) < c.Number("term");
+     }},
     {"{a} has no entry from term {term}.",
      [](const Claim& c) { return c.A().log().last().term < c.Number("term"); }},
     {"{a} must be able to reach {majority}.",

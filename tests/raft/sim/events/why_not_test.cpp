@@ -223,6 +223,16 @@ void CheckExamples(const std::vector<Example>& examples) {
 
 }  // namespace
 
+TEST_CASE("why not: a new leader defers a read until it has committed an entry of its term") {
+    const auto gives_rule = [](const std::vector<std::string_view>& lines) {
+        const std::string answer = AnswerText(WithLeader(lines), GoalOf("answered C1"));
+        return answer.find("from its own term before it serves a read") != std::string::npos;
+    };
+    CHECK(gives_rule({"run 50ms", "crash S1", "hold AppendEntries", "timeout S2",
+                      "run until leader S2", "get x from S2", "run 40ms"}));
+    CHECK_FALSE(gives_rule({"isolate S1", "get x from S1", "run 40ms"}));
+}
+
 TEST_CASE("why not: every statement about a random state is true") {
     const char* const first_seed = std::getenv("RAFTARIUM_FIRST_SEED");
     const std::uint64_t count = SeedsFromEnvironment().value_or(200);
