@@ -101,13 +101,14 @@ StatusPill SafetyPill(const View& view) {
                 .tone = Tone::kPlain};
     }
     if (!view.cluster.violations().empty()) {
-        const raft::Violation& first_violation = view.cluster.violations().front();
-        const std::string name = translator.Say(raft::NamesOf(first_violation.property));
+        // The caption also tells the latest.
+        const raft::Violation& violation = view.cluster.violations().back();
+        const std::string name = translator.Say(raft::NamesOf(violation.property));
         return {.id = "###badge",
                 .text = translator.Say(_("{property} violated"), {{"property", name}}),
                 .short_text = view.Say(_("Violation")),
-                .tooltip = translator.Say(first_violation.detail),
-                .property = first_violation.property};
+                .tooltip = translator.Say(violation.detail),
+                .property = violation.property};
     }
     if (const raft::LocalizedText failure = view.cluster.test_failure(); !failure.empty()) {
         return {.id = "###badge",
