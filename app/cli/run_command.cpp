@@ -14,6 +14,7 @@
 #include "raft/json_trace/trace_report.h"
 #include "raft/sim/cluster/property_verdict.h"
 #include "raft/sim/events/recent_events.h"
+#include "raft/sim/events/summary.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/events/why_not.h"
 #include "raft/sim/history/script_runner.h"
@@ -63,6 +64,7 @@ Script commands:
 struct RunOptions {
     bool json = false;
     bool print_all_events = false;  // Print every event, not only the major ones.
+    bool prints_summary = false;    // Print the short form of the run instead of its events.
     Language language = Language::kEnglish;
     std::vector<std::string> inputs{};
     std::string output_path{};  // Empty for standard output.
@@ -89,11 +91,20 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
             continue;
         if (options.json) {
             text += ToJsonLine(session::EventJson(event)) + "\n";
-        } else if (options.print_all_events || raft::sim::IsMajorEvent(event)) {
+        } else if (options.print_all_events ||
+                   (!options.prints_summary && raft::sim::IsMajorEvent(event))) {
             text += EventLine(event, translator) + "\n";
         }
     }
     history.ClearEvents();
+    return text;
+}
+
+// Returns the short form of the run that leads to the current state, with one line for each step.
+std::string SummaryText(raft::sim::History& history, Language language) {
+    std::string text;
+    for (const auto& line : NumberedLines(Summarize(history, 0, history.cluster().last_event())))
+        text += WithOwnNames(line.In(language), history.cluster(), language) + "\n";
     return text;
 }
 
@@ -167,6 +178,7 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         if (const auto* why_not = command.As<raft::sim::AskWhyNot>())
             emit(AnswerWhyNot(history, why_not->goal, options.language));
     }
+    if (options.prints_summary) emit(SummaryText(history, options.language));
     AddVerdicts(history.cluster(), options, verdicts);
     if (!options.json && (!prints_story || history.now() > 0)) {
         if (has_jumped) {
@@ -259,6 +271,8 @@ Result<int> RunMain(CommandLine& args) {
     ScriptFlags script_flags;
     args.Add("--all", options.print_all_events,
              _("Also print minor events: timers, heartbeats and messages"));
+    args.Add("--summary", options.prints_summary,
+             _("Print only a summary: the few steps that the outcome depends on"));
     args.Add("--json", options.json, _("Print every event as one line of JSON"));
     AddOutputFlag(args, options.output_path, _("Write to FILE instead of standard output"));
     script_flags.AddWithPartialTo(args);
@@ -266,6 +280,8 @@ Result<int> RunMain(CommandLine& args) {
              _("The run of a trace to report (default: the first that failed)"));
     if (auto early_exit = args.Parse(kRunUsage)) return *early_exit;
 
+    if (options.prints_summary && options.json)
+        return Error{_("--summary and --json cannot be combined")};
     options.language = args.language();
     if (options.output_path == kStandardOutput) options.output_path.clear();
     for (const std::string& word : args.operands()) options.inputs.push_back(InputPath(word));
@@ -280,6 +296,7 @@ Result<int> RunMain(CommandLine& args) {
         return RunLoadedScript(
             script_flags.Apply(session::OpenScriptText(source, *text), options.language), options);
     }
+    if (options.prints_summary) return Error{_("--summary is only for a script")};
     if (script_flags.seed || !script_flags.cluster.Lines().empty())
         return Error{_("--seed, --like and --set cannot change a JSON trace")};
     return CheckTrace(std::get<raft::json_trace::Trace>(input.value()), options);
