@@ -1,5 +1,5 @@
-// The caption, which states the situation; its focus line, with the event in focus and the fields
-// of its message; and the control for the speed.
+// The caption, which states the situation and during Play tells the steps of the run; its focus
+// line, with the event in focus and the fields of its message; and the control for the speed.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -14,6 +14,7 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/events/situation_sentence.h"
+#include "raft/sim/events/summary.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
@@ -113,16 +114,19 @@ std::string SituationText(const View& view) {
     return advice.empty() ? view.translator.Say(DescribeSituation(view.cluster)) : advice;
 }
 
-// The situation that the caption states.
+// The situation or the step that the caption states.
 struct StatedSituation {
     std::string text{};
     double readable_at = 0;  // The `ImGui::GetTime` by which it will have been read.
     std::array<std::uint64_t, 3> input_version{};  // Changes when the user acts.
     bool is_past = false;                          // It is still shown only so that it can be read.
-    raft::sim::EventId last_event = 0;             // When it was last checked.
+    bool is_step = false;
+    raft::sim::EventId last_event = 0;  // When it was last checked.
+    raft::sim::EventId told_event = 0;  // The milestones up to here are no longer news.
 };
 
-// During Play, a sentence stays until it has been read, unless the user acts.
+// During Play, a sentence stays until it has been read, unless the user acts. The most important
+// step that has happened meanwhile comes next, or else the situation.
 const StatedSituation& UpdateSituation(const View& view) {
     constexpr double kReadingSeconds = 3;
     const raft::sim::History& history = view.app_state.history;
@@ -133,13 +137,27 @@ const StatedSituation& UpdateSituation(const View& view) {
     const bool has_input = std::exchange(stated.input_version, input_version) != input_version;
     const raft::sim::EventId last_event = view.cluster.last_event();
     const bool has_events = std::exchange(stated.last_event, last_event) != last_event;
+    const bool is_calm = view.HidesDetails() && !has_input && !view.IsQuestionOpen();
+    const bool is_read = ImGui::GetTime() >= stated.readable_at;
     // Most frames of Play only move the messages.
-    if (view.HidesDetails() && !has_input && !has_events && !stated.is_past) return stated;
-    std::string text = SituationText(view);
-    stated.is_past = text != stated.text && !text.empty() && view.HidesDetails() && !has_input &&
-                     ImGui::GetTime() < stated.readable_at;
-    if (text != stated.text && !stated.is_past)
-        stated = {std::move(text), ImGui::GetTime() + kReadingSeconds, input_version};
+    const bool is_current =
+        !has_events && !stated.is_past && (!is_read || stated.told_event == last_event);
+    if (is_calm && (stated.is_step ? !is_read : is_current)) return stated;
+    // A lesson tells the steps by itself, in the words that it has introduced.
+    const bool tells_steps = is_calm && is_read && (!view.InLesson() || view.OnSlide());
+    const raft::sim::Milestone* const step =
+        tells_steps ? MilestoneToTell(MilestonesOf(view).past(), stated.told_event) : nullptr;
+    if (is_read || !is_calm) stated.told_event = last_event;
+    std::string text = step != nullptr ? view.translator.Say(step->Text()) : SituationText(view);
+    stated.is_step = step != nullptr;
+    stated.is_past = text != stated.text && is_calm && !is_read;
+    if (text == stated.text || stated.is_past) return stated;
+    stated.text = std::move(text);
+    const double step_seconds =
+        step != nullptr
+            ? static_cast<double>(raft::sim::ReadingTime(step->Text())) / raft::sim::kSecond
+            : 0;
+    stated.readable_at = ImGui::GetTime() + std::max(kReadingSeconds, step_seconds);
     return stated;
 }
 

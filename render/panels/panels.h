@@ -73,8 +73,9 @@ void DrawCaption(const View& view, Rect panel, bool has_focus_line = false);
 void DrawRingWithFocusLine(const View& view, Rect area);
 // For a figure: draws the name and the fields of the message in focus at the top of `area`.
 void DrawFocusedMessage(const View& view, const Rect& area);
-// Returns the script's own text or a recent notice, or else the situation. During Play, that
-// changes no faster than it can be read. It is empty while a question is open.
+// Returns the script's own text or a recent notice, or else the situation. During Play, it also
+// tells the steps of the run, and changes no faster than it can be read. It is empty while a
+// question is open.
 [[nodiscard]] std::string CaptionText(const View& view);
 // Returns the focus line's sentence for the event in focus; empty if it has none.
 [[nodiscard]] std::string FocusText(const View& view);

@@ -110,7 +110,28 @@ TEST_CASE("caption: during Play it stays until it has been read, unless the user
         CHECK(CaptionAfter(screen, "run until leader") == candidate);
         screen.app_state.playing = ending != "pause";
         if (ending == "wait") ImGui::GetCurrentContext()->Time += 3;
-        CHECK(CaptionAfter(screen, ending == "act" ? "put x 1" : "run 1ms") == leader);
+        CHECK(CaptionAfter(screen, ending == "act" ? "put x 1" : "run 1ms")
+                  .starts_with(ending == "wait" ? "S1 was elected leader of term 1 by" : leader));
+    }
+}
+
+TEST_CASE("caption: during Play it tells the most important step, and returns to the situation") {
+    HeadlessScreen screen;
+    screen.app_state.playing = true;
+    const auto wait = [] { ImGui::GetCurrentContext()->Time += 10; };
+    CaptionAfter(screen,
+                 "timeout S1\nrun 100ms\nisolate S1\nput x 1 to S1 no-session\nrun 20ms\ntimeout "
+                 "S2\nrun 100ms\nheal");
+    wait();
+    const std::string overwrite = "S2 overwrote x=1 in S1's log. No server had committed x=1.";
+    CHECK(CaptionAfter(screen, "run 200ms") == overwrite);
+    CHECK(CaptionAfter(screen, "run 1ms") == overwrite);
+    wait();
+    CHECK(CaptionAfter(screen, "run 1ms") == "S2 is the leader of term 2.");
+    // Generated load is routine, and a step that lies ahead is not given away.
+    for (const char* const script : {"load 100/s", "run 300ms", "goto 230ms", "run 0ms"}) {
+        wait();
+        CHECK(CaptionAfter(screen, script).find("committed") == std::string::npos);
     }
 }
 
