@@ -8,6 +8,7 @@
 
 #include "app/session/frame.h"
 #include "raft/base/text.h"
+#include "raft/sim/events/summary.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/server_names.h"
 
@@ -183,6 +184,7 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
                               {"text", late_caption->second}})};
     }
     session::Document& document = workspace_->saved_run().document();
+    told_event_ = document.cluster().last_event();
     document.PlayThrough();
     example_.is_numbered =
         raft::course::HasSeveralExamples(workspace_->saved_run().script().script);
@@ -259,11 +261,29 @@ void VideoTimeline::UpdateExample() {
     workspace_->saved_run().lesson().SetExample(example_);
 }
 
+void VideoTimeline::UpdateStep() {
+    session::Run& run = workspace_->run();
+    const raft::sim::EventId last_event = run.cluster().last_event();
+    told_event_ = std::min(told_event_, last_event);  // The script may have gone back in time.
+    if (--step_frames_left_ <= 0) step_ = {};
+    // A clip that does not pause leaves each step on screen until it has been read.
+    if (!step_.empty() && !pauses_for_captions_) return;
+    milestones_.Update(run.history(), run.document().recent_events());
+    const raft::sim::Milestone* const milestone =
+        MilestoneToTell(milestones_.past(), std::exchange(told_event_, last_event));
+    if (milestone == nullptr) return;
+    step_ = milestone->Text();
+    step_frames_left_ = FramesIn(pauses_for_captions_ ? kSecond : TimeToRead(step_.english()));
+}
+
 bool VideoTimeline::UpdateCaption(views::UiState& ui) {
     std::optional<std::string>& caption = ui.slide->caption;
     const std::optional<std::string> previous_caption = std::exchange(caption, std::nullopt);
     if (captions_.empty()) {
-        caption = session::CaptionOf(workspace_->run(), ui);
+        UpdateStep();
+        caption = session::CaptionOf(workspace_->run(), ui, step_);
+        // The situation has been read already if it is the same as before the step.
+        if (step_.empty()) return std::exchange(situation_, *caption) != *caption;
     } else {
         const auto next = captions_.upper_bound(workspace_->saved_run().history().now());
         caption = next == captions_.begin() ? "" : std::prev(next)->second;

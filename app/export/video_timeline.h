@@ -14,6 +14,7 @@
 #include "app/session/parse_values.h"
 #include "app/session/time_spec.h"
 #include "app/session/workspace.h"
+#include "raft/sim/events/milestones.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 
@@ -24,9 +25,10 @@ namespace views = render::views;
 using views::VideoCaption;
 using views::VideoOptions;
 
-// The captions are the script's texts if the video is narrated, and otherwise the situation. A
-// text describes one instant, so it is shown only while the clock stands at that instant. Unless
-// the options fix the pace, the clock stops at each new caption for as long as it takes to read.
+// The captions are the script's texts if the video is narrated, and otherwise the steps of the run
+// as they happen, and between them the situation. A script's text describes one instant, so it is
+// shown only while the clock stands at that instant. Unless the options fix the pace, the clock
+// stops at each new caption for as long as it takes to read.
 class VideoTimeline {
   public:
     // Moves `workspace` to the start of the video. Returns an error if the range or the pages do
@@ -66,7 +68,9 @@ class VideoTimeline {
     [[nodiscard]] std::size_t NextOfClip(views::UiState& ui);
     // Marks a new cluster or a jump back in time in the clip, for long enough to be seen.
     void UpdateExample();
-    // Sets the caption of the clip's current image. Returns whether it has changed.
+    // Chooses the step that the clip's current image tells, if any.
+    void UpdateStep();
+    // Sets the caption of the clip's current image. Returns whether it has yet to be read.
     bool UpdateCaption(views::UiState& ui);
     [[nodiscard]] std::size_t NextOfPages(const views::UiState& ui);
     // Plays one frame of the way to the next page. Returns false once the session is on a page.
@@ -85,6 +89,12 @@ class VideoTimeline {
     bool pauses_for_captions_ = false;  // The clip stops at each new caption.
     raft::course::Example example_{};   // Of the clip's previous image.
     raft::sim::Micros mark_frames_left_ = 0;  // For how long its change stays marked.
+
+    raft::sim::BranchMilestones milestones_{};
+    raft::sim::EventId told_event_ = 0;  // The milestones up to here are no longer news.
+    raft::LocalizedText step_{};         // Empty while the caption states the situation.
+    raft::sim::Micros step_frames_left_ = 0;
+    std::string situation_{};  // The last one that was stated.
 
     bool narrated_ = false;
     std::size_t last_page_ = std::numeric_limits<std::size_t>::max();

@@ -892,7 +892,7 @@ void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& l
                                         app_state, ui));
 }
 
-std::string CaptionOf(Run& run, views::UiState& ui) {
+std::string CaptionOf(Run& run, views::UiState& ui, const raft::LocalizedText& step) {
     const Platform empty_platform;
     views::AppState app_state = AppStateOf(run, ui, empty_platform);
     AddFigureCommands(run, ui, app_state);
@@ -905,7 +905,8 @@ std::string CaptionOf(Run& run, views::UiState& ui) {
                                     raft::sim::Translator(ui.language, ui.uses_classroom_names,
                                                           &app_state.figure_settings->server_names),
                                     ui,
-                                    intents});
+                                    intents},
+                                   step);
 }
 
 void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,

@@ -97,7 +97,8 @@ void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& l
                      const render::UiFonts& fonts, const Platform& platform);
 
 // Returns the caption that the next frame would show. Needs no ImGui context.
-[[nodiscard]] std::string CaptionOf(Run& run, views::UiState& ui);
+[[nodiscard]] std::string CaptionOf(Run& run, views::UiState& ui,
+                                    const raft::LocalizedText& step = {});
 
 // Like `RunFrame`, but builds a single view for a figure, and no time passes.
 void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,

@@ -356,9 +356,9 @@ std::string FocusText(const View& view) {
     return TellsEvents(view) ? FocusSentence(view) : "";
 }
 
-std::string VideoCaptionText(const View& view) {
-    const std::optional<std::string> text = OverridingText(view);
-    return text ? *text : SituationText(view);
+std::string VideoCaptionText(const View& view, const raft::LocalizedText& step) {
+    if (const std::optional<std::string> text = OverridingText(view)) return *text;
+    return step.empty() || view.IsQuestionOpen() ? SituationText(view) : view.translator.Say(step);
 }
 
 bool CaptionIsError(const View& view) {

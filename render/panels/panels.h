@@ -80,8 +80,8 @@ void DrawFocusedMessage(const View& view, const Rect& area);
 // Returns the focus line's sentence for the event in focus; empty if it has none.
 [[nodiscard]] std::string FocusText(const View& view);
 // Like `CaptionText`, but always up to date, because a video stops until its caption has been read.
-// It needs no ImGui context.
-[[nodiscard]] std::string VideoCaptionText(const View& view);
+// `step`, unless it is empty, replaces the situation. It needs no ImGui context.
+[[nodiscard]] std::string VideoCaptionText(const View& view, const raft::LocalizedText& step = {});
 [[nodiscard]] bool CaptionIsError(const View& view);
 // Draws `UiState::toast_text` at the bottom of `area` until the next click or action. With
 // `at_top`, it goes to the top instead, away from the focus line.

@@ -87,7 +87,12 @@ bool IsTrue(const std::string& caption, const Cluster& cluster) {
         return server.up() && server.node().role() == role &&
                server.node().current_term() == n.at(1);
     };
-    if (says("is the leader of term")) return is(raft::Role::kLeader);
+    if (says("is the leader of term") || says("was elected leader")) return is(raft::Role::kLeader);
+    if (says("committed x=2")) {
+        const raft::Node& node = cluster.server(raft::NodeId{n.at(0)}).node();
+        const raft::LogCommand* const command = node.log().At(node.commit_index()).command();
+        return command != nullptr && command->operation.value == "2";
+    }
     if (!says("There is no leader.") || cluster.leader()) return false;
     return says("is a candidate") ? is(raft::Role::kCandidate) : n.empty();
 }
@@ -183,7 +188,8 @@ TEST_CASE("video: the captions are the texts, for three words or five characters
     CHECK(CaptionsOf(Play(script, video, {}, raft::LanguageOf("zh").value())).back().frames == 40);
 }
 
-TEST_CASE("video: without texts, the captions state the situation, and each can be read") {
+TEST_CASE(
+    "video: without texts, the captions tell the steps and the situation, and each can be read") {
     const auto script =
         session::LoadScriptText("events",
                                 "cluster 3 simple\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n"
@@ -197,7 +203,8 @@ TEST_CASE("video: without texts, the captions state the situation, and each can 
         all += shot.caption + "\n";
     }
     CAPTURE(all);
-    for (const char* const situation : {"no leader", "S1 is the leader", "cannot reach a majority"})
+    for (const char* const situation : {"no leader", "S1 was elected", "S1 is the leader",
+                                        "S1 committed x=1", "cannot reach a majority"})
         CHECK(all.find(situation) != all.npos);
     for (const char* const event : {"voted for", "became", "crashed"})
         CHECK(all.find(event) == all.npos);
