@@ -15,7 +15,6 @@
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
 #include "raft/sim/events/describe.h"
-#include "raft/sim/events/milestones.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
@@ -501,37 +500,6 @@ LoadedScript CopyOfLecture(const LoadedScript& lecture) {
     return LoadScriptText("copy", JoinLines(WithTitle(lecture, title))).value();
 }
 
-// Returns the caption of the slide that shows the run from `from` to `to`: the action at `from`, if
-// there is one, and the last milestones that it has led to.
-raft::LocalizedText CaptionOfStop(sim::History& history, const sim::Position& from,
-                                  const sim::Position& to, const sim::RecentEvents& recent_events) {
-    constexpr std::size_t kMilestonesMax = 2;
-    std::vector<raft::LocalizedText> sentences;
-    history.Go({history.branch(), from});
-    const sim::EventId earlier_event = history.cluster().last_event();
-    history.Go({history.branch(), to});
-    sim::BranchMilestones milestones;
-    milestones.Update(history, recent_events);
-    for (const sim::Milestone& milestone : milestones.past()) {
-        // A server that is cut off starts one election after another, which would hide the rest.
-        if (milestone.event > earlier_event && !milestone.is_action() &&
-            milestone.kind != sim::Milestone::Kind::kCandidacy)
-            sentences.push_back(milestone.Text());
-    }
-    raft::LocalizedText caption;
-    for (const sim::HistoryAction* const action : ActionsTo(history, history.cursor())) {
-        if (action->position == from && KindOf(action->command) == sim::CommandKind::kAction)
-            caption = sim::SentenceOf(action->command);
-    }
-    for (const raft::LocalizedText& sentence :
-         std::span(sentences).last(std::min(sentences.size(), kMilestonesMax))) {
-        caption = caption.empty() ? sentence
-                                  : raft::FormatText(_("{sentence} {next}"),
-                                                     {{"sentence", caption}, {"next", sentence}});
-    }
-    return caption;
-}
-
 // Returns the current branch as an example whose slides have the title `title`.
 Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title) {
     ScriptLines lines;
@@ -543,15 +511,13 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
         std::erase_if(lines, [](const std::string& line) { return line.starts_with('#'); });
     } else {
         sim::History history = run.history();
-        const std::vector<sim::Position> stops = StopsOfRun(history);
-        lines = WithExplicitSetup(history, ScriptTo(history, EndOfRun(history), stops));
-        sim::Position from = history.StartOf(history.branch());
+        const std::vector<SummaryStop> stops = SummaryStopsOf(history);
+        std::vector<sim::Position> positions(stops.size());
+        std::ranges::transform(stops, positions.begin(), &SummaryStop::position);
+        lines = WithExplicitSetup(history, ScriptTo(history, EndOfRun(history), positions));
         auto stop = stops.begin();
-        const sim::RecentEvents no_events;
         for (std::string& line : lines) {
-            if (!CommandIn(line).Is<sim::PauseHere>()) continue;
-            line = sim::Print(sim::Say{CaptionOfStop(history, from, *stop, no_events)});
-            from = *stop++;
+            if (CommandIn(line).Is<sim::PauseHere>()) line = sim::Print(sim::Say{(stop++)->text});
         }
     }
     const auto first_page = std::ranges::find_if(lines, [](const std::string& line) {

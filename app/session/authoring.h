@@ -40,7 +40,7 @@ enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 // Returns `Workspace::OwnLectures`, and then a copy of each built-in lecture.
 [[nodiscard]] std::vector<LoadedScript> LecturesToExtend(const Workspace& workspace);
 // These open the edited lecture at the example that they concern. After an error, nothing has
-// changed. A run without captions gets one slide for each of its `StopsOfRun`.
+// changed. A run without captions gets one slide for each step of its summary.
 [[nodiscard]] Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit);
 [[nodiscard]] Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request);
 

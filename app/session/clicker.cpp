@@ -33,7 +33,7 @@ bool ClickToNextEvent(Workspace& workspace, const Link& link, const ClickerStop&
     // A cluster that cannot elect a leader never settles, so stop after this many timeouts.
     constexpr int kTimeoutsMax = 5;
     Document& document = workspace.run().document();
-    if (document.steps_by_actions())
+    if (document.steps_by_summary())
         return (!link.until_time || workspace.run().history().now() < *link.until_time) &&
                document.PlayToNextStop();
     raft::sim::History& history = workspace.run().history();

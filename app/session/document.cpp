@@ -316,6 +316,17 @@ void Document::StopAt(raft::sim::HistoryCursor cursor) {
     Sync();
 }
 
+const std::vector<raft::sim::Position>& Document::ClickerStops() {
+    const raft::sim::HistoryCursor end = EndOfRun(history_);
+    if (std::exchange(clicker_branch_, end.branch) == end.branch && !clicker_stops_.empty() &&
+        clicker_stops_.back() == end.position)
+        return clicker_stops_;
+    clicker_stops_.clear();
+    for (const SummaryStop& stop : SummaryStopsOf(history_))
+        clicker_stops_.push_back(stop.position);
+    return clicker_stops_;
+}
+
 bool Document::PlayToNextStop() {
     // Later events are played at the pace of an idle cluster.
     constexpr EventId kPacedEventsMax = 5000;
@@ -323,7 +334,7 @@ bool Document::PlayToNextStop() {
         StopAt(transition_->to);
         return true;
     }
-    const std::vector<raft::sim::Position> stops = StopsOfRun(history_);
+    const std::vector<raft::sim::Position>& stops = ClickerStops();
     const auto next = std::ranges::upper_bound(stops, history_.position());
     if (next == stops.end()) {
         playback_.Pause();
@@ -344,7 +355,7 @@ bool Document::PlayToNextStop() {
 bool Document::GoToPreviousStop() {
     const raft::sim::Position here = history_.position();
     raft::sim::Position previous = std::min(history_.StartOf(history_.branch()), here);
-    for (const raft::sim::Position& stop : StopsOfRun(history_)) {
+    for (const raft::sim::Position& stop : ClickerStops()) {
         if (stop < here) previous = stop;
     }
     MarkNoticeOutdated();

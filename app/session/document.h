@@ -85,8 +85,9 @@ class Document {
     [[nodiscard]] std::optional<raft::sim::HistoryCursor> PreviousStop(bool coarse);
     // Pauses and seeks to `PreviousStop(coarse)`.
     void StepBack(bool coarse);
-    // Whether a clicker moves between `StopsOfRun`: in a saved run that the user has not changed.
-    [[nodiscard]] bool steps_by_actions() const { return script_.opens_complete && !modified_; }
+    // Whether a clicker moves between the steps of the summary: in a saved run that the user has
+    // not changed.
+    [[nodiscard]] bool steps_by_summary() const { return script_.opens_complete && !modified_; }
     // Plays to the next of those stops within a few seconds, or jumps there if it is on the way
     // already. At the last one, returns false and says so.
     bool PlayToNextStop();
@@ -195,6 +196,8 @@ class Document {
     [[nodiscard]] raft::LocalizedText script_error() const;
 
   private:
+    // Returns the positions of `SummaryStopsOf`, which are found only once.
+    [[nodiscard]] const std::vector<raft::sim::Position>& ClickerStops();
     // One `StepForward`. It is valid while `History::change_count()` equals `history_change_count`.
     struct Step {
         raft::sim::HistoryCursor from{};
@@ -240,6 +243,8 @@ class Document {
     bool has_lesson_pace_ = false;
     raft::sim::Pacer pacer_{};
     std::optional<Transition> transition_{};  // It ends with a pause or a command.
+    std::vector<raft::sim::Position> clicker_stops_{};
+    raft::sim::BranchId clicker_branch_ = 0;  // That they were found for.
     std::vector<Step> forward_steps_{};       // The latest consecutive ones, oldest first.
     // The default when the speed was set.
     raft::sim::Speed default_speed_when_set_ = raft::sim::kSpeedDefault;

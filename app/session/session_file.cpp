@@ -12,6 +12,9 @@
 #include "app/os/system.h"
 #include "app/session/parse_values.h"
 #include "raft/base/text.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/events/situation_sentence.h"
+#include "raft/sim/events/summary.h"
 #include "raft/sim/history/history_script.h"
 
 namespace app::session {
@@ -484,15 +487,19 @@ raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history) {
     return {history.branch(), history.branches()[history.branch()].end_position};
 }
 
-std::vector<raft::sim::Position> StopsOfRun(const raft::sim::History& history) {
+std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history) {
     const raft::sim::HistoryCursor end = EndOfRun(history);
-    const raft::sim::Position start = history.StartOf(end.branch);
-    std::vector<raft::sim::Position> stops;
-    for (const raft::sim::HistoryAction* const action : ActionsTo(history, end)) {
-        if (action->position >= start && KindOf(action->command) == raft::sim::CommandKind::kAction)
-            stops.push_back(action->position);
+    const raft::sim::Cluster last_state = history.At(end);
+    std::vector<SummaryStop> stops;
+    for (const raft::sim::SummaryStep& step : Summarize(history, 0, last_state.last_event())) {
+        const raft::sim::Position position =
+            std::max(history.CursorOf(end.branch, step.last_event).value_or(end).position,
+                     history.StartOf(end.branch));
+        if (stops.empty() || stops.back().position != position) stops.push_back({position});
+        stops.back().text = raft::sim::JoinSentences(stops.back().text, step.text);
     }
-    stops.push_back(end.position);
+    if (stops.empty() || stops.back().position != end.position)
+        stops.push_back({end.position, DescribeSituation(last_state)});
     return stops;
 }
 

@@ -116,9 +116,14 @@ void RestoreProgress(LoadedScript& script);
 
 // Returns the end of the current branch, or the cursor if the rest of the branch was undone.
 [[nodiscard]] raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history);
-// Returns where a presentation of the current branch stops: just before each action that follows
-// the setup, and last at `EndOfRun`.
-[[nodiscard]] std::vector<raft::sim::Position> StopsOfRun(const raft::sim::History& history);
+// A step of the short form of a run, and the position that shows it.
+struct SummaryStop {
+    raft::sim::Position position{};
+    raft::LocalizedText text{};
+};
+// Returns the short form of the current branch, at increasing positions. The last is that of
+// `EndOfRun`, with the situation if no step ends there. It replays the whole run.
+[[nodiscard]] std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history);
 
 // Returns a plain script that replays `history` up to `cursor`. It has a `pause-here` after the
 // setup and wherever the script of `runner` had one.

@@ -116,14 +116,14 @@ struct Workspace::IntentHandler {
     void operator()(const views::StepForward& step) const {
         lesson.DiscardUndoneFuture();
         if (narrating()) return lesson.StepForward(step.key_events_only);
-        if (step.key_events_only && document.steps_by_actions())
+        if (step.key_events_only && document.steps_by_summary())
             return static_cast<void>(document.PlayToNextStop());
         document.StepForward(step.key_events_only, [this] { return document.StepOne(); });
     }
     void operator()(const views::StepBack& step) const {
         lesson.DiscardUndoneFuture();
         if (narrating()) return lesson.StepBack(step.key_events_only);
-        if (step.key_events_only && document.steps_by_actions())
+        if (step.key_events_only && document.steps_by_summary())
             return static_cast<void>(document.GoToPreviousStop());
         document.StepBack(step.key_events_only);
     }

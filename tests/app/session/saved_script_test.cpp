@@ -117,7 +117,7 @@ TEST_CASE("saved script: with questions, it also has every branch and its seed")
           EndsOf(workspace.run().history()));
 }
 
-TEST_CASE("saved script: it opens complete, and a clicker plays one action after the other") {
+TEST_CASE("saved script: it opens complete, and a clicker plays one step after the other") {
     const TempDir folder;
     session::Workspace staged = PlayedToEnd("cluster 5 simple\n");
     Type(staged, {"run 2s", "crash S5", "run 1s", "goto 1500ms", "put x 1", "isolate S1", "run 3s",
@@ -130,25 +130,30 @@ TEST_CASE("saved script: it opens complete, and a clicker plays one action after
     CHECK((workspace.run().history().now() == 0 && !workspace.run().playing()));
     CHECK(BranchesAndEvents(workspace.run().history()) ==
           BranchesAndEvents(staged.run().history()));
-    // Each stop is just before an action, or at the end: its time, and the actions so far.
-    const auto stop = [&] {
-        return std::pair(workspace.run().history().now() / sim::kMillisecond,
-                         workspace.run().history().position().action_count);
-    };
-    const std::vector<decltype(stop())> stops{{1500, 0}, {1500, 1}, {4500, 2}, {5500, 3}};
-    for (const auto& expected : stops) {
+    // Each stop is at a step of the summary, or at the end.
+    const auto stop = [&] { return workspace.run().history().position(); };
+    std::vector<sim::Position> stops;
+    std::string text;
+    for (const session::SummaryStop& expected : session::SummaryStopsOf(staged.run().history())) {
         workspace.Apply(views::StepForward{.key_events_only = true});
         for (int frame = 0; frame < 200; ++frame) workspace.Advance(kFrame);
-        CHECK((stop() == expected && !workspace.run().playing()));
+        CHECK((stop() == expected.position && !workspace.run().playing()));
+        stops.push_back(stop());
+        text += expected.text.english() + "\n";
     }
+    REQUIRE(stops.size() == 6);
+    CHECK(
+        text.ends_with("S3 overwrote x=1 in S1's log. No server had committed x=1.\nS3 is the "
+                       "leader of term 2.\n"));
+    CHECK(workspace.run().history().now() == 5500 * sim::kMillisecond);
     workspace.Apply(views::StepForward{.key_events_only = true});
     CHECK(workspace.run().document().notice().text.english() ==
           "This is the end of the saved run.");
     for (int i = 0; i < 2; ++i) workspace.Apply(views::StepBack{.key_events_only = true});
-    CHECK(stop() == stops[1]);
+    CHECK(stop() == stops[3]);
     // A second press skips the animation.
     for (int i = 0; i < 2; ++i) workspace.Apply(views::StepForward{.key_events_only = true});
-    CHECK(stop() == stops[2]);
+    CHECK(stop() == stops[4]);
     CHECK(BranchesAndEvents(workspace.run().history()) ==
           BranchesAndEvents(staged.run().history()));
 }
