@@ -17,7 +17,9 @@
 #include "app/session/frame.h"
 #include "app/session/time_spec.h"
 #include "raft/base/text.h"
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
+#include "raft/sim/events/summary.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -310,39 +312,16 @@ std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide
     return caption;
 }
 
-// Describes the most important events since the previous step, in order of time.
+// Summarizes what has happened since the previous step.
 std::string EventsText(const SlideStep& step, raft::Language language) {
-    constexpr std::size_t kEventsMax = 4;
-    constexpr raft::sim::EventId kSearchedMax = 5000;
     if (!step.previous_event) return "";
-    session::Document& document = step.run->document();
-    const raft::sim::EventId last_event_id = document.cluster().last_event();
-    const bool under_load = raft::sim::IsUnderLoad(document.cluster());
-    std::vector<std::pair<int, raft::sim::EventId>> ranked_events;
-    for (auto id = last_event_id; id > *step.previous_event && last_event_id - id < kSearchedMax;
-         --id) {
-        const raft::sim::Event* const event = document.Find(id);
-        if (event != nullptr && raft::sim::IsNotable(*event, under_load) &&
-            !std::holds_alternative<raft::sim::CommandEvent>(event->body))
-            ranked_events.emplace_back(-raft::sim::MomentRank(*event), id);
-    }
-    std::ranges::sort(ranked_events);
-    ranked_events.resize(std::min(ranked_events.size(), kEventsMax));
-    std::ranges::sort(ranked_events, {}, [](const auto& one) { return one.second; });
-    std::string events;
-    for (const auto& one : ranked_events) {
-        events += events.empty() ? "" : " ";
-        raft::sim::Event event = *document.Find(one.second);
-        // For the audience, a timeout that the script forces is an ordinary one.
-        auto* const change =
-            std::get_if<raft::RoleChanged>(std::get_if<raft::NodeEvent>(&event.body));
-        if (change != nullptr && change->reason == raft::RoleReason::kManualCampaign)
-            change->reason = raft::RoleReason::kElectionTimeout;
-        events += raft::sim::Describe(event, language).text;
-    }
+    raft::sim::History& history = step.run->history();
+    raft::LocalizedText events;
+    for (const raft::sim::SummaryStep& part :
+         Summarize(history, *step.previous_event, history.cluster().last_event()))
+        events = raft::sim::JoinSentences(events, part.text);
     if (events.empty()) return "";
-    return raft::FormatText(_("Main events of this step: {events}"),
-                            {{"events", raft::LocalizedText(events)}})
+    return raft::FormatText(_("Main events of this step: {events}"), {{"events", events}})
         .In(language);
 }
 

@@ -209,7 +209,7 @@ TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") 
     CHECK(deck.slides[1].content.caption == Lines{first});
     CHECK(deck.slides[1].speaker_notes.front() == first + rest);
     CHECK(Has(Joined(deck.slides[1].speaker_notes), "Main events of this step: "));
-    CHECK(Has(Joined(deck.slides[1].speaker_notes), "S1's election timeout elapsed"));
+    CHECK(Has(Joined(deck.slides[1].speaker_notes), "S1 was elected leader of term 1 by"));
     CHECK(Has(deck.slides[1].speaker_notes.back(), "S1 is the leader of term 1"));
 }
 
