@@ -14,6 +14,7 @@
 #include "app/session/assets.h"
 #include "app/session/frame.h"
 #include "imgui.h"
+#include "raft/sim/events/summary.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/experiment/experiment_report.h"
@@ -60,7 +61,7 @@ struct Shot {
     // A lesson or lecture can hide other servers or fields from one page to the next.
     views::FigureSettings settings;
     views::FigureSettings settings_without_messages = settings;
-    std::string heading{};  // "(b) 245 ms"; empty if the figure has only one.
+    std::string heading{};  // "(b) S1 crashed."; empty if the figure has only one.
     AnnotationLines annotations{};
 };
 
@@ -89,6 +90,15 @@ Result<std::vector<session::TimeSpec>> ExpandBookmarks(
                                   {{"most", kTimesMax}, {"n", times.size()}})};
 }
 
+// Says what has happened last in `shot` since the event `previous`, or else gives its time.
+std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Language language) {
+    raft::sim::History& history = shot.run->history();
+    const auto steps = Summarize(history, previous, history.cluster().last_event());
+    if (steps.empty()) return raft::sim::TimeText(history.now());
+    return raft::sim::Translator(language, false, &shot.settings.server_names)
+        .Say(steps.back().headline);
+}
+
 // Creates one session per time, stored in `runs`. One would not do: a script may replace its
 // cluster between two times, and then cannot seek back.
 Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& options,
@@ -110,13 +120,15 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
                 _("reaching these points in time takes too many events; choose fewer or earlier "
                   "ones")};
         }
+        const raft::sim::EventId previous =
+            shots.empty() ? 0 : shots.back().run->cluster().last_event();
         Shot& shot = shots.emplace_back(shot_run, language);
         if (!time.bookmark_name.empty())
             shot.annotations = AnnotationsBefore(script, time.bookmark_name);
         if (times.value().size() == 1) break;
         const std::string letter(1, static_cast<char>('a' + shots.size() - 1));
         const std::string name = time.bookmark_name.empty() || time.offset != 0
-                                     ? raft::sim::TimeText(shot_run.history().now())
+                                     ? TitleOf(shot, previous, language)
                                      : time.bookmark_name;
         shot.heading = "(" + letter + ")" + (name == letter ? "" : " " + name);
     }

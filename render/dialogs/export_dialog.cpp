@@ -72,7 +72,8 @@ struct OfferedMoment {
     std::optional<raft::sim::Position> position{};
     bool is_chosen = false;
     Micros story_start = at;  // For the end of an election: when the first one in a row began.
-    std::array<char, 100> title{};  // Of its panel.
+    std::array<char, 200> title{};  // Of its panel.
+    std::string headline{};         // The default title of a milestone.
 };
 
 // Changes with the cursor, the contents of its branch, and the language.
@@ -155,6 +156,7 @@ void ListMoments(const View& view, ExportRange& range) {
     for (const auto& milestone : hides_future ? milestones.past() : milestones.all()) {
         using enum raft::sim::Milestone::Kind;
         moments.push_back({milestone.event, milestone.at, view.translator.Say(milestone.Text())});
+        moments.back().headline = view.translator.Say(milestone.headline);
         if (milestone.kind == kCandidacy && !election_start) election_start = milestone.at;
         if (milestone.kind == kSplitVote || milestone.kind == kElected)
             moments.back().story_start = election_start.value_or(milestone.at);
@@ -663,8 +665,9 @@ class ExportSheet {
         }
         moment.is_chosen = !moment.is_chosen;
         if (moment.title[0] == '\0')
-            SetFieldText(moment.title,
-                         moment.bookmark.empty() ? TimeText(moment.at) : moment.bookmark);
+            SetFieldText(moment.title, !moment.bookmark.empty()  ? moment.bookmark
+                                       : moment.headline.empty() ? TimeText(moment.at)
+                                                                 : moment.headline);
     }
 
     // Draws the list from `top` on, into the current window. It scrolls to the current moment if it

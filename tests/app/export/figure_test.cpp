@@ -266,7 +266,7 @@ TEST_CASE("figure: each moment gets one panel letter, however many views it has"
                                    .times = {At("50ms"), At("400ms")}};
     const std::string two = Read(DrawnAs(kRun, options));
     CHECK(Has(two, "\n(a) 50.0 ms\n"));
-    CHECK(Has(two, "\n(b) 400.0 ms\n"));
+    CHECK(Has(two, "\n(b) S1 crashed.\n"));
     CHECK_FALSE(Has(two, "(c)"));
     options.times.pop_back();
     CHECK_FALSE(Has(DrawnAs(kRun, options), "(a)"));
