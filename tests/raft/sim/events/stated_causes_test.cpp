@@ -382,6 +382,8 @@ struct Auditor {
     void Check(Statement statement, const std::string& sentence) {
         const std::size_t colon = sentence.rfind(": ");
         if (colon == std::string::npos) return;  // It states no cause.
+        // Nor does a colon in the name of a configuration, such as "(voters: S1 to S4)".
+        if (sentence.find(')', colon) < sentence.find('(', colon)) return;
         const std::string cause = sentence.substr(colon + 2, sentence.size() - colon - 3);
         for (const CauseKind& kind : kCauseKinds) {
             statement.values.clear();
