@@ -54,7 +54,7 @@ constexpr bool operator==(const Empty& /*one*/, const Empty& /*other*/) {
     return true;
 }
 
-// ---- Intents for the session (app/session/session_intents.cpp) ----
+// ---- Intents for the session (app/session/workspace_intents.cpp) ----
 
 // Parses and runs one line of the command language.
 struct RunCommandText {

@@ -283,7 +283,8 @@ constexpr VerdictSpec<CommitReason> kCommitReasons[] = {
      _("{server} set commitIndex = {index}, the last index of the snapshot that it installed."),
      {_("A snapshot covers only committed entries."), "§7", "§5.1"}},
     {CommitReason::kAnyTerm, "any-term", kBad, kNormal, {Rule::kCommit, kPassed},
-     _("{server} committed {indices} by counting replicas of an entry from the earlier term {term}."),
+     _("{server} committed {indices} by counting replicas of an entry from the earlier term "
+       "{term}."),
      {_("Bug count-old-terms is injected. An entry from an earlier term can be stored on a "
         "majority and still be overwritten (Figure 8)."), "§5.4.2", "§3.6.2"}},
     {CommitReason::kOwnLog, "own-log", kBad, kNormal, {Rule::kFollowCommit, kPassed},
