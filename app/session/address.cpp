@@ -192,7 +192,7 @@ std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
     if (ui.run_id != workspace.run().document().id()) return "";
     if (ui.page == views::Page::kStart) return "#";
     if (ui.page == views::Page::kMockExam) return FormatLink({.opened_page = ui.page});
-    const std::string rules =
+    std::string rules =
         FormatLink({.opened_page = views::Page::kRules, .changed_rules = ui.changed_rules});
     if (ui.page == views::Page::kRules) return rules;
     if (workspace.pending_jobs() != nullptr || ui.slide) return "";

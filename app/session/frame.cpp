@@ -69,6 +69,8 @@ constexpr float kInterLineHeight = 1.2102F;
 constexpr float kSerifLineHeight = 1.1074F;
 constexpr float kMonoLineHeight = 1.32F;
 
+constexpr raft::MsgId kFileExists = _("{path} already exists. Replacing it discards its contents.");
+
 MergeGlyphs merge_fallback_glyphs = nullptr;
 
 // Returns null if the font is not embedded. A `merged` font supplies the glyphs that the previously
@@ -565,10 +567,8 @@ struct Dispatcher {
     // Returns whether `intent` may write `path` now. If not, a notice says why, or a question is
     // asked. Every path that the user has typed passes here; the others are chosen to be unused.
     // `question` is asked if the file exists, unless it is empty.
-    [[nodiscard]] bool MayWrite(
-        const std::string& path, const views::Intent& intent,
-        const raft::MsgId& question =
-            _("{path} already exists. Replacing it discards its contents.")) const {
+    [[nodiscard]] bool MayWrite(const std::string& path, const views::Intent& intent,
+                                const raft::MsgId& question = kFileExists) const {
         // The messages of the previous save would pass for the result of this one.
         ui.last_export_path.clear();
         ui.toast_text.clear();
