@@ -295,8 +295,7 @@ void DrawBranchList(const View& view, Vec2 screen) {
 
 // Draws a dialog with a text field and a button. Returns the text once it is confirmed.
 static std::optional<std::string> AskForLine(const View& view, const MsgId& title, float width,
-                                             std::span<char> buffer,
-                                             const MsgId& button_label = _("Save")) {
+                                             std::span<char> buffer, const MsgId& button_label) {
     const Theme& theme = view.theme;
     const Dialog prompt = view.ui.dialogs.back();
     Rect content =
@@ -315,10 +314,10 @@ static std::optional<std::string> AskForLine(const View& view, const MsgId& titl
 void DrawPrompt(const View& view, Vec2 /*screen*/) {
     BranchState& state = view.ViewState<BranchState>();
     if (view.ui.top_dialog() == Dialog::kBookmark) {
-        const auto text = AskForLine(view, _("Add a bookmark"), 340, state.name);
+        const auto text = AskForLine(view, _("Add a bookmark"), 340, state.name, _("Save"));
         if (text) view.Do(raft::sim::SetBookmark{*text});
     } else if (view.ui.top_dialog() == Dialog::kSave) {
-        const auto path = AskForLine(view, _("Save as a script"), 620, state.path);
+        const auto path = AskForLine(view, _("Save as a script"), 620, state.path, _("Save"));
         if (path) view.PostIntent(SaveScript{*path});
     } else if (view.ui.top_dialog() == Dialog::kRenameLecture) {
         const auto title = AskForLine(view, _("Rename the lecture"), 620, state.title, _("Rename"));
@@ -328,8 +327,8 @@ void DrawPrompt(const View& view, Vec2 /*screen*/) {
                                         .title = std::string(raft::Trim(*title))});
         }
     } else {
-        const auto name =
-            AskForLine(view, _("Enter your name or student ID"), 340, state.student_name);
+        const auto name = AskForLine(view, _("Enter your name or student ID"), 340,
+                                     state.student_name, _("Save"));
         if (name) view.PostIntent(HandIn{*name});
     }
 }
