@@ -45,7 +45,7 @@ void DrawRequests(const View& view, const Rect& area) {
                                                : _("{client}: {command} – acknowledged");
         const std::string label = view.translator.Say(
             text, {{"client", raft::PrintClient(request.client)},
-                   {"command", RequestText(view, request)},
+                   {"command", view.translator.Say(request.Name())},
                    {"value", request.result_value.value_or(view.Say(_("none")))}});
         remaining_width -= canvas.MeasureText(label, style).x + 3 * theme.spacing.medium;
         if (remaining_width < 0 && !labels.empty()) break;

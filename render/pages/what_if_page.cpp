@@ -99,7 +99,7 @@ std::string ClientOutcome(const View& view, Micros since) {
                        : latest->is_stale           ? _("{request}: stale value {value}.")
                                                     : _("{request}: returned {value}.");
     return view.translator.Say(
-        text, {{"request", latest->command()},
+        text, {{"request", view.translator.Say(latest->Name())},
                {"value", latest->result_value.value_or(view.Say(_("(none)", "a value")))}});
 }
 

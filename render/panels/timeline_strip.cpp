@@ -95,13 +95,16 @@ const StripSpans& CachedStripSpans(const View& view) {
     return spans;
 }
 
-// Returns the script line of `command`, without the recipient and options of a client request.
-std::string BriefText(const raft::sim::Command& command) {
-    if (const auto* write = command.As<raft::sim::ClientCommand>())
-        return raft::sim::Print(raft::sim::ClientCommand{.operation = write->operation});
-    if (const auto* read = command.As<raft::sim::GetValue>())
-        return raft::sim::Print(raft::sim::GetValue{.key = read->key});
-    return raft::sim::Print(command);
+// Returns the name of a client's request, or else the script line of `command`.
+std::string BriefText(const View& view, const raft::sim::Command& command) {
+    namespace sim = raft::sim;
+    if (const auto* write = command.As<sim::ClientCommand>())
+        return view.translator.Say(
+            sim::NameOfRequest(/*is_read=*/false, sim::PrintEntryContent(write->operation)));
+    if (const auto* read = command.As<sim::GetValue>())
+        return view.translator.Say(
+            sim::NameOfRequest(/*is_read=*/true, sim::QuoteKeyOrValue(read->key)));
+    return view.translator.Relabel(sim::Print(command));
 }
 
 // A point at which the path to the current branch leaves an older branch.
@@ -380,7 +383,7 @@ class TimelineStrip {
         canvas_.Line({x, y + style.size / 2}, {x, track_.min.y},
                      {theme_.text_muted, theme_.thin_stroke});
         if (x > label_right_limit) return label_right_limit;
-        std::string text = view_.translator.Relabel(BriefText(command));
+        std::string text = BriefText(view_, command);
         while (canvas_.MeasureText(text, style).x > 130 * theme_.scale &&
                text.rfind(' ') != text.npos) {
             text.replace(text.rfind(' '), text.npos, "…");

@@ -42,7 +42,7 @@ struct ClientsState {
 struct Operation {
     sim::RequestId id = 0;
     raft::ClientId client{};
-    std::string command{};      // "put x 1", "get x"
+    std::string command{};      // "write x=1", "read x"
     std::string result_text{};  // Empty while pending.
     std::optional<raft::ReadMode> read_mode{};
     std::optional<raft::NodeId> server{};  // The first server contacted.
@@ -70,7 +70,7 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
     if (operation.id == 0) {
         operation.id = step.request_id;
         operation.client = step.client;
-        operation.command = step.command;
+        operation.command = translator.Say(step.Name());
         operation.server = event.server;
         operation.sent_at = event.at;
     } else if (step.step == RequestStep::kRetried || step.step == RequestStep::kRedirected ||
@@ -114,7 +114,7 @@ std::map<sim::RequestId, Operation> AllOperations(const View& view) {
         if (!request.waiting() || operations.contains(request.id)) continue;
         operations[request.id] = {.id = request.id,
                                   .client = request.client,
-                                  .command = request.command(),
+                                  .command = view.translator.Say(request.Name()),
                                   .read_mode = request.read_mode,
                                   .sent_at = request.created_at};
     }

@@ -276,18 +276,6 @@ std::string StateMachineText(const View& view, const raft::sim::Server& server) 
     return values.empty() ? view.translator.Say(_("empty")) : values;
 }
 
-std::string RequestText(const View& view, const raft::sim::Request& request) {
-    if (!view.style.says_read_and_write) return request.command();
-    if (request.read_mode)
-        return view.translator.Say(_("read {key}"),
-                                   {{"key", raft::sim::QuoteKeyOrValue(request.key)}});
-    const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
-    if (command == nullptr || command->operation.kind != raft::Operation::Kind::kPut)
-        return request.command();
-    return view.translator.Say(_("write {entry}"),
-                               {{"entry", raft::sim::PrintEntryContent(command->operation)}});
-}
-
 std::string SerialSuffix(const View& view, std::uint64_t serial) {
     const bool is_shown = serial > 0 && view.Shows(raft::sim::ScreenPart::kSessions);
     return is_shown ? " #" + std::to_string(serial) : "";

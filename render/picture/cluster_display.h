@@ -75,8 +75,6 @@ struct PartitionSide {
 [[nodiscard]] std::string StateMachineText(const raft::StateMachine& machine);
 // The same for that of `server`, with words for an empty one and for one that a crash has erased.
 [[nodiscard]] std::string StateMachineText(const View& view, const raft::sim::Server& server);
-// Returns the command of `request`: "put x 1" or, if the style says so, "write x=1".
-[[nodiscard]] std::string RequestText(const View& view, const raft::sim::Request& request);
 // Names each fault of `disk` in a few words, such as "Disk full". Empty if it has none.
 [[nodiscard]] std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk,
                                                       const Translator& translator);

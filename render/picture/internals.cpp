@@ -508,7 +508,8 @@ class InternalsServer {
         } else if (input.kind == Input::Kind::kRequest) {
             const Request* const request = RequestAt(view_.cluster, input.argument);
             if (request != nullptr) {
-                description = raft::PrintClient(request->client) + ": " + request->command();
+                description = raft::PrintClient(request->client) + ": " +
+                              view_.translator.Say(request->Name());
             }
         }
         return {Say(kind.name), description};
@@ -881,9 +882,10 @@ class InternalsServer {
         const auto add = [&](raft::sim::RequestId id) {
             const Request* const request = RequestAt(view_.cluster, id);
             if (request == nullptr || card.lines.size() == kInternalsLinesMax) return;
-            card.lines.push_back({.text = Say(_("{client}: {command}"),
-                                              {{"client", raft::PrintClient(request->client)},
-                                               {"command", request->command()}})});
+            card.lines.push_back(
+                {.text = Say(_("{client}: {command}"),
+                             {{"client", raft::PrintClient(request->client)},
+                              {"command", view_.translator.Say(request->Name())}})});
         };
         for (const auto& pending : server_.pending_requests()) add(pending.request_id);
         for (const auto& read : server_.waiting_reads()) add(read.request_id);

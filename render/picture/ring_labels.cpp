@@ -394,7 +394,7 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
     const std::string name = raft::PrintClient(current.client);
     if (requests.size() == 1) {
         const Line::Cell status = StatusOf(view, current);
-        label.lines = {{name + ": " + Abbreviated(RequestText(view, current)) +
+        label.lines = {{name + ": " + Abbreviated(view.translator.Say(current.Name())) +
                             SerialSuffix(view, current.serial),
                         theme.text, true},
                        {status.text, status.color, true}};
@@ -404,7 +404,7 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
         {view.translator.Say(_("Client {client}"), {{"client", name}}), theme.text, true}};
     for (const raft::sim::Request* request : requests) {
         std::string command =
-            Abbreviated(RequestText(view, *request)) + SerialSuffix(view, request->serial);
+            Abbreviated(view.translator.Say(request->Name())) + SerialSuffix(view, request->serial);
         if (request->was_sent && request->last_contacted_server != server &&
             view.cluster.Has(request->last_contacted_server))
             command += " (" + view.translator.Server(request->last_contacted_server) + ")";

@@ -118,7 +118,6 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.group_name_width = is_phone ? 8.5F : 0;
     if (view.OnSlide()) return;
     style.snapshot_columns_max = 8;
-    style.says_read_and_write = true;
     style.lists_replaced_writes = false;
     style.has_red_annotations = false;  // Red would be read as a failed check or a violation.
     // A phone has no room for the state machines around the ring.

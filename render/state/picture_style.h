@@ -60,7 +60,6 @@ struct PictureStyle {
     bool lists_replaced_writes = true;      // Among those, a write whose key was written again.
     bool counts_unlisted_requests = false;  // "and 2 more".
     bool keeps_clients_of_earlier_pages = true;
-    bool says_read_and_write = false;  // "write x=1" for "put x 1".
 
     // ---- Logs ----
     // If set, all entries are drawn in these columns, which drawing widens. Otherwise they scroll.

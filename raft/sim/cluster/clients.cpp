@@ -75,6 +75,27 @@ std::string Request::command() const {
                                   : "register " + PrintClient(client);
 }
 
+std::string Request::operand() const {
+    if (read_mode.has_value()) return QuoteKeyOrValue(key);
+    const auto* const log_command = std::get_if<raft::LogCommand>(payload.get());
+    return log_command != nullptr ? PrintEntryContent(log_command->operation) : "";
+}
+
+LocalizedText NameOfRequest(bool is_read, std::string_view operand) {
+    if (operand.empty()) return _("register", "a client's request to open a session");
+    const std::string text(operand);
+    return is_read ? FormatText(_("read {key}"), {{"key", text}})
+                   : FormatText(_("write {entry}"), {{"entry", text}});
+}
+
+LocalizedText Request::Name() const {
+    return NameOfRequest(read_mode.has_value(), operand());
+}
+
+LocalizedText RequestEvent::Name() const {
+    return NameOfRequest(read_mode.has_value(), operand);
+}
+
 Client& Clients::ClientOf(ClientId id) {
     // Fast path: clients are usually C1, C2, ... without gaps.
     const std::size_t likely_index = Number(id) - std::size_t{1};
@@ -275,19 +296,20 @@ EventId Clients::EmitRequestEvent(Simulation& sim, NodeId server, const Request&
                                   RequestStep step, EventId cause, std::optional<NodeId> leader,
                                   EntryId last_applied_entry) {
     return sim.Emit(server, cause, [&] {
-        return RequestEvent{request.id,
-                            step,
-                            request.client,
-                            request.status,
-                            request.command(),
-                            request.entry_id,
-                            leader,
-                            request.result_value,
-                            request.read_mode,
-                            last_applied_entry,
-                            request.is_implicit_registration,
-                            request.is_stale,
-                            request.is_duplicate};
+        return RequestEvent{.request_id = request.id,
+                            .step = step,
+                            .client = request.client,
+                            .status = request.status,
+                            .command = request.command(),
+                            .entry_id = request.entry_id,
+                            .leader_hint = leader,
+                            .value = request.result_value,
+                            .read_mode = request.read_mode,
+                            .last_applied_entry = last_applied_entry,
+                            .is_implicit_registration = request.is_implicit_registration,
+                            .is_stale = request.is_stale,
+                            .is_duplicate = request.is_duplicate,
+                            .operand = request.operand()};
     });
 }
 
@@ -425,7 +447,8 @@ void Clients::ReportFate(Simulation& sim, const ClientMessage& message, MessageF
             .read_mode = request->read_mode,
             .is_implicit_registration = request->is_implicit_registration,
             .fate = fate,
-            .forwarder = message.content.origin.forwarder};
+            .forwarder = message.content.origin.forwarder,
+            .operand = request->operand()};
     });
     if (!request->waiting()) return;
     request->cause = event;
@@ -1410,7 +1433,8 @@ void Clients::RecordApplied(Simulation& sim, NodeId server, Index index, const E
                             .client = command.client,
                             .command = PrintOperation(command.operation),
                             .entry_id = {entry.term, index},
-                            .last_applied_entry = {.index = earlier_index}};
+                            .last_applied_entry = {.index = earlier_index},
+                            .operand = PrintEntryContent(command.operation)};
     });
 }
 

@@ -78,6 +78,9 @@ struct Request {
     [[nodiscard]] bool had_no_effect() const;
     // Returns its script form: "put x 1", "get x", "register C1".
     [[nodiscard]] std::string command() const;
+    // Returns a write as the logs show it ("x=1"), or the key of a read; empty for a registration.
+    [[nodiscard]] std::string operand() const;
+    [[nodiscard]] LocalizedText Name() const;  // See `NameOfRequest`.
 };
 
 // Whether the protocol has to confirm the answer to such a read. Only these reads are linearizable.

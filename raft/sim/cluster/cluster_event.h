@@ -193,7 +193,13 @@ struct RequestEvent {
     // `forwarder`, or the client if that is `NodeId{}`.
     MessageFate fate = MessageFate::kSent;
     NodeId forwarder{};
+    std::string operand{};  // See `Request::operand`.
+
+    [[nodiscard]] LocalizedText Name() const;  // See `NameOfRequest`.
 };
+
+// Returns "write x=1" or "read x", or "register" if `operand` is empty. See `Request::operand`.
+[[nodiscard]] LocalizedText NameOfRequest(bool is_read, std::string_view operand);
 
 enum class LinkChange : std::uint8_t { kCut, kHealed };
 

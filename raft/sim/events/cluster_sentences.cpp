@@ -113,12 +113,12 @@ EventDescription DescribeTransit(const EventFormatter& formatter, const RequestE
     const std::string other_end = PrintEnd(event.forwarder, event.client);
     const bool is_reply = event.step == RequestStep::kReplyInTransit;
     return formatter.Say(
-        description,
-        {{"message", formatter.FormatText(SpecOf(event.step).text, {{"command", event.command}})},
-         {"from", is_reply ? server : other_end},
-         {"to", is_reply ? other_end : server},
-         {"content", ""},
-         {"due", ""}});
+        description, {{"message", formatter.FormatText(SpecOf(event.step).text,
+                                                       {{"command", formatter.In(event.Name())}})},
+                      {"from", is_reply ? server : other_end},
+                      {"to", is_reply ? other_end : server},
+                      {"content", ""},
+                      {"due", ""}});
 }
 
 }  // namespace
@@ -136,7 +136,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const RequestEven
     return formatter.Say(
         event.read_mode ? ReadTemplate(event) : CommandTemplate(event),
         {{"client", PrintClient(event.client)},
-         {"command", event.command},
+         {"command", formatter.In(event.Name())},
          {"mode", event.read_mode ? NameOf(*event.read_mode) : ""},
          {"index", event.entry_id.index},
          {"term", event.entry_id.term},
@@ -638,9 +638,8 @@ EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& e
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ObservedEvent& event) {
-    const bool is_fault = event.state == ObservedServerState::kDown ||
-
-                          event.state == ObservedServerState::kCut;
+    const bool is_fault =
+        event.state == ObservedServerState::kDown || event.state == ObservedServerState::kCut;
     return {.text = formatter.In(event.text),
             .tone = is_fault                                      ? Tone::kBad
                     : event.state == ObservedServerState::kLeader ? Tone::kGood

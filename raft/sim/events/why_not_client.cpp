@@ -15,7 +15,7 @@ void RequireRetry(Analysis& why, const Request& request) {
     why.AddPrecondition(request.waiting()
                             ? _("If no reply comes, the client must retry \"{command}\".")
                             : _("The client must retry \"{command}\"."),
-                        {{"command", request.command()}}, kNeedsClient);
+                        {{"command", request.Name()}}, kNeedsClient);
     why.AddObstacle({kNotAsked, request.last_contacted_server},
                     SpecOf(request.status).extras.why_not_text, {A(request.last_contacted_server)});
     if (request.status == RequestStatus::kFailed) CheckStopped(why, request.last_contacted_server);
@@ -212,7 +212,7 @@ void ExplainClientReply(Analysis& why, ClientId client) {
             continue;
         why.AddPrecondition(_("A client session has only one command in progress at a time."), {});
         why.AddObstacle({kTime}, _("\"{command}\" must finish first."),
-                        {{"command", earlier_request.command()}});
+                        {{"command", earlier_request.Name()}});
         request = &earlier_request;
     }
     CheckClientLink(why, *request);
@@ -231,7 +231,7 @@ void ExplainClientReply(Analysis& why, ClientId client) {
     why.AddPrecondition(_("The request and its reply must be delivered."), {}, kNeedsClient);
     why.AddObstacle(
         {kTime}, _("\"{command}\" has been pending for {time}."),
-        {{"command", request->command()}, Time("time", why.cluster.now() - request->created_at)});
+        {{"command", request->Name()}, Time("time", why.cluster.now() - request->created_at)});
 }
 
 }  // namespace raft::sim::why_not

@@ -58,13 +58,15 @@ inline RequestEvent MakePutEvent(RequestStep step, RequestStatus status = Reques
             .command = "put x 1",
             .entry_id = {2, 4},
             .leader_hint = S1,
-            .value = "1"};
+            .value = "1",
+            .operand = "x=1"};
 }
 
 inline RequestEvent MakeGetEvent(ReadMode mode, RequestStep step,
                                  RequestStatus status = RequestStatus::kWaiting) {
     RequestEvent reading = MakePutEvent(step, status);
     reading.command = "get x";
+    reading.operand = "x";
     reading.read_mode = mode;
     reading.last_applied_entry = {2, 4};
     return reading;

@@ -37,7 +37,7 @@ TEST_CASE("what if: a read from a deposed leader shows in the second run only") 
     CHECK(screen.Press(ImGuiKey_R).empty());
     Finish(screen);
     CHECK(screen.ShowsText("What if a client reads x from S1?"));
-    CHECK(screen.ShowsText("get x: stale value 1."));
+    CHECK(screen.ShowsText("read x: stale value 1."));
     CHECK(screen.app_state.what_if->original_history().cluster().requests().size() == 2);
     CHECK_FALSE(screen.ui.needs_another_frame);
     screen.Press(ImGuiKey_LeftArrow);

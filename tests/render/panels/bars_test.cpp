@@ -247,8 +247,8 @@ TEST_CASE("bars: the timeline labels a request without its options") {
     screen.ui.side_panels_open = false;
     screen.Play("cluster 3\ntimeout S1\nrun 500ms\nput x lost to S1 no-session\nrun 500ms\n");
     screen.Frame();
-    CHECK(screen.ShowsText("put x lost"));
-    CHECK_FALSE(screen.ShowsText("put x lost to"));
+    CHECK(screen.ShowsText("write x=lost"));
+    CHECK_FALSE(screen.ShowsText("write x=lost to"));
 }
 
 }  // namespace render::views::bars_test

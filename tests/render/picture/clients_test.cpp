@@ -26,8 +26,8 @@ TEST_CASE("clients: a command and a read, and the client's session") {
     Show(screen, std::string(kLed) + "put x 1\nrun 150ms\nget x\nrun 150ms\n");
     CHECK(screen.ShowsText("C1"));
     CHECK(screen.ShowsText("session"));
-    CHECK(screen.ShowsText("put x 1"));
-    CHECK(screen.ShowsText("get x"));
+    CHECK(screen.ShowsText("write x=1"));
+    CHECK(screen.ShowsText("read x"));
 }
 
 TEST_CASE("clients: a lease runs down between the inputs of its holder") {
@@ -54,7 +54,7 @@ TEST_CASE("clients: a request is shown while it waits to be sent") {
          "cluster 3\nhold election timers\nset client-retry off\nput x 1 no-session\nrun 300ms\n");
     REQUIRE_FALSE(screen.history.cluster().requests().back().was_sent);
     CHECK_FALSE(screen.ShowsText("no client requests"));
-    CHECK(screen.ShowsText("put x 1"));
+    CHECK(screen.ShowsText("write x=1"));
 }
 
 TEST_CASE("clients: hovering over an operation shows its time; a click asks why or why not") {
@@ -83,7 +83,7 @@ TEST_CASE("clients: a local read of the newest value is not marked as stale") {
     HeadlessScreen screen;
     Show(screen,
          std::string(kLed) + "put x 1\nrun 300ms\nget x from S3 as C2 mode local\nrun 250ms\n");
-    CHECK(screen.ShowsText("get x"));
+    CHECK(screen.ShowsText("read x"));
     CHECK_FALSE(screen.ShowsText("(stale)"));
 }
 
@@ -98,12 +98,12 @@ TEST_CASE("clients: a stale read is marked") {
 TEST_CASE("clients: dragging scrolls back to the start") {
     HeadlessScreen screen;
     Show(screen, std::string(kLed) + "put x 1\nrun 2s\n");
-    CHECK_FALSE(screen.ShowsTextOnStage("put x 1"));
+    CHECK_FALSE(screen.ShowsTextOnStage("write x=1"));
     const Rect stage = screen.Layout().main_view;
     for (int i = 0; i < 8; ++i) {
         screen.Drag({stage.min.x + 160, stage.center().y}, {stage.max.x - 30, stage.center().y});
     }
-    CHECK(screen.ShowsText("put x 1"));
+    CHECK(screen.ShowsText("write x=1"));
 }
 
 }  // namespace render::views::clients_test

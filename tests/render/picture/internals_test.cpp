@@ -56,10 +56,10 @@ TEST_CASE("inside: each stage shows what is being processed") {
     check({"Inside S1", "stage 1 of 6: take", "Req"});
     REQUIRE(FindItem(screen, screen.Layout().main_view, {"###chip-0"}));
     screen.Frame();
-    CHECK(screen.ShowsTextOnStage("C1: put x 1"));
+    CHECK(screen.ShowsTextOnStage("C1: write x=1"));
     check({"stage 2 of 6: step", "last index 1"});
     CHECK_FALSE(screen.ShowsTextOnStage("2: x=1 (t1)"));
-    check({"stage 3 of 6: persist", "2: x=1 (t1)", "AppendEntries", "log 1..1", "C1: put x 1"});
+    check({"stage 3 of 6: persist", "2: x=1 (t1)", "AppendEntries", "log 1..1", "C1: write x=1"});
     check({"stage 4 of 6: send", "writing: 1.0 ms left"});
     check({"stage 5 of 6: apply", "2 in flight"});
     check({"stage 6 of 6: advance"});

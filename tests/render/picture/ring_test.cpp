@@ -466,7 +466,7 @@ TEST_CASE("ring: serial numbers and session tables are drawn only on request") {
     CHECK_FALSE(screen.ShowsTextOnStage("#1"));
     screen.app_state.narration.visible_parts = {kValues, kSessions};
     Show(screen, "");
-    CHECK(screen.ShowsTextOnStage("increment n 5 #1"));
+    CHECK(screen.ShowsTextOnStage("write n+=5 #1"));
     CHECK(screen.ShowsTextOnStage("Session C1: #1"));
 }
 
@@ -499,10 +499,10 @@ TEST_CASE("ring: a client that waits for one server and asks another stands besi
     Show(screen,
          "cluster 3 simple\n" + std::string(kLed) +
              "isolate S1\nput x 1 to S1\ntimeout S2\nrun 100ms\nput y 2 to S2\nrun 100ms\n");
-    CHECK(screen.ShowsTextOnStage("C1: put x 1 waiting"));
-    CHECK(screen.ShowsTextOnStage("C1: put y 2 acknowledged"));
+    CHECK(screen.ShowsTextOnStage("C1: write x=1 waiting"));
+    CHECK(screen.ShowsTextOnStage("C1: write y=2 acknowledged"));
     Show(screen, "timeout S3\nrun 100ms\n");
-    CHECK(screen.ShowsTextOnStage("C1: put y 2 acknowledged"));
+    CHECK(screen.ShowsTextOnStage("C1: write y=2 acknowledged"));
 }
 
 TEST_CASE("ring: labels that change in every frame do not stall the servers") {
@@ -591,14 +591,14 @@ TEST_CASE(
 TEST_CASE("ring: a client shows its request, its retries, its result and a stale read") {
     HeadlessScreen screen;
     Show(screen, "cluster 3\n" + std::string(kLed) + "put x 1 no-session\nrun 1ms\n");
-    CHECK(screen.ShowsTextOnStage("put x 1 waiting"));
+    CHECK(screen.ShowsTextOnStage("write x=1 waiting"));
     Show(screen, "run 200ms\nisolate S3\nget x from S3 as C2 mode local\nrun 40ms\n");
-    CHECK(screen.ShowsTextOnStage("C1: put x 1 acknowledged"));
+    CHECK(screen.ShowsTextOnStage("C1: write x=1 acknowledged"));
     CHECK_FALSE(screen.ShowsTextOnStage("(stale)"));
     Show(screen, "put x 2\nrun 80ms\nget x from S3 as C2 mode local\nrun 40ms\n");
     CHECK(screen.ShowsTextOnStage("(stale)"));
     Show(screen, "crash S2\nput x 3\nrun 310ms\n");
-    CHECK(screen.ShowsTextOnStage("put x 3 retry"));
+    CHECK(screen.ShowsTextOnStage("write x=3 retry"));
 }
 
 TEST_CASE("ring: a lease counts down between inputs, and a clock rate other than 1 is shown") {

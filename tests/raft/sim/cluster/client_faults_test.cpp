@@ -54,7 +54,7 @@ TEST_CASE("client faults: after a lost reply, only a session keeps the retry fro
         DoAll(cluster, "run until S1 applied 3; drop S1 -> C1; run 100ms");
         CHECK(cluster.requests().back().waiting());
         CHECK(TransitTexts(cluster) ==
-              Texts{"The reply to \"increment n 1\" from S1 to C1 was dropped manually."});
+              Texts{"The reply to \"write n+=1\" from S1 to C1 was dropped manually."});
         DoAll(cluster, "run until answered; expect S1 leader and S1 term 1 and S1 applied 4");
         DoAll(cluster, in_session ? "expect state S1 n=1" : "expect state S1 n=2");
         CHECK(cluster.violations().empty());
@@ -105,8 +105,8 @@ TEST_CASE("client faults: a hold applies to later messages, in every mode") {
         Do(cluster, {mode, "run 100ms", "expect S1 applied 3 and not answered \"put x 1\"",
                      "release", "run 1ms", "expect answered \"put x 1\""});
         CHECK(TransitTexts(cluster) ==
-              Texts{"The reply to \"put x 1\" from S1 to C1 was held in the network.",
-                    "The reply to \"put x 1\" from S1 to C1 was released."});
+              Texts{"The reply to \"write x=1\" from S1 to C1 was held in the network.",
+                    "The reply to \"write x=1\" from S1 to C1 was released."});
     }
 }
 

@@ -195,14 +195,14 @@ std::vector<Row> ReadRows() {
          "known to match the leader's.",
          "§5.3", "§3.5"},
         {MakeSimEvent(S3, MakeGetEvent(ReadMode::kFollowerLease, RequestStep::kAsked)), "request",
-         "C1 sent \"get x\" (follower-lease) to S3.", "", ""},
+         "C1 sent \"read x\" (follower-lease) to S3.", "", ""},
         {MakeSimEvent(
              S3, MakeGetEvent(ReadMode::kReadIndex, RequestStep::kAnswered, RequestStatus::kDone)),
-         "request", "C1's \"get x\" (readindex) returned the value 1 from S3, as of index 4.", "§8",
-         "§6.4"},
+         "request", "C1's \"read x\" (readindex) returned the value 1 from S3, as of index 4.",
+         "§8", "§6.4"},
         {MakeSimEvent(S3, MakeGetEvent(ReadMode::kValidated, RequestStep::kRejectedStale)),
          "request",
-         "C1 discarded S3's stale reply to \"get x\": it reflected index 4, and C1 had seen newer "
+         "C1 discarded S3's stale reply to \"read x\": it reflected index 4, and C1 had seen newer "
          "state.",
          "", ""},
     };

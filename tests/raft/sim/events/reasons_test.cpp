@@ -84,7 +84,7 @@ TEST_CASE("reasons: a leader in a transfer is not described as a non-leader") {
     Cluster cluster = After(kLeased);
     Do(cluster, {"cut S1 S2", "transfer S2 via S1", "put x 1 to S1", "run 100ms"});
     CHECK(Tells(cluster, "S1 rejected a client command: a leadership transfer was in progress."));
-    CHECK(Tells(cluster, "S1 rejected C1's \"put x 1\" and named no leader"));
+    CHECK(Tells(cluster, "S1 rejected C1's \"write x=1\" and named no leader"));
     CHECK_FALSE(Tells(cluster, "was not the leader"));
 }
 

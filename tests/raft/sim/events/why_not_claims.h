@@ -866,7 +866,7 @@ inline constexpr ClaimKind kOtherClaims[] = {
     {"A rejection or an error from {a} is on its way to the client.", IsTurnedDown},
     {"The client must retry \"{command}\".",
      [](const Claim& c) {
-         return c.request()->command() == c["command"] &&
+         return c.request()->Name().english() == c["command"] &&
                 c.IsNecessary([](const Cluster&) { return false; });
      }},
     {"The {message} from {from} to {to} was lost, and the client does not retry.",
@@ -894,7 +894,7 @@ inline constexpr ClaimKind kOtherClaims[] = {
      [](const Claim& c) {
          return c.IsNecessary([&](const Cluster& later) {
              return std::ranges::none_of(later.requests(), [&](const Request& one) {
-                 return one.waiting() && one.command() == c["command"];
+                 return one.waiting() && one.Name().english() == c["command"];
              });
          });
      }},
@@ -903,7 +903,7 @@ inline constexpr ClaimKind kOtherClaims[] = {
     {"The request and its reply must be delivered.", IsRule},
     {"\"{command}\" has been pending for {time}.",
      [](const Claim& c) {
-         return c.request()->command() == c["command"] &&
+         return c.request()->Name().english() == c["command"] &&
                 c.IsTime("time", c.cluster().now() - c.request()->created_at);
      }},
     {"A leader must accept a membership change that adds {a}.",

@@ -72,8 +72,9 @@ TEST_CASE("names: keys and values stay verbatim") {
     std::string story;
     for (const Event& event : cluster.events())
         story += Translator(Language::kEnglish, false, &names).Describe(event).text + "\n";
-    CHECK(story.find("\"put owner S1\" succeeded") != std::string::npos);
-    for (const char* const renamed : {"owner P1", "owner=P1", "value P1", "returned P1"})
+    CHECK(story.find(R"("write owner="S1"" succeeded)") != std::string::npos);
+    for (const char* const renamed :
+         {"owner P1", "owner=P1", "owner=\"P1", "value P1", "returned P1"})
         CHECK(story.find(renamed) == std::string::npos);
     CHECK(WithOwnNames(R"(expected "state S1 owner=S1")", cluster) ==
           R"(expected "state P1 owner=S1")");
