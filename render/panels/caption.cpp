@@ -137,20 +137,20 @@ const StatedSituation& UpdateSituation(const View& view) {
     const bool has_input = std::exchange(stated.input_version, input_version) != input_version;
     const raft::sim::EventId last_event = view.cluster.last_event();
     const bool has_events = std::exchange(stated.last_event, last_event) != last_event;
-    const bool is_calm = view.HidesDetails() && !has_input && !view.IsQuestionOpen();
+    const bool is_playing = view.HidesDetails() && !has_input && !view.IsQuestionOpen();
     const bool is_read = ImGui::GetTime() >= stated.readable_at;
     // Most frames of Play only move the messages.
     const bool is_current =
         !has_events && !stated.is_past && (!is_read || stated.told_event == last_event);
-    if (is_calm && (stated.is_step ? !is_read : is_current)) return stated;
+    if (is_playing && (stated.is_step ? !is_read : is_current)) return stated;
     // A lesson tells the steps by itself, in the words that it has introduced.
-    const bool tells_steps = is_calm && is_read && (!view.InLesson() || view.OnSlide());
+    const bool tells_steps = is_playing && is_read && (!view.InLesson() || view.OnSlide());
     const raft::sim::Milestone* const step =
         tells_steps ? MilestoneToTell(MilestonesOf(view).past(), stated.told_event) : nullptr;
-    if (is_read || !is_calm) stated.told_event = last_event;
+    if (is_read || !is_playing) stated.told_event = last_event;
     std::string text = step != nullptr ? view.translator.Say(step->Text()) : SituationText(view);
     stated.is_step = step != nullptr;
-    stated.is_past = text != stated.text && is_calm && !is_read;
+    stated.is_past = text != stated.text && is_playing && !is_read;
     if (text == stated.text || stated.is_past) return stated;
     stated.text = std::move(text);
     const double step_seconds =
