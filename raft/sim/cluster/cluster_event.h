@@ -264,7 +264,8 @@ enum class StallCause : std::uint8_t {
     kClientLink,      // A cut or a hold stops the client's requests or the replies to them.
     kClientLoss,      // The client's only request, or the reply to it, was lost.
     kNoRetry,         // The client asked one server, once, and still waits for that server.
-    kNotKnown,        // No check found a cause. It must come last.
+    kChangedRule,  // A replay with the rule restored does not stall. Only a counterexample has it.
+    kNotKnown,     // No check found a cause. It must come last.
 };
 
 // The voters that a count refers to. A joint configuration has the last two.
@@ -276,13 +277,17 @@ struct Diagnosis {
     std::uint32_t count = 0;
     std::uint32_t majority_size = 0;
     CountedVoters counted_voters = CountedVoters::kAll;
+    // What `count` does not say: the server is connected to a learner, or a majority hears it.
+    bool reaches_learner = false;
+    bool is_heard = false;
 };
 
 struct TimerFired {
     Timer timer = Timer::kElection;
     // `WhyNoCommit`, if this is a heartbeat and the leader has committed nothing since its last.
     Diagnosis why_no_commit{};
-    Diagnosis why_unheard{};  // `WhyUnheard`, if this is a heartbeat and a read is waiting.
+    Diagnosis why_no_read{};  // `WhyNoRead`, if this is a heartbeat and a read is waiting.
+    Diagnosis why_no_win{};   // `WhyNoWin`, if this is the election timeout of a candidate.
 };
 
 struct StallEvent {

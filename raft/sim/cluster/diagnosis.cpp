@@ -68,6 +68,10 @@ Diagnosis FaultOfMajority(const Simulation& sim, NodeId from, Need need) {
         return has_answered ? StallCause::kNotKnown : FaultBetween(sim, from, id, need);
     })};
     if (diagnosis.cause > StallCause::kMinority) return diagnosis;
+    diagnosis.is_heard =
+        MajoritySatisfies(sim, from, [&](NodeId id) { return Reaches(sim, from, id); });
+    diagnosis.reaches_learner = std::ranges::any_of(
+        configuration.learners, [&](NodeId id) { return AreConnected(sim, from, id); });
     for (const auto* const voters : {&configuration.voters, &configuration.outgoing_voters}) {
         diagnosis.count = static_cast<std::uint32_t>(std::ranges::count_if(*voters, [&](NodeId id) {
             return FaultBetween(sim, from, id, need) > diagnosis.cause;
@@ -97,7 +101,7 @@ Diagnosis WhyNoLeader(const Simulation& sim) {
                                     Bug::kRemovedNeverCampaigns))
             return {};
         if (!node.election_timer_runs() && node.leading() == nullptr) continue;
-        const Diagnosis own = FaultOfMajority(sim, server.id(), Need::kVote);
+        const Diagnosis own = WhyNoWin(sim, server.id());
         if (!IsRunning(sim, server.id()) && own.cause != StallCause::kTooFewRunning) continue;
         const std::tuple rank{own.cause, node.log().last(), own.count};
         if (best_rank && rank <= *best_rank) continue;
@@ -123,6 +127,19 @@ Diagnosis WhyNoCommit(const Simulation& sim, NodeId leader) {
 
 Diagnosis WhyUnheard(const Simulation& sim, NodeId leader) {
     return FaultOfMajority(sim, leader, Need::kHeartbeatReply);
+}
+
+Diagnosis WhyNoRead(const Simulation& sim, NodeId leader) {
+    const Diagnosis unheard = WhyUnheard(sim, leader);
+    const Node& node = sim.servers[leader].node();
+    if (unheard.cause == StallCause::kNotKnown && node.log().last().term != node.current_term() &&
+        !node.options().bugs.Has(Bug::kReadBeforeCommit))
+        return {StallCause::kNoOwnEntry};
+    return unheard;
+}
+
+Diagnosis WhyNoWin(const Simulation& sim, NodeId candidate) {
+    return FaultOfMajority(sim, candidate, Need::kVote);
 }
 
 StallCause FaultBetween(const Simulation& sim, NodeId from, NodeId to, Need need) {

@@ -23,6 +23,10 @@ namespace raft::sim {
 [[nodiscard]] Diagnosis WhyNoCommit(const Simulation& sim, NodeId leader);
 // Why a running leader gets no replies to its heartbeats from a majority.
 [[nodiscard]] Diagnosis WhyUnheard(const Simulation& sim, NodeId leader);
+// Why a running leader cannot serve a read with ReadIndex.
+[[nodiscard]] Diagnosis WhyNoRead(const Simulation& sim, NodeId leader);
+// Why a running server cannot win a new election.
+[[nodiscard]] Diagnosis WhyNoWin(const Simulation& sim, NodeId candidate);
 
 // What a candidate or a leader needs from another server.
 enum class Need : std::uint8_t { kVote, kAcknowledgement, kHeartbeatReply, kReadIndex };

@@ -196,13 +196,19 @@ EventId Servers::EmitTimerFired(Simulation& sim, Server& server) {
     }
     const EventId cause = timer == Timer::kElection ? ElectionTimeoutCause(server)
                                                     : server.cause_events.became_leader;
-    if (timer != Timer::kHeartbeat) return sim.Emit(server.id(), cause, TimerFired{timer});
+    if (timer != Timer::kHeartbeat) {
+        return sim.Emit(server.id(), cause, [&] {
+            const bool has_failed = timer == Timer::kElection && node.role() != Role::kFollower;
+            return TimerFired{.timer = timer,
+                              .why_no_win = has_failed ? WhyNoWin(sim, server.id()) : Diagnosis{}};
+        });
+    }
     Server::Causes& latest = server.cause_events;
     latest.heartbeat = sim.Emit(server.id(), cause, [&] {
         const bool is_stuck = latest.commit_advanced < latest.heartbeat;
         return TimerFired{
             timer, is_stuck ? WhyNoCommit(sim, server.id()) : Diagnosis{},
-            server.waiting_reads().empty() ? Diagnosis{} : WhyUnheard(sim, server.id())};
+            server.waiting_reads().empty() ? Diagnosis{} : WhyNoRead(sim, server.id())};
     });
     return latest.heartbeat;
 }

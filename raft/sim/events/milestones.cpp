@@ -9,7 +9,9 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
 
@@ -80,6 +82,13 @@ LocalizedText DescribeFailure(NodeId server, const LocalizedText& request,
                              {"leader", PrintServer(body.leader_hint.value_or(NodeId{}))}});
 }
 
+// The size of a write explains why it holds up a link or a disk.
+LocalizedText DescribeSize(const Entry& entry) {
+    const LogCommand* const command = entry.command();
+    if (command == nullptr || command->operation.size == 0) return {};
+    return FormatText(_("Its size was {size}."), {{"size", PrintSize(command->operation.size)}});
+}
+
 LocalizedText DescribeCommittedConfiguration(NodeId leader, const LocalizedText& name,
                                              const Configuration& configuration) {
     return FormatText(configuration.joint()
@@ -101,6 +110,13 @@ MilestoneKind KindOfAction(const Command& command) {
     if (command.Is<Cut, Partition, Isolate>()) return MilestoneKind::kCut;
     const auto* const heal = command.As<Heal>();
     return heal != nullptr && !heal->link ? MilestoneKind::kHealed : MilestoneKind::kAction;
+}
+
+// Says why the count of `diagnosis` omits a server that its messages reach.
+void ExplainCount(Milestone& milestone, const Diagnosis& diagnosis) {
+    if (diagnosis.is_heard) milestone.explanation = _("Its own messages still reached a majority.");
+    if (diagnosis.reaches_learner)
+        milestone.explanation = _("Learners do not count toward a majority.");
 }
 
 Milestone MilestoneAt(const Event& event, MilestoneKind kind, LocalizedText headline) {
@@ -180,7 +196,7 @@ LocalizedText DescribeOverwrite(NodeId leader, const LocalizedText& entries,
 }
 
 LocalizedText Milestone::Text() const {
-    return JoinSentences(headline, remark);
+    return JoinSentences(headline, explanation);
 }
 
 bool Milestone::is_about_noops() const {
@@ -248,8 +264,11 @@ void MilestoneWriter::Add(const Event& event) {
     } else if (const auto* const node_event = std::get_if<NodeEvent>(&event.body)) {
         AddNodeEvent(event, *node_event);
     } else if (const auto* const fired = std::get_if<TimerFired>(&event.body)) {
-        if (fired->timer == Timer::kHeartbeat) AddStuckEntries(event, fired->why_no_commit);
-        AddStuckReads(event, fired->why_unheard);
+        if (fired->timer == Timer::kElection) AddElectionTimeout(event, fired->why_no_win);
+        if (fired->timer == Timer::kHeartbeat) {
+            AddStuckEntries(event, fired->why_no_commit);
+            AddWaitingRequests(event, *fired);
+        }
     } else if (const auto* const request = std::get_if<RequestEvent>(&event.body)) {
         AddRequest(event, *request);
     } else if (const auto* const applied = std::get_if<AppliedEvent>(&event.body)) {
@@ -273,21 +292,22 @@ void MilestoneWriter::Add(const Event& event) {
 
 void MilestoneWriter::AddLifecycle(const Event& event, const LifecycleEvent& body) {
     Milestone& milestone = WriteEffect(event, Describe(event).tone, DescribeInAllLanguages(event));
+    milestone.is_mergeable = !body.graceful && !body.after_failed_write && !body.crash_stage;
     if (body.change == LifecycleChange::kCrashed) milestone.kind = MilestoneKind::kCrashed;
     if (body.change != LifecycleChange::kRestarted) return;
     milestone.kind = MilestoneKind::kRestarted;
     const ServerRecord& record = servers_[*event.server];
     const HardState& disk = body.hard_state;
     if (disk.term < record.term) {
-        milestone.remark = FormatText(_("Its term had gone back from {old} to {term}."),
-                                      {{"old", record.term}, {"term", disk.term}});
+        milestone.explanation = FormatText(_("Its term had gone back from {old} to {term}."),
+                                           {{"old", record.term}, {"term", disk.term}});
     }
     if (record.votes.empty()) return;
     const Vote& vote = record.votes.back();
     if (disk.term > vote.term || (disk.term == vote.term && disk.voted_for == vote.candidate))
         return;
-    milestone.remark = JoinSentences(
-        milestone.remark,
+    milestone.explanation = JoinSentences(
+        milestone.explanation,
         FormatText(vote.candidate == event.server
                        ? _("It had forgotten its vote for itself in term {term}.")
                        : _("It had forgotten its vote for {candidate} in term {term}."),
@@ -375,19 +395,52 @@ void MilestoneWriter::AddCommand(const Event& event, const CommandEvent& body) {
     undescribed_command_ = 0;
     const Command& command = body.command;
     ActionDescription description = command.Describe();
-    if (description.as_milestone == AsMilestone::kOmitted) return;
-    if (command.type().is_setting && event.at == 0) {
-        if (keeps_details_) WriteDetail(event, MilestoneKind::kSetting, description.text);
-        return;
-    }
+    if (description.as_milestone == AsMilestone::kOmitted ||
+        (command.type().is_setting && event.at == 0))
+        return AddSetup(event, command);
     const auto* const cut = command.As<Cut>();
     if (cut != nullptr && !cut->one_way && cut->client == ClientId{})
         return AddCut(event, cut->from, cut->to);
     RememberRequest(command);
     const bool is_fault = description.as_milestone == AsMilestone::kFault;
-    Write(event, KindOfAction(command), is_fault ? Tone::kBad : Tone::kPlain,
-          std::move(description.text));
+    Milestone& action = Write(event, KindOfAction(command), is_fault ? Tone::kBad : Tone::kPlain,
+                              std::move(description.text));
     if (description.as_milestone == AsMilestone::kUntilEffect) undescribed_command_ = event.id;
+    if (const auto* const write = command.As<ClientCommand>()) {
+        const LogCommand content{write->operation, write->client.value_or(ClientId{1})};
+        action.entries = {{.content = {.payload = std::make_shared<const Payload>(content)}}};
+        if (write->to) action.servers = {*write->to};
+        action.explanation = DescribeSize(action.entries.front().content);
+        action.is_mergeable = true;
+    }
+}
+
+// These commands are no steps of the run, but may explain why it goes wrong.
+void MilestoneWriter::AddSetup(const Event& event, const Command& command) {
+    if (!keeps_details_) return;
+    using enum OptionName;
+    const ActionDescription description = command.Describe();
+    const auto* const option = command.As<SetOption>();
+    const auto* const hold = command.As<Hold>();
+    const auto* const release = command.As<Release>();
+    // A script holds all messages only to deliver them by hand.
+    const bool holds_some = (hold != nullptr && hold->filter != MessageFilter{}) ||
+                            (release != nullptr && release->filter != MessageFilter{});
+    if (command.Is<SetFixedTimeout>() ||
+        (option != nullptr &&
+         std::ranges::count(std::array{kElectionTimeout, kHeartbeat, kLatency, kFsync},
+                            option->name) > 0)) {
+        WriteDetail(event, MilestoneKind::kTiming, description.text);
+    } else if (holds_some || description.as_milestone != AsMilestone::kOmitted) {
+        WriteDetail(event, MilestoneKind::kSetting, description.text);
+    }
+}
+
+LocalizedText MilestoneWriter::Request::DescribeRetry() const {
+    if (!is_retried) return {};
+    return FormatText(has_lost_reply ? _("{client} had retried it after a reply was lost.")
+                                     : _("{client} had retried it."),
+                      {{"client", PrintClient(client)}});
 }
 
 void MilestoneWriter::RememberRequest(const Command& command) {
@@ -405,6 +458,7 @@ void MilestoneWriter::RememberRequest(const Command& command) {
             "get " + QuoteIfNeeded(read->key), client, read->key,
             FormatText(_("{client}'s read of {key}"),
                        {{"client", PrintClient(client)}, {"key", QuoteKeyOrValue(read->key)}})};
+        request->is_read = true;
     }
     if (request) RememberOpen(requests_, *std::move(request), &Request::is_answered);
 }
@@ -436,6 +490,7 @@ void MilestoneWriter::AddCut(const Event& event, NodeId from, NodeId to) {
 }
 
 void MilestoneWriter::AddRequest(const Event& event, const RequestEvent& body) {
+    if (body.is_implicit_registration) return AddRegistration(event, body);
     auto request = std::ranges::find(requests_, body.request_id, &Request::id);
     if (request == requests_.end()) {
         // A retry by hand is a new request.
@@ -449,6 +504,7 @@ void MilestoneWriter::AddRequest(const Event& event, const RequestEvent& body) {
         return;
     }
     request->id = body.request_id;
+    request->is_retried |= body.step == RequestStep::kRetried;
     if (body.step == RequestStep::kAnswered) {
         request->is_answered = true;
         AddAnswer(event, body, *request);
@@ -457,10 +513,24 @@ void MilestoneWriter::AddRequest(const Event& event, const RequestEvent& body) {
               FormatText(_("{server} executed {request} a second time, at index {index}."),
                          {{"server", PrintServer(*event.server)},
                           {"request", request->name},
-                          {"index", body.entry_id.index}}));
+                          {"index", body.entry_id.index}}))
+            .explanation = request->DescribeRetry();
     } else if (body.read_mode) {
-        request->read_server = event.server.value_or(NodeId{});
+        request->awaited_server = event.server.value_or(NodeId{});
+    } else if (body.step == RequestStep::kReplyInTransit) {
+        request->has_lost_reply |=
+            body.fate == MessageFate::kLost || body.fate == MessageFate::kDropped;
     }
+}
+
+// A client sends its first write only once its session is open.
+void MilestoneWriter::AddRegistration(const Event& event, const RequestEvent& body) {
+    const auto write = std::ranges::find_if(requests_, [&](const Request& request) {
+        return request.client == body.client && request.id == 0 && !request.is_read;
+    });
+    if (write == requests_.end()) return;
+    if (body.step == RequestStep::kAppended) write->awaited_server = *event.server;
+    if (body.step == RequestStep::kAnswered) write->awaited_server = {};
 }
 
 void MilestoneWriter::AddAnswer(const Event& event, const RequestEvent& body,
@@ -480,6 +550,12 @@ void MilestoneWriter::AddAnswer(const Event& event, const RequestEvent& body,
     } else if (body.read_mode || (!is_done && body.status != RequestStatus::kLost)) {
         Write(event, MilestoneKind::kAnswered, Tone::kBad,
               DescribeFailure(*event.server, request.name, body));
+    } else if (is_done && body.is_duplicate) {
+        Write(event, MilestoneKind::kAnswered, Tone::kNotable,
+              FormatText(_("{request} was in the log twice, but its session let {server} skip "
+                           "the duplicate and reply with the saved result."),
+                         {server, {"request", request.name}}))
+            .explanation = request.DescribeRetry();
     } else if (is_done && keeps_details_) {
         // The milestones of a write's entry already say whether it was committed or overwritten.
         WriteDetail(event, MilestoneKind::kAnswered,
@@ -493,17 +569,28 @@ void MilestoneWriter::AddAnswer(const Event& event, const RequestEvent& body,
     }
 }
 
-void MilestoneWriter::AddStuckReads(const Event& event, const Diagnosis& why_unheard) {
-    if (why_unheard.cause > StallCause::kMinority) return;
+void MilestoneWriter::AddWaitingRequests(const Event& event, const TimerFired& heartbeat) {
+    using enum StallCause;
     for (Request& request : requests_) {
-        if (request.is_answered || request.read_server != event.server ||
-            ++request.heartbeat_rounds != kStuckRounds)
-            continue;
-        Write(event, MilestoneKind::kOther, Tone::kBad,
-              FormatText(_("{server} could not answer {request}: {cause}."),
-                         {{"server", PrintServer(*event.server)},
-                          {"request", request.name},
-                          {"cause", DescribeCause(why_unheard)}}));
+        if (request.is_answered || request.awaited_server != event.server) continue;
+        const Diagnosis& why = request.is_read ? heartbeat.why_no_read : heartbeat.why_no_commit;
+        // With any other cause, a reply may be on its way.
+        const bool lasts = why.cause <= kMinority || why.cause == kHeld ||
+                           why.cause == kNoOwnEntry || why.cause == kSlowDisks ||
+                           why.cause == kLeaderDisk;
+        if (!lasts || ++request.heartbeat_rounds != kStuckRounds) continue;
+        // One sentence about this heartbeat says why the leader is stuck.
+        if (!milestones_.empty() && milestones_.back().event == event.id) continue;
+        const MsgId text =
+            request.is_read
+                ? _("{server} could not answer {request}: {cause}.")
+                : _("{request} had to wait, because {server} could not commit the entry that opens "
+                    "its session: {cause}.");
+        ExplainCount(Write(event, MilestoneKind::kWaiting, Tone::kBad,
+                           FormatText(text, {{"server", PrintServer(*event.server)},
+                                             {"request", request.name},
+                                             {"cause", DescribeCause(why)}})),
+                     why);
     }
 }
 
@@ -523,11 +610,11 @@ Milestone& MilestoneWriter::AddStaleRead(const Event& event, const RequestEvent&
                                    : may_be_stale ? kWeakReadLesson
                                                   : kReadIndexLesson;
     if (mode >= ReadMode::kValidated) {
-        milestones_.back().remark =
+        milestones_.back().explanation =
             About(*event.server,
                   _("{server} answered from its own state, without asking another server."));
     } else if (body.request_id == last_lease_read_) {
-        milestones_.back().remark =
+        milestones_.back().explanation =
             About(*event.server,
                   _("{server} relied on its lease, which had not expired on its own clock."));
     }
@@ -607,27 +694,51 @@ void MilestoneWriter::AddRoleChange(const Event& event, const RoleChanged& body)
         std::vector<NamedEntry> lost = RemoveHolder(event, event.circumstances->first_index);
         if (lost.empty() || milestones_.empty() || milestones_.back().event != event.cause) return;
         Milestone& restart = milestones_.back();
-        restart.remark = JoinSentences(
-            restart.remark, AboutEntries(event, _("It no longer had {entries}."), NamesOf(lost)));
+        restart.explanation =
+            JoinSentences(restart.explanation,
+                          AboutEntries(event, _("It no longer had {entries}."), NamesOf(lost)));
         restart.entries = std::move(lost);
         revision_ += 1;
     }
     if (body.reason == RoleReason::kStarted || body.reason == RoleReason::kGiven) return;
     if (body.to == Role::kLeader) return AddElection(event, body.term);
     if (body.to != Role::kFollower) return AddCandidacy(event, body);
-    if (body.from != Role::kLeader) return;
-    Write(event, MilestoneKind::kSteppedDown, Tone::kNotable,
-          body.reason == RoleReason::kHigherTerm
-              ? FormatText(_("{server} learned of term {term} and stepped down."),
-                           {{"server", PrintServer(server)}, {"term", body.term}})
-              : DescribeInAllLanguages(event),
-          body.term);
+    if (body.from == Role::kLeader) AddStepDown(event, body);
+}
+
+void MilestoneWriter::AddStepDown(const Event& event, const RoleChanged& body) {
+    Milestone& milestone =
+        Write(event, MilestoneKind::kSteppedDown, Tone::kNotable,
+              body.reason == RoleReason::kHigherTerm
+                  ? FormatText(_("{server} learned of term {term} and stepped down."),
+                               {{"server", PrintServer(*event.server)}, {"term", body.term}})
+                  : DescribeInAllLanguages(event),
+              body.term);
+    // A disruptive server (dissertation §4.2.3 and §9.6).
+    if (body.reason != RoleReason::kHigherTerm || body.term < elected_term_ + 2) return;
+    for (const auto& [id, record] : servers_) {
+        if (record.candidacy_term != body.term || record.election_count < 2) continue;
+        milestone.explanation =
+            About(id, _("That term had no leader: {server} had reached it by starting one election "
+                        "after another."));
+    }
+}
+
+void MilestoneWriter::AddElectionTimeout(const Event& event, const Diagnosis& why_no_win) {
+    const bool cannot_win = why_no_win.cause <= StallCause::kMinority;
+    if (std::exchange(servers_[*event.server].cannot_win, cannot_win) || !cannot_win) return;
+    ExplainCount(Write(event, MilestoneKind::kCannotWin, Tone::kNotable,
+                       FormatText(_("{server} could not win an election: {cause}."),
+                                  {{"server", PrintServer(*event.server)},
+                                   {"cause", DescribeCause(why_no_win)}})),
+                 why_no_win);
 }
 
 void MilestoneWriter::AddElection(const Event& event, Term term) {
     const NodeId server = *event.server;
     ServerRecord& record = servers_[server];
     record.election_count = 0;
+    elected_term_ = std::max(elected_term_, term);
     std::vector<NodeId> voters;
     if (record.candidacy_term == term) voters = NameableServers(record.voters_mask);
     // A changed rule or a forged reply can make a candidate count a vote that it did not get.
@@ -648,7 +759,7 @@ void MilestoneWriter::AddElection(const Event& event, Term term) {
                                 term);
     if (!event.circumstances || event.circumstances->other_leaders.empty()) return;
     const std::vector<NodeId>& others = event.circumstances->other_leaders;
-    election.remark = FormatText(
+    election.explanation = FormatText(
         others.size() == 1 ? _("It was a second leader: {others} had not stepped down.")
                            : _("It was not the only leader: {others} had not stepped down."),
         {{"others", ListOfServers(others)}});
@@ -779,7 +890,8 @@ std::vector<NamedEntry> MilestoneWriter::NamedIn(NodeId server, Index first, Ind
 LocalizedText MilestoneWriter::NameOfEntries(NodeId server, Index first, Index last) const {
     const std::vector<NamedEntry> named = NamedIn(server, first, last);
     if (named.empty() || named.size() > kNamedEntriesMax) return EntriesByIndex(first, last);
-    if (named.size() == last - first + 1) return NamesOf(named);
+    // A few entries without a name only open sessions, or repeat a write.
+    if (last - first < 3 * named.size()) return NamesOf(named);
     return FormatText(_("{entries} (including {names})"),
                       {{"entries", EntriesByIndex(first, last)}, {"names", NamesOf(named)}});
 }
@@ -847,7 +959,17 @@ void MilestoneWriter::AddNewEntry(const Event& event, const NamedEntry& entry, L
             return request.key == command->operation.key &&
                    request.command == PrintOperation(command->operation);
         };
-        if (std::ranges::none_of(requests_, has_issued)) return;
+        // A retry within a session does not take effect again, unless a changed rule lets it.
+        const bool is_filtered = command->serial != 0 &&
+                                 !event.bugs.Has(Bug::kFilterBeforeLog, Bug::kRememberLastRequest);
+        const auto is_original = [&](const TrackedEntry& tracked) {
+            const LogCommand* const other = tracked.entry.content.command();
+            return other != nullptr && other->client == command->client &&
+                   other->serial == command->serial && tracked.holders.contains(*event.server);
+        };
+        if (std::ranges::none_of(requests_, has_issued) ||
+            (is_filtered && std::ranges::any_of(entries_, is_original)))
+            return;
     }
     if (Find(entry) == nullptr) {
         RememberOpen(
@@ -862,13 +984,14 @@ void MilestoneWriter::AddNewEntry(const Event& event, const NamedEntry& entry, L
     }
     Find(entry)->holders.insert(*event.server);
     if (is_given || !keeps_details_) return;
-    WriteDetail(event, MilestoneKind::kAppended,
-                FormatText(_("{server} appended {entry} at index {index}."),
-                           {{"server", PrintServer(*event.server)},
-                            {"entry", entry.Name()},
-                            {"index", entry.id.index}}),
-                {entry})
-        .term = entry.id.term;
+    Milestone& append = WriteDetail(event, MilestoneKind::kAppended,
+                                    FormatText(_("{server} appended {entry} at index {index}."),
+                                               {{"server", PrintServer(*event.server)},
+                                                {"entry", entry.Name()},
+                                                {"index", entry.id.index}}),
+                                    {entry});
+    append.term = entry.id.term;
+    append.explanation = DescribeSize(entry.content);
 }
 
 void MilestoneWriter::AddLostEntries(const Event& event, const LogChanged& body) {
@@ -893,17 +1016,18 @@ void MilestoneWriter::AddLostEntries(const Event& event, const LogChanged& body)
     const FormatArg entry{"entry", NameOfEntries(server, first, first)};
     if (!found.storing_majority.empty() && std::ranges::count(lost_majority_entries_, lost) == 0) {
         Remember(lost_majority_entries_, lost);
-        removal.remark = FormatText(_("Yet a majority had stored {entry}: {servers}."),
-                                    {entry, {"servers", ListOfServers(found.storing_majority)}});
+        removal.explanation =
+            FormatText(_("Yet a majority had stored {entry}: {servers}."),
+                       {entry, {"servers", ListOfServers(found.storing_majority)}});
         // In Figure 8 the entry is not committed, unless a leader counts old entries by mistake.
         const bool is_figure_8 = first > committed_index_ || event.bugs.Has(Bug::kCountOldTerms);
         removal.lesson_id = is_figure_8 ? kFigure8Lesson : kCompletenessLesson;
     }
     if (!found.was_committed) return;
-    removal.remark = JoinSentences(
-        removal.remark, *found.was_committed
-                            ? FormatText(_("A server had already committed {entry}."), {entry})
-                            : AboutEntries(event, _("No server had committed {entries}."), names));
+    removal.explanation = JoinSentences(
+        removal.explanation,
+        *found.was_committed ? FormatText(_("A server had already committed {entry}."), {entry})
+                             : AboutEntries(event, _("No server had committed {entries}."), names));
 }
 
 void MilestoneWriter::AddCommit(const Event& event, const CommitAdvanced& body) {
@@ -967,14 +1091,16 @@ void MilestoneWriter::AddLeaderCommit(const Event& event, const CommitAdvanced& 
     }
     Milestone& commit = milestones_.back();
     commit.entries = named;
+    commit.is_mergeable = !named.empty();
     if (miscounted == 0) return;
     commit.tone = Tone::kBad;
-    commit.remark =
+    commit.explanation =
         FormatText(body.to == body.from + 1
                        ? _("It counted {servers}, which did not have {entry} on disk.")
                        : _("It counted {servers}, which did not have all of {entry} on disk."),
                    {{"servers", ListOfServers(ServersIn(miscounted))},
-                    {"entry", NameOfEntries(server, body.from + 1, body.to)}});
+                    {"entry", body.to == body.from + 1 ? NameOfEntries(server, body.to, body.to)
+                                                       : EntriesByIndex(body.from + 1, body.to)}});
 }
 
 void MilestoneWriter::AddApplied(const Event& event, const AppliedEvent& body) {
@@ -1027,14 +1153,16 @@ void MilestoneWriter::AddStuckEntries(const Event& event, const Diagnosis& why_n
         if (stuck.size() < kNamedEntriesMax) stuck.push_back(tracked.entry);
     }
     if (stuck.empty()) return;
-    Write(event, MilestoneKind::kStuck, Tone::kBad,
-          FormatText(why_no_commit.cause == StallCause::kNotKnown
-                         ? _("{server} had not committed {entries} yet.")
-                         : _("{server} could not commit {entries}: {cause}."),
-                     {{"server", PrintServer(*event.server)},
-                      {"entries", NamesOf(stuck)},
-                      {"cause", DescribeCause(why_no_commit)}}))
-        .entries = stuck;
+    Milestone& milestone =
+        Write(event, MilestoneKind::kStuck, Tone::kBad,
+              FormatText(why_no_commit.cause == StallCause::kNotKnown
+                             ? _("{server} had not committed {entries} yet.")
+                             : _("{server} could not commit {entries}: {cause}."),
+                         {{"server", PrintServer(*event.server)},
+                          {"entries", NamesOf(stuck)},
+                          {"cause", DescribeCause(why_no_commit)}}));
+    milestone.entries = std::move(stuck);
+    ExplainCount(milestone, why_no_commit);
 }
 
 // ---- BranchMilestones ----

@@ -48,9 +48,10 @@ struct NamedEntry {
 
 struct Milestone {
     enum class Kind : std::uint8_t {
-        kAction,     // A command of the user or the script that is none of the next seven.
-        kRequested,  // A client was told to read or write.
-        kSetting,
+        kAction,        // A command of the user or the script that is none of the next eight.
+        kRequested,     // A client was told to read or write.
+        kSetting,       // As a detail, also a hold on some messages.
+        kTiming,        // Only a detail: a setting of a timeout or a latency at the start.
         kMessageFault,  // Messages were dropped or duplicated by hand.
         kCut,
         kHealed,  // The whole network.
@@ -61,14 +62,16 @@ struct Milestone {
         kVoteRefused,  // Because of the election restriction (§5.4.1).
         kVoted,        // A second vote in one term. As a detail, any other vote.
         kSplitVote,
+        kCannotWin,  // A candidate cannot reach a majority.
         kElected,
         kSteppedDown,
         kCommitted,
         kStuck,        // A leader cannot commit an entry.
+        kWaiting,      // A leader cannot serve a read, or open the session for a write.
         kOverwritten,  // By a leader's entries or its snapshot, or deleted by a changed rule.
         kSnapshotInstalled,
         kConfiguration,  // A configuration was committed.
-        kAnswered,       // A read's result, or a failure. As a detail, the success of a write.
+        kAnswered,       // A read's result, a failure or a duplicate. As a detail, any other.
         kStaleRead,
         kViolation,
         kStall,
@@ -87,17 +90,19 @@ struct Milestone {
     Micros at = 0;
     Term term = 0;  // The term that it concerns, or 0.
     Tone tone = Tone::kPlain;
-    LocalizedText headline{};  // What happened, usually in one sentence.
-    LocalizedText remark{};    // What was notable about it; may be empty.
+    LocalizedText headline{};     // What happened, usually in one sentence.
+    LocalizedText explanation{};  // What was notable about it; may be empty.
     // The server that acted, if any, followed by the one that it acted on.
     std::vector<NodeId> servers{};
     // For a vote, those that the candidate lacked. For a stale read or an acknowledged write, the
-    // latest writes of its key.
+    // latest writes of its key. For a proposal, its future entry, with index 0.
     std::vector<NamedEntry> entries{};
     std::optional<Property> property{};  // That a `kViolation` has violated.
     std::string_view lesson_id{};        // The scenario id of the lesson about it, or empty.
+    // The headline has the usual wording for its kind, so that several can become one sentence.
+    bool is_mergeable = false;
 
-    [[nodiscard]] LocalizedText Text() const;  // The headline and the remark.
+    [[nodiscard]] LocalizedText Text() const;  // The headline and the explanation.
     [[nodiscard]] bool is_action() const { return kind <= Kind::kRestarted; }
     // Whether it has entries, and all of them are no-ops.
     [[nodiscard]] bool is_about_noops() const;
@@ -133,8 +138,15 @@ class MilestoneWriter {
         RequestId id = 0;      // 0 until its first event.
         bool is_increment = false;
         bool is_answered = false;
-        NodeId read_server{};      // The server that a read was last sent to.
-        int heartbeat_rounds = 0;  // In which that server had no majority.
+        bool is_read = false;
+        bool is_retried = false;
+        bool has_lost_reply = false;
+        // The server that a read was last sent to, or that is to open the session for a write.
+        NodeId awaited_server{};
+        int heartbeat_rounds = 0;  // In which that server could not do that.
+
+        // Says why a write is in the log twice, as far as that is known.
+        [[nodiscard]] LocalizedText DescribeRetry() const;
     };
     struct TrackedEntry {
         NamedEntry entry{};
@@ -157,6 +169,7 @@ class MilestoneWriter {
         Term term = 0;
         int election_count = 0;      // Since it last knew a leader.
         Term candidacy_term = 0;     // Of the latest election that it was seen to start.
+        bool cannot_win = false;     // As of its last election timeout.
         ServerMask voters_mask = 0;  // Counted in that election.
         std::vector<Vote> votes{};   // The latest that it has sent, or counted for itself.
         NodeId append_sender{};      // Of the AppendEntries that it has handled last.
@@ -168,15 +181,19 @@ class MilestoneWriter {
     void AddLifecycle(const Event& event, const LifecycleEvent& body);
     void AddViolation(const Event& event, const ViolationEvent& body);
     void AddCommand(const Event& event, const CommandEvent& body);
+    void AddSetup(const Event& event, const Command& command);
     void AddCut(const Event& event, NodeId from, NodeId to);
     void RememberRequest(const Command& command);
     void AddRequest(const Event& event, const RequestEvent& body);
+    void AddRegistration(const Event& event, const RequestEvent& body);
     void AddAnswer(const Event& event, const RequestEvent& body, const Request& request);
     Milestone& AddStaleRead(const Event& event, const RequestEvent& body);
     void AddMessage(const Event& event, const MessageEvent& body);
     void AddDelivery(const Event& event, const MessageEvent& body);
     void AddStuckEntries(const Event& event, const Diagnosis& why_no_commit);
-    void AddStuckReads(const Event& event, const Diagnosis& why_unheard);
+    void AddWaitingRequests(const Event& event, const TimerFired& heartbeat);
+    void AddElectionTimeout(const Event& event, const Diagnosis& why_no_win);
+    void AddStepDown(const Event& event, const RoleChanged& body);
     void AddRoleChange(const Event& event, const RoleChanged& body);
     void AddElection(const Event& event, Term term);
     void AddCandidacy(const Event& event, const RoleChanged& body);
@@ -230,6 +247,7 @@ class MilestoneWriter {
     SplitVoteDetector split_votes_{};
     std::map<NodeId, ServerRecord> servers_{};
     std::map<MessageId, MessageId> originals_{};  // Of the latest copies of messages.
+    Term elected_term_ = 0;                       // The latest term with a `kElected`.
     Term refused_term_ = 0;                       // The latest term with a `kVoteRefused`.
 
     Index committed_index_ = 0;  // The highest commitIndex so far.

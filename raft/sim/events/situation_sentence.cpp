@@ -60,6 +60,23 @@ MsgId DelayedCommitSentence(StallCause cause) {
     }
 }
 
+// Of the running candidates that reach a majority, returns those with the highest term.
+std::vector<NodeId> LatestCandidates(const Cluster& cluster) {
+    const Simulation& sim = cluster.simulation();
+    std::vector<NodeId> candidates;
+    Term term = 0;
+    for (const Server& server : cluster.servers()) {
+        const Node& node = server.node();
+        if (!IsRunning(sim, server.id()) || node.role() != Role::kCandidate ||
+            !ReachesMajority(sim, server.id()))
+            continue;
+        if (node.current_term() > term) candidates.clear();
+        term = std::max(term, node.current_term());
+        if (node.current_term() == term) candidates.push_back(server.id());
+    }
+    return candidates;
+}
+
 LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
     const Simulation& sim = cluster.simulation();
     const NodeId id = leader.id();
@@ -72,13 +89,21 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
     if (!IsRunning(sim, id)) return say(_("{leader}, the leader of term {term}, is paused."));
     if (!cluster.Knows(Knowledge::kInternals)) return say(kPlainSentence);
     if (!ReachesMajority(sim, id)) {
-        const bool too_few_run = WhyUnheard(sim, id).cause == StallCause::kTooFewRunning;
+        const Diagnosis unheard = WhyUnheard(sim, id);
+        const bool too_few_run = unheard.cause == StallCause::kTooFewRunning;
         const LocalizedText entry = StrandedEntry(sim, leader);
         if (!entry.empty()) {
             return say(too_few_run
                            ? _("Too few voters are running, so {leader} cannot commit {entry}.")
                            : _("{leader} cannot reach a majority, so it cannot commit {entry}."),
                        {"entry", entry});
+        }
+        if (unheard.is_heard)
+            return say(_("A majority hears {leader}, the leader, but too few replies reach it."));
+        const std::vector<NodeId> rivals = LatestCandidates(cluster);
+        if (rivals.size() == 1) {
+            return say(_("{leader} cannot reach a majority. {candidate} can, and is a candidate."),
+                       {"candidate", PrintServer(rivals.front())});
         }
         return say(too_few_run
                        ? _("{leader} is the leader of term {term}, but too few voters are running.")
@@ -98,6 +123,12 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
     const Configuration& configuration = leader.configuration();
     if (configuration.joint())
         return say(_("{leader} leads, and needs a majority of both the old and the new voters."));
+    for (const NodeId learner : configuration.learners) {
+        if (AreConnected(sim, id, learner) && MustCatchUp(sim, learner, id)) {
+            return say(_("{leader} leads, and brings the learner {server} up to date."),
+                       {"server", PrintServer(learner)});
+        }
+    }
     std::vector<NodeId> missing = configuration.voters;
     std::erase_if(missing, [&](NodeId voter) { return AreConnected(sim, id, voter); });
     if (missing.empty()) return say(kPlainSentence);
@@ -154,20 +185,8 @@ LocalizedText SituationWithoutLeader(const Cluster& cluster) {
         return _("There is no leader, and no voter can reach a majority.");
     if (cause == StallCause::kLogBehind)
         return _("There is no leader. No voter reaches a majority that would accept its log.");
-    // Of the candidates that reach a majority, those with the highest term.
-    std::vector<NodeId> candidates;
-    Term term = 0;
-    bool runs_timer = false;
-    for (const Server& server : cluster.servers()) {
-        const Node& node = server.node();
-        if (!IsRunning(sim, server.id())) continue;
-        runs_timer |= !server.timer_held() && node.election_timer_runs();
-        if (node.role() != Role::kCandidate || !ReachesMajority(sim, server.id())) continue;
-        if (node.current_term() > term) candidates.clear();
-        term = std::max(term, node.current_term());
-        if (node.current_term() == term) candidates.push_back(server.id());
-    }
-    if (!candidates.empty()) {
+    if (const std::vector<NodeId> candidates = LatestCandidates(cluster); !candidates.empty()) {
+        const Term term = cluster.server(candidates.front()).node().current_term();
         return FormatText(candidates.size() == 1
                               ? _("There is no leader. {servers} is a candidate in term {term}.")
                               : _("There is no leader. {servers} are candidates in term {term}."),
@@ -175,6 +194,10 @@ LocalizedText SituationWithoutLeader(const Cluster& cluster) {
     }
     if (!cluster.requests().empty() && cluster.requests().back().awaits_leader)
         return DescribeWaitForLeader(cluster.requests().back());
+    const bool runs_timer = std::ranges::any_of(cluster.servers(), [&](const Server& server) {
+        return IsRunning(sim, server.id()) && !server.timer_held() &&
+               server.node().election_timer_runs();
+    });
     return runs_timer && cluster.options().clock_mode != DriveMode::kManual
                ? _("There is no leader. Election timers are running.")
                : _("There is no leader.");

@@ -35,8 +35,9 @@ int Importance(const Milestone& milestone) {
     if (kind == kOverwritten || kind == kStall || (kind == kVoted && milestone.tone == Tone::kBad))
         return 3;
     if (kind == kCommitted || kind == kStuck) return milestone.is_about_noops() ? 0 : 2;
-    if (kind == kCandidacy || kind == kSteppedDown || kind >= kLateMessage) return 0;
-    return milestone.is_action() ? 0 : kind == kElected ? 1 : 2;
+    if (kind == kSteppedDown) return milestone.explanation.empty() ? 0 : 2;
+    if (kind == kCandidacy || kind >= kLateMessage) return 0;
+    return milestone.is_action() ? 0 : kind == kElected || kind == kCannotWin ? 1 : 2;
 }
 
 // ---- Collecting ----
@@ -51,7 +52,8 @@ void Attach(const RuleMark& mark, Items& items) {
         if (mark.event != 0 && item.event >= mark.event) return item.bugs.push_back(mark.bug);
         if (item.kind != StepKind::kApplied) before = &item;
     }
-    if (before != nullptr && mark.text.empty()) return before->bugs.push_back(mark.bug);
+    if (before != nullptr && (mark.text.empty() || mark.event == 0))
+        return before->bugs.push_back(mark.bug);
     if (before != nullptr) before->is_required = true;
     const EventId event = mark.event != 0 ? mark.event : mark.first_event;
     items.insert(std::ranges::upper_bound(items, event, {}, &Item::event),
@@ -82,19 +84,23 @@ class Selection {
     }
 
     [[nodiscard]] Items Selected() const {
+        // The steps of a stall that nobody has shrunk go round in a cycle.
+        const bool repeats = is_stall_ && !is_minimal_;
         Items selected;
         // Backwards, because a late message matters only if what it causes does.
         for (std::size_t i = end_; i-- > 0;) {
             const Item& item = items_[i];
             const bool is_cause = item.kind == StepKind::kLateMessage && outcome_ != nullptr &&
+                                  !repeats &&
                                   std::ranges::count(selected, item.event, &Item::cause) > 0;
             const bool is_required = item.is_required || !item.bugs.empty() || is_cause;
             if (!is_required && !(i < start_ ? SetsTheScene(i) : Matters(item))) continue;
             Item& copy = selected.emplace_back(item);
-            copy.is_required = is_required || HasSubject(item) || (is_minimal_ && is_violation_);
+            copy.is_required =
+                is_required || (HasSubject(item) && !repeats) || (is_minimal_ && is_violation_);
             // That an old leader has not stepped down explains only what it goes on to do.
             if (item.kind == StepKind::kElected && is_minimal_ && !concerns_client_)
-                copy.remark = {};
+                copy.explanation = {};
         }
         std::ranges::reverse(selected);
         return selected;
@@ -119,12 +125,16 @@ class Selection {
         is_violation_ = outcome_ != nullptr && outcome_->kind == kViolation;
         is_stall_ =
             !is_violation_ && (is_minimal_ || std::ranges::count(items_, kStall, &Item::kind) > 0);
+        is_troubled_ = std::ranges::any_of(items_, [](const Item& item) {
+            return (item.tone == Tone::kBad && !item.is_action()) || item.kind == kSplitVote ||
+                   item.kind == kSteppedDown || item.kind == kCannotWin;
+        });
         concerns_client_ =
             outcome_ != nullptr &&
             (outcome_->kind == kStaleRead || outcome_->property == Property::kLinearizability);
     }
 
-    // The story starts with the entry or the term concerned, and ends with the harm.
+    // The story starts with the entry or the term concerned, and ends with the outcome.
     void FindRange() {
         end_ = items_.size();
         if (outcome_ == nullptr) return;
@@ -160,7 +170,7 @@ class Selection {
             return is_stall_ && (item.kind == StepKind::kStuck ||
                                  std::any_of(&item, items_.data() + items_.size(), is_note));
         }
-        return is_minimal_ || (!item.is_detail && subject_.empty() && !is_violation_);
+        return is_minimal_ || (!item.is_detail && !HasFocus());
     }
 
     // Whether the item `i`, which precedes the story, is still in effect when that starts.
@@ -177,21 +187,29 @@ class Selection {
             return !is_followed_by(item.kind, false);
         if (item.kind == kCut) return !is_followed_by(kHealed, false);
         if (item.kind == kCrashed) return !is_followed_by(kRestarted, true);
-        return (item.kind == kAction || item.kind == kSetting) && Matters(item);
+        return (item.kind == kAction || item.kind == kSetting || item.kind == kTiming) &&
+               Matters(item);
     }
 
     [[nodiscard]] bool Matters(const Item& item) const {
         using enum Milestone::Kind;
         switch (item.kind) {
             case kRequested:
-                return !is_minimal_ && subject_.empty() && !is_violation_;
+                return !is_minimal_ && !HasFocus();
             case kSetting:
-                return !is_minimal_ && (!item.is_detail || is_stall_);
+                return !is_minimal_ && (!item.is_detail || is_troubled_);
+            case kTiming:
+                return !is_minimal_ && is_troubled_ && (is_stall_ || !HasFocus());
             case kMessageFault:
                 return !is_minimal_;
             case kCandidacy:
-                return (is_stall_ || !HasLater(item, kElected)) && !is_violation_ &&
-                       subject_.empty();
+                return Deposes(item) || (!HasFocus() && !HasResult(item));
+            case kSplitVote:
+                return is_minimal_ || !HasFocus();
+            case kCannotWin:
+                return !HasFocus();
+            case kWaiting:
+                return !is_violation_;
             case kVoteRefused:
                 return std::ranges::none_of(items_, [&](const Item& other) {
                     return other.kind == kElected && other.term == item.term &&
@@ -203,7 +221,7 @@ class Selection {
                 return !is_minimal_ || is_stall_;
             case kAnswered:
                 if (item.is_detail) return concerns_client_ && HasRelevantEntry(item);
-                return concerns_client_ || (subject_.empty() && !is_violation_);
+                return concerns_client_ || !HasFocus();
             case kViolation:
                 return &item == outcome_;
             case kStall:
@@ -222,9 +240,28 @@ class Selection {
         }
     }
 
-    [[nodiscard]] bool HasLater(const Item& item, StepKind kind) const {
-        return std::any_of(&item + 1, items_.data() + items_.size(),
-                           [&](const Item& later) { return later.kind == kind; });
+    // Whether the outcome singles out some entries or a term, so that routine steps are omitted.
+    [[nodiscard]] bool HasFocus() const { return is_violation_ || !subject_.empty(); }
+
+    // Whether a leader steps down because of `candidacy`, before that has a winner.
+    [[nodiscard]] bool Deposes(const Item& candidacy) const {
+        const auto next = std::find_if(&candidacy, items_.data() + end_, [&](const Item& item) {
+            return item.kind == StepKind::kSteppedDown || item.kind == StepKind::kElected;
+        });
+        return (!is_minimal_ || is_stall_) && next != items_.data() + end_ &&
+               next->kind == StepKind::kSteppedDown && next->term == candidacy.term &&
+               next->explanation.empty();
+    }
+
+    // Whether another step says what came of `candidacy`.
+    [[nodiscard]] bool HasResult(const Item& candidacy) const {
+        using enum Milestone::Kind;
+        return std::ranges::any_of(items_, [&](const Item& item) {
+            return (item.kind == kCannotWin &&
+                    (item.servers == candidacy.servers || item.event > candidacy.event)) ||
+                   (item.event > candidacy.event &&
+                    (item.kind == kElected || item.kind == kSplitVote));
+        });
     }
 
     // The other voters that have the entry would repeat the same reason.
@@ -241,6 +278,7 @@ class Selection {
     std::vector<NamedEntry> subject_{};  // The entries that the outcome is about.
     bool is_violation_ = false;
     bool is_stall_ = false;
+    bool is_troubled_ = false;      // Something happened that a setting may explain.
     bool concerns_client_ = false;  // The outcome is a wrong answer.
     std::size_t start_ = 0;         // The story is [`start_`, `end_`) of `items_`.
     std::size_t end_ = 0;
@@ -248,8 +286,8 @@ class Selection {
 
 // ---- Merging ----
 
-// Between two faults or required items, keeps only the first two and the last of the steps of one
-// kind.
+// Between two faults or required items, keeps only the first few and the last of the steps of one
+// kind. One stall, or one server that cannot win, stands for all.
 void DropRepetitions(Items& items) {
     using enum Milestone::Kind;
     const auto is_fault = [](const Item& item) {
@@ -264,25 +302,84 @@ void DropRepetitions(Items& items) {
             return later.kind == item->kind || is_fault(later);
         });
         const bool is_last = next == items.end() || next->kind != item->kind;
-        const bool repeats_outcome = item->kind == kStall && count > 1;
+        const int kept_count = item->kind == kRequested || item->kind == kCommitted ? 3
+                               : item->kind == kSplitVote                           ? 1
+                                                                                    : 2;
+        const bool repeats_outcome = item->kind == kStall || item->kind == kCannotWin;
         if (item->kind == kConfiguration || count == 1 ||
-            (!repeats_outcome && (count == 2 || is_last))) {
+            (!repeats_outcome && (count <= kept_count || is_last))) {
             kept.push_back(*item);
             if (item->kind != kElected || count <= 3 || !is_last) continue;
-            kept.back().remark = _("Some elections before it are omitted.");
+            kept.back().explanation = _("Some earlier elections are omitted.");
         }
     }
     items = std::move(kept);
 }
 
-// Returns whether `next` could be added to the sentence of `item`.
+// Returns one sentence for `item` and `next`, which are mergeable and of one kind, or else nothing.
+LocalizedText JointSentence(const Item& item, const Item& next) {
+    using enum Milestone::Kind;
+    if (item.kind == kCrashed || item.kind == kRestarted) {
+        std::vector<NodeId> servers = item.servers;
+        AddOnce(servers, next.servers.front());
+        std::ranges::sort(servers);
+        return FormatText(
+            item.kind == kCrashed ? _("{servers} crashed.") : _("{servers} restarted."),
+            {{"servers", ListOfServers(servers)}});
+    }
+    if (item.servers != next.servers || item.entries.empty() || next.entries.empty()) return {};
+    std::vector<NamedEntry> entries = item.entries;
+    entries.insert(entries.end(), next.entries.begin(), next.entries.end());
+    const FormatArg server{"server",
+                           PrintServer(item.servers.empty() ? NodeId{} : item.servers[0])};
+    // Who had stored an entry matters if the outcome depends on it.
+    if (item.kind == kCommitted && !item.is_required && !next.is_required)
+        return FormatText(_("{server} committed {entries}."),
+                          {server, {"entries", NamesOf(entries)}});
+    if (item.kind == kAppended) {
+        return FormatText(_("{server} appended {entries}, but they reached no other log."),
+                          {server, {"entries", NamesOf(entries)}});
+    }
+    if (item.kind != kRequested) return {};
+    const ClientId client = entries.front().content.command()->client;
+    if (client != entries.back().content.command()->client) return {};
+    constexpr std::size_t kNamedWritesMax = 4;
+    std::vector<LocalizedText> names(std::min(entries.size(), kNamedWritesMax));
+    std::ranges::transform(std::span(entries).first(names.size()), names.begin(),
+                           &NamedEntry::Name);
+    const LocalizedText writes = entries.size() <= kNamedWritesMax
+                                     ? JoinWithAnd(names)
+                                     : FormatText(_("{n} writes"), {{"n", entries.size()}});
+    return FormatText(item.servers.empty() ? _("{client} proposed {entry}.")
+                                           : _("{client} proposed {entry} to {server}."),
+                      {{"client", PrintClient(client)}, {"entry", writes}, server});
+}
+
+// Returns whether `next` could be added to the list in the sentence of `item`.
+bool Enumerate(Item& item, const Item& next) {
+    const auto is_plain = [](const Item& one) {
+        return one.is_mergeable && one.explanation.empty() && one.bugs.empty();
+    };
+    if (item.kind != next.kind || !is_plain(item) || !is_plain(next)) return false;
+    LocalizedText headline = JointSentence(item, next);
+    if (headline.empty()) return false;
+    item.headline = std::move(headline);
+    for (const NodeId server : next.servers) AddOnce(item.servers, server);
+    item.entries.insert(item.entries.end(), next.entries.begin(), next.entries.end());
+    item.event = next.event;
+    item.at = next.at;
+    return true;
+}
+
+// Returns whether `next` could be added to the sentence of `item`, about the same server.
 bool Absorb(Item& item, const Item& next) {
     using enum Milestone::Kind;
     if (!item.bugs.empty() || item.servers.empty() || next.servers.empty() ||
         item.servers.front() != next.servers.front())
         return false;
-    if (item.kind == kCrashed && next.kind == kRestarted) {
+    if (item.kind == kCrashed && next.kind == kRestarted && item.servers.size() == 1) {
         item = next;
+        item.is_mergeable = false;
         item.headline = About(item.servers.front(), _("{server} crashed and restarted."));
         return true;
     }
@@ -355,13 +452,16 @@ Items Merged(const Items& items, const Items& all) {
             std::swap(merged[merged.size() - 2], merged.back());
             continue;
         }
-        merged.push_back(item);
-        if (item.kind != kAppended || !StaysAlone(item, all)) continue;
-        merged.back().headline = FormatText(
-            _("{server} appended {entry} at index {index}, but it reached no other log."),
-            {{"server", PrintServer(item.servers.front())},
-             {"entry", item.entries.front().Name()},
-             {"index", item.entries.front().id.index}});
+        Item told = item;
+        if (item.kind == kAppended && StaysAlone(item, all)) {
+            told.is_mergeable = true;
+            told.headline = FormatText(
+                _("{server} appended {entry} at index {index}, but it reached no other log."),
+                {{"server", PrintServer(item.servers.front())},
+                 {"entry", item.entries.front().Name()},
+                 {"index", item.entries.front().id.index}});
+        }
+        if (merged.empty() || !Enumerate(merged.back(), told)) merged.push_back(std::move(told));
     }
     return merged;
 }
@@ -379,15 +479,26 @@ bool BeginsStep(const Item& item, std::span<const Item> step) {
     constexpr std::ptrdiff_t kSentencesMax = 4;
     const Item& previous = step.back();
     if (!previous.bugs.empty()) return true;
-    // A violation or an acknowledgement belongs to its cause, and a late message to its effect.
-    if (item.kind == kViolation || (item.kind == kAnswered && item.is_detail) ||
-        previous.kind == kLateMessage)
-        return false;
-    const auto has_remark = [](const Item& one) { return !one.remark.empty(); };
-    if (std::ssize(step) + std::ranges::count_if(step, has_remark) >= kSentencesMax) return true;
+    // An acknowledgement belongs to its cause, and a late message to its effect.
+    if ((item.kind == kAnswered && item.is_detail) || previous.kind == kLateMessage) return false;
+    const auto has_explanation = [](const Item& one) { return !one.explanation.empty(); };
+    if (std::ssize(step) + std::ranges::count_if(step, has_explanation) >= kSentencesMax)
+        return true;
+    if (item.kind == kViolation) return false;
     if (item.kind == kOverwritten || item.kind == kStaleRead || item.kind == kStall)
         return previous.kind != item.kind && previous.kind != kSnapshotInstalled;
     return !LeadsIn(previous) && (LeadsIn(item) || item.kind == kElected);
+}
+
+bool IsAboutLogs(const Item& item) {
+    using enum Milestone::Kind;
+    if (item.kind == kViolation)
+        return item.property != Property::kElectionSafety &&
+               item.property != Property::kLinearizability;
+    if (item.kind == kRestarted || item.kind == kVoted) return !item.entries.empty();
+    return std::ranges::count(std::array{kAppended, kReplicated, kCommitted, kApplied, kOverwritten,
+                                         kSnapshotInstalled, kConfiguration, kVoteRefused},
+                              item.kind) > 0;
 }
 
 SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
@@ -399,8 +510,11 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
             importance = Importance(item);
             step.headline = item.headline;
         }
+        step.is_about_logs |= IsAboutLogs(item);
         for (const NodeId server : item.servers) AddOnce(step.servers, server);
-        for (const NamedEntry& entry : item.entries) AddOnce(step.entries, entry);
+        for (const NamedEntry& entry : item.entries) {
+            if (entry.id.index != 0) AddOnce(step.entries, entry);
+        }
         for (const Bug bug : item.bugs) {
             const BugSpec& spec = SpecOf(bug);
             step.text =

@@ -20,6 +20,8 @@ struct SummaryStep {
     LocalizedText headline{};  // The sentence of its main milestone, for a title.
     // Not empty if a changed rule makes the difference here: what correct Raft does instead.
     LocalizedText correct_text{};
+    // The logs show it. Otherwise it is about votes, faults or clients, which the ring shows.
+    bool is_about_logs = false;
 };
 
 // Where a changed rule makes the difference.
@@ -29,7 +31,8 @@ struct RuleMark {
     EventId first_event = 0;
     EventId last_event = 0;
     Micros at = 0;
-    // The first of them that correct Raft does not have; 0 if the rule only leaves something out.
+    // The first of them that correct Raft does not have; 0 if the rule only leaves something out,
+    // or if any step of that input says more.
     EventId event = 0;
     LocalizedText text{};  // That event in words, in case it is no milestone; may be empty.
 };

@@ -359,6 +359,8 @@ constexpr PhraseSpec<StallCause> kStallCauses[] = {
      _("the client's request or the reply to it was lost, and the client does not retry")},
     {StallCause::kNoRetry, "no-retry",
      _("the client sent its request to another server and does not retry")},
+    {StallCause::kChangedRule, "changed-rule",
+     _("with the rule restored, the same run did not stall")},
     {StallCause::kNotKnown, "not-known", _("the cause is unknown")},
 };
 // clang-format on

@@ -145,6 +145,9 @@ class SideBySide {
         counterexample_.bugs = prepared.cluster.options().node.bugs;
         counterexample_.setup_lines = prepared.prepare_lines;
         counterexample_.restore_lines = prepared.restore_lines;
+        // A reader assumes three, and cannot count a majority otherwise.
+        if (const std::size_t count = prepared.cluster.servers().size(); count != 3)
+            AddNote(FormatText(_("The cluster had {n} servers."), {{"n", count}}));
         for (const std::string& line : prepared.prepare_lines) {
             const auto command = std::get<sim::Command>(*sim::ParseLine(line));
             if (command.type().is_setting &&
@@ -171,7 +174,6 @@ class SideBySide {
         if (!staged.preface.empty()) step.descriptions.push_back(staged.preface);
         int best_rank = 0;
         for (const sim::Event& event : cluster.events()) {
-            writer_.Add(event);
             const int rank = staged.is_long ? 0 : RankInStep(event);
             if (rank >= min_rank) step.descriptions.push_back(sim::DescribeInAllLanguages(event));
             if (rank > std::exchange(best_rank, std::max(best_rank, rank)))
@@ -194,11 +196,24 @@ class SideBySide {
                                                    sim::Quote(raft::NameOf(violation.property)));
         }
         for (const Bug bug : counterexample_.bugs.List()) Mark(bug);
-        counterexample_.outline = sim::Summarize(writer_, summary_options_);
+        counterexample_.outline = Outline();
         return std::move(counterexample_);
     }
 
   private:
+    [[nodiscard]] std::vector<sim::SummaryStep> Outline() const {
+        sim::MilestoneWriter writer(/*keeps_details=*/true);
+        for (const sim::Cluster& state : std::span(states_).subspan(1)) {
+            for (sim::Event event : state.events()) {
+                auto* const stall = std::get_if<sim::StallEvent>(&event.body);
+                if (stall != nullptr && stall->cause == sim::StallCause::kNotKnown && needs_change_)
+                    stall->cause = sim::StallCause::kChangedRule;
+                writer.Add(event);
+            }
+        }
+        return sim::Summarize(writer, summary_options_);
+    }
+
     // The note precedes the events of the next step.
     void AddNote(const LocalizedText& text) {
         summary_options_.notes.push_back({.kind = sim::Milestone::Kind::kAction,
@@ -230,7 +245,9 @@ class SideBySide {
             cluster.SetRecording(false);
             std::size_t i = first;
             while (i < steps.size() && ExecuteLines(cluster, steps[i].script_lines).ok()) ++i;
-            if (!HasFailed(cluster)) return first;
+            if (HasFailed(cluster)) continue;
+            needs_change_ |= i == steps.size();
+            return first;
         }
         return std::nullopt;
     }
@@ -286,7 +303,8 @@ class SideBySide {
         sim::RuleMark mark{bug, states_[i].last_event() + 1, states_[i + 1].last_event(),
                            event ? event->at : states_[i + 1].now()};
         if (!found.buggy) return mark;
-        mark.event = found.buggy->id;
+        if (!std::holds_alternative<sim::PersistEvent>(found.buggy->body))
+            mark.event = found.buggy->id;
         // The sentence of a message has its number, and that of a request its script line.
         if (!std::holds_alternative<sim::MessageEvent>(found.buggy->body) &&
             !std::holds_alternative<sim::RequestEvent>(found.buggy->body))
@@ -296,7 +314,7 @@ class SideBySide {
 
     std::vector<sim::Cluster> states_;  // At the start, and after each step with its events.
     std::vector<bool> is_long_{};       // By step.
-    sim::MilestoneWriter writer_{/*keeps_details=*/true};
+    bool needs_change_ = false;         // With a rule restored, all steps ran without the failure.
     sim::SummaryOptions summary_options_{.is_minimal = true};
     Counterexample counterexample_{};
 };

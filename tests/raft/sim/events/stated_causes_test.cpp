@@ -71,6 +71,7 @@ struct Statement {
     std::span<const Event> past;  // The events before it.
     std::optional<Stall> stall;   // nullopt for a milestone.
     NodeId server;                // Of its event.
+    Milestone::Kind kind = Milestone::Kind::kStuck;
     std::map<std::string, std::string> values{};
 
     [[nodiscard]] const Node& NodeOf(NodeId id) const { return cluster.server(id).node(); }
@@ -132,6 +133,7 @@ struct Statement {
     [[nodiscard]] bool CopesWith(Fault last, NodeId from) const {
         const Node& node = NodeOf(from);
         const bool needs_entry =
+            kind == Milestone::Kind::kStuck &&
             (!stall || stall == Stall::kNoProgress || stall == Stall::kNoCommit) &&
             node.commit_index() < node.log().last_index();
         const Ids available = Where(cluster, [&](NodeId id) {
@@ -375,6 +377,9 @@ constexpr CauseKind kCauseKinds[] = {
     {"the cause is unknown", HasNoPlainCause},
 };
 
+constexpr Milestone::Kind kKindsWithCause[] = {Milestone::Kind::kStuck, Milestone::Kind::kWaiting,
+                                               Milestone::Kind::kCannotWin};
+
 // Checks the causes of a run, and counts them by pattern.
 struct Auditor {
     std::map<std::string, int> counts{};
@@ -421,13 +426,17 @@ struct Auditor {
             }
             const auto& milestones = writer.milestones();
             if (!milestones.empty() && milestones.back().event == event.id &&
-                milestones.back().kind == Milestone::Kind::kStuck) {
+                std::ranges::count(kKindsWithCause, milestones.back().kind) > 0) {
                 // The history has no position within a step, such as between a resume and a timer.
                 const Cluster cluster = cluster_after(last_change);
                 if (cluster.last_event() < event.id ||
                     !std::holds_alternative<TimerFired>(event.body))
-                    Check({cluster, past, std::nullopt, server},
-                          milestones.back().Text().english());
+                    Check({.cluster = cluster,
+                           .past = past,
+                           .stall = std::nullopt,
+                           .server = server,
+                           .kind = milestones.back().kind},
+                          milestones.back().headline.english());
             }
             last_change = event.id;
         }
@@ -572,6 +581,27 @@ constexpr CauseKind kSituations[] = {
      [](const Statement& s) { return Lead(s, 1) && !EnoughRun(s); }},
     {"{a} is the leader of term {term}, but cannot reach a majority.",
      [](const Statement& s) { return Lead(s, 1) && !HasMajority(s, s.server); }},
+    {"A majority hears {a}, the leader, but too few replies reach it.",
+     [](const Statement& s) {
+         const Ids hearing = Where(s.cluster, [&](NodeId id) {
+             return Runs(s.cluster, id) && LinkDelivers(s.cluster, s.server, id);
+         });
+         return Lead(s, 1) && !HasMajority(s, s.server) &&
+                IsQuorum(s.NodeOf(s.server).configuration(), hearing);
+     }},
+    {"{a} cannot reach a majority. {c} can, and is a candidate.",
+     [](const Statement& s) {
+         return Lead(s, 1) && !HasMajority(s, s.server) && HasMajority(s, Named(s, "c")) &&
+                s.NodeOf(Named(s, "c")).role() == Role::kCandidate;
+     }},
+    {"{a} leads, and brings the learner {c} up to date.",
+     [](const Statement& s) {
+         const NodeId learner = Named(s, "c");
+         return LeadsWithMajority(s) &&
+                Contains(s.NodeOf(s.server).configuration().learners, learner) &&
+                Contains(Neighbors(s.cluster, s.server), learner) &&
+                NeedsRepair(s.cluster, s.server, learner);
+     }},
     {"Too few voters are running, so {a} cannot commit {entry}.",
      [](const Statement& s) { return Lead(s, 1) && !EnoughRun(s) && NeverCommits(s, s.server); }},
     {"{a} cannot reach a majority, so it cannot commit {entry}.",

@@ -72,6 +72,38 @@ TEST_CASE("summary: a stale read is told with the write that it misses") {
     for (const char* const part : {"no-op", "y=1"}) CHECK_FALSE(HasSubstring(text, part));
 }
 
+TEST_CASE("summary: a request that waits is told with its cause") {
+    CHECK(TextOf("set client-sessions on; set client-retry on; timeout S1; run 100ms; "
+                 "crash S2; crash S3; put x 9; run 1s")
+              .ends_with("S2 and S3 crashed. C1 proposed x=9. C1's write x=9 had to wait, because "
+                         "S1 could not commit "
+                         "the entry that opens its session: only 1 of the voters was running, and "
+                         "a majority is 2.\n"));
+    const std::string read =
+        TextOf("set noop off; " + kWritten + "timeout S2; run 100ms; get x from S2; run 1s");
+    CHECK(HasSubstring(read, "A new leader's no-op entry was turned off."));
+    CHECK(HasSubstring(
+        read, "S2 could not answer C1's read of x: it had no entry from its current term."));
+}
+
+TEST_CASE("summary: a server that is cut off cannot win, and then deposes the leader") {
+    const std::string text = TextOf(
+        kWritten + "isolate S3; timeout S3; run 50ms; timeout S3; run 50ms; heal; run 200ms");
+    INFO(text);
+    CHECK(HasSubstring(text,
+                       "S1 learned of term 3 and stepped down. That term had no leader: S3 had"));
+    CHECK_FALSE(HasSubstring(TextOf(kOverwrite), "had no leader"));
+    CHECK(HasSubstring(TextOf("timer S3 200ms; isolate S3; run 1s"),
+                       "S3 could not win an election: it was connected to only 1 of the voters"));
+}
+
+TEST_CASE("summary: a retried write is committed once, and its duplicate is explained") {
+    const std::string text = TextOf("set client-sessions on; " + kWritten + "retry C1; run 200ms");
+    INFO(text);
+    CHECK(text.find("committed x=1") == text.rfind("committed x=1"));
+    CHECK(HasSubstring(text, "C1's write x=1 was in the log twice"));
+}
+
 TEST_CASE("summary: without an outcome, it has the main milestones, and does not repeat itself") {
     CHECK(TextOf("run 100ms").empty());
     CHECK(TextOf(kWritten) ==
@@ -79,7 +111,7 @@ TEST_CASE("summary: without an outcome, it has the main milestones, and does not
           "C1 proposed x=1 to S1. S1 committed x=1, which S1 and S2 had stored.\n");
     std::string many = kWritten;
     for (int i = 0; i < 50; ++i) many += "put y " + std::to_string(i) + "; run 50ms; ";
-    CHECK(SummaryOf(many).size() == 4);
+    CHECK(SummaryOf(many).size() == 5);
 }
 
 }  // namespace raft::sim::summary_test

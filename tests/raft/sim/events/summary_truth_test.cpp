@@ -4,6 +4,7 @@
 #include <doctest/doctest.h>
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -164,6 +165,13 @@ bool OverwritesEach(const Reading& r) {
     });
 }
 
+bool IsOnlyHolder(const Reading& r) {
+    return r.Has(r.now(), r.a()) &&
+           std::ranges::all_of(r.now().servers(), [&](const Server& other) {
+               return other.id() == r.a() || r.Lacks(other.node().log());
+           });
+}
+
 bool CandidateLacks(const Reading& r) {
     return r.Has(r.now(), r.a()) && r.Lacks(r.now().server(r.b()).node().log());
 }
@@ -207,6 +215,20 @@ constexpr SentenceKind kSentenceKinds[] = {
          return r.before().server(r.a()).node().role() == Role::kLeader &&
                 r.A().current_term() == r.Number("term");
      }},
+    {"That term had no leader: {b} had reached it by starting one election after another.",
+     [](const Reading& r) {
+         std::set<Term> candidacies;
+         for (const Cluster& state : r.past) {
+             const Node& node = state.server(r.b()).node();
+             if (node.role() == Role::kCandidate) candidacies.insert(node.current_term());
+             for (const Server& server : state.servers()) {
+                 if (server.node().role() == Role::kLeader &&
+                     server.node().current_term() == r.A().current_term())
+                     return false;
+             }
+         }
+         return candidacies.size() > 1 && candidacies.contains(r.A().current_term());
+     }},
     {"{a} stepped down as leader of term {term}: {why}",
      [](const Reading& r) {
          return r.before().server(r.a()).node().role() == Role::kLeader &&
@@ -230,13 +252,8 @@ constexpr SentenceKind kSentenceKinds[] = {
                            theirs.term > own.term;
                 });
      }},
-    {"{a} appended {entries} at index {index}, but it reached no other log.",
-     [](const Reading& r) {
-         return r.Has(r.now(), r.a()) &&
-                std::ranges::all_of(r.now().servers(), [&](const Server& other) {
-                    return other.id() == r.a() || r.Lacks(other.node().log());
-                });
-     }},
+    {"{a} appended {entries} at index {index}, but it reached no other log.", IsOnlyHolder},
+    {"{a} appended {entries}, but they reached no other log.", IsOnlyHolder},
     {"{a} appended {entries} at index {index}.", Appends},
     {"{a} replicated {entries} to {servers}.",
      [](const Reading& r) {
@@ -328,10 +345,11 @@ constexpr SentenceKind kSentenceKinds[] = {
 // milestone_random_test.cpp, and the rest are the descriptions of single events and commands.
 bool IsCheckedElsewhere(const Milestone& milestone) {
     using enum Milestone::Kind;
-    return (milestone.is_action() && milestone.remark.empty()) ||
-           std::ranges::count(std::array{kCandidacy, kSplitVote, kStuck, kConfiguration, kAnswered,
-                                         kStaleRead, kViolation, kStall, kOther, kApplied},
-                              milestone.kind) > 0;
+    return (milestone.is_action() && milestone.explanation.empty()) ||
+           std::ranges::count(
+               std::array{kCandidacy, kSplitVote, kCannotWin, kStuck, kWaiting, kConfiguration,
+                          kAnswered, kStaleRead, kViolation, kStall, kOther, kApplied},
+               milestone.kind) > 0;
 }
 
 struct Auditor {
