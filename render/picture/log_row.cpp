@@ -128,7 +128,7 @@ void DrawLostMark(Canvas& canvas, const Theme& theme, const Rect& box) {
 
 // A comparison draws other clusters than the one that the recent events belong to.
 bool ShowsRecentChanges(const View& view) {
-    return view.style.marks_recent_changes && &view.cluster == &view.app_state.history.cluster();
+    return &view.cluster == &view.app_state.history.cluster();
 }
 
 // Returns the progress, in [0, 1], with which a snapshot from the leader arrives in `node`'s log.

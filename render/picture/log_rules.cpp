@@ -332,8 +332,8 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
         &cluster != &view.app_state.history.cluster() || !focus->server ||
         !cluster.Has(*focus->server) || IsHidden(view, *focus->server))
         return std::nullopt;
-    if (!view.style.shows_past_checks && cluster.now() - focus->at > cluster.options().latency.high)
-        return std::nullopt;
+    const bool is_past = cluster.now() - focus->at > cluster.options().latency.high;
+    if (is_past && !view.style.focuses_past_messages) return std::nullopt;
     const bool hides_checks = !view.style.shows_all_checks;
     const Server& receiver = cluster.server(*focus->server);
     const std::vector<const Event*> events = EventsOfInput(view.app_state.recent_events, *focus);

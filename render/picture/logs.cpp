@@ -37,6 +37,7 @@ constexpr float kCommandPitchMin = 3.45F;      // Enough for "no-op".
 constexpr float kNameGap = 0.8F;               // Between a server's name and its first entry.
 constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
 constexpr float kStateMachineWidth = 5.6F;     // Enough for "State machine" in a small font.
+constexpr float kGroupNameWidth = 8.5F;        // For the name of a group, after the logs.
 constexpr float kLabeledStripHeight = 1.9F;    // For a progress mark above its label.
 constexpr float kGridColumnCount = 10;         // The columns of a grid, if they are legible.
 // As multiples of the height of a cell.
@@ -90,7 +91,8 @@ bool AsksForProgress(const View& view) {
 // Returns the first column that `log` needs. Its compacted entries share one, unless the script has
 // left them out, or they are few enough to keep theirs, where the snapshot shows its contents.
 Index FirstColumnOf(const View& view, const raft::Log& log) {
-    const bool keeps_columns = log.base().index <= view.style.snapshot_columns_max;
+    constexpr Index kSnapshotColumnsMax = 8;
+    const bool keeps_columns = log.base().index <= kSnapshotColumnsMax;
     return std::max(keeps_columns ? 1 : log.base().index, view.cluster.omitted_entry_count() + 1);
 }
 
@@ -203,8 +205,8 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
     const Server& server = *log.server;
     RowHeadStyle style = HeadStyleOf(view, layout);
     const raft::Term current_term = server.node().current_term();
-    const bool hides_term =
-        !view.style.shows_term_of_blank_servers && !server.up() && current_term == 0;
+    // An exercise hides a server's state by leaving the server crashed and empty.
+    const bool hides_term = !server.up() && current_term == 0;
     const std::string term =
         hides_term ? "" : HeadTermText(view, layout, style.stacked, TermNumber(view, current_term));
     const bool two_lines = style.stacked && !term.empty();
@@ -357,16 +359,8 @@ void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, co
         }
     };
     const Index next_index = progress->next_index;
-    if (view.style.outlines_next_index && next_index >= row.first_index &&
-        next_index < row.first_index + row.column_count) {
-        const bool is_empty_slot = next_index > log.server->node().log().last_index();
-        canvas.StrokeRect(CellRect(theme, row, next_index).Inset(is_empty_slot ? 0.5F : -1),
-                          theme.corner_radius_small,
-                          {theme.accent, is_empty_slot ? theme.thin_stroke : theme.normal_stroke});
-    }
     // Index 0 has no column, so its mark stands below the server's name.
-    if (progress->match_index == 0 && view.style.shows_match_index_zero &&
-        layout.progress_strip_height >= layout.font_size * 0.9F) {
+    if (progress->match_index == 0 && layout.progress_strip_height >= layout.font_size * 0.9F) {
         const float icon_width = 12 * theme.scale;
         const TextStyle style{theme.success, layout.font_size, FontKind::kSemiBold};
         const float available = ColumnLeftX(row, next_index) - layout.left - icon_width;
@@ -538,13 +532,10 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
         canvas.Text(at + Vec2{label_offset, 0}, text, style);
         return std::exchange(at, at + Vec2{label_offset + width + theme.spacing.large, 0});
     };
-    const bool has_unused_marks = view.style.key_has_unused_marks;
-    const bool has_match_marks =
-        used_marks.has_progress_marks &&
-        (used_marks.has_match_marks || has_unused_marks || view.style.shows_match_index_zero);
     // These marks are the hardest to guess, so they come first if items may be omitted.
     const auto write_progress_marks = [&] {
-        if (const auto mark = write(has_match_marks, "matchIndex", theme.spacing.small))
+        if (const auto mark =
+                write(used_marks.has_progress_marks, "matchIndex", theme.spacing.small))
             DrawMatch(canvas, theme, *mark, 8 * theme.scale);
         if (const auto mark =
                 write(used_marks.has_progress_marks, "nextIndex", theme.spacing.small))
@@ -554,11 +545,8 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
     write(used_marks.has_shaded_rows, view.translator.Say(_("shaded row: no majority")), 0);
-    write(used_marks.has_outlines && (has_unused_marks || used_marks.has_dashed_entries),
-          view.translator.Say(has_unused_marks
-                                  ? _("solid: this server knows it is committed")
-                                  : _("dashed: uncommitted, as far as this server knows")),
-          0);
+    write(used_marks.has_outlines,
+          view.translator.Say(_("solid: this server knows it is committed")), 0);
     write(used_marks.has_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("number in entry: term")), 0);
     write(used_marks.has_truncated_commands,
@@ -609,8 +597,6 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
             log_columns.last_index = std::max(log_columns.last_index, log.last_index() + 1);
         log_columns.has_progress_marks |= is_leader;
         if (IsHidden(view, server.id())) continue;
-        const raft::Progress* const progress = LeaderProgressOf(view, server.id());
-        log_columns.has_match_marks |= progress != nullptr && progress->match_index > 0;
         if (log.last_index() > 0)
             log_columns.first_index = std::min(log_columns.first_index, FirstColumnOf(view, log));
         log_columns.last_index = std::max(log_columns.last_index, log.last_index());
@@ -627,7 +613,6 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
                 std::max(log_columns.label_width, canvas.MeasureText(cell.label, label_style).x);
             log_columns.has_entries = view.Shows(Part::kTerms);
             log_columns.has_outlines |= shows_commit;
-            log_columns.has_dashed_entries |= shows_commit && !cell.is_known_committed;
             log_columns.has_skipped_entries |= cell.was_skipped;
         }
     }
@@ -975,9 +960,8 @@ class LogsWindow {
         const float height = area_.height() - title_height_ - header_height - footer_height_;
         // Rows that nobody can scroll may be lower.
         const float min_height = font_size * kCellHeightMin * (style_.shows_controls ? 1 : 0.7F);
-        const float max_height =
-            Clamp(area_.width() / (style_.stretches_entries ? 6.5F : 10),
-                  font_size * kProjectedCellHeight * style_.log_cell_scale, font_size * 7);
+        const float max_height = Clamp(area_.width() / (style_.stretches_entries ? 6.5F : 10),
+                                       font_size * kProjectedCellHeight, font_size * 7);
         FitRows(layout_, height, rows, min_height,
                 font_size * (style_.has_large_terms ? kProjectedCellHeight : kNormalCellHeight),
                 max_height);
@@ -986,8 +970,8 @@ class LogsWindow {
         row.cell_height = EaseToward(state_.cell_height, row.cell_height, 0.3F);
         row.row_pitch = EaseToward(state_.row_pitch, row.row_pitch, 0.1F);
         rows_height_ = row.row_pitch * rows;
-        const float vertical_margin =
-            style_.centers_log_rows ? std::max(height - rows_height_, 0.0F) / 2 : 0;
+        const bool centers_rows = style_.stretches_entries || style_.has_large_terms;
+        const float vertical_margin = centers_rows ? std::max(height - rows_height_, 0.0F) / 2 : 0;
         body_ = {
             {area_.min.x, std::round(area_.min.y + title_height_ + vertical_margin +
                                      layout_.font_size * (kIndexRowHeight - 0.25F))},
@@ -1042,8 +1026,7 @@ class LogsWindow {
 
     // Returns the width that is wanted after the logs: for their notes, or for the names of groups.
     [[nodiscard]] float WantedNoteWidth(Canvas& canvas) const {
-        if (!layout_.shows_notes && style_.group_name_width > 0)
-            return style_.group_name_width * layout_.font_size;
+        if (!layout_.shows_notes) return kGroupNameWidth * layout_.font_size;
         if (!view_.Shows(Part::kCommit) && !view_.Shows(Part::kVotes)) return 0;
         return LogNoteWidth(view_, canvas, layout_.font_size) + layout_.font_size / 3;
     }
@@ -1084,7 +1067,7 @@ class LogsWindow {
         }
         // A grid fills the width. The notes lie on its empty slots, until the logs need those.
         const float usual_pitch = std::max(
-            legible_pitch * (shows_all ? style_.log_cell_scale : 1),
+            legible_pitch,
             has_grid ? std::min(grid_width / kGridColumnCount, row.cell_height * 1.5F) : 0);
         const auto count_within = [&](float width) {
             return std::max(std::floor(width / usual_pitch + 0.01F), 1.0F);
@@ -1108,8 +1091,6 @@ class LogsWindow {
             row.cell_height, std::max(row.column_pitch * 1.6F, font_size * kProjectedCellHeight));
         if (SettingsOf(view_).hides_commands) return;
         FitCommands(row, font_size);
-        if (style_.log_cell_scale > 1)
-            row.fonts.command = font_size;  // The extra room is for margins.
         const bool is_cramped = row.cell_height < font_size * kNormalCellHeight &&
                                 row.column_pitch < row.cell_height + font_size * kCommandPitchMin;
         if (style_.stretches_entries && is_cramped) ShrinkCommands(canvas);

@@ -159,7 +159,7 @@ void DrawBadges(const View& view, Canvas& canvas, const Server& server,
                (placement.detail_level == DetailLevel::kCompact && HasRoleIcon(role))) {
         DrawRoleIcon(canvas, theme, role, badge({1, -1}), size * 1.2F, theme.text);
     }
-    if (IsViolating(view.cluster, server.id()) && view.style.shows_violation_badge)
+    if (IsViolating(view.cluster, server.id()))
         DrawIcon(canvas, Icon::kWarning, badge({-1, -1}), size * 1.4F, theme.alarm);
     if (server.disk().has_pending_writes() && view.style.shows_disk_badge &&
         view.style.shows_disk_writes && placement.detail_level == DetailLevel::kFull)

@@ -36,9 +36,7 @@ struct LogColumns {
     bool has_entries = false;
     bool has_commit_mark = false;
     bool has_progress_marks = false;
-    bool has_match_marks = false;  // Some follower has a matchIndex above 0.
     bool has_outlines = false;
-    bool has_dashed_entries = false;
     bool has_skipped_entries = false;
     bool has_shaded_rows = false;
     bool has_truncated_commands = false;  // A command is shortened or omitted for lack of space.

@@ -76,7 +76,6 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
 void AdaptToVideo(PictureStyle& style) {
     style.shows_controls = style.shows_modes = false;
     style.shows_bug_banner = true;  // There is no top bar to name the bugs.
-    style.log_cell_scale = 1.12F;   // Spare columns are of no use.
     style.can_drag = false;         // Nothing could undo a drag.
 }
 
@@ -86,24 +85,21 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     // The lesson has its own banner, and no caption that would explain other marks.
     style.shows_bug_banner = style.shows_modes = false;
     style.shows_focused_server = style.shows_disk_badge = false;
-    style.focuses_past_messages = style.shows_past_checks = false;
+    style.focuses_past_messages = false;
     // On a page, a slow link is mere staging. In a side run, it explains what happens.
     style.shows_link_notes = view.app_state.narration.has_left_page();
     // After a violation, two sides may each have committed a different configuration.
     style.fades_non_members = view.cluster.violations().empty();
-    // An exercise hides a server's state by leaving the server crashed and empty.
-    style.shows_term_of_blank_servers = false;
     style.shows_acknowledgements = !style.Shows(kLogs);
     style.shows_all_fields = style.shows_progress = style.abbreviates_disk_table = false;
     // The text may refer to any of these.
     style.keeps_votes_of_leader = style.lists_finished_requests = true;
-    style.shows_all_checks = style.shows_match_index_zero = true;
+    style.shows_all_checks = true;
     // Time stands still, so a message that passes something would hide it for a whole page.
     style.spreads_messages = true;
     style.log_background = theme.stage_fill;
     style.titled_log_area = {};
-    style.stretches_entries = style.centers_log_rows = true;
-    style.log_cell_scale = 1;
+    style.stretches_entries = true;
     style.log_font_size = std::round(theme.font_size.small * LessonMagnification(view));
     style.ring_font_fraction = 0.04F;
     // A note names the subject of the page, so it is as large as the page's text.
@@ -115,9 +111,7 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.can_drag = style.has_all_tab_stops = true;
     style.accepts_actions = view.AcceptsActions();
     style.can_pick_any_link = view.StudentHasControl();
-    style.group_name_width = is_phone ? 8.5F : 0;
     if (view.OnSlide()) return;
-    style.snapshot_columns_max = 8;
     style.lists_replaced_writes = false;
     style.has_red_annotations = false;  // Red would be read as a failed check or a violation.
     // A phone has no room for the state machines around the ring.
@@ -128,9 +122,8 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
 
 void AdaptToSlide(PictureStyle& style) {
     // The audience knows neither this program nor its names for bugs, and perhaps no roles yet.
-    style.names_bugs = style.shows_violation_badge = style.always_names_roles = false;
+    style.names_bugs = style.always_names_roles = false;
     style.shows_legend_link = style.spreads_messages = false;
-    if (style.Shows(ScreenPart::kValues)) style.snapshot_columns_max = 8;
     // A slide states the rules, not the history of one run.
     style.shows_role_history = false;
     style.shows_initial_role = true;
@@ -143,7 +136,7 @@ void AdaptToProjector(PictureStyle& style, const View& view) {
     const Vec2 window = WindowSize();
     style.log_font_size =
         std::max(fonts.tiny, std::ceil(std::min(window.y, window.x * 0.75F) / 40));
-    style.has_large_terms = style.centers_log_rows = true;
+    style.has_large_terms = true;
     style.titled_log_area = {};
     style.shows_detail_links = false;
     if (view.InLesson()) return;
@@ -162,8 +155,6 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.shows_acknowledgements = !panel.tally_shown_elsewhere;
     // A figure shows one instant, and has no caption for an earlier event.
     style.shows_selection = style.shows_focused_server = false;
-    style.shows_past_checks = false;
-    style.marks_recent_changes = view.app_state.narration.has_left_page();
     style.shows_all_checks = style.keeps_finished = true;
     // These change with each event, but an annotation may point at a lost message.
     style.shows_log_tally = !panel.hides_focus;
@@ -173,7 +164,7 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.spreads_messages = false;
     style.counts_omitted_labels = false;
     style.logs_show_state_machines = false;
-    style.outlines_next_index = style.shows_initial_role = true;
+    style.shows_initial_role = true;
     style.labels_arrows_with_commands = false;
     style.adds_term_to_names = true;  // It may be printed without color.
     style.shares_ring_layout = true;
@@ -181,7 +172,7 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.keeps_ring_font = true;
     if (panel.is_slide) return;
     // In print, the clients' cards say enough, and the text around the figure may refer to them.
-    style.shows_client_messages = style.key_has_unused_marks = false;
+    style.shows_client_messages = false;
     style.lists_finished_requests = style.lists_replaced_writes = true;
     style.counts_unlisted_requests = true;
 }

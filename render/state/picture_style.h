@@ -37,7 +37,6 @@ struct PictureStyle {
     // ---- Servers ----
     bool shows_focused_server = true;  // A halo behind the server of the event in focus.
     bool shows_disk_badge = true;
-    bool shows_violation_badge = true;
     bool fades_non_members = true;
     bool always_names_roles = true;      // Even if there are only followers and no terms.
     bool adds_term_to_names = false;     // Where a disc is too small for its text.
@@ -51,7 +50,7 @@ struct PictureStyle {
     bool shows_lost_messages = true;
     bool spreads_messages = false;      // Moves overlapping symbols apart.
     bool shows_focused_message = true;  // The message of the event in focus.
-    bool focuses_past_messages = true;  // Also one that was lost, or delivered a while ago.
+    bool focuses_past_messages = true;  // Also one that was lost, or checked a while ago.
     bool shows_all_fields = true;       // Otherwise only those that the script has selected.
 
     // ---- Clients ----
@@ -68,19 +67,10 @@ struct PictureStyle {
     Rect titled_log_area{};  // Logs in this area get a title. Elsewhere, a tab names them.
     // A few columns fill the area, instead of a grid of slots, and commands shrink to fit them.
     bool stretches_entries = false;
-    bool centers_log_rows = false;
-    raft::Index snapshot_columns_max = 0;     // A longer snapshot has only one column.
-    bool logs_show_state_machines = false;    // After each log, and not beside each server.
-    bool shows_term_of_blank_servers = true;  // Crashed servers in term 0.
-    bool shows_progress = false;              // nextIndex and matchIndex, if `kProgress` is a part.
-    bool shows_match_index_zero = false;
-    bool outlines_next_index = false;
-    bool shows_log_tally = true;       // The acknowledgements after the leader's log.
-    bool shows_all_checks = true;      // Otherwise only a consistency check that deletes entries.
-    bool shows_past_checks = true;     // Also a check that was made a while ago.
-    bool marks_recent_changes = true;  // A commit, and a snapshot that arrives.
-    bool key_has_unused_marks = true;
-    float group_name_width = 0;  // The room after the logs for a group's name, in font sizes.
+    bool logs_show_state_machines = false;  // After each log, and not beside each server.
+    bool shows_progress = false;            // nextIndex and matchIndex, if `kProgress` is a part.
+    bool shows_log_tally = true;            // The acknowledgements after the leader's log.
+    bool shows_all_checks = true;  // Otherwise only a consistency check that deletes entries.
 
     // ---- Views with a time axis, and the roles ----
     std::optional<TimeRange> time_range{};  // Without it, the axis follows and marks the clock.
@@ -99,7 +89,6 @@ struct PictureStyle {
     bool prefers_large_discs = false;
     float log_font_size = 0;
     bool has_large_terms = false;    // The digits in entries are about twice as high as that font.
-    float log_cell_scale = 1;        // How much a cell may exceed its legible size.
     float annotation_font_size = 0;  // 0 for the theme's large font,
     bool has_small_annotations = false;  // or for its small one.
     bool has_red_annotations = true;

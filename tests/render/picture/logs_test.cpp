@@ -450,10 +450,11 @@ TEST_CASE("logs: the view scrolls back to a consistency check") {
 TEST_CASE("logs: an exercise does not give term 0 to a server whose state it hides") {
     HeadlessScreen screen;
     screen.Play("cluster 2\ngiven S1 term 4 log [4]\ngiven S2 term 0\ncrash S2\n");
-    CHECK(DrawnLogs(screen).canvas.HasText("term 0"));
     screen.app_state.narration = {.state = Narration::State::kQuestion, .kind = RunKind::kExercise};
     CHECK(DrawnLogs(screen).canvas.HasText("term 4"));
     CHECK_FALSE(DrawnLogs(screen).canvas.HasText("term 0"));
+    screen.Play("restart S2\n");
+    CHECK(DrawnLogs(screen).canvas.HasText("term 0"));
 }
 
 TEST_CASE("logs: the lesson's highlight differs from the user's selection") {
