@@ -1,5 +1,5 @@
-// The timeline in the playback bar: each term's leader, the partitions, the user's actions, where
-// its branch began, and the playhead.
+// The timeline in the playback bar: each term's leader, the partitions, the user's actions, the
+// first safety violation, where its branch began, and the playhead.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -201,6 +201,7 @@ class TimelineStrip {
             ForEachVisible(spans_.leader_rows[row], RowRect(row),
                            [&](const StripSpan& span, const Rect& box) { DrawLeader(span, box); });
         }
+        DrawFirstViolation();
         DrawActions();
         DrawFirstFault();
     }
@@ -338,6 +339,22 @@ class TimelineStrip {
         }
     }
 
+    // Later violations are usually consequences of the first.
+    void DrawFirstViolation() {
+        using raft::sim::Milestone;
+        const auto milestones = MilestonesOf(view_).all();
+        const auto first =
+            std::ranges::find(milestones, Milestone::Kind::kViolation, &Milestone::kind);
+        // A trace has the label of its first fault in that place.
+        if (first == milestones.end() || first->at > run_end_ || view_.cluster.imported_trace())
+            return;
+        const Vec2 center{XAt(first->at), track_.min.y - 14 * theme_.scale};
+        violation_sign_ = Rect{center, center}.Inset(-8 * theme_.scale);
+        canvas_.Line({center.x, violation_sign_.max.y}, {center.x, track_.max.y},
+                     {theme_.alarm, 2 * theme_.scale});
+        DrawIcon(canvas_, Icon::kWarning, center, violation_sign_.width(), theme_.alarm);
+    }
+
     // Draws the actions from right to left, so that the newest ones get their labels first. Older
     // actions within a few pixels of a drawn one are skipped.
     void DrawActions() {
@@ -392,7 +409,8 @@ class TimelineStrip {
         const float width = canvas_.MeasureText(text, style).x;
         const float left =
             std::max(std::min(x - theme_.spacing.tight, label_right_limit - width), area_.min.x);
-        if (left + width > label_right_limit + 1) return label_right_limit;
+        const bool covers_sign = violation_sign_.Overlaps({{left, y}, {left + width, y + 1}});
+        if (covers_sign || left + width > label_right_limit + 1) return label_right_limit;
         canvas_.Text({left, y}, text, style);
         return left - theme_.spacing.medium;
     }
@@ -411,6 +429,7 @@ class TimelineStrip {
     float row_count_ = 1;
     double length_ = std::max(static_cast<double>(run_end_), kShortestLength);
     Rect track_{};
+    Rect violation_sign_{};                               // Empty if there is none.
     const raft::sim::Command* pointed_action_ = nullptr;  // Its mark is above or below the pointer.
 };
 

@@ -233,6 +233,30 @@ TEST_CASE("bars: the timeline shows a partition, and both leaders for as long as
     CHECK(bar_after("pause S1\nrun 850ms", theme.Term(0).fill).max.x > 990);
 }
 
+TEST_CASE("bars: the timeline marks the first violation, also before it has happened") {
+    HeadlessScreen screen;
+    const auto marks_after = [&](const char* script) {
+        screen.Play(script);
+        RecordingCanvas canvas;
+        screen.DrawOn(canvas, [](const View& view) {
+            DrawTimelineStrip(view, {{0, 0}, {1000, 72}});
+        });
+        // The run is a second long, and S2 is elected shortly after 500 ms.
+        return std::ranges::count_if(canvas.shapes(), [](const Shape& shape) {
+            return shape.kind == ShapeKind::kLine &&
+                   shape.color == MakeTheme(ThemeKind::kLight).alarm &&
+                   shape.bounds.height() > 20 && shape.bounds.min.x > 500 &&
+                   shape.bounds.max.x < 550;
+        });
+    };
+    CHECK(
+        marks_after(
+            "cluster 5 simple\nhold election timers\nbreak commit-quorum-2\ntimeout S1\nrun 200ms\n"
+            "partition {S1 S3} {S2 S4 S5}\nput x 2 to S1\nrun 300ms\n") == 0);
+    CHECK(marks_after("timeout S2\nrun 500ms\n") == 1);
+    CHECK(marks_after("goto 100ms\n") == 1);
+}
+
 TEST_CASE("bars: the timeline shows a later leader that does not exist yet") {
     HeadlessScreen screen({1920, 1080});
     screen.Play(
