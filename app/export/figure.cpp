@@ -63,6 +63,7 @@ struct Shot {
     views::FigureSettings settings_without_messages = settings;
     std::string heading{};  // "(b) S1 crashed."; empty if the figure has only one.
     AnnotationLines annotations{};
+    const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
 };
 
 // Expands "bookmarks" to one entry per bookmark of the script.
@@ -99,6 +100,22 @@ std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Languag
         .Say(steps.back().headline);
 }
 
+// Returns the cluster of the last of `shots` that lies in the past of `run`, or null. A script can
+// go back in time, or start another cluster. REQUIRES: all runs are of one script.
+const raft::sim::Cluster* EarlierClusterOf(session::Run& run, const std::vector<Shot>& shots) {
+    const raft::sim::History& history = run.history();
+    const std::vector<raft::sim::BranchId> path = history.PathTo(history.branch());
+    for (auto shot = shots.rbegin(); shot != shots.rend(); ++shot) {
+        const raft::sim::History& earlier = shot->run->history();
+        const raft::sim::BranchId branch = earlier.OwnerOf(earlier.cursor());
+        if (earlier.restart_count() == history.restart_count() &&
+            earlier.position() <= history.position() && std::ranges::count(path, branch) > 0 &&
+            earlier.position() <= history.EndPositionOn(branch, history.branch()))
+            return &earlier.cluster();
+    }
+    return nullptr;
+}
+
 // Creates one session per time, stored in `runs`. One would not do: a script may replace its
 // cluster between two times, and then cannot seek back.
 Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& options,
@@ -122,7 +139,9 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
         }
         const raft::sim::EventId previous =
             shots.empty() ? 0 : shots.back().run->cluster().last_event();
+        const raft::sim::Cluster* const earlier_cluster = EarlierClusterOf(shot_run, shots);
         Shot& shot = shots.emplace_back(shot_run, language);
+        shot.earlier_cluster = earlier_cluster;
         if (!time.bookmark_name.empty())
             shot.annotations = AnnotationsBefore(script, time.bookmark_name);
         if (times.value().size() == 1) break;
@@ -136,6 +155,12 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
         shots.emplace_back(run, language).annotations =
             run.lesson().narrator().active() ? AnnotationsHere(run) : AnnotationsBefore(script, "");
         return shots;
+    }
+    // In the compact style of the Raft paper, the script's own marks leave no room for others.
+    if (std::ranges::any_of(shots, [](const Shot& shot) {
+            return shot.settings.hides_commands && !shot.annotations.empty();
+        })) {
+        for (Shot& shot : shots) shot.earlier_cluster = &shot.run->cluster();
     }
     // The annotations of the last page may be false at the chosen time.
     for (const auto* line : WithoutPageAnnotations(script, AnnotationsBefore(script, "")))
@@ -472,6 +497,7 @@ class FigureLayout {
         // The rules are those of the event in focus.
         panel.hides_focus = !drawing_slides_ && !options_.shows_focus && draw != &views::DrawRules;
         panel.annotations = AnnotationsIn(shot.annotations);
+        panel.earlier_cluster = shot.earlier_cluster;
         const views::FigurePanel initial_panel = panel;
         Drawing drawing;
         // The layout settles in the second frame; only the last frame is used.

@@ -147,8 +147,7 @@ std::string ServerNotes(const View& view, const Server& server,
                           {"server", vote ? view.translator.Server(*vote) : view.Say(_("none"))},
                           {"commit", std::to_string(node.commit_index())}}));
     }
-    if (IsViolating(view.cluster, server.id()))
-        AppendClause(view, notes, view.Say(_("safety violation")));
+    if (IsViolating(view, server.id())) AppendClause(view, notes, view.Say(_("safety violation")));
     return notes;
 }
 

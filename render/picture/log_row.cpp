@@ -44,7 +44,7 @@ void StrikeIfSkipped(Canvas& canvas, const Theme& theme, const EntryCell& cell, 
 
 // Draws the text of `DrawEntry`. The place of the term does not depend on whether the command fits.
 bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
-                  const CellFonts& fonts) {
+                  const CellFonts& fonts, Color color) {
     const float height = box.height();
     Vec2 label_at = box.center();
     float label_width = box.width() - 2 * theme.normal_stroke;
@@ -52,9 +52,8 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
         const float size = std::max(std::min(height * 0.5F, box.width() * 0.46F),
                                     std::min(theme.font_size.body, height));
         StrikeIfSkipped(canvas, theme, cell, label_at, label_width);
-        return DrawCommand(
-            canvas, cell, label_at, label_width,
-            {theme.text_on_term, std::round(size), FontKind::kSemiBold, Align::kCenter}, 1);
+        return DrawCommand(canvas, cell, label_at, label_width,
+                           {color, std::round(size), FontKind::kSemiBold, Align::kCenter}, 1);
     }
     const float command_size = cell.label.empty() ? 0 : fonts.command;
     const bool is_stacked = command_size > 0 && height >= kStackedHeightMin * command_size &&
@@ -65,10 +64,10 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
     const float share_of_height = is_stacked ? 0.6F : is_side_by_side ? 0.7F : 0.85F;
     float size = Clamp(fonts.min_term, height * share_of_height, height * 0.92F);
     if (is_stacked) size = std::min(size, (height * 0.83F - command_size) / kDigitHeight);
-    const TextStyle term_style = FittedStyle(
-        canvas, term_text,
-        {theme.text_on_term, std::max(std::round(size), 1.0F), FontKind::kSemiBold, Align::kCenter},
-        (is_side_by_side ? height : box.width()) * 0.84F, 1);
+    const TextStyle term_style =
+        FittedStyle(canvas, term_text,
+                    {color, std::max(std::round(size), 1.0F), FontKind::kSemiBold, Align::kCenter},
+                    (is_side_by_side ? height : box.width()) * 0.84F, 1);
 
     Vec2 term_at = box.center();
     if (is_stacked) {
@@ -87,7 +86,7 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
     StrikeIfSkipped(canvas, theme, cell, label_at, label_width);
     if (!is_stacked && !is_side_by_side) return cell.label.empty();
     return DrawCommand(canvas, cell, label_at, label_width,
-                       {theme.text_on_term, command_size, FontKind::kRegular, Align::kCenter},
+                       {color, command_size, FontKind::kRegular, Align::kCenter},
                        fonts.min_command > 0 ? fonts.min_command : command_size);
 }
 
@@ -124,6 +123,79 @@ void DrawLostMark(Canvas& canvas, const Theme& theme, const Rect& box) {
     canvas.StrokeRect(box, 0, stroke);
     canvas.Line(box.min, box.max, stroke);
     canvas.Line({box.min.x, box.max.y}, {box.max.x, box.min.y}, stroke);
+}
+
+// The values of `LogRowLayout::loss_progress` between which an overwritten entry moves to its tab.
+// Before, it is red in its place, and afterwards the new entry arrives.
+constexpr float kLeaveStart = 0.4F;
+constexpr float kLeaveEnd = 0.7F;
+
+// Returns whether `log` has an entry at `index` that `other` lacks and has not compacted.
+bool HasOnly(const raft::Log& log, const raft::Log& other, Index index) {
+    if (index < std::max(log.first_index(), other.first_index()) || index > log.last_index() ||
+        raft::sim::IsHole(log.At(index)))
+        return false;
+    return index > other.last_index() || AreDifferent(log.At(index), other.At(index));
+}
+
+// Returns the most complete line about `cell` that fits in `width`.
+std::string TabText(Canvas& canvas, const EntryCell& cell, const TextStyle& style, float width) {
+    std::string term = cell.shows_term ? std::to_string(cell.term) : "";
+    if (cell.label.empty()) return term;
+    const std::string both = cell.shows_term ? "t" + term + " " + cell.label : "";
+    for (const std::string& text : {both, cell.label, cell.short_label}) {
+        if (!text.empty() && canvas.MeasureText(text, style).x <= width) return text;
+    }
+    return term;
+}
+
+// Draws the lost entry at `index`, red and struck out: in its slot or, if it `was_replaced`, as a
+// tab. Returns the part of the slot that is left for the new entry.
+Rect DrawLostEntry(const View& view, Canvas& canvas, const LogRowLayout& layout, Index index,
+                   bool was_replaced) {
+    const Theme& theme = view.theme;
+    EntryCell cell = CellOf(view, layout.earlier.log->At(index));
+    const Rect slot = CellRect(theme, layout, index);
+    const float tab_top = slot.min.y - layout.tab_overhang;
+    const float tab_bottom = tab_top + layout.tab_font_size * kTabHeight;
+    const float way = (layout.loss_progress - kLeaveStart) / (kLeaveEnd - kLeaveStart);
+    const float moved = was_replaced ? Clamp(way, 0.0F, 1.0F) : 0;
+    const Rect box{{slot.min.x, std::lerp(slot.min.y, tab_top, moved)},
+                   {slot.max.x, std::lerp(slot.max.y, tab_bottom, moved)}};
+    const float radius = std::min(slot.width(), slot.height()) * 0.12F;
+    // It has no outline, which would say whether it was committed.
+    canvas.FillRect(box, radius, Mix(theme.panel_fill, theme.alarm, 0.16F));
+    if (moved == 0) {
+        DrawCellText(canvas, theme, cell, box, layout.fonts, theme.alarm);
+    } else {
+        if (layout.fonts.command == 0 && cell.shows_term) cell.label.clear();
+        const TextStyle style{theme.alarm, layout.tab_font_size, FontKind::kSemiBold,
+                              Align::kCenter};
+        const std::string text = TabText(canvas, cell, style, box.width());
+        canvas.Text(box.center(), text, FittedStyle(canvas, text, style, box.width(), 1));
+    }
+    const Rect inner = box.Inset(radius / 2);
+    canvas.Line({inner.min.x, inner.max.y}, {inner.max.x, inner.min.y},
+                {theme.alarm.WithAlpha(0.6F), theme.thin_stroke});
+    return {{slot.min.x, tab_bottom}, slot.max};
+}
+
+// Draws `cell` as it grows into `box`, which is lower than the row if it is below a tab. `progress`
+// is in [0, 1]. Returns the result of `DrawEntry`.
+bool DrawArrivingEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
+                       LogRowLayout layout, float progress) {
+    if (layout.fonts.command > 0 && box.height() < layout.cell_height - 1) {
+        layout.cell_height = box.height();
+        FitCommands(layout, std::min(layout.fonts.command, layout.tab_font_size));
+    }
+    const CellFonts& fonts = layout.fonts;
+    if (progress >= 1) return DrawEntry(canvas, theme, cell, box, fonts);
+    const float scale = std::lerp(0.7F, 1.0F, progress);
+    const Vec2 half_size = (box.max - box.min) * (scale / 2);
+    DrawEntry(canvas, theme, cell, {box.center() - half_size, box.center() + half_size},
+              {std::floor(fonts.command * scale), std::floor(fonts.min_command * scale),
+               fonts.min_term * scale});
+    return true;
 }
 
 // A comparison draws other clusters than the one that the recent events belong to.
@@ -255,13 +327,15 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
         is_snapshot ? "≤" + std::to_string(last) : "×" + std::to_string(last - first + 1);
     TextStyle style{theme.text_on_term, std::min(font_size, box.height()), FontKind::kRegular,
                     Align::kCenter};
+    // The row of a short block says where its log ends.
+    if (canvas.MeasureText(count, style).x > box.width()) return;
     if (box.height() < 2 * font_size) {
         const std::string line = is_snapshot ? view.Say(_("snapshot")) : "t" + terms + " " + count;
         const bool fits = canvas.MeasureText(line, style).x <= box.width();
-        return DrawEllipsized(canvas, box.center(), fits ? line : count, style, box.width());
+        return canvas.Text(box.center(), fits ? line : count, style);
     }
     const Vec2 half_line{0, font_size / 2};
-    DrawEllipsized(canvas, box.center() + half_line, count, style, box.width());
+    canvas.Text(box.center() + half_line, count, style);
     style.font = FontKind::kSemiBold;
     const std::string title = is_snapshot
                                   ? view.Say(_("snapshot"))
@@ -273,6 +347,30 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
 
 }  // namespace
 
+bool EarlierLog::IsLost(const raft::Log& current, Index index) const {
+    return log != nullptr && HasOnly(*log, current, index);
+}
+
+bool EarlierLog::IsNew(const raft::Log& current, Index index) const {
+    return log != nullptr && marks_new_entries && HasOnly(current, *log, index);
+}
+
+bool AreDifferent(const raft::Entry& a, const raft::Entry& b) {
+    return a.term != 0 && b.term != 0 && (a.term != b.term || !SameContent(a, b));
+}
+
+void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box) {
+    canvas.FillRect(box, std::min(box.width(), box.height()) * 0.12F,
+                    theme.track_fill.WithAlpha(0.55F));
+}
+
+void DrawNewMark(Canvas& canvas, const Theme& theme, Vec2 center, float radius) {
+    canvas.Disc(center, radius, theme.text);
+    const Stroke stroke{theme.panel_fill, radius * 0.3F};
+    for (const Vec2 half : {Vec2{radius * 0.6F, 0}, Vec2{0, radius * 0.6F}})
+        canvas.Line(center - half, center + half, stroke);
+}
+
 void DrawBandPart(Canvas& canvas, const Theme& theme, const Rect& part) {
     canvas.FillRect(part, 0, theme.success.WithAlpha(0.12F));
     // The tint is too pale to show everyone where the band ends.
@@ -282,7 +380,7 @@ void DrawBandPart(Canvas& canvas, const Theme& theme, const Rect& part) {
 bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
                const CellFonts& fonts) {
     DrawCellShape(canvas, theme, cell, box);
-    const bool has_command = DrawCellText(canvas, theme, cell, box, fonts);
+    const bool has_command = DrawCellText(canvas, theme, cell, box, fonts, theme.text_on_term);
     if (cell.is_damaged) DrawLostMark(canvas, theme, box);
     return has_command;
 }
@@ -311,7 +409,8 @@ void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block
     const EntryCell cell{.term = block.last_included.term,
                          .label = label_area.width() > icon_size ? index_label : block.name,
                          .short_label = index_label};
-    DrawCellText(canvas, theme, cell, {{label_area.max.x, box.min.y}, box.max}, fonts);
+    DrawCellText(canvas, theme, cell, {{label_area.max.x, box.min.y}, box.max}, fonts,
+                 theme.text_on_term);
 }
 
 void FitCommands(LogRowLayout& layout, float min_font_size) {
@@ -387,22 +486,20 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
     }
     std::size_t truncated_count = 0;
     const Index last = std::min(end - 1, log.last_index());
-    for (Index index = std::max(layout.first_index, log.first_index()); index <= last; ++index) {
-        const Rect box = CellRect(theme, layout, index);
-        const EntryCell cell = CellOf(view, node, index);
-        view.AnchorAt(box, node.id(), index);
-        if (raft::sim::IsHole(log.At(index))) continue;
-        if (layout.arrival_progress < 1 && index >= layout.first_arriving_index) {
-            // The cell that traveled in the message grows into its slot.
-            const float scale = std::lerp(0.7F, 1.0F, layout.arrival_progress);
-            const Vec2 half_size = (box.max - box.min) * (scale / 2);
-            const CellFonts& fonts = layout.fonts;
-            DrawEntry(canvas, theme, cell, {box.center() - half_size, box.center() + half_size},
-                      {std::floor(fonts.command * scale), std::floor(fonts.min_command * scale),
-                       fonts.min_term * scale});
-        } else if (!DrawEntry(canvas, theme, cell, box, layout.fonts)) {
-            ++truncated_count;
+    for (Index index = std::max(layout.first_index, log.first_index()); index < end; ++index) {
+        Rect box = CellRect(theme, layout, index);
+        if (index <= last) view.AnchorAt(box, node.id(), index);
+        float arrival = index >= layout.first_arriving_index ? layout.arrival_progress : 1;
+        if (layout.earlier.IsLost(log, index)) {
+            box = DrawLostEntry(view, canvas, layout, index, index <= last);
+            arrival = (layout.loss_progress - kLeaveEnd) / (1 - kLeaveEnd);
         }
+        if (index > last || arrival < 0 || raft::sim::IsHole(log.At(index))) continue;
+        if (!DrawArrivingEntry(canvas, theme, CellOf(view, node, index), box, layout, arrival))
+            ++truncated_count;
+        if (!layout.earlier.IsNew(log, index)) continue;
+        const float radius = std::max(std::min(box.width(), box.height()) * 0.16F, 3.2F);
+        DrawNewMark(canvas, theme, {box.max.x - radius * 0.8F, box.min.y + radius * 0.6F}, radius);
     }
     if (IsDashed(view, node, last)) NoteShown(view, LegendMark::kDashedEntry);
     if (view.Shows(raft::sim::ScreenPart::kCommit)) DrawCommitIndex(canvas, theme, node, layout);
@@ -415,13 +512,19 @@ void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node,
     const Index oldest = view.cluster.omitted_entry_count() + 1;
     // The index after each block, from right to left, and then `oldest`.
     std::vector<Index> ends{std::min(end, log.last_index() + 1)};
+    if (ends.back() <= oldest) return;
+    const float share = static_cast<float>(ends.back() - oldest) / static_cast<float>(end - oldest);
+    const float width = std::max(box.width() * share, view.theme.spacing.small);
+    const auto block_count =
+        static_cast<std::size_t>(std::lround(share * static_cast<float>(max_blocks)));
     while (ends.back() > oldest) {
-        const bool is_rest = ends.size() == max_blocks || ends.back() <= log.first_index();
+        const bool is_rest = ends.size() >= block_count || ends.back() <= log.first_index();
         ends.push_back(is_rest ? oldest : std::max(StartOfTermAt(log, ends.back() - 1), oldest));
     }
-    float right = box.max.x;
+    if (share < 1) DrawEmptySlot(canvas, view.theme, box);
+    float right = box.min.x + width;
     for (std::size_t i = 1; i < ends.size(); ++i) {
-        const float left = right - box.width() / static_cast<float>(ends.size() - 1);
+        const float left = right - width / static_cast<float>(ends.size() - 1);
         DrawFoldedBlock(view, canvas, node, ends[i], ends[i - 1] - 1,
                         {{left + view.theme.spacing.hairline, box.min.y}, {right, box.max.y}},
                         font_size);

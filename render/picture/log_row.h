@@ -37,6 +37,18 @@ struct SnapshotBlock {
 void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
                   float cell_width, const CellFonts& fonts, float font_size);
 
+// An earlier state of a log. A row shows how the log differs from it.
+struct EarlierLog {
+    const raft::Log* log = nullptr;   // Null if there is nothing to show.
+    bool marks_new_entries = false;   // Otherwise only the lost ones are shown.
+    raft::sim::EventId deletion = 0;  // The event that has ended this state, if there is just one.
+
+    // Return whether the entry at `index` is only in the earlier log, or only in `current`. Entries
+    // that a snapshot has replaced are neither.
+    [[nodiscard]] bool IsLost(const raft::Log& current, raft::Index index) const;
+    [[nodiscard]] bool IsNew(const raft::Log& current, raft::Index index) const;
+};
+
 // The position, cell size and visible index range of one log row. Lengths are in pixels.
 struct LogRowLayout {
     Vec2 top_left{};              // Top left of the first column.
@@ -52,7 +64,16 @@ struct LogRowLayout {
     // While entries arrive: the first of them, and the progress in [0, 1].
     raft::Index first_arriving_index = 0;
     float arrival_progress = 1;
+    EarlierLog earlier{};
+    // An overwritten entry is a tab on top of the new one, with text of this size. The tab begins
+    // `tab_overhang` above the row, and takes the rest of its height from the new entry.
+    float tab_font_size = 0;
+    float tab_overhang = 0;
+    float loss_progress = 1;  // In [0, 1], while the overwritten entries move to their tabs.
 };
+
+// The height of a tab, divided by the size of its text.
+inline constexpr float kTabHeight = 1.1F;
 
 // One server's row among the logs.
 struct PlacedLog {
@@ -63,13 +84,15 @@ struct PlacedLog {
 // Draws what `node` knows of its log. An entry shows its term and its command. It is dashed until
 // this server's commitIndex, a bar, reaches it, and pale until it is on this server's disk. A
 // configuration entry has cut corners, and a snapshot is one gray block. What the disk has lost is
-// crossed out. Returns how many commands were shortened or omitted for lack of space. With
-// `snapshot_left`, the block of a snapshot begins at that x, to cover folded entries too.
+// crossed out, and a deleted entry is red and struck out, in its own column. Returns how many
+// commands were shortened or omitted for lack of space. With `snapshot_left`, the block of a
+// snapshot begins at that x, to cover folded entries too.
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout, std::optional<float> snapshot_left = std::nullopt);
 
 // Summarizes the entries of `node` before index `end` in `box`, as at most `max_blocks` blocks such
-// as "term 2 ×6". The first block combines the terms for which there is no room.
+// as "term 2 ×6". The first block combines the terms for which there is no room. A log that ends
+// earlier fills only its share of `box`.
 // REQUIRES: the terms of the log do not decrease.
 void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node, raft::Index end,
                        std::size_t max_blocks, const Rect& box, float font_size);
@@ -88,8 +111,14 @@ void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLo
 // their names begins at x = `left`.
 void DrawAllLogs(const View& view, Canvas& canvas, LogRowLayout row, float left, float font_size);
 
+// Draws the place of entries that a log does not have.
+void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box);
+// Draws the mark of an entry that is new: a plus sign in a disc.
+void DrawNewMark(Canvas& canvas, const Theme& theme, Vec2 center, float radius);
 // Draws a part of the band of committed columns: a tint, and a line at its right end.
 void DrawBandPart(Canvas& canvas, const Theme& theme, const Rect& part);
+// Returns whether two entries are known to differ. An imported trace may not show an entry.
+[[nodiscard]] bool AreDifferent(const raft::Entry& a, const raft::Entry& b);
 // Returns whether the example starts with logs that need more width than the cluster picture.
 [[nodiscard]] bool HasLongLogs(const View& view);
 // Returns whether entries are drawn without an outline, so that they do not say what is committed.

@@ -1,12 +1,15 @@
 // Reads comparisons of logs from the event in focus, and draws them and the notes after the logs.
 #include "render/picture/log_rules.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
+#include <map>
 #include <variant>
 
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/ring_areas.h"
 
 namespace render::views {
 
@@ -39,36 +42,6 @@ std::vector<const Event*> EventsOfInput(const RecentEvents& recent_events, const
             events.push_back(event);
     }
     return events;
-}
-
-// Returns the log from which `deletion` removed entries. Events do not record the terms of those,
-// so this replays the history, once for each deletion. `first_event_id` is the input's first event.
-std::optional<raft::Log> LogBeforeDeletion(const View& view, const Event& deletion,
-                                           EventId first_event_id) {
-    struct Replayed {
-        std::array<std::uint64_t, 3> key{};
-        std::optional<raft::Log> log{};
-    };
-    raft::sim::History& history = view.app_state.history;
-    auto& cache = view.SessionViewState<Replayed>();
-    const std::array<std::uint64_t, 3> key{deletion.id, history.jump_count(),
-                                           history.restart_count()};
-    if (cache.key == key) return cache.log;
-    // Dragging the timeline passes many deletions, and must stay smooth.
-    if (ImGui::IsAnyItemActive()) return std::nullopt;
-    cache = {key};
-    // The delivery, and the command that caused it, may belong to the same step as the deletion.
-    for (EventId events_back = 2; events_back <= 3 && events_back < first_event_id; ++events_back) {
-        const auto cursor = history.CursorOf(history.branch(), first_event_id - events_back);
-        if (!cursor) break;
-        const raft::sim::Cluster earlier_cluster = history.At(*cursor);
-        if (earlier_cluster.last_event() >= first_event_id ||
-            !earlier_cluster.Has(*deletion.server))
-            continue;
-        cache.log = earlier_cluster.server(*deletion.server).node().log();
-        break;
-    }
-    return cache.log;
 }
 
 // Whether `log` has the entry `id`, or a snapshot in its place.
@@ -119,12 +92,7 @@ void AddDeletion(const View& view, std::span<const Event* const> events,
             (change->reason != raft::LogReason::kConflict &&
              change->reason != raft::LogReason::kDropped))
             continue;
-        comparison.first_deleted_index = change->first_changed_index;
-        comparison.last_deleted_index = change->last_changed_index;
-        comparison.log_before_deletion = LogBeforeDeletion(view, *event, events.front()->id);
-        if (comparison.log_before_deletion &&
-            comparison.log_before_deletion->last_index() != change->last_changed_index)
-            comparison.log_before_deletion.reset();
+        comparison.has_deleted = true;
         comparison.outcome_text =
             view.translator.Say(change->first_changed_index == change->last_changed_index
                                     ? _("{server} deletes its entry {first}")
@@ -160,8 +128,7 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& follow
         .outcome_text = view.translator.Say(outcome, values)};
     if (log.last_index() == append.own_last_index) AddDeletion(view, events, comparison);
     // An accepted heartbeat is routine.
-    if (passed && append.entry_count == 0 && comparison.first_deleted_index == 0)
-        return std::nullopt;
+    if (passed && append.entry_count == 0 && !comparison.has_deleted) return std::nullopt;
     return comparison;
 }
 
@@ -219,59 +186,95 @@ std::optional<Rect> OutlineOf(const Theme& theme, const PlacedLog& log, Index in
     return CellRect(theme, row, index).Inset(-theme.normal_stroke);
 }
 
-// Returns whether `term` is readable in `box`, at the corner of entry `index`, without touching
-// that entry's text.
-bool FitsBesideEntry(const View& view, Canvas& canvas, const PlacedLog& log, Index index,
-                     raft::Term term, const Rect& box) {
-    const LogRowLayout& row = log.row_layout;
-    const auto width = [&](raft::Term number, float size) {
-        return canvas.MeasureText(std::to_string(number), {{}, size, FontKind::kSemiBold}).x;
-    };
-    const float size = box.height() * 0.85F;
-    const float entry_font_size =
-        std::max(std::min(row.fonts.min_term, row.cell_height), row.cell_height * 0.7F);
-    const float entry_right =
-        CellRect(view.theme, row, index).center().x +
-        width(log.server->node().log().TermAt(index).value_or(0), entry_font_size) / 2;
-    return row.fonts.command > 0 && row.cell_height >= 2.3F * row.fonts.command &&
-           size >= row.fonts.command && width(term, size) <= box.width() * 0.86F &&
-           box.center().x - width(term, size) / 2 >= entry_right;
+// Outlines the slot `index` of `log` in `box`. The outline of a dashed entry stays dashed.
+void OutlineSlot(const View& view, Canvas& canvas, const PlacedLog& log, Index index,
+                 const Rect& box, Stroke stroke) {
+    if (IsDashed(view, log.server->node(), index)) {
+        stroke.dash_length = view.theme.normal_stroke * 4;
+        stroke.gap_length = view.theme.normal_stroke * 3;
+    }
+    canvas.StrokeRect(box, std::min(box.width(), box.height()) * 0.15F, stroke);
 }
 
-// Draws each deleted entry crossed out: in its slot, or at the corner of the entry that replaced
-// it.
-void DrawDeleted(const View& view, Canvas& canvas, const LogComparison& comparison,
-                 const PlacedLog& log, float gap, Color background) {
-    const Theme& theme = view.theme;
-    const LogRowLayout& row = log.row_layout;
-    const Index last =
-        std::min(comparison.last_deleted_index, row.first_index + row.column_count - 1);
-    for (Index index = std::max(comparison.first_deleted_index, row.first_index); index <= last;
-         ++index) {
-        Rect box = CellRect(theme, row, index);
-        const bool was_replaced = index <= log.server->node().log().last_index();
-        const auto term = comparison.log_before_deletion
-                              ? comparison.log_before_deletion->TermAt(index)
-                              : std::nullopt;
-        bool legible = true;
-        if (was_replaced) {
-            const float preferred_side =
-                std::max(row.cell_height * 0.42F, row.fonts.command * 1.2F);
-            const float side = std::min(preferred_side, row.column_pitch * 0.45F);
-            const Vec2 corner{ColumnLeftX(row, index + 1), box.min.y - std::min(gap, side * 0.6F)};
-            box = {corner - Vec2{side, 0}, corner + Vec2{0, side}};
-            legible = term && FitsBesideEntry(view, canvas, log, index, *term, box);
-        }
-        const float radius = std::min(box.width(), box.height()) * 0.12F;
-        canvas.FillRect(box, radius, term ? theme.Term(HueOf(*term)).fill : background);
-        if (term && legible)
-            DrawEntry(canvas, theme, {.term = *term, .is_known_committed = true}, box, {});
-        if (!was_replaced) canvas.FillRect(box, radius, background.WithAlpha(0.55F));
-        canvas.StrokeRect(box, radius, {theme.alarm, theme.normal_stroke});
-        const Rect inner = box.Inset(radius * 0.4F);
-        canvas.Line({inner.min.x, inner.max.y}, {inner.max.x, inner.min.y},
-                    {theme.alarm, was_replaced ? theme.normal_stroke : theme.normal_stroke * 1.5F});
+// ---- Lost entries ----
+
+// Returns the log from which `deletion` removed entries, or null. Events do not record those, so
+// this replays the history, once for each deletion.
+const raft::Log* LogBeforeDeletion(const View& view, const Event& deletion) {
+    struct Replayed {
+        std::array<std::uint64_t, 3> key{};
+        std::optional<raft::Log> log{};
+    };
+    raft::sim::History& history = view.app_state.history;
+    Replayed& cache = view.SessionViewState<std::map<raft::NodeId, Replayed>>()[*deletion.server];
+    const std::array<std::uint64_t, 3> key{deletion.id, history.jump_count(),
+                                           history.restart_count()};
+    if (cache.key == key) return cache.log ? &*cache.log : nullptr;
+    // Dragging the timeline passes many deletions, and must stay smooth.
+    if (ImGui::IsAnyItemActive()) return nullptr;
+    cache = {key};
+    const EventId first_id = EventsOfInput(view.app_state.recent_events, deletion).front()->id;
+    const Index last_index = raft::sim::NodeEventAs<raft::LogChanged>(deletion)->last_changed_index;
+    // The delivery, and the command that caused it, may belong to the same step as the deletion.
+    for (EventId events_back = 1; events_back <= 3 && events_back < first_id; ++events_back) {
+        const auto cursor = history.CursorOf(history.branch(), first_id - events_back);
+        if (!cursor) break;
+        const raft::sim::Cluster earlier = history.At(*cursor);
+        if (earlier.last_event() >= first_id || !earlier.Has(*deletion.server)) continue;
+        const raft::Log& log = earlier.server(*deletion.server).node().log();
+        return log.last_index() == last_index ? &cache.log.emplace(log) : nullptr;
     }
+    return nullptr;
+}
+
+// Returns the time after which a deletion is still shown.
+Micros LossHorizon(const View& view) {
+    constexpr Micros kStillDuration = 250 * raft::sim::kMillisecond;
+    const std::optional<Micros> duration = FinishedDuration(view);
+    const std::optional<Micros> previous_page_time = view.app_state.narration.previous_page_time;
+    const Micros now = view.cluster.now();
+    if (!duration && previous_page_time) return std::min(*previous_page_time, now - 1);
+    return now - duration.value_or(kStillDuration);
+}
+
+// ---- Conflicts ----
+
+const raft::Entry* EntryAt(const raft::Log& log, Index index) {
+    return index >= log.first_index() && index <= log.last_index() ? &log.At(index) : nullptr;
+}
+
+// Returns the entry at `index` that the log of `violation.server` still contradicts, or null.
+const raft::Entry* ContradictedEntry(const raft::sim::Cluster& cluster,
+                                     const raft::Violation& violation, Index index) {
+    using enum raft::Property;
+    const Server& violator = cluster.server(violation.server);
+    const raft::Node& node = violator.node();
+    const raft::Log& log = node.log();
+    const raft::Entry* const own = EntryAt(log, index);
+    if (violation.property == kLogMatching && own != nullptr) {
+        for (const Server& server : cluster.servers()) {
+            const raft::Log& other_log = server.node().log();
+            const raft::Entry* const other = EntryAt(other_log, index);
+            if (other == nullptr || !AreDifferent(*own, *other)) continue;
+            const auto next_term = log.TermAt(index + 1);
+            if (own->term == other->term || (next_term && next_term == other_log.TermAt(index + 1)))
+                return other;
+        }
+    }
+    const raft::Entry* const committed =
+        EntryAt(cluster.simulation().safety_monitor.committed_log(), index);
+    if (committed == nullptr) return nullptr;
+    const bool lacks_it =
+        own != nullptr ? AreDifferent(*own, *committed) : index > log.last_index();
+    // A crash erases what the server has committed and applied, but not the evidence.
+    const bool has_used_own =
+        own != nullptr &&
+        (!violator.up() ||
+         index <= std::max(node.commit_index(), violator.state_machine().last_applied()));
+    const bool must_have_it = (violation.property == kStateMachineSafety && has_used_own) ||
+                              (violation.property == kLeaderCompleteness &&
+                               node.leading() != nullptr && committed->term < node.current_term());
+    return lacks_it && must_have_it ? committed : nullptr;
 }
 
 // ---- Notes ----
@@ -342,8 +345,8 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
         if (append != nullptr && !OmitsField(view, raft::sim::RpcField::kPrevLogIndex)) {
             auto comparison = ComparisonOf(view, receiver, *append, events);
             // Entries that are overwritten are a milestone.
-            const bool has_deleted = comparison && comparison->first_deleted_index > 0;
-            return has_deleted || !hides_checks ? comparison : std::nullopt;
+            return (comparison && comparison->has_deleted) || !hides_checks ? comparison
+                                                                            : std::nullopt;
         }
         const auto* const vote = raft::sim::NodeEventAs<raft::VoteJudged>(*event);
         if (vote != nullptr && !hides_checks &&
@@ -354,8 +357,7 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
 }
 
 void DrawComparison(const View& view, Canvas& canvas, const LogComparison& comparison,
-                    std::span<const PlacedLog> logs, float gap, float index_zero_width,
-                    Color background) {
+                    std::span<const PlacedLog> logs, float gap, float index_zero_width) {
     const Theme& theme = view.theme;
     const auto log_of = [&](raft::NodeId id) {
         return std::ranges::find(logs, id, [](const PlacedLog& log) { return log.server->id(); });
@@ -364,11 +366,6 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
     const auto receiver = log_of(comparison.receiver);
     if (receiver == logs.end()) return;
     const LogRowLayout& row = receiver->row_layout;
-    // Where the rows scroll, the top one has less space above it than the others.
-    const bool has_less_space =
-        receiver == logs.begin() && view.style.shared_log_columns == nullptr;
-    DrawDeleted(view, canvas, comparison, *receiver,
-                has_less_space ? std::min(gap, index_zero_width / 2) : gap, background);
     const auto to = OutlineOf(theme, *receiver, comparison.receiver_log_index, index_zero_width);
     if (!to) return;
     const auto from =
@@ -377,11 +374,6 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
             : std::nullopt;
     const Stroke stroke{comparison.check_result == VoteResponse::kNo ? theme.alarm : theme.text,
                         theme.normal_stroke * 1.5F};
-    const float radius = std::min(to->width(), to->height()) * 0.15F;
-    const auto outline = [&](const Rect& box, const PlacedLog& log, Index index) {
-        const float dash = IsDashed(view, log.server->node(), index) ? theme.normal_stroke * 4 : 0;
-        canvas.StrokeRect(box, radius, {stroke.color, stroke.width, dash, dash * 0.75F});
-    };
     const bool points_down = !from || from->min.y < to->min.y;
     const float gap_y = row.top_left.y - gap / 2 + (points_down ? 0 : row.row_pitch);
     const Vec2 verdict_center{to->center().x, gap_y};
@@ -406,9 +398,9 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
         }
         path.push_back({verdict_center.x, points_down ? to->min.y : to->max.y});
         canvas.Polyline(path, stroke);
-        outline(*from, *sender, *comparison.sender_log_index);
+        OutlineSlot(view, canvas, *sender, *comparison.sender_log_index, *from, stroke);
     }
-    outline(*to, *receiver, comparison.receiver_log_index);
+    OutlineSlot(view, canvas, *receiver, comparison.receiver_log_index, *to, stroke);
     const float mark_size =
         Clamp(gap + row.cell_height * 0.16F, 13 * theme.scale, 30 * theme.scale);
     DrawAnswer(canvas, theme, comparison.shape, comparison.check_result, verdict_center, mark_size);
@@ -436,6 +428,101 @@ void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& c
             return canvas.Text(start, line, style);
     }
     DrawEllipsized(canvas, start, comparison.outcome_text, style, right - start.x);
+}
+
+std::vector<EarlierLog> EarlierLogsOf(const View& view) {
+    constexpr std::size_t kEventsMax = 2000;  // Bounds the search in a busy cluster.
+    const raft::sim::Cluster& cluster = view.cluster;
+    std::vector<EarlierLog> logs(cluster.servers().size());
+    if (view.report != nullptr && view.report->earlier_cluster != nullptr) {
+        static const raft::Log kEmptyLog;
+        const auto& servers = view.report->earlier_cluster->servers();
+        for (Slot slot = 0; slot < logs.size(); ++slot)
+            logs[slot] = {slot < servers.size() ? &servers[slot].node().log() : &kEmptyLog, true};
+        return logs;
+    }
+    // An exercise may ask what has happened.
+    if (&cluster != &view.app_state.history.cluster() ||
+        (view.app_state.narration.kind == RunKind::kExercise && AsksQuestion(view)))
+        return logs;
+    const auto& events = view.app_state.recent_events.major_events();
+    const Micros horizon = LossHorizon(view);
+    for (std::size_t age = 1; age <= std::min(events.size(), kEventsMax); ++age) {
+        const Event& event = events[events.size() - age];
+        if (event.at <= horizon) break;
+        const auto* const change = raft::sim::NodeEventAs<raft::LogChanged>(event);
+        if (change == nullptr || !change->is_truncation() || !cluster.Has(*event.server) ||
+            change->last_changed_index < change->first_changed_index)
+            continue;
+        EarlierLog& log = logs[SlotOf(cluster, *event.server)];
+        if (log.deletion == 0) log = {.log = LogBeforeDeletion(view, event), .deletion = event.id};
+    }
+    return logs;
+}
+
+std::optional<LogConflict> ConflictIn(const View& view, Index first, Index last) {
+    const raft::sim::Cluster& cluster = view.cluster;
+    if (cluster.violations().empty() || view.IsQuestionOpen()) return std::nullopt;
+    for (Index index = first; index <= last; ++index) {
+        LogConflict conflict{index};
+        const raft::Entry* entry = nullptr;
+        for (const raft::Violation& violation : cluster.violations()) {
+            if (!cluster.Has(violation.server)) continue;
+            const raft::Entry* const other = ContradictedEntry(cluster, violation, index);
+            if (other == nullptr || (entry != nullptr && AreDifferent(*entry, *other))) continue;
+            entry = other;
+            conflict.violators.insert(violation.server);
+        }
+        if (entry == nullptr) continue;
+        for (const Server& server : cluster.servers()) {
+            const raft::Entry* const own = EntryAt(server.node().log(), index);
+            if (own != nullptr && own->term == entry->term && SameContent(*own, *entry))
+                conflict.witnesses.insert(server.id());
+        }
+        return conflict;
+    }
+    return std::nullopt;
+}
+
+void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
+                  std::span<const PlacedLog> logs) {
+    const Theme& theme = view.theme;
+    const Stroke stroke{theme.alarm, theme.normal_stroke * 1.5F};
+    std::optional<Rect> above;  // The outline in the last row that has one.
+    bool was_violator = false;
+    std::optional<std::pair<Rect, Rect>> pair;  // The first two neighbors among them that differ.
+    bool is_last_column = true;
+    for (const PlacedLog& log : logs) {
+        const raft::Log& entries = log.server->node().log();
+        is_last_column &= entries.last_index() <= conflict.index &&
+                          !log.row_layout.earlier.IsLost(entries, conflict.index + 1) &&
+                          !HasLogNote(view, *log.server);
+        const bool is_violator = conflict.violators.contains(log.server->id());
+        if (!is_violator && !conflict.witnesses.contains(log.server->id())) continue;
+        const auto box = OutlineOf(theme, log, conflict.index, 0);
+        if (!box) continue;
+        OutlineSlot(view, canvas, log, conflict.index, *box, stroke);
+        if (above && !pair && is_violator != was_violator) pair = {*above, *box};
+        above = box;
+        was_violator = is_violator;
+    }
+    if (!pair) return;
+    const auto& [upper, lower] = *pair;
+    const float r = Clamp(upper.height() * 0.2F, 5 * theme.scale, 10 * theme.scale);
+    // Before another column, the bracket is flat, and its sign is at a corner, where no text is.
+    const float x = upper.max.x + (is_last_column ? 1.7F * r : 0);
+    const std::array<Vec2, 4> bracket{{{upper.max.x, upper.center().y},
+                                       {x, upper.center().y},
+                                       {x, lower.center().y},
+                                       {upper.max.x, lower.center().y}}};
+    canvas.Polyline(std::span(bracket).subspan(is_last_column ? 0 : 1, is_last_column ? 4 : 2),
+                    {theme.alarm, theme.normal_stroke});
+    const Vec2 sign{x, is_last_column ? (upper.max.y + lower.min.y) / 2 : upper.max.y};
+    const Stroke ink{theme.panel_fill, r * 0.2F};
+    canvas.Disc(sign, r, theme.alarm);
+    for (const float y : {-0.22F, 0.22F})
+        canvas.Line(sign + Vec2{-0.55F, y} * r, sign + Vec2{0.55F, y} * r, ink);
+    canvas.Line(sign + Vec2{-0.25F, 0.6F} * r, sign + Vec2{0.25F, -0.6F} * r, ink);
 }
 
 bool HasLogNote(const View& view, const Server& server) {

@@ -1,13 +1,16 @@
 // Shows Raft's rules in the logs view: the consistency check and the deletion of a conflicting
-// suffix (§5.3), the up-to-date comparison (§5.4.1), votedFor and a leader's acknowledgements.
+// suffix (§5.3), the up-to-date comparison (§5.4.1), votedFor, a leader's acknowledgements, and the
+// entries that conflict in a safety violation.
 //
-// Verdicts are copied from the event in focus. No rule is evaluated here.
+// Verdicts are copied from events, and violations from the safety monitor. No rule is evaluated
+// here.
 #pragma once
 
-#include <algorithm>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "raft/protocol/log.h"
 #include "render/picture/log_row.h"
@@ -26,33 +29,42 @@ struct LogComparison {
     std::optional<raft::Index> sender_log_index{};
     raft::NodeId receiver{};
     raft::Index receiver_log_index = 0;  // Beyond the end of a log that is too short.
-    // The range that the receiver then deleted, or 0 and 0, and its log before that if known.
-    raft::Index first_deleted_index = 0;
-    raft::Index last_deleted_index = 0;
-    std::optional<raft::Log> log_before_deletion{};
-    std::string rule_name{};        // "Consistency check"
-    std::string compared_values{};  // "prevLogIndex 4, prevLogTerm 3"; may be empty.
-    std::string outcome_text{};     // "S2's entry 4 has term 2"
-
-    // The highest index that it draws in the receiver's row.
-    [[nodiscard]] raft::Index LastIndex() const {
-        return std::max(receiver_log_index, last_deleted_index);
-    }
+    bool has_deleted = false;            // The receiver then deleted entries.
+    std::string rule_name{};             // "Consistency check"
+    std::string compared_values{};       // "prevLogIndex 4, prevLogTerm 3"; may be empty.
+    std::string outcome_text{};          // "S2's entry 4 has term 2"
 };
 
 // Returns the comparison that the input in focus caused. Returns nullopt if there is none, if the
 // receiver's log no longer shows it, or if it could give away an answer.
 [[nodiscard]] std::optional<LogComparison> ComparisonInFocus(const View& view);
 
-// Outlines the two entries in `logs`, joins them with a line that carries the verdict, and draws
-// the deleted entries crossed out. Entries that the line crosses fade into `background`. `gap` is
+// Outlines the two entries in `logs`, and joins them with a line that carries the verdict. `gap` is
 // the free height above a row, and `index_zero_width` the width of the slot for index 0.
 void DrawComparison(const View& view, Canvas& canvas, const LogComparison& comparison,
-                    std::span<const PlacedLog> logs, float gap, float index_zero_width,
-                    Color background);
+                    std::span<const PlacedLog> logs, float gap, float index_zero_width);
 // Describes `comparison` on one line at font size `font_size`, from `start` to at most x = `right`.
 void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& comparison,
                         Vec2 start, float right, float font_size);
+
+// Returns, by slot, the earlier logs against which the rows show their changes: those of
+// `FigurePanel::earlier_cluster`, or else each log before its latest deletion, if that happened a
+// moment ago or since the previous page. The pointers are valid until the next frame.
+[[nodiscard]] std::vector<EarlierLog> EarlierLogsOf(const View& view);
+
+// The column in which the logs show a safety violation.
+struct LogConflict {
+    raft::Index index = 0;
+    std::set<raft::NodeId> violators{};  // Not empty.
+    std::set<raft::NodeId> witnesses{};  // They still have the entry that those contradict.
+};
+
+// Returns the first column in [`first`, `last`] that still shows a reported violation, if any.
+[[nodiscard]] std::optional<LogConflict> ConflictIn(const View& view, raft::Index first,
+                                                    raft::Index last);
+// Outlines the slots of `conflict` in `logs`, and joins them with a "not equal" sign.
+void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
+                  std::span<const PlacedLog> logs);
 
 // Returns whether `server` has a note to draw after its log: as a leader the acknowledgements of
 // its last entry, until that is committed, or else votedFor while an election in its term is open.

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <limits>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -61,7 +62,10 @@ struct LogsLayout {
     bool shows_notes = true;         // Whether tallies and votes follow the logs.
     bool is_paper_style = false;     // Only names and entries, as in the figures of the Raft paper.
     bool scrolls = false;  // Otherwise all entries are drawn, and annotations may use the slots.
-    std::vector<PlacedLog> logs{};  // From top to bottom.
+    std::vector<EarlierLog> earlier_logs{};        // By slot.
+    std::set<raft::NodeId> overwritten_servers{};  // Their rows have tabs.
+    float tab_room = 0;                            // Extra height above each of those rows.
+    std::vector<PlacedLog> logs{};                 // From top to bottom.
 
     // The free height between two rows.
     [[nodiscard]] float gap() const {
@@ -124,6 +128,32 @@ void FitRows(LogsLayout& layout, float height, float rows, float min_height, flo
               row.cell_height * (1 + kRowGapMax) + layout.progress_strip_height);
 }
 
+// Makes the rows with tabs higher, unless their cells can spare that height. Returns the sum.
+float MakeRoomForTabs(LogsLayout& layout) {
+    constexpr float kSparingHeightMin = 3.2F;  // Leaves room for a term above a command.
+    const bool can_spare = layout.row.cell_height >= layout.font_size * kSparingHeightMin;
+    layout.tab_room = can_spare ? 0 : layout.font_size * kTabHeight;
+    layout.row.tab_font_size = layout.font_size;
+    layout.row.tab_overhang = can_spare ? layout.font_size * 0.22F : layout.tab_room;
+    return layout.tab_room * static_cast<float>(layout.overwritten_servers.size());
+}
+
+// Notes in `columns` what the log of `server` has gained and lost since `earlier`.
+void NoteChanges(const Server& server, const EarlierLog& earlier, LogColumns& columns) {
+    constexpr Index kComparedMax = 1000;  // No picture has space for more.
+    if (earlier.log == nullptr) return;
+    const raft::Log& log = server.node().log();
+    const Index last = std::max(log.last_index(), earlier.log->last_index());
+    for (Index index = last; index > last - std::min(last, kComparedMax); --index) {
+        columns.has_new_entries |= earlier.IsNew(log, index);
+        if (!earlier.IsLost(log, index)) continue;
+        columns.has_lost_entries = true;
+        columns.first_index = std::min(columns.first_index, index);
+        columns.last_index = std::max(columns.last_index, index);
+        if (index <= log.last_index()) columns.overwritten_servers.insert(server.id());
+    }
+}
+
 // Returns the pitch at which the highest term has the font size `row.fonts.min_term`.
 float PitchForTerms(const View& view, Canvas& canvas, const LogRowLayout& row) {
     constexpr float kShareOfPitch = 0.73F;
@@ -136,6 +166,8 @@ float PitchForTerms(const View& view, Canvas& canvas, const LogRowLayout& row) {
 void PlaceLogs(const View& view, LogsLayout& layout) {
     LogRowLayout row = layout.row;
     for (const Slot slot : ShownSlots(view)) {
+        if (layout.overwritten_servers.contains(NodeAt(slot))) row.top_left.y += layout.tab_room;
+        row.earlier = layout.earlier_logs[slot];
         layout.logs.push_back({&view.cluster.servers()[slot], row});
         row.top_left.y += row.row_pitch;
     }
@@ -185,18 +217,27 @@ float RowHeadWidth(const View& view, Canvas& canvas, const LogsLayout& layout) {
            2 * style.padding;
 }
 
-// Marks `box` if the user has selected `target` or the lesson points at it.
-void MarkTarget(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
+// Marks `box` if the user has selected `target`.
+void MarkSelection(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
+    if (view.IsSelected(target))
+        DrawSelection(view, canvas, target, box.Inset(-2 * view.theme.scale));
+}
+
+// Points at the entry in `box` if the lesson does. An outline would say that it is committed.
+void MarkHighlight(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
     const Theme& theme = view.theme;
-    const bool is_picked =
-        std::ranges::count(view.app_state.narration.selected_targets, target) > 0;
-    if (view.IsSelected(target)) DrawSelection(view, canvas, target, box.Inset(-2 * theme.scale));
-    if (target.kind == TargetKind::kEntry && !is_picked && view.IsHighlighted(target)) {
-        DrawHighlight(
-            canvas, theme, box.Inset(-theme.normal_stroke),
-            std::min(box.width(), box.height()) * 0.15F,
-            IsDashed(view, view.cluster.servers()[target.id].node(), target.secondary_id));
+    if (!view.IsHighlighted(target) ||
+        std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
+        return;
+    const float side = std::min(box.width(), box.height());
+    const float width = Clamp(side * 0.06F, theme.normal_stroke, theme.thick_stroke);
+    for (const float layers : {1.0F, 2.0F, 3.0F}) {
+        canvas.StrokeRect(box.Inset(-width * layers), side * 0.12F + width * layers,
+                          {theme.accent.WithAlpha(0.2F), width * layers});
     }
+    const float size = std::max(side * 0.18F, 6 * theme.scale);
+    const Vec2 tip{box.center().x, box.min.y + size * 0.45F};
+    DrawArrowHead(canvas, tip - Vec2{0, 1}, tip, size, 0.8F, theme.text);
 }
 
 // A leader's head is solid, and a stale leader's has a rim, like their discs in the cluster.
@@ -234,7 +275,11 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
     canvas.Text(
         two_lines ? Vec2{at.x, y + style.name.size * 0.46F} : Vec2{box.max.x - style.padding, y},
         term, style.term);
-    MarkTarget(view, canvas, {TargetKind::kServer, SlotOf(view.cluster, server.id()), 0}, box);
+    if (!layout.is_paper_style && IsViolating(view, server.id())) {
+        DrawIcon(canvas, Icon::kWarning, {box.max.x + name_gap * 0.6F, y}, layout.font_size * 0.85F,
+                 theme.alarm);
+    }
+    MarkSelection(view, canvas, {TargetKind::kServer, SlotOf(view.cluster, server.id()), 0}, box);
 }
 
 // ---- Rows ----
@@ -423,8 +468,9 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
     if (layout.shows_progress) DrawProgress(view, canvas, layout, placed_log, crossed_index);
     for (Index index = std::max(row.first_index, node.log().first_index()); index < after_log;
          ++index) {
-        MarkTarget(view, canvas, {TargetKind::kEntry, SlotOf(view.cluster, node.id()), index},
-                   CellRect(theme, row, index));
+        const Target target{TargetKind::kEntry, SlotOf(view.cluster, node.id()), index};
+        MarkHighlight(view, canvas, target, CellRect(theme, row, index));
+        MarkSelection(view, canvas, target, CellRect(theme, row, index));
     }
     if (scrolling) canvas.PopClip();
     return truncated_count;
@@ -441,15 +487,16 @@ std::optional<Rect> NoteBoxOf(const View& view, const LogsLayout& layout,
     if (node.leading() != nullptr) {
         last = node.log().last_index();
         if (last < row.first_index || last >= end) return std::nullopt;
+        while (row.earlier.IsLost(node.log(), last + 1)) ++last;
     }
     const float left =
         ColumnLeftX(row, Clamp(last + 1, row.first_index, end)) + layout.font_size / 3;
     return Rect{{left, row.top_left.y}, {layout.right, row.top_left.y + row.cell_height}};
 }
 
-// Draws the slots after the end of a log.
+// Draws the slots after the end of a log, up to its `note`.
 void DrawEmptySlots(const View& view, Canvas& canvas, const LogsLayout& layout,
-                    const PlacedLog& placed_log) {
+                    const PlacedLog& placed_log, const std::optional<Rect>& note) {
     const LogRowLayout& row = placed_log.row_layout;
     const Index last_index = placed_log.server->node().log().last_index();
     // The row then says where its log ends.
@@ -457,9 +504,8 @@ void DrawEmptySlots(const View& view, Canvas& canvas, const LogsLayout& layout,
     for (Index index = std::max(last_index + 1, row.first_index);
          index < row.first_index + layout.slot_count; ++index) {
         const Rect box = CellRect(view.theme, row, index);
-        if (box.min.x < layout.row.top_left.x) continue;
-        canvas.FillRect(box, std::min(box.width(), box.height()) * 0.12F,
-                        view.theme.track_fill.WithAlpha(0.55F));
+        if (note && box.Overlaps(*note)) return;
+        if (box.min.x >= layout.row.top_left.x) DrawEmptySlot(canvas, view.theme, box);
     }
 }
 
@@ -499,7 +545,7 @@ std::size_t DrawLogRows(const View& view, Canvas& canvas, const LogsLayout& layo
     std::size_t truncated_count = 0;
     for (const PlacedLog& log : layout.logs) {
         const std::optional<Rect> note = NoteBoxOf(view, layout, log, last);
-        if (layout.slot_count > 0) DrawEmptySlots(view, canvas, layout, log);
+        if (layout.slot_count > 0) DrawEmptySlots(view, canvas, layout, log, note);
         truncated_count += DrawLogRow(view, canvas, layout, log,
                                       comparison ? comparison->sender_log_index : std::nullopt);
         if (note && !DrawLogNote(view, canvas, *log.server, *note, layout.font_size))
@@ -508,8 +554,12 @@ std::size_t DrawLogRows(const View& view, Canvas& canvas, const LogsLayout& layo
     MarkLatestCommit(view, canvas, layout.logs);
     if (comparison) {
         DrawComparison(view, canvas, *comparison, layout.logs, layout.gap(),
-                       layout.font_size * kNameGap, view.style.log_background);
+                       layout.font_size * kNameGap);
     }
+    const LogRowLayout& row = layout.row;
+    if (const auto conflict =
+            ConflictIn(view, row.first_index, row.first_index + row.column_count - 1))
+        DrawConflict(view, canvas, *conflict, layout.logs);
     return truncated_count;
 }
 
@@ -534,18 +584,21 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     };
     // These marks are the hardest to guess, so they come first if items may be omitted.
     const auto write_progress_marks = [&] {
-        if (const auto mark =
-                write(used_marks.has_progress_marks, "matchIndex", theme.spacing.small))
+        if (const auto mark = write(used_marks.has_progress_marks && used_marks.has_match_marks,
+                                    "matchIndex", theme.spacing.small))
             DrawMatch(canvas, theme, *mark, 8 * theme.scale);
         if (const auto mark =
                 write(used_marks.has_progress_marks, "nextIndex", theme.spacing.small))
             DrawNext(canvas, theme, *mark, 8 * theme.scale);
     };
     if (!wraps) write_progress_marks();
+    if (const auto mark = write(used_marks.has_new_entries, view.Say(_("new entry")), size * 0.6F))
+        DrawNewMark(canvas, theme, *mark, size * 0.36F);
+    write(used_marks.has_lost_entries, view.Say(_("red, struck out: deleted")), 0);
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
     write(used_marks.has_shaded_rows, view.translator.Say(_("shaded row: no majority")), 0);
-    write(used_marks.has_outlines,
+    write(used_marks.has_outlines && used_marks.has_dashed_entries,
           view.translator.Say(_("solid: this server knows it is committed")), 0);
     write(used_marks.has_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("number in entry: term")), 0);
@@ -588,6 +641,7 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
     constexpr Index kMeasuredMax = 1000;       // No figure has space for more.
     const TextStyle label_style{{}, view.theme.font_size.tiny};
     const bool shows_commit = view.Shows(Part::kCommit);
+    const std::vector<EarlierLog> earlier_logs = EarlierLogsOf(view);
     for (const Server& server : view.cluster.servers()) {
         const raft::Node& node = server.node();
         const raft::Log& log = node.log();
@@ -597,6 +651,11 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
             log_columns.last_index = std::max(log_columns.last_index, log.last_index() + 1);
         log_columns.has_progress_marks |= is_leader;
         if (IsHidden(view, server.id())) continue;
+        NoteChanges(server, earlier_logs[SlotOf(view.cluster, server.id())], log_columns);
+        const raft::Progress* const progress = LeaderProgressOf(view, server.id());
+        // Print has no room for the mark of index 0.
+        log_columns.has_match_marks |=
+            progress != nullptr && (progress->match_index > 0 || log_columns.slide_size.x > 0);
         if (log.last_index() > 0)
             log_columns.first_index = std::min(log_columns.first_index, FirstColumnOf(view, log));
         log_columns.last_index = std::max(log_columns.last_index, log.last_index());
@@ -613,10 +672,14 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& log_columns) {
                 std::max(log_columns.label_width, canvas.MeasureText(cell.label, label_style).x);
             log_columns.has_entries = view.Shows(Part::kTerms);
             log_columns.has_outlines |= shows_commit;
+            log_columns.has_dashed_entries |= shows_commit && !cell.is_known_committed;
             log_columns.has_skipped_entries |= cell.was_skipped;
         }
     }
     log_columns.has_shaded_rows |= !IsBareFigure(view) && !ShadedServers(view).empty();
+    // For the bracket of a conflict.
+    if (!view.cluster.violations().empty())
+        log_columns.note_width = std::max(log_columns.note_width, 1.6F * label_style.size);
     log_columns.row_count = std::max(log_columns.row_count, ShownSlots(view).size());
     // Annotations may refer to empty slots beyond all logs.
     for (const raft::sim::Annotation* annotation : view.report->annotations) {
@@ -684,7 +747,9 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
         .shows_progress = log_columns.has_progress_marks,
         .is_about_progress = log_columns.has_progress_marks && log_columns.slide_size.x > 0,
         .shows_notes = ShowsRulesInFigure(view),
-        .is_paper_style = IsBareFigure(view)};
+        .is_paper_style = IsBareFigure(view),
+        .earlier_logs = EarlierLogsOf(view),
+        .overwritten_servers = log_columns.overwritten_servers};
     LogRowLayout& row = layout.row;
     row.first_index = std::min(log_columns.first_index, log_columns.last_index);
     row.column_count = log_columns.last_index - row.first_index + 1;
@@ -701,6 +766,7 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
         layout.progress_strip_height = log_columns.has_progress_marks ? 9 : 0;
         row.row_pitch = row.cell_height + layout.progress_strip_height + kPrintedRowGap;
     }
+    MakeRoomForTabs(layout);
     log_columns.full_size_column_pitch =
         std::max(log_columns.full_size_column_pitch, PitchForTerms(view, canvas, row));
     log_columns.name_width = std::max(log_columns.name_width, RowHeadWidth(view, canvas, layout));
@@ -754,7 +820,8 @@ void DrawWholeLogs(const View& view, const Rect& area, LogColumns& columns) {
     FigurePanel& panel = *view.report;
     ImguiCanvas canvas = WindowCanvas(view);
     const auto comparison = ShowsRulesInFigure(view) ? ComparisonInFocus(view) : std::nullopt;
-    if (comparison) columns.last_index = std::max(columns.last_index, comparison->LastIndex());
+    if (comparison)
+        columns.last_index = std::max(columns.last_index, comparison->receiver_log_index);
     WidenColumns(view, canvas, columns);
     const bool has_commands = columns.label_width > 0 || columns.slide_size.x > 0;
     auto layout =
@@ -799,6 +866,8 @@ struct LogsState {
         Index commit_index = 0;  // Its commitIndex in the previous frame.
         Index previous_commit_index = 0;
         float commit_animation_progress = 1;
+        raft::sim::EventId deletion = 0;  // The latest that has been shown.
+        float loss_progress = 1;
     };
 
     // Set by scrolling; otherwise the newest entries are shown.
@@ -840,12 +909,17 @@ class LogsWindow {
             return one->kind == raft::sim::Annotation::Kind::kGroup;
         });
         layout_.scrolls = true;
+        layout_.earlier_logs = EarlierLogsOf(view);
+        LogColumns changes{.last_index = 0};
         for (const Server& server : view.cluster.servers()) {
             if (IsHidden(view, server.id())) continue;
             last_index_ = std::max(last_index_, server.node().log().last_index());
             oldest_index_ = std::min(oldest_index_, FirstColumnOf(view, server.node().log()));
+            NoteChanges(server, layout_.earlier_logs[SlotOf(view.cluster, server.id())], changes);
         }
-        if (comparison_) last_index_ = std::max(last_index_, comparison_->LastIndex());
+        layout_.overwritten_servers = changes.overwritten_servers;
+        last_index_ = std::max(last_index_, changes.last_index);
+        if (comparison_) last_index_ = std::max(last_index_, comparison_->receiver_log_index);
         oldest_index_ =
             std::min(oldest_index_, std::max(last_index_, view.cluster.omitted_entry_count() + 1));
         const std::uint64_t restart_count = view.app_state.history.restart_count();
@@ -896,7 +970,9 @@ class LogsWindow {
                     {.has_entries = last_index_ > 0 && view_.Shows(Part::kTerms),
                      .has_commit_mark = last_index_ > 0 && view_.Shows(Part::kCommit),
                      .has_progress_marks = layout_.shows_progress && !layout_.labels_progress(),
+                     .has_match_marks = true,
                      .has_outlines = last_index_ > 0 && !HidesCommitment(view_),
+                     .has_dashed_entries = true,
                      .has_skipped_entries = ShowsSkippedEntry(),
                      .has_shaded_rows = has_shaded_rows_},
                     /*wraps=*/false);
@@ -969,7 +1045,7 @@ class LogsWindow {
         row.fonts.min_term = style_.has_large_terms ? font_size * kProjectedDigitSize : 0;
         row.cell_height = EaseToward(state_.cell_height, row.cell_height, 0.3F);
         row.row_pitch = EaseToward(state_.row_pitch, row.row_pitch, 0.1F);
-        rows_height_ = row.row_pitch * rows;
+        rows_height_ = row.row_pitch * rows + MakeRoomForTabs(layout_);
         const bool centers_rows = style_.stretches_entries || style_.has_large_terms;
         const float vertical_margin = centers_rows ? std::max(height - rows_height_, 0.0F) / 2 : 0;
         body_ = {
@@ -1226,6 +1302,7 @@ class LogsWindow {
             LogsState::Row& state = state_.rows[SlotOf(view_.cluster, log.server->id())];
             log.row_layout = ScrolledRow(log.row_layout);
             AnimateArrival(log, state);
+            AnimateLoss(log, state);
             AnimateCommit(log, state);
         }
         if (style_.has_all_tab_stops && style_.shows_controls) AddTabStops();
@@ -1294,13 +1371,23 @@ class LogsWindow {
         const bool in_focus = comparison_ && comparison_->receiver == node.id();
         if (previous_last_entry != state.last_entry && node.leading() == nullptr &&
             (view_.app_state.playing || in_focus)) {
-            const bool was_replaced = in_focus && comparison_->first_deleted_index > 0;
-            state.first_arriving_index =
-                was_replaced ? comparison_->first_deleted_index : previous_last_entry.index + 1;
+            state.first_arriving_index = previous_last_entry.index + 1;
             state.arrival_progress = 0;
         }
         log.row_layout.first_arriving_index = state.first_arriving_index;
         log.row_layout.arrival_progress = EaseToward(state.arrival_progress, 1, 0.05F);
+    }
+
+    // Animates the overwritten entries leaving their row.
+    void AnimateLoss(PlacedLog& log, LogsState::Row& state) const {
+        constexpr float kSeconds = 1.4F;
+        const raft::sim::EventId deletion = log.row_layout.earlier.deletion;
+        if (std::exchange(state.deletion, deletion) < deletion) state.loss_progress = 0;
+        state.loss_progress =
+            animates_ ? std::min(state.loss_progress + ImGui::GetIO().DeltaTime / kSeconds, 1.0F)
+                      : 1;
+        if (state.loss_progress < 1) view_.ui.needs_another_frame = true;
+        log.row_layout.loss_progress = state.loss_progress;
     }
 
     // Animates the bar moving to a higher commitIndex.
@@ -1431,7 +1518,11 @@ void DrawLogsLegend(const View& view, const Rect& area) {
     used_marks.has_progress_marks = used_marks.has_progress_marks && view.Shows(Part::kProgress);
     used_marks.has_commit_mark = used_marks.has_commit_mark && view.Shows(Part::kCommit);
     // Slides have a key each.
-    if (used_marks.slide_size.x > 0) used_marks.has_shaded_rows = !ShadedServers(view).empty();
+    if (used_marks.slide_size.x > 0) {
+        used_marks.has_shaded_rows = !ShadedServers(view).empty();
+        used_marks.has_lost_entries = std::ranges::any_of(
+            EarlierLogsOf(view), [](const EarlierLog& log) { return log.log != nullptr; });
+    }
     DrawLogsKey(view, *view.export_canvas, start, area.max.x, view.theme.font_size.tiny, used_marks,
                 /*wraps=*/true);
 }

@@ -81,8 +81,7 @@ void AddServers(const View& view, Canvas& metrics, const std::vector<Slot>& outs
     for (const bool is_relevant : {true, false}) {
         for (SceneServer& one : scene.servers) {
             const raft::sim::Server& server = view.cluster.servers()[one.slot];
-            if (is_relevant != (one.is_prominent || IsViolating(view.cluster, server.id())))
-                continue;
+            if (is_relevant != (one.is_prominent || IsViolating(view, server.id()))) continue;
             const Rect box = OuterNameRect(view, metrics, server, one.placement);
             one.placement.shows_name = IsFree(ring, box);
             if (one.placement.shows_name) ring.label_boxes.emplace_back(box);

@@ -159,7 +159,7 @@ void DrawBadges(const View& view, Canvas& canvas, const Server& server,
                (placement.detail_level == DetailLevel::kCompact && HasRoleIcon(role))) {
         DrawRoleIcon(canvas, theme, role, badge({1, -1}), size * 1.2F, theme.text);
     }
-    if (IsViolating(view.cluster, server.id()))
+    if (IsViolating(view, server.id()))
         DrawIcon(canvas, Icon::kWarning, badge({-1, -1}), size * 1.4F, theme.alarm);
     if (server.disk().has_pending_writes() && view.style.shows_disk_badge &&
         view.style.shows_disk_writes && placement.detail_level == DetailLevel::kFull)
@@ -295,9 +295,14 @@ void TokenItem(const View& view, Canvas& canvas, const Server& server, const Rec
     view.AnchorAt(rect, server.id());
 }
 
-bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id) {
-    return std::ranges::any_of(cluster.violations(), [&](const raft::Violation& violation) {
-        return violation.server == id;
+bool IsViolating(const View& view, raft::NodeId id) {
+    const bool has_events = &view.cluster == &view.app_state.history.cluster();
+    return std::ranges::any_of(view.cluster.violations(), [&](const raft::Violation& violation) {
+        if (violation.server == id) return true;
+        // The write that a stale read has missed is not at fault.
+        if (!has_events || violation.property == raft::Property::kLinearizability) return false;
+        const auto* const other = view.app_state.recent_events.Find(violation.conflicting_event);
+        return other != nullptr && other->server == id;
     });
 }
 

@@ -83,8 +83,9 @@ void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& serve
 [[nodiscard]] Rect OuterNameRect(const View& view, Canvas& canvas, const raft::sim::Server& server,
                                  const ServerPlacement& placement);
 
-// Returns whether a safety violation is attributed to server `id`.
-[[nodiscard]] bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id);
+// Returns whether server `id` has a part in a safety violation: it was detected there, or conflicts
+// with a recent event of that server, such as the first of two commits.
+[[nodiscard]] bool IsViolating(const View& view, raft::NodeId id);
 
 // ---- Short animations of recent events ----
 

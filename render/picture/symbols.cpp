@@ -428,11 +428,8 @@ void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 
     }
 }
 
-void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius,
-                   bool dashed) {
-    const float dash = dashed ? theme.normal_stroke * 4 : 0;
-    canvas.StrokeRect(rect, corner_radius,
-                      {theme.text, theme.normal_stroke * 1.5F, dash, dash * 0.75F});
+void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius) {
+    canvas.StrokeRect(rect, corner_radius, {theme.text, theme.normal_stroke * 1.5F});
 }
 
 void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to,

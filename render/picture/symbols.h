@@ -131,10 +131,8 @@ void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 
                float mark_size);
 
 // Outlines what the event in focus or the lesson is about. The user's own selection looks
-// different; see `DrawSelection`. Around a dashed entry it is `dashed`, like the outline
-// that it covers.
-void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius,
-                   bool dashed = false);
+// different; see `DrawSelection`. It is not for entries, whose outline says what is committed.
+void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius);
 
 // Draws the zigzag line between two sides of a partition. `segment_length` is the length of one
 // segment.

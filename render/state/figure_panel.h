@@ -3,6 +3,7 @@
 
 #include <limits>
 #include <optional>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -15,7 +16,8 @@
 
 namespace raft::sim {
 struct Annotation;
-}
+class Cluster;
+}  // namespace raft::sim
 
 namespace render::views {
 
@@ -30,14 +32,20 @@ struct LogColumns {
     float label_width = 0;             // Of the longest command.
     float full_size_column_pitch = 0;  // At which terms have their full size.
     float note_width = 0;              // For a tally or a vote after a log; 0 if there is none.
+    // Their rows need room for the entries that were overwritten.
+    std::set<raft::NodeId> overwritten_servers{};
     // On a slide, the size that the logs should fill; zero in print.
     Vec2 slide_size{};
     // Which marks the legend must explain.
     bool has_entries = false;
     bool has_commit_mark = false;
     bool has_progress_marks = false;
+    bool has_match_marks = false;  // Some follower's matchIndex is drawn.
     bool has_outlines = false;
+    bool has_dashed_entries = false;
     bool has_skipped_entries = false;
+    bool has_new_entries = false;
+    bool has_lost_entries = false;
     bool has_shaded_rows = false;
     bool has_truncated_commands = false;  // A command is shortened or omitted for lack of space.
     // Space for annotations: right of the logs, and below each server's log (S1 first).
@@ -76,6 +84,9 @@ struct FigurePanel {
     bool names_groups_inside = false;    // Within the outline around their discs, if possible.
     bool hides_focus = false;            // Draw the cluster as if no event were in focus.
     bool tally_shown_elsewhere = false;  // The figure also has the logs or the Members view.
+    // An earlier state of the same run, or null. The logs mark the entries that are new since then,
+    // and strike out those that are lost.
+    const raft::sim::Cluster* earlier_cluster = nullptr;
     const FigureSettings* settings = nullptr;  // Never null while a view draws.
     // The annotations that may be added to the panel, so that the view can leave space for them.
     std::vector<const raft::sim::Annotation*> annotations{};

@@ -213,7 +213,8 @@ TEST_CASE("figure: the legend explains only the marks that occur") {
     const exports::FigureOptions logs{.views = {views::ViewById("logs")}};
     const std::string run = "cluster 3\ntimeout S1\nrun 120ms\n";
     CHECK_FALSE(Has(DrawnAs(run, logs), "is committed"));
-    CHECK(Has(DrawnAs(run + "put x 1 no-session\nrun until S2 holds 1:x=1\n", logs), "dashed"));
+    CHECK(
+        Has(DrawnAs(run + "put x 1 no-session\nrun until S2 holds 1:x=1\n", logs), "is committed"));
     CHECK(Has(DrawnAs(run + "show progress\n", logs), "matchIndex"));
     const std::string elected = "cluster 3\ntimeout S1\nrun until leader\nshow progress\n";
     CHECK(Has(DrawnAs(elected, logs), "nextIndex"));
@@ -270,6 +271,24 @@ TEST_CASE("figure: each moment gets one panel letter, however many views it has"
     CHECK_FALSE(Has(two, "(c)"));
     options.times.pop_back();
     CHECK_FALSE(Has(DrawnAs(kRun, options), "(a)"));
+}
+
+TEST_CASE("figure: a panel marks what is new and lost since the last panel in its own past") {
+    const std::string script =
+        "cluster 2\nhold timers\nset noop off\ngiven S1 term 2 vote S1 role leader log [2:x=2]\n"
+        "given S2 term 1 log [1:x=1]\nrun 1ms\nbookmark \"before\"\nheartbeat S1\nrun 2s\n"
+        "expect log S2 [2]\nbookmark \"after\"\ngoto \"before\"\ncrash S1\nrun 3s\nbookmark "
+        "\"instead\"\n";
+    const auto drawn = [&](const char* first, const char* second) {
+        return DrawnAs(script,
+                       {.views = {views::ViewById("logs")}, .times = {At(first), At(second)}});
+    };
+    const std::string overwritten = drawn("bookmark:before", "bookmark:after");
+    CHECK(Times(overwritten, "#C4262B\">x=1<") == 1);
+    CHECK((Has(overwritten, "new entry") && Has(overwritten, "struck out: deleted")));
+    for (const std::string& svg :
+         {drawn("bookmark:after", "bookmark:instead"), drawn("bookmark:after", "bookmark:before")})
+        CHECK_FALSE((Has(svg, "new entry") || Has(svg, "struck out")));
 }
 
 TEST_CASE("figure: the gallery has the paper's logs, entry by entry") {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,6 +12,7 @@
 #include "render/picture/annotations.h"
 #include "render/picture/log_rules.h"
 #include "render/picture/picture.h"
+#include "render/picture/shapes.h"
 #include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
@@ -59,6 +61,13 @@ struct DrawnLogs {
                    shape.color == kTheme.success.WithAlpha(0.12F) &&
                    shape.bounds.Contains(BoxOf(text).center());
         });
+    }
+    // Returns the bounds of the first red text that ends in `text`.
+    [[nodiscard]] std::optional<Rect> RedText(const std::string& text) const {
+        for (const Shape& shape : canvas.shapes()) {
+            if (shape.color == kTheme.alarm && shape.text.ends_with(text)) return shape.bounds;
+        }
+        return std::nullopt;
     }
     [[nodiscard]] Rect BoxOf(const std::string& text) const {
         const auto found = std::ranges::find(canvas.shapes(), text, &Shape::text);
@@ -347,14 +356,105 @@ TEST_CASE("logs: the consistency check also meets no entry, the start of a log, 
           "S2's snapshot matches");
 }
 
-TEST_CASE("logs: a deleted suffix is drawn with the terms that it had") {
+TEST_CASE("logs: a deleted entry is struck out with its text, in its own column, for a while") {
     HeadlessScreen screen;
-    const auto check = Compared(screen, kDiverged + kSend + kRetry).value();
-    CHECK((check.first_deleted_index == 2 && check.last_deleted_index == 3));
-    CHECK(check.log_before_deletion.value().TermAt(2) == 2U);
+    screen.ui.reduced_motion = true;
+    CHECK(Compared(screen, kDiverged + kSend + kRetry).value().has_deleted);
     const DrawnLogs logs(screen);
-    CHECK(logs.canvas.Count(ShapeKind::kStroke, kTheme.alarm) == 2);
-    CHECK(logs.canvas.Count(ShapeKind::kFill, kTheme.Term(1).fill) > 0);
+    const Rect overwritten = logs.RedText("y=2").value();
+    CHECK(overwritten.center().x == doctest::Approx(logs.BoxOf("y=3").center().x));
+    CHECK(overwritten.center().y > logs.BoxOf("y=3").center().y);
+    CHECK(logs.RedText("z=2").value().min.x > overwritten.max.x);
+    CHECK(logs.canvas.Count(ShapeKind::kLine, kTheme.alarm.WithAlpha(0.6F)) == 2);
+    screen.Play("run 100ms\n");
+    CHECK(DrawnLogs(screen).RedText("y=2"));
+    screen.Play("run 1s\n");
+    CHECK_FALSE(DrawnLogs(screen).RedText("y=2"));
+    // A page shows what was lost since the page before it.
+    screen.app_state.narration = {.state = Narration::State::kWaiting, .previous_page_time = 0};
+    CHECK(DrawnLogs(screen).RedText("y=2"));
+    screen.app_state.narration.is_open_question = true;
+    screen.app_state.narration.kind = RunKind::kExercise;
+    CHECK_FALSE(DrawnLogs(screen).RedText("y=2"));
+}
+
+TEST_CASE("logs: an overwritten entry turns red and leaves before the new one enters") {
+    HeadlessScreen screen;
+    screen.Play(kDiverged + kSend);
+    const Rect before = DrawnLogs(screen).BoxOf("y=2");
+    screen.Play(kRetry);
+    CHECK(DrawnLogs(screen).RedText("y=2") == before);
+    bool has_entered = false;
+    for (int frame = 0; frame < 25; ++frame) {
+        const DrawnLogs logs(screen);
+        const Rect old = logs.RedText("y=2").value();
+        has_entered = std::ranges::count(logs.canvas.shapes(), "y=3", &Shape::text) == 2;
+        CHECK((!has_entered || old.max.y < before.min.y));
+    }
+    CHECK(has_entered);
+}
+
+TEST_CASE("logs: a violation marks the entries that conflict, and the servers of both sides") {
+    HeadlessScreen screen;
+    const auto conflict = [&] {
+        std::optional<LogConflict> found;
+        screen.Draw([&](const View& view) { found = ConflictIn(view, 1, 5); });
+        return found;
+    };
+    using raft::NodeId;
+    screen.Play(
+        "cluster 5 simple\nbreak commit-quorum-2\ntimeout S1\nrun until commit 1\n"
+        "partition {S1 S3} {S2 S4 S5}\nput x 2 to S1\nrun 50ms\n");
+    CHECK_FALSE(conflict());
+    screen.Play("timeout S2\nrun until leader S2\n");
+    CHECK(conflict().value().violators == std::set{NodeId{2}});
+    screen.Play("run 150ms\n");
+    CHECK(conflict().value().index == 2);
+    CHECK(conflict().value().violators == std::set{NodeId{2}, NodeId{4}, NodeId{5}});
+    CHECK(conflict().value().witnesses == std::set{NodeId{1}, NodeId{3}});
+    const DrawnLogs logs(screen);
+    CHECK(logs.canvas.Count(ShapeKind::kStroke, kTheme.alarm) == 5);
+    CHECK(logs.canvas.First(ShapeKind::kStroke, kTheme.alarm)
+              .bounds.Contains(logs.BoxOf("x=2").center()));
+    screen.Draw([&](const View& view) {
+        CHECK((IsViolating(view, NodeId{1}) && !IsViolating(view, NodeId{3})));
+    });
+    screen.app_state.narration.state = Narration::State::kQuestion;
+    CHECK_FALSE(conflict());
+}
+
+TEST_CASE("logs: logs that merely differ are not marked as a conflict") {
+    HeadlessScreen screen;
+    screen.Play(kLeader + "given S2 term 3 log [1:x=1 2:y=2]\n");
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.alarm) == 0);
+}
+
+TEST_CASE("logs: a folded block is as long as its share of the folded entries") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 3 spare 1 simple\nset max-entries 20\ntimeout S1\nrun until commit 1\n"
+        "load 200/s for 1s\nrun 1200ms\nadd S4\nrun until S1 match S4 60\n");
+    const DrawnLogs logs(screen);
+    const auto block_width = [&](const char* name) {
+        return std::ranges::find_if(logs.canvas.shapes(),
+                                    [&](const Shape& shape) {
+                                        const float y = logs.BoxOf(name).center().y;
+                                        return shape.color == kTheme.Term(0).fill &&
+                                               shape.bounds.min.y < y && y < shape.bounds.max.y;
+                                    })
+            ->bounds.width();
+    };
+    CHECK(block_width("S4") / block_width("S1") == doctest::Approx(0.3).epsilon(0.04));
+}
+
+TEST_CASE("logs: a vote is not printed across empty slots") {
+    HeadlessScreen screen;
+    screen.Play("cluster 5\ntimeout S3\nrun until delivered RequestVote S3 S1\n");
+    const DrawnLogs logs(screen);
+    for (const Shape& shape : logs.canvas.shapes()) {
+        if (shape.color == kTheme.track_fill.WithAlpha(0.55F))
+            CHECK_FALSE(shape.bounds.Overlaps(logs.BoxOf("voted for S3")));
+    }
 }
 
 TEST_CASE("logs: a comparison is not drawn once it would be false, or give something away") {
@@ -457,14 +557,15 @@ TEST_CASE("logs: an exercise does not give term 0 to a server whose state it hid
     CHECK(DrawnLogs(screen).canvas.HasText("term 0"));
 }
 
-TEST_CASE("logs: the lesson's highlight differs from the user's selection") {
+TEST_CASE("logs: the lesson's highlight differs from a selection, and from a committed entry") {
     HeadlessScreen screen;
     screen.Play("cluster 3\ngiven S1 term 1 log [1:x=1]\n");
     screen.app_state.narration.highlighted_targets.entries = {{raft::NodeId{1}, 1}};
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.text) == 1);
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolygon, kTheme.text) == 1);
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.text) == 0);
     CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolyline, kTheme.accent) == 0);
     screen.app_state.narration = {.selected_targets = {{TargetKind::kEntry, 0, 1}}};
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.text) == 0);
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolygon, kTheme.text) == 0);
     CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.accent) >= 1);
     CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolyline, kTheme.accent) == 4);
 }
