@@ -8,7 +8,7 @@
 #include "render/actions/context_menu.h"
 #include "render/actions/narration_actions.h"
 #include "render/course/page_content.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/log_row.h"
 #include "render/picture/shapes.h"
 
 namespace render::views {
@@ -210,7 +210,7 @@ class ChoiceButtons {
     void DrawLogChoice(std::string_view text, const Rect& box, const TextStyle& style) {
         struct Cell {
             std::string label{};
-            std::size_t hue = 0;
+            raft::Term term = 0;
         };
         const std::size_t open_bracket = text.find('[');
         const std::string_view prefix = text.substr(0, open_bracket);
@@ -218,8 +218,8 @@ class ChoiceButtons {
         const auto entries = text.substr(open_bracket + 1, text.find(']') - open_bracket - 1);
         for (const std::string_view entry : raft::SplitWords(entries)) {
             const std::size_t colon = entry.find(':');
-            const std::size_t hue = HueOf(std::strtoull(entry.data(), nullptr, 10));
-            cells.push_back({std::string(entry.substr(colon + 1)), hue});
+            const std::string_view command = colon == entry.npos ? "" : entry.substr(colon + 1);
+            cells.push_back({std::string(command), std::strtoull(entry.data(), nullptr, 10)});
         }
         // The margins keep the log clear of the key cap.
         const float available_width = box.width() - 2 * 22 * theme_.scale;
@@ -232,7 +232,7 @@ class ChoiceButtons {
             prefix_style.size -= 1;
         }
         const float prefix_width = canvas_->MeasureText(prefix, prefix_style).x;
-        const float cell_height = std::min(box.height() * 0.6F, 30 * theme_.scale);
+        const float cell_height = std::min(box.height() * 0.84F, 38 * theme_.scale);
         const float cell_width =
             Clamp((available_width - prefix_width) / count, 6.0F, cell_height * 1.6F);
         Vec2 at = box.center() -
@@ -242,14 +242,7 @@ class ChoiceButtons {
         for (const Cell& cell : cells) {
             const Rect cell_box{{at.x + 1, at.y - cell_height / 2},
                                 {at.x + cell_width - 1, at.y + cell_height / 2}};
-            const TermHue& hue = theme_.Term(cell.hue);
-            FramedRect(*canvas_, cell_box, theme_.corner_radius_small, hue.fill,
-                       {hue.outline, theme_.thin_stroke});
-            TextStyle label_style{theme_.text_on_term, style.size * 0.8F, FontKind::kSemiBold,
-                                  Align::kCenter};
-            const float label_width = canvas_->MeasureText(cell.label, label_style).x;
-            if (label_width > cell_width - 4) label_style.size *= (cell_width - 4) / label_width;
-            canvas_->Text(cell_box.center(), cell.label, label_style);
+            DrawPlainEntry(*canvas_, theme_, cell.term, cell.label, cell_box);
             at.x += cell_width;
         }
     }

@@ -12,7 +12,7 @@
 #include "render/actions/narration_actions.h"
 #include "render/course/choice_buttons.h"
 #include "render/course/course.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/log_row.h"
 #include "render/picture/shapes.h"
 #include "render/state/html_state.h"
 
@@ -195,7 +195,8 @@ class ExamSheet {
             canvas_.Text({cursor_.x, cursor_.y + cell.y / 2}, row.server, name_style);
             Vec2 corner{left, cursor_.y};
             for (const ServerTable::LogCell& entry : row.log) {
-                DrawCell(entry, Rect{corner, corner + cell}.Inset(1.5F * theme_.scale));
+                DrawPlainEntry(canvas_, theme_, entry.term, entry.command,
+                               Rect{corner, corner + cell}.Inset(1.5F * theme_.scale));
                 corner.x += cell.x;
             }
             if (values_fit_beside)
@@ -208,21 +209,6 @@ class ExamSheet {
             cursor_.y += theme_.font_size.small + theme_.spacing.small;
         }
         cursor_.y += theme_.spacing.medium;
-    }
-
-    void DrawCell(const ServerTable::LogCell& entry, const Rect& box) {
-        const TermHue& hue = theme_.Term(HueOf(entry.term));
-        FramedRect(canvas_, box, theme_.corner_radius_small, hue.fill,
-                   {hue.outline, theme_.thin_stroke});
-        TextStyle style{theme_.text_on_term, theme_.font_size.large, FontKind::kSemiBold,
-                        Align::kCenter};
-        const float shift = entry.command.empty() ? 0 : box.height() * 0.22F;
-        canvas_.Text(box.center() - Vec2{0, shift}, std::to_string(entry.term), style);
-        if (entry.command.empty()) return;
-        style = {theme_.text_on_term, theme_.font_size.small, FontKind::kRegular, Align::kCenter};
-        style.size *=
-            std::min(1.0F, box.width() * 0.95F / canvas_.MeasureText(entry.command, style).x);
-        canvas_.Text(box.center() + Vec2{0, shift * 1.1F}, entry.command, style);
     }
 
     // Short choices share a row.

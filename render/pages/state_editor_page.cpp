@@ -20,6 +20,7 @@
 #include "render/pages/pages.h"
 #include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/log_row.h"
 #include "render/picture/shapes.h"
 #include "render/state/view_kinds.h"
 #include "render/widgets/icons.h"
@@ -665,27 +666,6 @@ class StateEditorPage {
         }
     }
 
-    void DrawEntry(Canvas& canvas, const raft::Entry& entry, const Rect& box) const {
-        const TermHue& hue = theme_.Term(HueOf(entry.term));
-        FramedRect(canvas, box, theme_.corner_radius_small, hue.fill,
-                   {hue.outline, theme_.thin_stroke});
-        std::string label = entry.label() != nullptr ? entry.label()->text
-                            : entry.is_noop()        ? ""
-                                                     : sim::PrintEntryContent(entry);
-        const TextStyle label_style{theme_.text_on_term, theme_.font_size.tiny, FontKind::kRegular,
-                                    Align::kCenter};
-        if (canvas.MeasureText(label, label_style).x > box.width() &&
-            box.width() < 30 * theme_.scale)
-            label.clear();
-        const float shift = label.empty() ? 0 : box.height() * 0.22F;
-        DrawEllipsized(canvas, box.center() + Vec2{0, shift}, label, label_style, box.width());
-        DrawEllipsized(
-            canvas, box.center() - Vec2{0, shift}, std::to_string(entry.term),
-            {theme_.text_on_term, label.empty() ? theme_.font_size.large : theme_.font_size.small,
-             FontKind::kSemiBold, Align::kCenter},
-            box.width() + theme_.spacing.tight);
-    }
-
     [[nodiscard]] EntryFate FateOf(raft::EntryId entry) const {
         if (reconstruction_ == nullptr) return EntryFate::kUnknown;
         const auto& fates = reconstruction_->entries().fates;
@@ -719,7 +699,8 @@ class StateEditorPage {
                     return error.row == row && error.entry_position == index - given.first_index;
                 });
             if (const raft::Entry* const entry = given.At(index)) {
-                DrawEntry(canvas, *entry, box);
+                DrawPlainEntry(canvas, theme_, entry->term,
+                               entry->is_noop() ? "" : CellOf(view_, *entry).label, box);
                 DrawFate(canvas, FateOf({entry->term, index}), box);
             }
             if (has_parse_error) {

@@ -385,6 +385,14 @@ bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const 
     return has_command;
 }
 
+void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const std::string& command,
+                    const Rect& box) {
+    // A question may turn on the command, so it has its own line even in a small cell.
+    const float size = std::min({theme.font_size.small, box.height() / 2.35F, box.width() / 2.1F});
+    DrawEntry(canvas, theme, {.term = term, .label = command, .has_outline = false}, box,
+              {.command = size, .min_command = size / 2});
+}
+
 void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
                   float cell_width, const CellFonts& fonts, float font_size) {
     FramedRect(canvas, box, 0, theme.down_fill, {theme.text_muted, theme.thin_stroke});

@@ -24,6 +24,11 @@ struct CellFonts {
 bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
                const CellFonts& fonts);
 
+// Draws an entry that no simulated server holds, as in a question or a table. It has no outline,
+// which would say whether it is committed. `command` may be empty, and shrinks to fit.
+void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const std::string& command,
+                    const Rect& box);
+
 // What the block of a snapshot shows.
 struct SnapshotBlock {
     raft::EntryId last_included{};
