@@ -15,8 +15,10 @@ raftarium_library(render_views
     picture/diagram.cpp
     picture/internals.cpp
     picture/lanes.cpp
+    picture/log_paint.cpp
     picture/log_row.cpp
     picture/log_rules.cpp
+    picture/log_scene.cpp
     picture/logs.cpp
     picture/members.cpp
     picture/message_fields.cpp

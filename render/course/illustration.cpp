@@ -141,6 +141,7 @@ void DrawPlayedServer(const View& view, const Rect& area) {
     row.row_pitch = row.cell_height * 1.2F;
     FitColumns(row, cards_area.max.x - gap - at.x, theme);
     for (raft::Index index = 1; index <= row.column_count; ++index) {
+        view.AnchorAt(CellRect(theme, row, index), server.id(), index);
         canvas.Text({ColumnLeftX(row, index) + row.column_pitch / 2, at.y + line_height * 0.3F},
                     std::to_string(index),
                     {theme.text_muted, text_style.size * 0.9F, FontKind::kRegular, Align::kCenter});

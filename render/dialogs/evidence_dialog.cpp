@@ -9,22 +9,18 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
-#include "render/picture/log_row.h"
+#include "render/picture/picture.h"
 
 namespace render::views {
 
 namespace {
 
-using raft::Index;
 using raft::Property;
 using raft::sim::Cluster;
 using raft::sim::Event;
 
 constexpr float kEvidenceDialogWidth = 620;
 constexpr float kEvidenceNarrowWidth = 540;  // Content below this width has fewer columns.
-constexpr float kEvidenceNameWidth = 78;
-constexpr float kEvidenceCellHeight = 26;
-constexpr Index kEvidenceColumns = 8;
 
 struct EvidenceState {
     float content_height = 0;  // Content height in unscaled pixels; 0 until first drawn.
@@ -97,78 +93,6 @@ std::size_t DrawViolations(TextColumn& column, Property property) {
                                  column.view.Say(_("more of the same kind")));
     }
     return count;
-}
-
-// ---- The logs side by side ----
-
-// Returns the first index at which two servers have different entries, or 0 if there is none.
-Index FirstDifference(const Cluster& cluster) {
-    Index first = 1;
-    Index last = 0;
-    for (const auto& server : cluster.servers()) {
-        first = std::max(first, server.node().log().first_index());
-        last = std::max(last, server.node().log().last_index());
-    }
-    for (Index index = first; index <= last; ++index) {
-        const raft::Entry* previous_entry = nullptr;
-        for (const auto& server : cluster.servers()) {
-            const raft::Log& log = server.node().log();
-            if (index > log.last_index()) continue;
-            const raft::Entry& entry = log.At(index);
-            const bool entries_match =
-                previous_entry == nullptr || (previous_entry->term == entry.term &&
-                                              raft::sim::PrintEntryContent(*previous_entry) ==
-                                                  raft::sim::PrintEntryContent(entry));
-            if (!entries_match) return index;
-            previous_entry = &entry;
-        }
-    }
-    return 0;
-}
-
-void DrawClashingLogs(TextColumn& column) {
-    const View& view = column.view;
-    const Theme& theme = view.theme;
-    const Index first_difference = FirstDifference(view.cluster);
-    Index middle_index = first_difference;
-    if (middle_index == 0) {
-        for (const auto& server : view.cluster.servers()) {
-            middle_index = std::max(middle_index, server.node().log().last_index());
-        }
-    }
-    // An entry must be wide enough for its command, which may be all that differs.
-    const bool narrow = column.width < kEvidenceNarrowWidth * theme.scale;
-    const Index columns = narrow ? kEvidenceColumns / 2 : kEvidenceColumns;
-    const Index first = middle_index > columns / 2 ? middle_index - columns / 2 : 1;
-    ImguiCanvas canvas = WindowCanvas(view);
-    const float name_width = kEvidenceNameWidth * theme.scale;
-    LogRowLayout row_layout;
-    row_layout.first_index = first;
-    row_layout.column_count = columns;
-    row_layout.column_pitch = (column.width - name_width) / static_cast<float>(columns);
-    row_layout.cell_height = kEvidenceCellHeight * theme.scale;
-    row_layout.fonts.command = theme.font_size.tiny;
-    row_layout.row_pitch = row_layout.cell_height + theme.spacing.small;
-    column.cursor.y += theme.spacing.tight;
-    const float top = column.cursor.y;
-    row_layout.top_left = {column.cursor.x + name_width, top + theme.font_size.small * 1.5F};
-    DrawAllLogs(view, canvas, row_layout, column.cursor.x, theme.font_size.small);
-    for (const auto& server : view.cluster.servers()) {
-        DrawEllipsized(canvas,
-                       {column.cursor.x, row_layout.top_left.y + row_layout.cell_height / 2},
-                       view.translator.Server(server.id()),
-                       {theme.text, theme.font_size.small, FontKind::kSemiBold},
-                       name_width - theme.spacing.small);
-        row_layout.top_left.y += row_layout.row_pitch;
-    }
-    column.cursor.y = row_layout.top_left.y;
-    if (first_difference >= first && first_difference < first + columns) {
-        const float x = ColumnLeftX(row_layout, first_difference);
-        canvas.StrokeRect(
-            {{x - theme.scale, top}, {x + row_layout.column_pitch + theme.scale, column.cursor.y}},
-            theme.corner_radius, {theme.alarm, theme.normal_stroke * 1.4F});
-    }
-    column.cursor.y += theme.spacing.small;
 }
 
 // ---- Verdict and rules ----
@@ -324,8 +248,7 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     const bool violated = DrawViolations(column, property) > 0;
     const bool is_log_property =
         property >= Property::kLeaderAppendOnly && property <= Property::kStateMachineSafety;
-    if (violated && is_log_property && view.cluster.Knows(Knowledge::kLogs))
-        DrawClashingLogs(column);
+    if (violated && is_log_property && view.cluster.Knows(Knowledge::kLogs)) DrawLogsInText(column);
     if (view.cluster.Knows(Knowledge::kInternals)) DrawBugs(column, violated);
 }
 

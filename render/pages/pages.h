@@ -19,8 +19,4 @@ bool DrawStateEditor(const View& view, Vec2 screen);
 bool DrawRulesPage(const View& view, Vec2 screen);
 void WriteRulesPage(const View& view, HtmlWriter& html);  // Its text form.
 
-// Draws the last entries of every server. Returns the y of each row's center; none if there is no
-// room.
-std::vector<float> DrawLogEnds(const View& view, const Rect& area);
-
 }  // namespace render::views

@@ -16,6 +16,7 @@
 #include "render/dialogs/dialogs.h"
 #include "render/pages/pages.h"
 #include "render/panels/panels.h"
+#include "render/picture/picture.h"
 #include "render/state/html_state.h"
 
 namespace render::views {
@@ -324,26 +325,12 @@ void DrawVerdictBox(const View& view, const raft::verify::RuleSearch& search, Te
 
 // Draws the logs at the end of the run, each with its server's role and term.
 void DrawFinalLogs(const View& view, const raft::sim::Cluster& cluster, TextColumn& column) {
-    const Theme& theme = view.theme;
     RecentEvents no_events;
     const AppState app_state{.history = view.app_state.history, .recent_events = no_events};
     const View run_view{view, cluster, app_state, view.translator, view.ui, view.intents};
-    const float height = static_cast<float>(cluster.servers().size() + 1) * 34 * theme.scale;
-    const Rect area{column.cursor, column.cursor + Vec2{column.width - 120 * theme.scale, height}};
-    const std::vector<float> row_centers = DrawLogEnds(run_view, area);
-    for (std::size_t i = 0; i < row_centers.size(); ++i) {
-        const raft::sim::Server& server = cluster.servers()[i];
-        const raft::Role role = server.node().role();
-        const MsgId text = !server.up()                    ? _("crashed")
-                           : role == raft::Role::kLeader   ? _("leader of term {term}")
-                           : role == raft::Role::kFollower ? _("in term {term}")
-                                                           : _("candidate, term {term}");
-        WindowCanvas(view).Text(
-            {area.min.x + column.width, row_centers[i]},
-            view.translator.Say(text, {{"term", std::to_string(server.node().current_term())}}),
-            {theme.text_muted, theme.font_size.small, FontKind::kRegular, Align::kRight});
-    }
-    column.cursor.y = area.max.y + column.paragraph_gap;
+    TextColumn run_column{run_view, column.cursor, column.width, column.paragraph_gap};
+    DrawLogsInText(run_column);
+    column.cursor = run_column.cursor;
 }
 
 void DrawOutline(const View& view, const raft::verify::Counterexample& run, TextColumn& column) {

@@ -22,6 +22,7 @@
 #include "render/pages/pages.h"
 #include "render/panels/panels.h"
 #include "render/picture/log_row.h"
+#include "render/picture/log_rules.h"
 #include "render/picture/picture.h"
 
 namespace render::views {
@@ -120,6 +121,52 @@ std::string OutcomeOf(const View& view, Micros since) {
                                {{"server", view.translator.Server(*leader)},
                                 {"index", std::to_string(commit_index)}}) +
            suffix;
+}
+
+// Draws the last entries of every server. Beside a cluster, the Logs view would have no room for
+// any.
+void DrawLogEnds(const View& view, const Rect& area) {
+    const Theme& theme = view.theme;
+    // Fewer columns keep the commands readable on a phone.
+    const raft::Index max_columns = area.width() < 200 * theme.scale ? 3 : 5;
+    const auto& servers = view.cluster.servers();
+    ImguiCanvas canvas = WindowCanvas(view);
+    const auto rows = static_cast<float>(servers.size() + 1);
+    LogRowLayout row_layout{.row_pitch = std::min(area.height() / rows, 52 * theme.scale)};
+    row_layout.cell_height = row_layout.row_pitch * 0.8F;
+    const TextStyle name_style{theme.text,
+                               Clamp(row_layout.cell_height, 1.0F, theme.font_size.large),
+                               FontKind::kSemiBold};
+    raft::Index last_index = max_columns - 1;
+    float names_width = 0;
+    for (const raft::sim::Server& server : servers) {
+        last_index = std::max(last_index, server.node().log().last_index());
+        names_width = std::max(
+            names_width, canvas.MeasureText(view.translator.Server(server.id()), name_style).x);
+    }
+    names_width += theme.spacing.small;
+    if (area.width() < 2 * names_width) return;
+    row_layout.column_count = std::min(last_index, max_columns);
+    row_layout.first_index = last_index - row_layout.column_count + 1;
+    FitColumns(row_layout, area.width() - names_width, theme);
+    row_layout.top_left = {area.min.x + names_width,
+                           area.center().y - row_layout.row_pitch * (rows / 2 - 1)};
+    const float font_size = name_style.size * 0.8F;
+    const Vec2 corner{row_layout.top_left.x, std::round(row_layout.top_left.y - font_size / 4)};
+    DrawLogHeader(view, canvas, row_layout, last_index,
+                  {{area.min.x, corner.y - font_size * 1.2F}, corner}, {corner.x, corner.x},
+                  font_size);
+    std::vector<PlacedLog> logs;
+    for (const raft::sim::Server& server : servers) {
+        logs.push_back({&server, row_layout});
+        canvas.Text({area.min.x, row_layout.top_left.y + row_layout.cell_height / 2},
+                    view.translator.Server(server.id()), name_style);
+        row_layout.top_left.y += row_layout.row_pitch;
+    }
+    DrawCommittedBand(view, canvas, logs, corner);
+    for (const PlacedLog& log : logs) DrawLog(view, canvas, log.server->node(), log.row_layout);
+    if (const auto conflict = ConflictIn(view, row_layout.first_index, last_index))
+        DrawConflict(view, canvas, *conflict, logs);
 }
 
 void DrawOneRun(const View& view, const char* id, const std::string& title, Color color,
@@ -399,43 +446,6 @@ void RedirectToWhatIf(const View& view, const Intent& intent) {
 }
 
 }  // namespace
-
-std::vector<float> DrawLogEnds(const View& view, const Rect& area) {
-    const Theme& theme = view.theme;
-    // Fewer columns keep the commands readable on a phone.
-    const raft::Index max_columns = area.width() < 200 * theme.scale ? 3 : 5;
-    const auto& servers = view.cluster.servers();
-    ImguiCanvas canvas = WindowCanvas(view);
-    const auto rows = static_cast<float>(servers.size() + 1);
-    LogRowLayout row_layout{.row_pitch = std::min(area.height() / rows, 52 * theme.scale)};
-    row_layout.cell_height = row_layout.row_pitch * 0.8F;
-    const TextStyle name_style{theme.text,
-                               Clamp(row_layout.cell_height, 1.0F, theme.font_size.large),
-                               FontKind::kSemiBold};
-    raft::Index last_index = max_columns - 1;
-    float names_width = 0;
-    for (const raft::sim::Server& server : servers) {
-        last_index = std::max(last_index, server.node().log().last_index());
-        names_width = std::max(
-            names_width, canvas.MeasureText(view.translator.Server(server.id()), name_style).x);
-    }
-    names_width += theme.spacing.small;
-    if (area.width() < 2 * names_width) return {};
-    row_layout.column_count = std::min(last_index, max_columns);
-    row_layout.first_index = last_index - row_layout.column_count + 1;
-    FitColumns(row_layout, area.width() - names_width, theme);
-    row_layout.top_left = {area.min.x + names_width,
-                           area.center().y - row_layout.row_pitch * (rows / 2 - 1)};
-    DrawAllLogs(view, canvas, row_layout, area.min.x, name_style.size * 0.8F);
-    std::vector<float> row_centers;
-    for (const raft::sim::Server& server : servers) {
-        row_centers.push_back(row_layout.top_left.y + row_layout.cell_height / 2);
-        canvas.Text({area.min.x, row_centers.back()}, view.translator.Server(server.id()),
-                    name_style);
-        row_layout.top_left.y += row_layout.row_pitch;
-    }
-    return row_centers;
-}
 
 bool DrawWhatIf(const View& view, Vec2 screen) {
     UiState& ui = view.ui;

@@ -496,7 +496,6 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
     const Index last = std::min(end - 1, log.last_index());
     for (Index index = std::max(layout.first_index, log.first_index()); index < end; ++index) {
         Rect box = CellRect(theme, layout, index);
-        if (index <= last) view.AnchorAt(box, node.id(), index);
         float arrival = index >= layout.first_arriving_index ? layout.arrival_progress : 1;
         if (layout.earlier.IsLost(log, index)) {
             box = DrawLostEntry(view, canvas, layout, index, index <= last);
@@ -628,8 +627,9 @@ void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLo
     if (!progress) return;
     const Theme& theme = view.theme;
     const float alpha = std::min(4 - 4 * *progress, 1.0F);
-    for (const auto& [server, row] : logs) {
-        const raft::Log& log = server->node().log();
+    for (const PlacedLog& placed_log : logs) {
+        const LogRowLayout& row = placed_log.row_layout;
+        const raft::Log& log = placed_log.server->node().log();
         const Index first = std::max({commit.from + 1, log.first_index(), row.first_index});
         Index last =
             std::min({commit.to, log.last_index(), row.first_index + row.column_count - 1});
@@ -642,20 +642,6 @@ void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLo
         canvas.Disc(badge, size / 2, theme.success.WithAlpha(alpha));
         DrawIcon(canvas, Icon::kCheck, badge, size * 0.65F, theme.panel_fill.WithAlpha(alpha));
     }
-}
-
-void DrawAllLogs(const View& view, Canvas& canvas, LogRowLayout row, float left, float font_size) {
-    const Index last = row.first_index + row.column_count - 1;
-    const Vec2 corner{row.top_left.x, std::round(row.top_left.y - font_size / 4)};
-    DrawLogHeader(view, canvas, row, last, {{left, corner.y - font_size * 1.2F}, corner},
-                  {corner.x, corner.x}, font_size);
-    std::vector<PlacedLog> logs;
-    for (const raft::sim::Server& server : view.cluster.servers()) {
-        logs.push_back({&server, row});
-        row.top_left.y += row.row_pitch;
-    }
-    DrawCommittedBand(view, canvas, logs, corner);
-    for (const PlacedLog& log : logs) DrawLog(view, canvas, log.server->node(), log.row_layout);
 }
 
 }  // namespace render::views

@@ -84,6 +84,8 @@ inline constexpr float kTabHeight = 1.1F;
 struct PlacedLog {
     const raft::sim::Server* server = nullptr;
     LogRowLayout row_layout{};
+    bool is_shaded = false;          // Its side of a partition has no majority.
+    std::optional<Rect> note_box{};  // For a tally or a vote after the log.
 };
 
 // Draws what `node` knows of its log. An entry shows its term and its command. It is dashed until
@@ -112,9 +114,6 @@ void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedL
                        Vec2 corner);
 // Frames the entries that a leader has just committed, in each of `logs` that holds them.
 void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLog> logs);
-// Draws the header, the band and the logs of all servers, the first of them at `row`. The space for
-// their names begins at x = `left`.
-void DrawAllLogs(const View& view, Canvas& canvas, LogRowLayout row, float left, float font_size);
 
 // Draws the place of entries that a log does not have.
 void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box);

@@ -9,6 +9,9 @@ namespace render::views {
 
 void DrawRing(const View& view, const Rect& area);
 void DrawLogs(const View& view, const Rect& area);
+// Draws the logs as a still between paragraphs, and moves the cursor of `column` below them. If
+// they do not fit, it shows the entries around a safety violation, or else the newest ones.
+void DrawLogsInText(TextColumn& column);
 // The key to the marks in `PictureStyle::shared_log_columns`, which must be set.
 void DrawLogsLegend(const View& view, const Rect& area);
 void DrawInternals(const View& view, const Rect& area);  // How one server processes an input.

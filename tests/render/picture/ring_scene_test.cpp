@@ -1,4 +1,5 @@
-// Lays out and paints random states of a cluster, and tests that the picture is legible in each.
+// Lays out and paints random states of a cluster, and tests that the ring and the logs are legible
+// in each.
 #include "render/picture/ring_scene.h"
 
 #include <doctest/doctest.h>
@@ -11,7 +12,9 @@
 
 #include "app/session/frame.h"
 #include "raft/sim/script/script.h"
+#include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/log_scene.h"
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"
 #include "tests/seeds.h"
@@ -158,6 +161,79 @@ std::vector<std::string> SilentOmissions(const View& view, const RingScene& scen
     return faults;
 }
 
+// Returns the faults of the texts that `paper` has recorded from the logs in `area`.
+std::vector<std::string> LogTextFaults(const LogScene& scene, const Rect& area,
+                                       const RecordingCanvas& paper) {
+    std::vector<std::string> faults;
+    std::vector<std::pair<std::string, Rect>> texts;
+    for (const Shape& shape : paper.shapes()) {
+        if (shape.kind != ShapeKind::kText || shape.text.empty()) continue;
+        const Vec2 leading{0, 0.2F * shape.bounds.height()};
+        const Rect ink{shape.bounds.min + leading, shape.bounds.max - leading};
+        const auto report = [&](const std::string& fault) { faults.push_back(shape.text + fault); };
+        // The term in a low cell shares the height with its outline.
+        const bool is_number = shape.text.find_first_not_of("0123456789") == std::string::npos;
+        if (shape.bounds.height() < (is_number ? 0.8F : 1) * scene.font_size - 0.01F)
+            report(" is too small");
+        if (ink.min.x < area.min.x || ink.max.x > area.max.x || ink.min.y < area.min.y)
+            report(" leaves the area");
+        for (const auto& [text, other] : texts) {
+            if (ink.Overlaps(other)) report(" covers " + text);
+        }
+        texts.emplace_back(shape.text, ink);
+    }
+    return faults;
+}
+
+// Returns what the logs leave out: a row, or an entry or a lost entry in a column that they show.
+std::vector<std::string> LogOmissions(const View& view, const LogScene& scene,
+                                      const RecordingCanvas& paper) {
+    std::vector<std::string> faults;
+    if (scene.logs.size() != view.cluster.servers().size()) faults.emplace_back("a row is missing");
+    for (const PlacedLog& placed : scene.logs) {
+        const LogRowLayout& row = placed.row_layout;
+        const raft::Log& log = placed.server->node().log();
+        for (raft::Index index = std::max(row.first_index, log.first_index());
+             index < row.first_index + row.column_count; ++index) {
+            Rect box = CellRect(view.theme, row, index);
+            box.min.y -= row.tab_overhang;
+            const auto has_text = [&](bool is_red) {
+                return std::ranges::any_of(paper.shapes(), [&](const Shape& shape) {
+                    return !shape.text.empty() && (shape.color == view.theme.alarm) == is_red &&
+                           box.Contains(shape.bounds.center());
+                });
+            };
+            if (index <= log.last_index() && !has_text(false))
+                faults.emplace_back("an entry has no text");
+            if (row.earlier.IsLost(log, index) && !has_text(true))
+                faults.emplace_back("a lost entry has no text");
+        }
+    }
+    return faults;
+}
+
+// Checks the logs in `area`: as a window or, with `earlier_cluster`, as the next panel of a figure.
+void CheckLogs(View view, Canvas& metrics, const Rect& area,
+               const raft::sim::Cluster* earlier_cluster) {
+    const FigureSettings settings;
+    FigurePanel panel{.earlier_cluster = earlier_cluster, .settings = &settings};
+    if (earlier_cluster != nullptr) {
+        view.report = view.figure_panel = &panel;
+        view.style = PictureStyleOf(view);
+    }
+    LogMotion still;
+    const LogScene scene = LogSceneOf(view, metrics, area, still).value();
+    RecordingCanvas paper(&metrics);
+    PaintLogHeader(view, paper, scene);
+    PaintLogRows(view, paper, scene);
+    // Rows that scroll pass behind the footer.
+    if (scene.rows_height <= scene.body.height())
+        PaintLogFooter(view, paper, scene, scene.footer.max.x);
+    for (const std::string& fault : LogTextFaults(scene, area, paper))
+        FAIL_CHECK("logs: " << fault);
+    for (const std::string& fault : LogOmissions(view, scene, paper)) FAIL_CHECK("logs: " << fault);
+}
+
 struct Medium {
     const char* name = "";
     Vec2 window{};
@@ -172,7 +248,8 @@ struct Counts {
 };
 
 // Checks the current state in the current language. Returns whether a label is omitted.
-bool CheckScene(HeadlessScreen& screen, const Medium& medium, const Rect& area) {
+bool CheckScene(HeadlessScreen& screen, const Medium& medium, const Rect& area,
+                const raft::sim::Cluster& earlier_cluster) {
     bool omits_labels = false;
     ImGui::NewFrame();
     ImguiCanvas metrics(*ImGui::GetBackgroundDrawList(), screen.fonts);
@@ -189,6 +266,10 @@ bool CheckScene(HeadlessScreen& screen, const Medium& medium, const Rect& area) 
         for (const std::string& fault : TextFaults(scene, paper)) FAIL_CHECK(fault);
         for (const std::string& fault : SilentOmissions(view, scene, paper)) FAIL_CHECK(fault);
         omits_labels = scene.omitted_count > 0;
+        const ScreenLayout layout = screen.Layout();
+        const Rect logs_area = layout.logs.height() > 0 ? layout.logs : layout.tabbed_panel;
+        CheckLogs(window, metrics, medium.figure_area.value_or(logs_area),
+                  medium.figure_area ? &earlier_cluster : nullptr);
     });
     ImGui::Render();
     NullBackend::AcknowledgeTextures();
@@ -212,6 +293,7 @@ std::array<Counts, 10> CheckRandomStates(const Medium& medium) {
         const Rect area = medium.figure_area.value_or(screen.Layout().main_view);
         for (int step = 0; step < 6; ++step) {
             const std::string commands = RandomStep(random, server_count);
+            const raft::sim::Cluster earlier_cluster = screen.history.cluster();
             TryToPlay(screen, commands);
             script += commands;
             for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
@@ -219,7 +301,7 @@ std::array<Counts, 10> CheckRandomStates(const Medium& medium) {
                      std::string(language == kChinese ? ", Chinese\n" : "\n"), script);
                 screen.ui.language = language;
                 counts.at(server_count).scenes += 1;
-                if (!CheckScene(screen, medium, area)) continue;
+                if (!CheckScene(screen, medium, area, earlier_cluster)) continue;
                 counts.at(server_count).with_omissions += 1;
                 counts.at(server_count).example = script;
             }
@@ -246,7 +328,7 @@ std::vector<std::size_t> CountsOfSymbols(HeadlessScreen& screen) {
 
 }  // namespace
 
-TEST_CASE("ring scene: in random states, no text is covered or too small, and nothing is lost") {
+TEST_CASE("ring and logs: in random states, no text is covered or too small, and nothing is lost") {
     for (const Medium& medium :
          {Medium{"desktop", {1280, 720}}, Medium{"projector", {1280, 720}, ThemeKind::kProjector},
           Medium{"phone", {390, 844}},

@@ -1,0 +1,408 @@
+// Paints the scene of the logs: the heads of the rows, their entries and marks, and the key.
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <span>
+#include <utility>
+
+#include "render/picture/cluster_display.h"
+#include "render/picture/log_scene.h"
+#include "render/picture/shapes.h"
+#include "render/picture/symbols.h"
+
+namespace render::views {
+
+namespace {
+
+using raft::Index;
+using raft::sim::Server;
+using Part = raft::sim::ScreenPart;
+
+// Marks `box` if the user has selected `target`.
+void MarkSelection(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
+    if (view.IsSelected(target))
+        DrawSelection(view, canvas, target, box.Inset(-2 * view.theme.scale));
+}
+
+// Points at the entry in `box` if the lesson does. An outline would say that it is committed.
+void MarkHighlight(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
+    const Theme& theme = view.theme;
+    if (!view.IsHighlighted(target) ||
+        std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
+        return;
+    const float side = std::min(box.width(), box.height());
+    const float width = Clamp(side * 0.06F, theme.normal_stroke, theme.thick_stroke);
+    for (const float layers : {1.0F, 2.0F, 3.0F}) {
+        canvas.StrokeRect(box.Inset(-width * layers), side * 0.12F + width * layers,
+                          {theme.accent.WithAlpha(0.2F), width * layers});
+    }
+    const float size = std::max(side * 0.18F, 6 * theme.scale);
+    const Vec2 tip{box.center().x, box.min.y + size * 0.45F};
+    DrawArrowHead(canvas, tip - Vec2{0, 1}, tip, size, 0.8F, theme.text);
+}
+
+// A leader's head is solid, and a stale leader's has a rim, like their discs in the cluster.
+void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log) {
+    const Theme& theme = view.theme;
+    const Server& server = *log.server;
+    RowHeadStyle style = scene.head_style;
+    const raft::Term current_term = server.node().current_term();
+    // An exercise hides a server's state by leaving the server crashed and empty.
+    const bool hides_term = !server.up() && current_term == 0;
+    const std::string term =
+        hides_term ? "" : HeadTermText(view, scene, TermNumber(view, current_term));
+    const bool two_lines = style.stacked && !term.empty();
+    const float y = log.row_layout.top_left.y + log.row_layout.cell_height / 2;
+    const float half = std::min(log.row_layout.cell_height,
+                                style.name.size + style.term.size + 2 * style.padding) /
+                       2;
+    const float name_gap = scene.is_paper_style ? 0 : scene.font_size * kNameGap;
+    const Rect box{{scene.left, y - half}, {scene.entries_left() - name_gap, y + half}};
+    Color icon_color = theme.Term(HueOf(ColorTermOf(view, current_term))).outline;
+    if (!scene.is_paper_style && IsStaleLeader(view, server)) {
+        canvas.StrokeRect(box, style.padding * 1.4F, {icon_color, theme.normal_stroke});
+    } else if (!scene.is_paper_style && RoleOf(server) == DisplayRole::kLeader) {
+        canvas.FillRect(box, style.padding * 1.4F, icon_color);
+        icon_color = style.name.color = style.term.color = theme.text_on_accent;
+    }
+    if (!server.up()) style.name.color = theme.text_muted;
+    const Vec2 at{box.min.x + style.padding, y - (two_lines ? style.term.size * 0.48F : 0)};
+    const std::string name = view.translator.Server(server.id());
+    canvas.Text(at, name, style.name);
+    DrawRoleIcon(canvas, theme, DisplayRoleOf(server),
+                 at + Vec2{canvas.MeasureText(name, style.name).x + style.name.size * 0.5F, 0},
+                 style.name.size * 0.68F, icon_color);
+    if (!two_lines) style.term.align = Align::kRight;
+    canvas.Text(
+        two_lines ? Vec2{at.x, y + style.name.size * 0.46F} : Vec2{box.max.x - style.padding, y},
+        term, style.term);
+    if (!scene.is_paper_style && IsViolating(view, server.id())) {
+        DrawIcon(canvas, Icon::kWarning, {box.max.x + name_gap * 0.6F, y}, scene.font_size * 0.85F,
+                 theme.alarm);
+    }
+    MarkSelection(view, canvas, {TargetKind::kServer, SlotOf(view.cluster, server.id()), 0}, box);
+}
+
+// Draws the matchIndex marker, a dot, about `size` pixels high.
+void DrawMatch(Canvas& canvas, const Theme& theme, Vec2 at, float size) {
+    canvas.Disc(at, size * 0.45F, theme.success);
+}
+
+// Draws the nextIndex marker, a triangle, about `size` pixels high.
+void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at, float size) {
+    const float h = size * 0.53F;
+    const std::array<Vec2, 3> triangle{at + Vec2{0, -h}, at + Vec2{h * 1.2F, h * 0.8F},
+                                       at + Vec2{-h * 1.2F, h * 0.8F}};
+    canvas.Polygon(triangle, theme.accent);
+}
+
+// Returns nextIndex, followed by the values from which rejections have lowered it, latest first.
+std::vector<Index> NextIndexTrail(const View& view, raft::NodeId leader,
+                                  const raft::Progress& progress) {
+    constexpr std::size_t kEventsMax = 600;  // Bounds the search in a busy cluster.
+    std::vector<Index> trail{progress.next_index};
+    if (progress.state != raft::ProgressState::kProbe ||
+        &view.cluster != &view.app_state.history.cluster())
+        return trail;
+    const auto& events = view.app_state.recent_events.major_events();
+    for (std::size_t age = 1; age <= std::min(events.size(), kEventsMax); ++age) {
+        const raft::sim::Event& event = events[events.size() - age];
+        if (event.server != leader) continue;
+        if (raft::sim::NodeEventAs<raft::RoleChanged>(event) != nullptr) break;
+        const auto* const change = raft::sim::NodeEventAs<raft::ProgressJudged>(event);
+        if (change == nullptr || change->follower != progress.id) continue;
+        if (change->next_index != trail.back()) break;
+        if (change->reason == raft::ProgressReason::kBackedOff)
+            trail.push_back(change->rejected_index + 1);
+    }
+    return trail;
+}
+
+// Draws an arc, `depth` pixels deep, below the line at `y` for each step of `trail`.
+void DrawTrail(Canvas& canvas, const Theme& theme, const LogRowLayout& row,
+               std::span<const Index> trail, float y, float depth) {
+    const Index last_column = row.first_index + row.column_count - 1;
+    for (std::size_t i = 1; i < trail.size(); ++i) {
+        if (trail[i - 1] < row.first_index || trail[i - 1] > last_column) continue;
+        const float to = ColumnLeftX(row, trail[i - 1]) + row.column_pitch / 2 + depth;
+        const float from = std::min(ColumnLeftX(row, trail[i]) + row.column_pitch / 2,
+                                    ColumnLeftX(row, last_column + 1));
+        std::array<Vec2, 11> arc{};
+        for (std::size_t k = 0; k < arc.size(); ++k) {
+            const float t = static_cast<float>(k) / static_cast<float>(arc.size() - 1);
+            arc.at(k) = {std::lerp(to, from, t), y + depth * 4 * t * (1 - t)};
+        }
+        canvas.Polyline(arc, {theme.accent, theme.normal_stroke});
+        DrawArrowHead(canvas, arc[2], arc[0], depth * 0.9F, 0.45F, theme.accent);
+    }
+}
+
+// Draws both marks as large as the strip allows, each above its name and value, and the steps by
+// which nextIndex has moved back.
+void DrawLabeledProgress(const View& view, Canvas& canvas, const LogScene& scene,
+                         const LogRowLayout& row, const raft::Progress& progress) {
+    const Theme& theme = view.theme;
+    const float size = std::floor(std::min(scene.progress_strip_height / kLabeledStripHeight,
+                                           (scene.right - scene.left) / 14));
+    const float mark_y = row.top_left.y + row.cell_height + size * 0.5F;
+    const auto x_of = [&](Index index) {
+        return Clamp(ColumnLeftX(row, index) + row.column_pitch / 2,
+                     row.top_left.x - scene.font_size * kNameGap / 2, scene.right);
+    };
+    const float match_x = x_of(progress.match_index);
+    const float next_x = x_of(progress.next_index);
+    DrawTrail(canvas, theme, row, NextIndexTrail(view, *view.cluster.leader(), progress),
+              mark_y - size * 0.1F, std::min(size * 0.4F, row.column_pitch / 4));
+    DrawMatch(canvas, theme, {match_x, mark_y}, size * 0.5F);
+    DrawNext(canvas, theme, {next_x, mark_y}, size * 0.7F);
+    const std::string match = "matchIndex = " + std::to_string(progress.match_index);
+    const std::string next = "nextIndex = " + std::to_string(progress.next_index);
+    const TextStyle match_style{theme.success, std::max(std::round(size * 0.8F), scene.font_size),
+                                FontKind::kSemiBold};
+    const TextStyle next_style{theme.accent, size, FontKind::kSemiBold};
+    const float match_width = canvas.MeasureText(match, match_style).x + size * 0.6F;
+    const float next_width = canvas.MeasureText(next, next_style).x;
+    // The labels are centered on their marks, and move apart equally if they would overlap.
+    const float overlap = std::max((match_width + next_width) / 2 - (next_x - match_x), 0.0F);
+    const float next_left = Clamp(next_x + (overlap - next_width) / 2, scene.left + match_width,
+                                  scene.right - next_width);
+    const float match_left =
+        Clamp(match_x - match_width / 2 + size * 0.3F, scene.left, next_left - match_width);
+    canvas.Text({match_left, mark_y + size * 0.85F}, match, match_style);
+    canvas.Text({next_left, mark_y + size * 0.85F}, next, next_style);
+}
+
+// Draws the leader's matchIndex and nextIndex for a server below its log. Column `crossed_index`
+// has no label, because the line of a comparison runs there.
+void DrawProgress(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log,
+                  std::optional<Index> crossed_index) {
+    const Theme& theme = view.theme;
+    const LogRowLayout& row = log.row_layout;
+    const raft::Progress* const progress = LeaderProgressOf(view, log.server->id());
+    // The slides of one cluster share their scene, but not their marks.
+    if (progress == nullptr || !view.Shows(Part::kProgress)) return;
+    if (scene.labels_progress()) return DrawLabeledProgress(view, canvas, scene, row, *progress);
+    const float y = row.top_left.y + row.cell_height +
+                    std::max(scene.progress_strip_height / 2, 4 * theme.scale);
+    const auto mark = [&](Index index, const char* name, const char* short_name, Color color,
+                          auto draw) {
+        if (index < row.first_index || index >= row.first_index + row.column_count) return;
+        const float left = ColumnLeftX(row, index);
+        const TextStyle style{color, scene.font_size, FontKind::kSemiBold};
+        const float icon = 12 * theme.scale;
+        if (index == crossed_index)
+            return draw(canvas, theme, Vec2{left + icon / 2, y}, 8 * theme.scale);
+        for (const char* const text : {name, short_name, ""}) {
+            const float width = icon + canvas.MeasureText(text, style).x;
+            if (*text != 0 &&
+                (width > row.column_pitch || scene.progress_strip_height < scene.font_size * 0.9F))
+                continue;
+            const float x = left + (row.column_pitch - width) / 2;
+            draw(canvas, theme, Vec2{x + icon / 2, y}, 8 * theme.scale);
+            return canvas.Text({x + icon, y}, text, style);
+        }
+    };
+    const Index next_index = progress->next_index;
+    // Index 0 has no column, so its mark stands below the server's name.
+    if (progress->match_index == 0 && scene.progress_strip_height >= scene.font_size * 0.9F) {
+        const float icon_width = 12 * theme.scale;
+        const TextStyle style{theme.success, scene.font_size, FontKind::kSemiBold};
+        const float available = ColumnLeftX(row, next_index) - scene.left - icon_width;
+        const char* const text =
+            canvas.MeasureText("matchIndex 0", style).x <= available ? "matchIndex 0" : "0";
+        DrawMatch(canvas, theme, {scene.left + icon_width / 2, y}, 8 * theme.scale);
+        canvas.Text({scene.left + icon_width, y}, text, style);
+    }
+    mark(progress->match_index, "matchIndex", "match", theme.success, DrawMatch);
+    mark(progress->next_index, "nextIndex", "next", theme.accent, DrawNext);
+}
+
+// Draws one row without its note. Returns the result of `DrawLog`.
+std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogScene& scene,
+                       const PlacedLog& placed_log, std::optional<Index> crossed_index) {
+    const Theme& theme = view.theme;
+    const LogRowLayout& row = placed_log.row_layout;
+    const raft::Node& node = placed_log.server->node();
+    const Index end = row.first_index + row.column_count;
+    const Index after_log = Clamp(node.log().last_index() + 1, row.first_index, end);
+    const float bottom = row.top_left.y + row.cell_height;
+    // A snapshot that reaches into the columns is one block, which also covers the folded entries.
+    const bool spans_fold = scene.fold_width > 0 && node.log().base().index >= row.first_index;
+    if (scene.fold_width > 0 && !spans_fold) {
+        DrawFoldedEntries(view, canvas, node, scene.row.first_index, scene.fold_block_count,
+                          {{scene.entries_left(), row.top_left.y},
+                           {scene.row.top_left.x - theme.spacing.tight, bottom}},
+                          scene.font_size);
+    }
+    DrawRowHead(view, canvas, scene, placed_log);
+    AnchorRow(view, scene, placed_log);
+    // While the columns scroll, the first one is partly hidden.
+    const bool scrolling = row.top_left.x < scene.row.top_left.x;
+    if (scrolling) {
+        const float left = spans_fold ? scene.entries_left() : scene.row.top_left.x;
+        canvas.PushClip({{left, row.top_left.y - row.row_pitch},
+                         {scene.right, row.top_left.y + row.row_pitch}});
+    }
+    const std::size_t truncated_count = DrawLog(
+        view, canvas, node, row,
+        spans_fold ? std::optional(scene.entries_left() + theme.spacing.hairline) : std::nullopt);
+    if (scene.shows_progress) DrawProgress(view, canvas, scene, placed_log, crossed_index);
+    for (Index index = std::max(row.first_index, node.log().first_index()); index < after_log;
+         ++index) {
+        const Target target{TargetKind::kEntry, SlotOf(view.cluster, node.id()), index};
+        MarkHighlight(view, canvas, target, CellRect(theme, row, index));
+        MarkSelection(view, canvas, target, CellRect(theme, row, index));
+    }
+    if (scrolling) canvas.PopClip();
+    return truncated_count;
+}
+
+// Draws the slots after the end of a log, up to its note.
+void DrawEmptySlots(const View& view, Canvas& canvas, const LogScene& scene,
+                    const PlacedLog& placed_log) {
+    const LogRowLayout& row = placed_log.row_layout;
+    const Index last_index = placed_log.server->node().log().last_index();
+    // The row then says where its log ends.
+    if (last_index > 0 && last_index < row.first_index) return;
+    for (Index index = std::max(last_index + 1, row.first_index);
+         index < row.first_index + scene.slot_count; ++index) {
+        const Rect box = CellRect(view.theme, row, index);
+        if (placed_log.note_box && box.Overlaps(*placed_log.note_box)) return;
+        if (box.min.x >= scene.row.top_left.x) DrawEmptySlot(canvas, view.theme, box);
+    }
+}
+
+// Draws what lies behind the entries: the shading of rows, and the band of committed columns.
+void DrawRowBackgrounds(const View& view, Canvas& canvas, const LogScene& scene) {
+    const Vec2 margin{scene.scrolls ? view.theme.spacing.tight : 0,
+                      std::min(scene.gap() * 0.4F, scene.font_size / 3)};
+    for (const PlacedLog& log : scene.logs) {
+        if (!log.is_shaded) continue;
+        const float top = log.row_layout.top_left.y;
+        const Rect row{Vec2{scene.left, top} - margin,
+                       Vec2{scene.right, top + log.row_layout.cell_height} + margin};
+        canvas.FillRect(row, view.theme.corner_radius_small, view.theme.down_fill);
+        view.ReportBackground(row);
+    }
+    DrawCommittedBand(view, canvas, scene.logs, {scene.entries_left(), scene.body.min.y});
+}
+
+// Draws the column of state machines, each in the row of the log that it executes.
+void DrawStateMachines(const View& view, Canvas& canvas, const LogScene& scene) {
+    const Theme& theme = view.theme;
+    for (const PlacedLog& log : scene.logs) {
+        const float top = log.row_layout.top_left.y;
+        const Rect box{{*scene.state_machines_left, top},
+                       {scene.body.max.x - 1, top + log.row_layout.cell_height}};
+        FramedRect(canvas, box, theme.corner_radius, theme.panel_fill,
+                   {theme.no_term_hue.outline, theme.thin_stroke});
+        const std::string text = StateMachineText(view, *log.server);
+        const bool has_values = log.server->up() && !log.server->state_machine().values().empty();
+        const TextStyle style{has_values ? theme.text : theme.text_muted, scene.font_size,
+                              has_values ? FontKind::kSemiBold : FontKind::kRegular,
+                              Align::kCenter};
+        canvas.Text(box.center(), text,
+                    FittedStyle(canvas, text, style, box.width() - theme.spacing.tight, 1));
+    }
+}
+
+}  // namespace
+
+void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene) {
+    const Theme& theme = view.theme;
+    if (scene.title.height() > 0) {
+        canvas.Text({scene.left, scene.title.min.y + scene.title.height() * 0.65F},
+                    view.Say(_("Logs")), {theme.text, theme.font_size.body, FontKind::kSemiBold});
+    }
+    DrawLogHeader(view, canvas, scene.header_row, scene.last_numbered_index, scene.header,
+                  {scene.entries_left(), scene.row.top_left.x}, scene.font_size);
+    if (!scene.state_machines_left) return;
+    canvas.Text({(*scene.state_machines_left + scene.body.max.x) / 2,
+                 scene.body.min.y - scene.font_size * 0.5F},
+                view.Say(_("State machine")),
+                {theme.text_muted, scene.font_size * 0.86F, FontKind::kRegular, Align::kCenter});
+}
+
+std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene) {
+    const std::optional<LogComparison>& comparison = scene.comparison;
+    DrawRowBackgrounds(view, canvas, scene);
+    std::size_t truncated_count = 0;
+    for (const PlacedLog& log : scene.logs) {
+        DrawEmptySlots(view, canvas, scene, log);
+        truncated_count += DrawLogRow(view, canvas, scene, log,
+                                      comparison ? comparison->sender_log_index : std::nullopt);
+        if (log.note_box && !DrawLogNote(view, canvas, *log.server, *log.note_box, scene.font_size))
+            view.ReportOmittedLabels(1);
+    }
+    MarkLatestCommit(view, canvas, scene.logs);
+    if (comparison)
+        DrawComparison(view, canvas, *comparison, scene.logs, scene.gap(),
+                       scene.font_size * kNameGap);
+    if (scene.conflict) DrawConflict(view, canvas, *scene.conflict, scene.logs);
+    if (scene.state_machines_left) DrawStateMachines(view, canvas, scene);
+    return truncated_count;
+}
+
+void PaintLogFooter(const View& view, Canvas& canvas, const LogScene& scene, float right) {
+    if (scene.footer.height() <= 0) return;
+    // The line begins below the names, unless it needs the margin of centered logs.
+    const Vec2 start{Clamp(right - 42 * scene.font_size, scene.footer.min.x, scene.left),
+                     scene.footer.center().y};
+    if (scene.comparison && view.style.shows_all_checks)
+        return DrawComparisonText(view, canvas, *scene.comparison, start, right, scene.font_size);
+    if (scene.scrolls)
+        DrawLogsKey(view, canvas, start, right, scene.font_size, scene.used_marks, /*wraps=*/false);
+}
+
+void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, float size,
+                 const LogColumns& used_marks, bool wraps) {
+    const Theme& theme = view.theme;
+    const TextStyle style{theme.text_muted, size};
+    Vec2 at = start;
+    // Writes a label `label_offset` pixels after its mark and returns the mark's position.
+    const auto write = [&](bool is_used, const std::string& text,
+                           float label_offset) -> std::optional<Vec2> {
+        if (!is_used) return std::nullopt;
+        const float width = canvas.MeasureText(text, style).x;
+        if (at.x + label_offset + width > right) {
+            if (!wraps) return std::nullopt;
+            if (at != start) at = {start.x, at.y + style.size * 1.05F};
+        }
+        canvas.Text(at + Vec2{label_offset, 0}, text, style);
+        return std::exchange(at, at + Vec2{label_offset + width + theme.spacing.large, 0});
+    };
+    // These marks are the hardest to guess, so they come first if items may be omitted.
+    const auto write_progress_marks = [&] {
+        if (const auto mark = write(used_marks.has_progress_marks && used_marks.has_match_marks,
+                                    "matchIndex", theme.spacing.small))
+            DrawMatch(canvas, theme, *mark, 8 * theme.scale);
+        if (const auto mark =
+                write(used_marks.has_progress_marks, "nextIndex", theme.spacing.small))
+            DrawNext(canvas, theme, *mark, 8 * theme.scale);
+    };
+    if (!wraps) write_progress_marks();
+    if (const auto mark = write(used_marks.has_new_entries, view.Say(_("new entry")), size * 0.6F))
+        DrawNewMark(canvas, theme, *mark, size * 0.36F);
+    write(used_marks.has_lost_entries, view.Say(_("red, struck out: deleted")), 0);
+    write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
+          view.translator.Say(_("struck out: skipped, not executed")), 0);
+    write(used_marks.has_shaded_rows, view.translator.Say(_("shaded row: no majority")), 0);
+    write(used_marks.has_outlines && used_marks.has_dashed_entries,
+          view.translator.Say(_("solid: this server knows it is committed")), 0);
+    write(used_marks.has_entries && view.Shows(Part::kTerms),
+          view.translator.Say(_("number in entry: term")), 0);
+    write(used_marks.has_truncated_commands,
+          view.translator.Say(_("commands shortened or omitted")), 0);
+    if (const auto mark = write(used_marks.has_commit_mark, "commitIndex", theme.spacing.small)) {
+        const Vec2 half{0, 7 * theme.scale};
+        canvas.FillRect({*mark - half, *mark + half + Vec2{theme.thick_stroke, 0}}, 0, theme.text);
+    }
+    if (const auto mark = write(used_marks.has_commit_mark && used_marks.has_outlines,
+                                view.Say(_("committed")), size * 1.2F)) {
+        DrawBandPart(canvas, theme,
+                     {*mark - Vec2{0, size * 0.45F}, *mark + Vec2{size * 0.9F, size * 0.45F}});
+    }
+    if (wraps) write_progress_marks();
+}
+
+}  // namespace render::views
