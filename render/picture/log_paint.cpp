@@ -25,17 +25,21 @@ void MarkSelection(const View& view, Canvas& canvas, const Target& target, const
 }
 
 // Points at the entry in `box` if the lesson does. An outline would say that it is committed.
-void MarkHighlight(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
+// `tab_overhang` is set if the entry has a tab, which takes the place of the arrowhead.
+void MarkHighlight(const View& view, Canvas& canvas, const Target& target, Rect box,
+                   std::optional<float> tab_overhang) {
     const Theme& theme = view.theme;
     if (!view.IsHighlighted(target) ||
         std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
         return;
+    box.min.y -= tab_overhang.value_or(0);
     const float side = std::min(box.width(), box.height());
     const float width = Clamp(side * 0.06F, theme.normal_stroke, theme.thick_stroke);
     for (const float layers : {1.0F, 2.0F, 3.0F}) {
         canvas.StrokeRect(box.Inset(-width * layers), side * 0.12F + width * layers,
                           {theme.accent.WithAlpha(0.2F), width * layers});
     }
+    if (tab_overhang) return;
     const float size = std::max(side * 0.18F, 6 * theme.scale);
     const Vec2 tip{box.center().x, box.min.y + size * 0.45F};
     DrawArrowHead(canvas, tip - Vec2{0, 1}, tip, size, 0.8F, theme.text);
@@ -250,7 +254,9 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogScene& scene,
     for (Index index = std::max(row.first_index, node.log().first_index()); index < after_log;
          ++index) {
         const Target target{TargetKind::kEntry, SlotOf(view.cluster, node.id()), index};
-        MarkHighlight(view, canvas, target, CellRect(theme, row, index));
+        const bool has_tab = row.earlier.IsLost(node.log(), index);
+        MarkHighlight(view, canvas, target, CellRect(theme, row, index),
+                      has_tab ? std::optional(row.tab_overhang) : std::nullopt);
         MarkSelection(view, canvas, target, CellRect(theme, row, index));
     }
     if (scrolling) canvas.PopClip();

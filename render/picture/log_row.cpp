@@ -125,11 +125,6 @@ void DrawLostMark(Canvas& canvas, const Theme& theme, const Rect& box) {
     canvas.Line({box.min.x, box.max.y}, {box.max.x, box.min.y}, stroke);
 }
 
-// The values of `LogRowLayout::loss_progress` between which an overwritten entry moves to its tab.
-// Before, it is red in its place, and afterwards the new entry arrives.
-constexpr float kLeaveStart = 0.4F;
-constexpr float kLeaveEnd = 0.7F;
-
 // Returns whether `log` has an entry at `index` that `other` lacks and has not compacted.
 bool HasOnly(const raft::Log& log, const raft::Log& other, Index index) {
     if (index < std::max(log.first_index(), other.first_index()) || index > log.last_index() ||
@@ -186,7 +181,8 @@ bool DrawArrivingEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell
                        LogRowLayout layout, float progress) {
     if (layout.fonts.command > 0 && box.height() < layout.cell_height - 1) {
         layout.cell_height = box.height();
-        FitCommands(layout, std::min(layout.fonts.command, layout.tab_font_size));
+        FitCommands(layout,
+                    layout.fonts.min_command > 0 ? layout.fonts.min_command : layout.fonts.command);
     }
     const CellFonts& fonts = layout.fonts;
     if (progress >= 1) return DrawEntry(canvas, theme, cell, box, fonts);
@@ -521,7 +517,11 @@ void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node,
     std::vector<Index> ends{std::min(end, log.last_index() + 1)};
     if (ends.back() <= oldest) return;
     const float share = static_cast<float>(ends.back() - oldest) / static_cast<float>(end - oldest);
-    const float width = std::max(box.width() * share, view.theme.spacing.small);
+    // A snapshot keeps its name, without which its index would read as a count.
+    const float name_width =
+        canvas.MeasureText(view.Say(_("snapshot")), {{}, font_size, FontKind::kSemiBold}).x;
+    const float width_min = view.theme.spacing.small + (log.empty() ? name_width : 0);
+    const float width = Clamp(box.width() * share, width_min, box.width());
     const auto block_count =
         static_cast<std::size_t>(std::lround(share * static_cast<float>(max_blocks)));
     while (ends.back() > oldest) {
@@ -587,7 +587,9 @@ void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedL
             std::min({last_committed, log.last_index(), row.first_index + row.column_count - 1});
         for (Index index = std::max(std::min(row.first_index - 1, last), log.first_index());
              index <= last; ++index) {
-            if (!raft::sim::IsHole(log.At(index)) && !view.cluster.IsCommitted(log, index))
+            const bool shows_lost = row.awaits_new_entries() && row.earlier.IsLost(log, index);
+            if (shows_lost ||
+                (!raft::sim::IsHole(log.At(index)) && !view.cluster.IsCommitted(log, index)))
                 return BandEndX(row, index - 1, corner.x);
         }
         return BandEndX(row, last_committed, corner.x);
@@ -634,7 +636,7 @@ void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLo
         Index last =
             std::min({commit.to, log.last_index(), row.first_index + row.column_count - 1});
         while (last >= first && !view.cluster.IsCommitted(log, last)) --last;
-        if (last < first) continue;
+        if (last < first || row.awaits_new_entries()) continue;
         const Rect box = Union(CellRect(theme, row, first), CellRect(theme, row, last));
         const float size = std::min(box.height(), row.column_pitch) * 0.42F;
         canvas.StrokeRect(box, size * 0.3F, {theme.success.WithAlpha(alpha), size * 0.3F});

@@ -54,6 +54,11 @@ struct EarlierLog {
     [[nodiscard]] bool IsNew(const raft::Log& current, raft::Index index) const;
 };
 
+// The values of `LogRowLayout::loss_progress` between which an overwritten entry moves to its tab.
+// Before, it is red in its place, and afterwards the new entry arrives.
+inline constexpr float kLeaveStart = 0.4F;
+inline constexpr float kLeaveEnd = 0.7F;
+
 // The position, cell size and visible index range of one log row. Lengths are in pixels.
 struct LogRowLayout {
     Vec2 top_left{};              // Top left of the first column.
@@ -75,6 +80,9 @@ struct LogRowLayout {
     float tab_font_size = 0;
     float tab_overhang = 0;
     float loss_progress = 1;  // In [0, 1], while the overwritten entries move to their tabs.
+
+    // Whether the lost entries are still in their slots. No mark may then call those committed.
+    [[nodiscard]] bool awaits_new_entries() const { return loss_progress < kLeaveEnd; }
 };
 
 // The height of a tab, divided by the size of its text.

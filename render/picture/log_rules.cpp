@@ -328,6 +328,10 @@ bool DrawAcknowledgements(const View& view, Canvas& canvas, const raft::Node& le
 
 }  // namespace
 
+bool IsAnnotatedFigure(const View& view) {
+    return view.style.shared_log_columns != nullptr && !view.report->annotations.empty();
+}
+
 std::optional<LogComparison> ComparisonInFocus(const View& view) {
     const Event* const focus = view.app_state.focused_event;
     const raft::sim::Cluster& cluster = view.cluster;
@@ -343,6 +347,12 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
     for (const Event* event : events) {
         const auto* const append = raft::sim::NodeEventAs<raft::AppendJudged>(*event);
         if (append != nullptr && !OmitsField(view, raft::sim::RpcField::kPrevLogIndex)) {
+            // A page that points at other servers is about another check.
+            const auto& subjects = view.app_state.narration.highlighted_targets.servers;
+            const auto takes_part = [&](raft::NodeId id) {
+                return id == receiver.id() || id == append->leader;
+            };
+            if (!subjects.empty() && std::ranges::none_of(subjects, takes_part)) break;
             auto comparison = ComparisonOf(view, receiver, *append, events);
             // Entries that are overwritten are a milestone.
             return (comparison && comparison->has_deleted) || !hides_checks ? comparison
@@ -442,7 +452,7 @@ std::vector<EarlierLog> EarlierLogsOf(const View& view) {
         return logs;
     }
     // An exercise may ask what has happened.
-    if (&cluster != &view.app_state.history.cluster() ||
+    if (&cluster != &view.app_state.history.cluster() || IsAnnotatedFigure(view) ||
         (view.app_state.narration.kind == RunKind::kExercise && AsksQuestion(view)))
         return logs;
     const auto& events = view.app_state.recent_events.major_events();
@@ -462,7 +472,8 @@ std::vector<EarlierLog> EarlierLogsOf(const View& view) {
 
 std::optional<LogConflict> ConflictIn(const View& view, Index first, Index last) {
     const raft::sim::Cluster& cluster = view.cluster;
-    if (cluster.violations().empty() || view.IsQuestionOpen()) return std::nullopt;
+    if (cluster.violations().empty() || view.IsQuestionOpen() || IsAnnotatedFigure(view))
+        return std::nullopt;
     for (Index index = first; index <= last; ++index) {
         LogConflict conflict{index};
         const raft::Entry* entry = nullptr;

@@ -35,6 +35,10 @@ struct LogComparison {
     std::string outcome_text{};          // "S2's entry 4 has term 2"
 };
 
+// Returns whether the script annotates the figure that is being drawn. The marks in this file would
+// compete with its own, and are left out, except for the changes between panels.
+[[nodiscard]] bool IsAnnotatedFigure(const View& view);
+
 // Returns the comparison that the input in focus caused. Returns nullopt if there is none, if the
 // receiver's log no longer shows it, or if it could give away an answer.
 [[nodiscard]] std::optional<LogComparison> ComparisonInFocus(const View& view);

@@ -138,12 +138,12 @@ class LogLayouter {
         scene_.scrolls = style_.shared_log_columns == nullptr;
         scene_.is_paper_style = IsPaperStyle(view_);
         scene_.font_size = scene_.scrolls ? style_.log_font_size : theme_.font_size.tiny;
-        // The outline of a group would run through the notes. In a figure, the marks of the rules
-        // would compete with any of the script's annotations.
-        shows_notes_ = scene_.scrolls ? std::ranges::count(view_.app_state.annotations,
-                                                           raft::sim::Annotation::Kind::kGroup,
-                                                           &raft::sim::Annotation::kind) == 0
-                                      : view_.report->annotations.empty() && !scene_.is_paper_style;
+        // The outline of a group would run through the notes.
+        const bool has_group =
+            std::ranges::count(view_.app_state.annotations, raft::sim::Annotation::Kind::kGroup,
+                               &raft::sim::Annotation::kind) > 0;
+        shows_notes_ =
+            scene_.scrolls ? !has_group : !IsAnnotatedFigure(view_) && !scene_.is_paper_style;
         if (scene_.scrolls || shows_notes_) scene_.comparison = ComparisonInFocus(view_);
         if (scene_.scrolls) columns_.last_index = 0;
         MeasureLogs(view_, columns_);
@@ -195,7 +195,7 @@ class LogLayouter {
             }
         }
         // For the bracket of a conflict.
-        if (!view_.cluster.violations().empty())
+        if (!view_.cluster.violations().empty() && !IsAnnotatedFigure(view_))
             columns_.note_width = std::max(columns_.note_width, 1.6F * scene_.font_size);
         MeasureAnnotations(view_, metrics_, columns_);
     }
@@ -255,8 +255,9 @@ class LogLayouter {
     [[nodiscard]] float WantedTabRoom() const {
         constexpr float kSparingHeightMin = 3.2F;  // Leaves room for a term above a command.
         const bool can_spare = scene_.row.cell_height >= scene_.font_size * kSparingHeightMin;
-        return can_spare || columns_.overwritten_servers.empty() ? 0
-                                                                 : scene_.font_size * kTabHeight;
+        if (can_spare || columns_.overwritten_servers.empty()) return 0;
+        // The gap says to which row a tab belongs.
+        return scene_.font_size * kTabHeight + theme_.spacing.hairline;
     }
 
     // Sets the heights of a window's title and footer, and returns what they leave to the rows.
@@ -311,8 +312,8 @@ class LogLayouter {
             tab_room = WantedTabRoom();
             FitRows(height - tab_room * tabbed_rows, min_height, preferred_height, max_height);
         }
-        row.tab_font_size = font_size;
-        row.tab_overhang = std::max(tab_room, font_size * 0.22F);
+        row.tab_font_size = std::max(font_size, std::floor(row.cell_height * 0.25F));
+        row.tab_overhang = font_size * (tab_room > 0 ? kTabHeight : 0.22F);
         row.cell_height = EaseToward(motion_.cell_height, row.cell_height, 0.3F);
         row.row_pitch = EaseToward(motion_.row_pitch, row.row_pitch, 0.1F);
         scene_.rows_height = row.row_pitch * static_cast<float>(columns_.row_count) +
@@ -716,8 +717,9 @@ class LogLayouter {
             state.commit_animation_progress = 0;
         }
         log.row_layout.previous_commit_index = state.previous_commit_index;
-        log.row_layout.commit_animation_progress =
+        if (!log.row_layout.awaits_new_entries())
             EaseToward(state.commit_animation_progress, 1, 0.01F);
+        log.row_layout.commit_animation_progress = state.commit_animation_progress;
     }
 
     // Returns the box for the note of a row, if it has one. A tally follows the entry that it

@@ -394,6 +394,24 @@ TEST_CASE("logs: an overwritten entry turns red and leaves before the new one en
     CHECK(has_entered);
 }
 
+TEST_CASE("logs: an overwritten entry does not look committed while it leaves") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 3\nset noop off\nhold timers\nset latency 10ms\n"
+        "given S1 term 4 vote S1 role leader log [1:x=1 3:y=3] commit 2\n"
+        "given S2 term 3 log [1:x=1 2:y=2] commit 1\ncrash S3\n" +
+        kSend);
+    const Rect old = DrawnLogs(screen).BoxOf("y=2");
+    screen.Play(kRetry);
+    REQUIRE(screen.history.cluster().servers()[1].node().commit_index() == 2);
+    const DrawnLogs logs(screen);
+    CHECK_FALSE(logs.IsInBand("y=2"));
+    for (const Shape& shape : logs.canvas.shapes()) {
+        const bool is_bar = shape.kind == ShapeKind::kFill && shape.color == kTheme.text;
+        CHECK((!is_bar || shape.bounds.max.y < old.min.y || shape.bounds.max.x < old.min.x));
+    }
+}
+
 TEST_CASE("logs: a violation marks the entries that conflict, and the servers of both sides") {
     HeadlessScreen screen;
     const auto conflict = [&] {
@@ -466,6 +484,9 @@ TEST_CASE("logs: a comparison is not drawn once it would be false, or give somet
     screen.app_state.narration = {};
     screen.app_state.focused_event = &rejection;
     CHECK(Compared(screen, ""));
+    screen.app_state.narration.highlighted_targets.servers = {raft::NodeId{3}};
+    CHECK_FALSE(Compared(screen, ""));
+    screen.app_state.narration = {};
     screen.Play(kRetry);
     screen.app_state.focused_event = &rejection;
     CHECK_FALSE(Compared(screen, ""));
