@@ -282,6 +282,8 @@ class FigureLayout {
         if (Has(views::ViewById("ring"))) ChooseRingHeight(panel_width);
         std::vector<Drawing> panels;
         for (const Shot& shot : shots_) {
+            // Only logs that stand side by side need their rows level.
+            if (columns == 1 || options_.views.size() > 1) log_columns_.overwritten_servers.clear();
             auto drawn = PanelsOf(shot, panel_width);
             if (!drawn.ok()) return Error{drawn.error()};
             std::ranges::move(drawn.value(), std::back_inserter(panels));

@@ -201,9 +201,8 @@ class TimelineStrip {
             ForEachVisible(spans_.leader_rows[row], RowRect(row),
                            [&](const StripSpan& span, const Rect& box) { DrawLeader(span, box); });
         }
-        DrawFirstViolation();
+        if (!DrawFirstFault()) DrawFirstViolation();
         DrawActions();
-        DrawFirstFault();
     }
 
     void DrawHandle(float x) {
@@ -323,8 +322,8 @@ class TimelineStrip {
         }
     }
 
-    // A trace has no actions, so the label has their row to itself.
-    void DrawFirstFault() {
+    // A trace has no actions, so the label has their row to itself. Returns whether there is one.
+    bool DrawFirstFault() {
         const MsgId& name = raft::json_trace::kFirstFaultBookmark;
         for (const raft::sim::Bookmark& mark :
              view_.app_state.history.branches().front().bookmarks) {
@@ -336,7 +335,9 @@ class TimelineStrip {
             const float width = canvas_.MeasureText(view_.Say(name), style).x;
             canvas_.Text({Clamp(top.x - width / 2, area_.min.x, area_.max.x - width), top.y},
                          view_.Say(name), style);
+            return true;
         }
+        return false;
     }
 
     // Later violations are usually consequences of the first.
@@ -345,9 +346,7 @@ class TimelineStrip {
         const auto milestones = MilestonesOf(view_).all();
         const auto first =
             std::ranges::find(milestones, Milestone::Kind::kViolation, &Milestone::kind);
-        // A trace has the label of its first fault in that place.
-        if (first == milestones.end() || first->at > run_end_ || view_.cluster.imported_trace())
-            return;
+        if (first == milestones.end() || first->at > run_end_) return;
         const Vec2 center{XAt(first->at), track_.min.y - 14 * theme_.scale};
         violation_sign_ = Rect{center, center}.Inset(-8 * theme_.scale);
         canvas_.Line({center.x, violation_sign_.max.y}, {center.x, track_.max.y},

@@ -451,9 +451,9 @@ std::vector<EarlierLog> EarlierLogsOf(const View& view) {
             logs[slot] = {slot < servers.size() ? &servers[slot].node().log() : &kEmptyLog, true};
         return logs;
     }
-    // An exercise may ask what has happened.
-    if (&cluster != &view.app_state.history.cluster() || IsAnnotatedFigure(view) ||
-        (view.app_state.narration.kind == RunKind::kExercise && AsksQuestion(view)))
+    // A question on the first page may ask what has happened before it.
+    const bool hides_past = AsksQuestion(view) && !view.app_state.narration.previous_page_time;
+    if (&cluster != &view.app_state.history.cluster() || IsAnnotatedFigure(view) || hides_past)
         return logs;
     const auto& events = view.app_state.recent_events.major_events();
     const Micros horizon = LossHorizon(view);

@@ -256,8 +256,9 @@ class LogLayouter {
         constexpr float kSparingHeightMin = 3.2F;  // Leaves room for a term above a command.
         const bool can_spare = scene_.row.cell_height >= scene_.font_size * kSparingHeightMin;
         if (can_spare || columns_.overwritten_servers.empty()) return 0;
-        // The gap says to which row a tab belongs.
-        return scene_.font_size * kTabHeight + theme_.spacing.hairline;
+        // A gap above the tab says to which row it belongs. The progress strip is such a gap.
+        const float gap = theme_.spacing.hairline;
+        return scene_.font_size * kTabHeight + (scene_.shows_progress ? -gap : gap);
     }
 
     // Sets the heights of a window's title and footer, and returns what they leave to the rows.

@@ -229,7 +229,7 @@ void DrawLogsInText(TextColumn& column) {
                   .log_font_size = theme.font_size.tiny};
     view.report = nullptr;
     const auto row_count = static_cast<float>(ShownSlots(view).size());
-    const Rect area{column.cursor - Vec2{theme.spacing.medium, 0},
+    const Rect area{column.cursor,
                     column.cursor + Vec2{column.width, (44 * row_count + 48) * theme.scale}};
     LogColumns columns;
     MeasureLogs(view, columns);

@@ -373,8 +373,12 @@ TEST_CASE("logs: a deleted entry is struck out with its text, in its own column,
     // A page shows what was lost since the page before it.
     screen.app_state.narration = {.state = Narration::State::kWaiting, .previous_page_time = 0};
     CHECK(DrawnLogs(screen).RedText("y=2"));
-    screen.app_state.narration.is_open_question = true;
-    screen.app_state.narration.kind = RunKind::kExercise;
+}
+
+TEST_CASE("logs: a question that opens a script does not show what was deleted before it") {
+    HeadlessScreen screen;
+    screen.Play(kDiverged + kSend + kRetry);
+    screen.app_state.narration.state = Narration::State::kQuestion;
     CHECK_FALSE(DrawnLogs(screen).RedText("y=2"));
 }
 
