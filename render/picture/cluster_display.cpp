@@ -157,6 +157,16 @@ bool IsStaleLeader(const View& view, const raft::sim::Server& server) {
     return server.node().current_term() < latest.current_term();
 }
 
+bool IsUnrankedLeader(const View& view, const raft::sim::Server& server) {
+    if (RoleOf(server) != DisplayRole::kLeader || view.style.shows_majorities ||
+        !view.cluster.Knows(Knowledge::kInternals))
+        return false;
+    return std::ranges::any_of(view.cluster.servers(), [&](const raft::sim::Server& other) {
+        return RoleOf(other) == DisplayRole::kLeader &&
+               other.node().current_term() != server.node().current_term();
+    });
+}
+
 std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,
                                 const raft::sim::Server& server) {
     const std::optional<Micros> left_at_last_tick = server.node().LeaseLeft();

@@ -67,6 +67,9 @@ struct PartitionSide {
 // Returns whether `server` leads an earlier term than another leader. False where the view must
 // not give away who can commit.
 [[nodiscard]] bool IsStaleLeader(const View& view, const raft::sim::Server& server);
+// Returns whether `server` is one of the leaders of several terms, and the view must not give away
+// which of them is stale.
+[[nodiscard]] bool IsUnrankedLeader(const View& view, const raft::sim::Server& server);
 // Returns how a request ended, such as "acknowledged". Empty for `kWaiting`.
 [[nodiscard]] MsgId StatusTitle(raft::sim::RequestStatus status);
 // Returns " #7" for serial number 7, or "" if there is none or the view does not show sessions.

@@ -52,10 +52,17 @@ void PaintAreas(const View& view, Canvas& canvas, const RingScene& scene) {
                   {color, width, is_dashed ? 5 * width : 0, 2.5F * width});
     }
     for (std::size_t side = 0; scene.voter_sets.empty() && side < areas.size(); ++side) {
-        const bool is_majority = std::ranges::count(scene.majority_sides, side) > 0;
-        PaintArea(view, canvas, areas[side],
-                  is_majority ? theme.panel_fill : theme.text.WithAlpha(0.07F),
-                  {theme.border, is_majority ? theme.thin_stroke : 0});
+        const auto verdict = scene.is_majority_by_side.find(side);
+        if (verdict == scene.is_majority_by_side.end()) {
+            // Either fill would give an answer, so the side has only an outline.
+            PaintArea(view, canvas, areas[side], theme.text.WithAlpha(0),
+                      {theme.link_color, theme.thin_stroke});
+        } else if (verdict->second) {
+            PaintArea(view, canvas, areas[side], theme.panel_fill,
+                      {theme.border, theme.thin_stroke});
+        } else {
+            PaintArea(view, canvas, areas[side], theme.text.WithAlpha(0.07F), {.width = 0});
+        }
     }
 }
 

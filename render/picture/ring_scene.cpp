@@ -154,7 +154,8 @@ void AddLabels(const View& view, Canvas& metrics, std::vector<RingLabel> labels,
     const RingLayout& ring = scene.layout;
     for (std::size_t i = 0; i < labels.size(); ++i) {
         const LabelSpec spec = labels[i].spec;
-        if (labels[i].is_majority) scene.majority_sides.push_back(spec.owner);
+        if (spec.kind == LabelSpec::Kind::kHeading)
+            scene.is_majority_by_side[spec.owner] = labels[i].is_majority;
         const std::optional<Rect>& place = ring.label_boxes[i];
         if (!place) continue;
         LabelMetrics measured = MeasureLabel(view, metrics, labels[i], ring.label_font_size);

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -74,8 +75,9 @@ struct RingScene {
     Rect header_area{};  // For the bug banner or the modes; without height if there are none.
     RingSpec spec{};
     RingLayout layout{};
-    std::vector<VoterSet> voter_sets{};         // Those of `layout.areas`,
-    std::vector<std::size_t> majority_sides{};  // or else the sides that are marked as majorities.
+    std::vector<VoterSet> voter_sets{};  // Those of `layout.areas`, if it does not have the sides.
+    // For each side of a partition about which the picture says so, whether it is a majority.
+    std::map<std::size_t, bool> is_majority_by_side{};
     std::vector<SceneServer> servers{};
     std::vector<SceneLink> links{};
     std::vector<Lane> client_cuts{};  // The breaks in the lines to clients.

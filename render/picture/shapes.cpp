@@ -37,7 +37,7 @@ struct ServerColors {
 };
 
 // A leader is solid, a follower is tinted, and a candidate or a non-voter is hollow. A stale leader
-// is between the first two.
+// is between the first two, and one that may be stale has the color of its term only on its rim.
 ServerColors ColorsOf(const View& view, const Server& server, bool is_faded = false) {
     const Theme& theme = view.theme;
     const TermHue& hue = theme.Term(HueOf(ColorTermOf(view, server.node().current_term())));
@@ -46,6 +46,8 @@ ServerColors ColorsOf(const View& view, const Server& server, bool is_faded = fa
         return {theme.stage_fill, Mix(hue.outline, theme.stage_fill, 0.65F), theme.text_muted};
     if (IsStaleLeader(view, server))
         return {Mix(hue.fill, hue.outline, 0.25F), hue.outline, theme.text_on_term};
+    if (IsUnrankedLeader(view, server))
+        return {theme.text_muted, Mix(hue.fill, hue.outline, 0.5F), theme.panel_fill};
     if (role == DisplayRole::kLeader) return {hue.outline, hue.outline, theme.text_on_accent};
     if (IsCampaigning(role) || IsNonVoter(view.cluster, server))
         return {theme.panel_fill, hue.outline, theme.text};
@@ -338,7 +340,8 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
     }
     // The outline is a larger disc underneath, which is cheaper to draw than an arc.
     canvas.Disc(placement.center, r, colors.outline);
-    const bool has_rim = IsCampaigning(RoleOf(server)) || IsStaleLeader(view, server);
+    const bool has_rim = IsCampaigning(RoleOf(server)) || IsStaleLeader(view, server) ||
+                         IsUnrankedLeader(view, server);
     const float outline_width = has_rim ? r * 0.1F : std::min(theme.normal_stroke, r * 0.08F);
     canvas.Disc(placement.center, r - outline_width, colors.fill);
     DrawElectionTimer(view, canvas, server, placement);

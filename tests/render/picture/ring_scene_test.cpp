@@ -414,7 +414,23 @@ TEST_CASE("ring scene: only the leader of the latest term is solid, unless a que
     };
     CHECK(solid_terms() == std::vector<std::size_t>{2});
     screen.app_state.narration.state = Narration::State::kQuestion;
-    CHECK(solid_terms() == std::vector<std::size_t>{1, 2});
+    CHECK(solid_terms().empty());
+}
+
+TEST_CASE("ring scene: while a question is open, neither a side nor a leader shows an answer") {
+    HeadlessScreen screen;
+    screen.Play("timeout S1\nrun 100ms\npartition {S1 S3} {S2 S4 S5}\ntimeout S2\nrun 100ms\n");
+    for (const bool is_open : {false, true}) {
+        if (is_open) screen.app_state.narration.state = Narration::State::kQuestion;
+        screen.Draw([&](const View& view) {
+            RecordingCanvas paper;
+            PaintCluster(view, paper, RingSceneOf(view, paper, {{0, 0}, {720, 480}}));
+            const Theme& theme = view.theme;
+            for (const Color fill : {theme.panel_fill, theme.text.WithAlpha(0.07F)})
+                CHECK(paper.Count(ShapeKind::kPolygon, fill) == (is_open ? 0 : 1));
+            CHECK(paper.Count(ShapeKind::kDisc, theme.text_muted) == (is_open ? 2 : 0));
+        });
+    }
 }
 
 TEST_CASE("ring scene: what one server has sent against a cut is one symbol, on its side") {
