@@ -138,19 +138,23 @@ void DrawRequest(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol
     DrawIcon(canvas, icon, center, size * (icon == Icon::kQuestion ? 0.8F : 0.62F), ink);
 }
 
-// Draws "×3" on the lower right corner of `box`.
+// Draws the number of messages as a badge on the lower right corner of `box`. It has no "×", which
+// would read as a key beside a command such as "x=4".
 void DrawCount(Canvas& canvas, const Theme& theme, const MessagePlacement& placement,
                const Rect& box) {
-    const std::string text = "×" + std::to_string(placement.count);
-    const TextStyle style{placement.lost ? theme.alarm : theme.text,
+    const std::string text = std::to_string(placement.count);
+    const TextStyle style{theme.panel_fill,
                           std::max({std::round(placement.size * 0.56F),
                                     FontSizes().tiny * std::min(theme.scale, placement.size / 16),
                                     placement.count_font_size_min}),
                           FontKind::kSemiBold, Align::kCenter};
-    const Vec2 half{canvas.MeasureText(text, style).x / 2 + style.size / 5, style.size / 2};
+    const Vec2 half{
+        std::max(canvas.MeasureText(text, style).x / 2 + style.size / 4, style.size * 0.58F),
+        style.size * 0.58F};
     const Vec2 center = box.max + half * 0.35F;
-    FramedRect(canvas, {center - half, center + half}, half.y, theme.panel_fill,
-               {style.color, theme.thin_stroke});
+    FramedRect(canvas, {center - half, center + half}, half.y,
+               placement.lost ? theme.alarm : theme.text_muted,
+               {theme.panel_fill, theme.thin_stroke});
     canvas.Text(center, text, style);
 }
 

@@ -584,8 +584,11 @@ TEST_CASE(
     CHECK(std::ssize(screen.ui.view_state.Of<PictureBoxes>().messages) ==
           std::ranges::count_if(screen.history.cluster().network().InFlight(), is_on_other_link) +
               1);
-    CHECK(std::ranges::count_if(
-              paper.shapes(), [](const Shape& shape) { return shape.text.starts_with("×"); }) == 1);
+    const Color badge_text = MakeTheme(screen.ui.theme).panel_fill;
+    CHECK(std::ranges::count_if(paper.shapes(), [&](const Shape& shape) {
+              return shape.color == badge_text && !shape.text.empty() &&
+                     shape.text.find_first_not_of("0123456789") == std::string::npos;
+          }) == 1);
 }
 
 TEST_CASE("ring: a client shows its request, its retries, its result and a stale read") {
@@ -771,7 +774,7 @@ TEST_CASE("ring: a few held messages stand in line in their sender's half, and m
         Record(screen, paper, ring);
         const std::vector<Rect>& symbols = screen.ui.view_state.Of<PictureBoxes>().messages;
         CHECK((count <= 2 ? symbols.size() == count : !symbols.empty()));
-        CHECK((count <= 3 || paper.HasText("×" + std::to_string(count))));
+        CHECK((count <= 3 || paper.HasText(std::to_string(count))));
         for (const Rect& box : symbols) {
             CHECK(Distance(box.center(), ring.node_centers[0]) <
                   Distance(box.center(), ring.node_centers[1]));
