@@ -730,6 +730,7 @@ RingLayout LayoutBetween(const RingLayout& from, const RingLayout& to, const Rin
                                (slot < from.seats.size() && from.seats[slot] != to.seats[slot]));
     }
     KeepApart(ring, changes_seat);
+    ring.is_reseating = from.is_reseating || std::ranges::count(changes_seat, true) > 0;
     // The discs shrink where that is not enough, as when a new server squeezes in.
     for (Slot slot = 0; slot < to.seats.size() && !ring.is_custom; ++slot) {
         for (Slot other = 0; other < slot; ++other) {

@@ -74,8 +74,9 @@ struct RingLayout {
     std::vector<std::size_t> seats{};        // By slot; see `SeatsOf`.
     std::vector<Vec2> node_centers{};        // By slot.
     std::vector<Vec2> outward_directions{};  // By slot: a unit vector pointing away from the ring.
-    bool is_custom = false;    // The servers are placed by hand, so links curve around them.
-    std::vector<Lane> cuts{};  // The straight pieces of the lines between the sides.
+    bool is_custom = false;     // The servers are placed by hand, so links curve around them.
+    bool is_reseating = false;  // Servers are on the way to other seats, perhaps across `cuts`.
+    std::vector<Lane> cuts{};   // The straight pieces of the lines between the sides.
     std::vector<std::optional<Rect>> label_boxes{};  // As in the spec; nullopt if there is no room.
     std::size_t omitted_count = 0;  // The labels without room, not counting those in motion.
     // The outlines of each set of voters or, without those, of each side at the index of its first

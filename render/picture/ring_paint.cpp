@@ -51,7 +51,8 @@ void PaintAreas(const View& view, Canvas& canvas, const RingScene& scene) {
         PaintArea(view, canvas, areas[i], color.WithAlpha(0.13F),
                   {color, width, is_dashed ? 5 * width : 0, 2.5F * width});
     }
-    for (std::size_t side = 0; scene.voter_sets.empty() && side < areas.size(); ++side) {
+    if (!scene.voter_sets.empty() || scene.layout.is_reseating) return;
+    for (std::size_t side = 0; side < areas.size(); ++side) {
         const auto verdict = scene.is_majority_by_side.find(side);
         if (verdict == scene.is_majority_by_side.end()) {
             // Either fill would give an answer, so the side has only an outline.
@@ -206,6 +207,7 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
     PaintFocusedServer(view, canvas, scene);
     if (view.cluster.network().has_cuts()) NoteShown(view, LegendMark::kCut);
     for (const Lane& cut : ring.cuts) {
+        if (ring.is_reseating) break;  // A server that passes through a cut would contradict it.
         DrawPartitionLine(canvas, theme, cut.from, cut.to,
                           Clamp(ring.node_radius * 0.3F, 6.0F, 14 * scene.spec.scale));
     }

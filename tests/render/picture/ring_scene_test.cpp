@@ -433,6 +433,27 @@ TEST_CASE("ring scene: while a question is open, neither a side nor a leader sho
     }
 }
 
+TEST_CASE("ring scene: a cut is drawn only once the servers are on their sides") {
+    HeadlessScreen screen;
+    const RingLayout whole = SceneOf(screen).layout;
+    const auto draws_cut_at = [&](float fraction) {
+        RecordingCanvas paper;
+        screen.Draw([&](const View& view) {
+            const auto lay_out = [&](const RingSpec& spec) {
+                const RingLayout split = LayOutRing(spec);
+                return fraction < 1 ? LayoutBetween(whole, split, spec, fraction) : split;
+            };
+            PaintCluster(view, paper, RingSceneOf(view, paper, whole.area, lay_out));
+        });
+        return paper.Count(ShapeKind::kPolyline, MakeTheme(screen.ui.theme).alarm) > 0;
+    };
+    screen.Play("partition {S1 S3} {S2 S4 S5}\n");
+    CHECK_FALSE(draws_cut_at(0.5F));
+    CHECK(draws_cut_at(1));
+    screen.Play("heal\npartition {S1 S2} {S3 S4 S5}\n");  // Nobody changes seats.
+    CHECK(draws_cut_at(0.5F));
+}
+
 TEST_CASE("ring scene: what one server has sent against a cut is one symbol, on its side") {
     HeadlessScreen screen;
     screen.Play("set latency 10ms\npartition {S1 S3} {S2 S4 S5}\ntimeout S1\nrun 9ms\n");
