@@ -667,10 +667,12 @@ class FigureLayout {
                 {{"view", views::RowOf(view).id}}));
         }
         if (omitted_label_count_ > 0) {
-            figure.warnings.emplace_back() =
-                raft::FormatText(_("the figure has no room for {n} of its labels; choose a shorter "
-                                   "time range or a wider figure"),
-                                 {{"n", omitted_label_count_}});
+            figure.warnings.push_back(raft::FormatText(
+                std::ranges::any_of(options_.views, views::HasTimeAxis)
+                    ? _("the figure has no room for {n} of its labels; choose a shorter time range "
+                        "or a wider figure")
+                    : _("the figure has no room for {n} of its labels; choose a wider figure"),
+                {{"n", omitted_label_count_}}));
         }
         if (omitted_command_count_ > 0) {
             figure.warnings.push_back(

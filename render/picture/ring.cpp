@@ -452,8 +452,11 @@ void ReportScene(const View& view, const RingScene& scene) {
     bool is_crowded = false;
     for (const SceneMessage& one : scene.messages) {
         if (one.symbol.cells.empty() || one.symbol.cells[0].label.empty()) continue;
-        omitted_count += one.placement.command_font_size == 0 ? 1 : 0;
-        is_crowded = has_short_links;
+        const bool lacks_command = one.placement.command_font_size == 0;
+        is_crowded |= has_short_links || lacks_command;
+        // Close to a cut, a command is left out on purpose, so that it does not cover the sender.
+        if (lacks_command && !view.cluster.network().IsCut(one.message->from, one.message->to))
+            omitted_count += 1;
     }
     view.ReportOmittedLabels(omitted_count);
     // The text in a smaller disc is smaller than the labels.

@@ -551,6 +551,15 @@ TEST_CASE("figure: messages show their fields, on the arrows or in a key") {
     CHECK(Has(logs, ">term=3<"));
 }
 
+TEST_CASE("figure: two leaders and an entry that is stopped at the cut fit without a warning") {
+    const std::string script =
+        "cluster 5 simple\ntimeout S1\nrun until commit 1\nput x 1\nrun 60ms\n"
+        "partition {S1 S3} {S2 S4 S5}\nput x 2 to S1\nrun 30ms\ntimeout S2\nrun until leader S2\n"
+        "run 30ms\nput y 3 to S2 as C2\nrun 45ms\n";
+    CHECK(WarningsOf(FigureOf(
+              script, {.views = {views::ViewById("ring"), views::ViewById("logs")}})) == "");
+}
+
 TEST_CASE("figure: servers can be renamed and hidden") {
     const std::string script = "name S1 \"alpha\" zh \"甲\"\nhide S2 S4\ntimeout S1\nrun 100ms\n";
     for (const char* view : {"ring", "logs", "diagram", "terms"}) {
