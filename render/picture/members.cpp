@@ -204,13 +204,13 @@ void DrawQuorumBox(const View& view, Canvas& canvas, const Node& node,
     // A follower counts neither votes nor replicas.
     const bool counts_quorum = node.role() != raft::Role::kFollower;
     const std::string name = view.translator.Say(phrase);
-    const std::string text =
-        view.translator.Say(!counts_quorum ? _("a majority is {n} of {all}")
-                            : has_majority ? _("{n} of {all} · majority")
-                                           : _("{n} of {all} · needs {more} more"),
-                            {{"n", Text(counts_quorum ? yes_count : needed)},
-                             {"all", Text(voters.size())},
-                             {"more", Text(has_majority ? 0 : needed - yes_count)}});
+    const Placeholders counts{{"n", Text(counts_quorum ? yes_count : needed)},
+                              {"all", Text(voters.size())},
+                              {"more", Text(has_majority ? 0 : needed - yes_count)}};
+    std::string text = view.translator.Say(!counts_quorum ? _("a majority is {n} of {all}")
+                                           : has_majority ? _("{n} of {all} · majority")
+                                                          : _("{n} of {all} · needs {more} more"),
+                                           counts);
     FramedRect(canvas, quorum_box, theme.corner_radius_large, color.WithAlpha(0.07F),
                has_majority ? Stroke{color, theme.thick_stroke} : Stroke{color, theme.thin_stroke});
     const float header_height = kHeaderHeight * theme.scale;
@@ -225,14 +225,12 @@ void DrawQuorumBox(const View& view, Canvas& canvas, const Node& node,
                                 FontKind::kSemiBold};
     const float pad = theme.spacing.medium;
     const float icon_width = has_majority ? 16 * theme.scale : 0;
-    const float count_width = canvas.MeasureText(text, count_style).x;
     const float y = line.center().y;
-    // If only one of name and count fits, show the count.
-    const bool both_fit =
-        canvas.MeasureText(name, name_style).x + theme.spacing.medium + icon_width + count_width <=
-        line.width() - 2 * pad;
-    if (both_fit) canvas.Text({line.min.x + pad, y}, name, name_style);
-    const float x = both_fit ? line.max.x - pad - count_width : line.min.x + pad + icon_width;
+    DrawWithSubscripts(canvas, {line.min.x + pad, y}, name, name_style);
+    const float room = line.width() - 2 * pad - canvas.MeasureText(name, name_style).x - icon_width;
+    if (counts_quorum && canvas.MeasureText(text, count_style).x > room)
+        text = view.translator.Say(_("{n} of {all}"), counts);
+    const float x = line.max.x - pad - std::min(canvas.MeasureText(text, count_style).x, room);
     if (has_majority)
         DrawIcon(canvas, Icon::kCheck, {x - icon_width / 2, y}, 12 * theme.scale, theme.success);
     DrawEllipsized(canvas, {x, y}, text, count_style, line.max.x - pad / 2 - x);
@@ -266,7 +264,8 @@ float DrawQuorumBoxes(const View& view, Canvas& canvas, const Node& node, const 
     // Widths are proportional to the member counts, with a minimum that fits a name.
     float weights[3];
     for (int i = 0; i < 3; ++i) {
-        weights[i] = std::max(static_cast<float>(sets[i].size()), i == 1 ? 0.3F : 1.3F);
+        weights[i] =
+            std::max(static_cast<float>(sets[i].size()), i == 1 && sets[i].empty() ? 0.3F : 1.5F);
     }
     const float sum = weights[0] + weights[1] + weights[2];
     float column_edges[4] = {bounds.min.x};
@@ -352,8 +351,13 @@ class Notes {
         ExplainOver(view_, "###note-" + Text(note_count_++),
                     {cursor_, cursor_ + Vec2{width_, total_height}}, text, rule, extra_text);
         canvas.Disc(cursor_ + Vec2{4 * theme.scale, size * 0.55F}, 3 * theme.scale, color);
-        DrawWrappedText(view_, cursor_ + Vec2{bullet_width, 0}, text, FontKind::kRegular, size,
-                        tone == Tone::kBad ? theme.alarm : theme.text, width_ - bullet_width);
+        Vec2 at = cursor_ + Vec2{bullet_width, size / 2};
+        for (const std::string_view line : WrapLines(FontOf(view_.fonts, FontKind::kRegular), size,
+                                                     text, width_ - bullet_width)) {
+            DrawWithSubscripts(canvas, at, line,
+                               {tone == Tone::kBad ? theme.alarm : theme.text, size});
+            at.y += size;
+        }
         if (fraction >= 0) {
             const Rect track{cursor_ + Vec2{bullet_width, height + 2 * theme.scale},
                              cursor_ + Vec2{width_, height + 6 * theme.scale}};

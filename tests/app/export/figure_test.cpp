@@ -560,6 +560,16 @@ TEST_CASE("figure: two leaders and an entry that is stopped at the cut fit witho
               script, {.views = {views::ViewById("ring"), views::ViewById("logs")}})) == "");
 }
 
+TEST_CASE("figure: joint consensus names both sets of voters in a column, with subscripts") {
+    exports::FigureOptions options = Of("members", 88.9);
+    options.times = {At("571.5ms")};
+    const std::string svg =
+        DrawnAs(ReadWholeFile("assets/scenarios/joint-consensus.raft").value(), options);
+    CHECK(Times(svg, ">old<") == 1);
+    CHECK(Times(svg, ">new<") == 2);  // Also in the note below the sets.
+    CHECK_FALSE(Has(svg, "C_"));
+}
+
 TEST_CASE("figure: servers can be renamed and hidden") {
     const std::string script = "name S1 \"alpha\" zh \"甲\"\nhide S2 S4\ntimeout S1\nrun 100ms\n";
     for (const char* view : {"ring", "logs", "diagram", "terms"}) {
