@@ -116,8 +116,7 @@ std::vector<Slot> ShownSlots(const View& view) {
 
 bool OmitsField(const View& view, raft::sim::RpcField field) {
     const FigureSettings& settings = SettingsOf(view);
-    return !view.style.shows_all_fields && settings.has_explicit_fields &&
-           std::ranges::count(settings.message_fields, field) == 0;
+    return settings.has_explicit_fields && std::ranges::count(settings.message_fields, field) == 0;
 }
 
 // Returns "[4:x=1, 4:y=2]", or "[4, 4]" without commands. The middle of a long list is elided.

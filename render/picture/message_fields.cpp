@@ -32,7 +32,7 @@ void AddUnselectableFields(const View& view, const raft::Message& message,
     };
     // Only reads and leases depend on the round that a reply echoes.
     const auto add_round = [&](raft::NodeId leader, std::uint64_t round) {
-        if (!view.cluster.Has(leader) || !view.style.shows_all_fields) return;
+        if (!view.cluster.Has(leader) || SettingsOf(view).has_explicit_fields) return;
         const raft::Node& node = view.cluster.server(leader).node();
         if (node.options().HasLeases() ||
             (node.leading() != nullptr && !node.leading()->pending_reads.empty()))

@@ -268,7 +268,7 @@ class RingInput {
             add("###message-" + std::to_string(one.id), one.target(), one.placement.center,
                 one.placement.size * 0.6F);
         }
-        if (!style_.can_pick_any_link) return;
+        if (!style_.accepts_actions) return;
         for (const SceneLink& link : scene_.links) {
             add("###link-" + std::to_string(link.a + 1) + "-" + std::to_string(link.b + 1),
                 link.target(), PointOn(link.lane, 0.5F), theme_.spacing.small);

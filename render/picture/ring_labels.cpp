@@ -122,8 +122,7 @@ void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) 
             [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
     }
     const std::vector<raft::NodeId>& votes = node.leading()->elected_by;
-    const bool is_settled =
-        last_is_own_term && node.commit_index() == last_index && !view.style.keeps_votes_of_leader;
+    const bool is_settled = last_is_own_term && node.commit_index() == last_index;
     // The old votes of a leader that has lost its majority would suggest that it still has one.
     const bool reaches_majority = ReachesMajority(view.cluster.simulation(), node.id());
     if (!only_noop || is_settled || !reaches_majority || votes.size() < 2) return;
@@ -381,15 +380,13 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
         std::erase_if(requests, [&](const auto* candidate) {
             return candidate != &current && !candidate->waiting();
         });
-    if (!style.lists_replaced_writes) EraseReplacedWrites(requests);
+    EraseReplacedWrites(requests);
     const std::size_t request_count = requests.size();
     const std::size_t max_rows = style.lists_finished_requests ? 3 : 2;
     while (requests.size() > max_rows && requests.front() != &current)
         requests.erase(requests.begin());
-    const std::size_t listable_count =
-        style.counts_unlisted_requests ? request_count : requests.size();
     requests.resize(std::min(requests.size(), max_rows));
-    const std::size_t omitted_count = listable_count - requests.size();
+    const std::size_t omitted_count = request_count - requests.size();
 
     const std::string name = raft::PrintClient(current.client);
     if (requests.size() == 1) {
@@ -641,7 +638,8 @@ void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
 }
 
 std::vector<Slot> OutsidersOf(const View& view) {
-    if (!view.cluster.Knows(Knowledge::kInternals) || !view.style.fades_non_members) return {};
+    // After a violation, two sides may each have committed a different configuration.
+    if (!view.cluster.Knows(Knowledge::kInternals) || !view.cluster.violations().empty()) return {};
     const raft::Configuration& committed = raft::sim::CommittedMembers(view.cluster);
     const auto leader = view.cluster.leader();
     std::vector<Slot> outsiders;

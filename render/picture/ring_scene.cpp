@@ -26,8 +26,8 @@ SceneText OmissionNote(const View& view, Canvas& metrics, std::size_t count, Vec
 RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingScene& scene) {
     const PictureStyle& style = view.style;
     const float side = std::min(area.width(), area.height());
-    const float font_size = Clamp(std::round(side * style.ring_font_fraction), style.ring_font_min,
-                                  style.ring_font_max);
+    const float font_size =
+        Clamp(std::round(9 + side * 0.017F), style.ring_font_min, style.ring_font_max);
     const bool has_header =
         (style.shows_bug_banner && !BugBannerText(view).empty()) || !ModesText(view).empty();
     scene.header_area = {area.min, {area.max.x, area.min.y + (has_header ? 2 * font_size : 0)}};
@@ -248,7 +248,7 @@ Target TargetAt(const View& view, const RingScene& scene, Vec2 point, float touc
     for (const SceneLink& link : scene.links) {
         const float distance = DistanceTo(link.lane, point);
         if (distance >= nearest_distance ||
-            !(link.is_drawn || view.style.can_pick_any_link || IsActionTarget(view, link.target())))
+            !(link.is_drawn || view.style.accepts_actions || IsActionTarget(view, link.target())))
             continue;
         nearest_distance = distance;
         nearest = link.target();

@@ -376,7 +376,8 @@ class RoleMachine {
         const float lane_count = shows_pre_candidate_ ? 3 : 2;
         // Give spare height to the transitions.
         const float available = area_.height() - top - lane_spacing_ * lane_count;
-        const float height = Clamp(available, Px(44), Px(view_.style.role_height_max));
+        const float height_max = view_.cluster.servers().size() <= 9 ? 84 : 170;
+        const float height = Clamp(available, Px(44), Px(height_max));
         const float spare_height = std::max(available - height, 0.0F);
         lane_spacing_ += spare_height * 0.5F / lane_count;
         const float y = area_.min.y + top + spare_height * 0.5F;
@@ -534,7 +535,7 @@ class RoleMachine {
             DrawElbowTransition(RoleTransition::kTimeout, point_on(follower, 0.2F, follower.min.y),
                                 {candidate.center().x, candidate.min.y},
                                 area_.min.y + LineHeight() * 1.2F, theme_.spacing.medium);
-        } else if (view_.style.shows_initial_role) {
+        } else {
             const Vec2 tip = follower.min + Vec2{theme_.spacing.large, 0};
             const Vec2 tail = tip - Vec2{0, Px(kRolesArcHeight) - Px(3)};
             canvas_.Line(tail, tip, {theme_.text, theme_.normal_stroke});

@@ -88,12 +88,10 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.focuses_past_messages = false;
     // On a page, a slow link is mere staging. In a side run, it explains what happens.
     style.shows_link_notes = view.app_state.narration.has_left_page();
-    // After a violation, two sides may each have committed a different configuration.
-    style.fades_non_members = view.cluster.violations().empty();
     style.shows_acknowledgements = !style.Shows(kLogs);
-    style.shows_all_fields = style.shows_progress = style.abbreviates_disk_table = false;
+    style.shows_progress = style.abbreviates_disk_table = false;
     // The text may refer to any of these.
-    style.keeps_votes_of_leader = style.lists_finished_requests = true;
+    style.lists_finished_requests = true;
     style.shows_all_checks = true;
     // Time stands still, so a message that passes something would hide it for a whole page.
     style.spreads_messages = true;
@@ -101,7 +99,6 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.titled_log_area = {};
     style.stretches_entries = true;
     style.log_font_size = std::round(theme.font_size.small * LessonMagnification(view));
-    style.ring_font_fraction = 0.04F;
     // A note names the subject of the page, so it is as large as the page's text.
     if (WindowSize().x >= kWideWindowWidth * theme.scale && !NeedsLargeTextLayout(view))
         style.annotation_font_size = theme.font_size.title * 1.15F * LessonMagnification(view);
@@ -110,9 +107,7 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.selects_on_click = style.can_move_servers = false;
     style.can_drag = style.has_all_tab_stops = true;
     style.accepts_actions = view.AcceptsActions();
-    style.can_pick_any_link = view.StudentHasControl();
     if (view.OnSlide()) return;
-    style.lists_replaced_writes = false;
     style.has_red_annotations = false;  // Red would be read as a failed check or a violation.
     // A phone has no room for the state machines around the ring.
     style.logs_show_state_machines = is_phone && style.Shows(kValues) && style.Shows(kLogs) &&
@@ -126,8 +121,6 @@ void AdaptToSlide(PictureStyle& style) {
     style.shows_legend_link = style.spreads_messages = false;
     // A slide states the rules, not the history of one run.
     style.shows_role_history = false;
-    style.shows_initial_role = true;
-    style.role_height_max = 84;
 }
 
 // For Present mode and videos, which a class must be able to read from the back.
@@ -164,7 +157,6 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.spreads_messages = false;
     style.counts_omitted_labels = false;
     style.logs_show_state_machines = false;
-    style.shows_initial_role = true;
     style.labels_arrows_with_commands = false;
     style.adds_term_to_names = true;  // It may be printed without color.
     style.shares_ring_layout = true;
@@ -173,8 +165,7 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     if (panel.is_slide) return;
     // In print, the clients' cards say enough, and the text around the figure may refer to them.
     style.shows_client_messages = false;
-    style.lists_finished_requests = style.lists_replaced_writes = true;
-    style.counts_unlisted_requests = true;
+    style.lists_finished_requests = true;
 }
 
 }  // namespace

@@ -37,11 +37,9 @@ struct PictureStyle {
     // ---- Servers ----
     bool shows_focused_server = true;  // A halo behind the server of the event in focus.
     bool shows_disk_badge = true;
-    bool fades_non_members = true;
     bool always_names_roles = true;      // Even if there are only followers and no terms.
     bool adds_term_to_names = false;     // Where a disc is too small for its text.
     bool shows_acknowledgements = true;  // A tally beside the leader.
-    bool keeps_votes_of_leader = false;  // Even after it has committed its no-op.
     bool abbreviates_disk_table = true;  // Otherwise it has fewer columns, with full names.
     bool counts_omitted_labels = true;   // "2 labels omitted".
 
@@ -54,10 +52,8 @@ struct PictureStyle {
     bool shows_all_fields = true;       // Otherwise only those that the script has selected.
 
     // ---- Clients ----
-    bool shows_client_messages = true;      // Those in flight. Held and lost ones are always shown.
-    bool lists_finished_requests = false;   // Besides the latest one.
-    bool lists_replaced_writes = true;      // Among those, a write whose key was written again.
-    bool counts_unlisted_requests = false;  // "and 2 more".
+    bool shows_client_messages = true;     // Those in flight. Held and lost ones are always shown.
+    bool lists_finished_requests = false;  // Besides the latest one.
     bool keeps_clients_of_earlier_pages = true;
 
     // ---- Logs ----
@@ -76,12 +72,9 @@ struct PictureStyle {
     std::optional<TimeRange> time_range{};  // Without it, the axis follows and marks the clock.
     bool labels_arrows_with_commands = true;
     bool shows_role_history = true;  // Counts the transitions, and marks the latest.
-    bool shows_initial_role = false;
-    float role_height_max = 170;  // Of the box of a role, in unscaled pixels.
 
     // ---- Sizes ----
-    // The smallest font around the ring is this fraction of the area's shorter side, within limits.
-    float ring_font_fraction = 0.034F;
+    // The smallest font around the ring grows with the area, within these limits.
     float ring_font_min = 0;
     float ring_font_max = 0;
     bool keeps_ring_font = false;  // Anything else is given up before that font shrinks.
@@ -106,7 +99,6 @@ struct PictureStyle {
     bool selects_on_click = true;    // Clients and the background then respond too.
     bool can_drag = true;
     bool can_move_servers = true;    // Otherwise they are dragged only to change sides.
-    bool can_pick_any_link = true;   // Even one that is not drawn.
     bool has_all_tab_stops = false;  // For messages, links and entries, and not only servers.
 
     [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const {
